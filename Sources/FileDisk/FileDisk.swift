@@ -31,14 +31,14 @@ public struct FileDisk: Disk, Sendable {
 
   private let place: Folder
   private let lock: FolderLock
-  /// The files that were changed since the last sync, the one that was opened first at the beginning.
-  private var changed: [(name: String, file: Descriptor)] = []
+  /// The files that are open for changes, and whether each was changed since the last sync.
+  private var opened: [(name: String, file: Descriptor, isChanged: Bool)] = []
   /// Whether the folder itself was changed since the last sync.
   private var isFolderChanged = false
   /// The first failure. All later calls end with it too.
   private var failure: DiskFailure?
 
-  /// How many changed files are held open at most. One more, and the first of them is synced early.
+  /// How many files are held open at most. One more, and one of them is closed, after an early sync if it needs one.
   package static let mostHeldFiles = 16
 
   /// The disk in a folder, which is made if it is not there.
@@ -88,9 +88,8 @@ public struct FileDisk: Disk, Sendable {
   /// Makes all changes before it durable.
   public mutating func sync() throws(DiskFailure) {
     try unlessFailed { disk throws(DiskFailure) in
-      for (_, file) in disk.changed { try file.sync() }
+      for position in disk.opened.indices { try disk.syncFile(at: position) }
       if disk.isFolderChanged { try disk.place.sync() }
-      disk.changed = []
       disk.isFolderChanged = false
     }
   }
@@ -111,7 +110,7 @@ public struct FileDisk: Disk, Sendable {
     try place.rename(name, to: other)
     // The file is synced under its new name. The file that had this name is gone, and need not be synced.
     forget(other)
-    if let position = position(of: name) { changed[position].name = other }
+    if let position = position(of: name) { opened[position].name = other }
     isFolderChanged = true
   }
 
@@ -124,25 +123,35 @@ public struct FileDisk: Disk, Sendable {
 
   // MARK: Descriptors
 
-  /// The file's descriptor, held from its first change to the next sync. Nil if there is no such file.
+  /// The file's descriptor, for a change. It stays open for the next one. Nil if there is no such file.
   private mutating func open(_ name: String, orMake: Bool) throws(DiskFailure) -> Descriptor? {
-    if let position = position(of: name) { return changed[position].file }
+    if let position = position(of: name) {
+      opened[position].isChanged = true
+      return opened[position].file
+    }
     let isThere = try place.hasFile(name)
     guard isThere || orMake else { return nil }
-    if changed.count == Self.mostHeldFiles {
-      try changed[0].file.sync()
-      changed.removeFirst()
+    if opened.count == Self.mostHeldFiles {
+      let position = opened.firstIndex { !$0.isChanged } ?? 0
+      try syncFile(at: position)
+      opened.remove(at: position)
     }
     let file = try place.open(name, isThere ? O_WRONLY : O_WRONLY | O_CREAT)
-    changed.append((name, file))
+    opened.append((name, file, isChanged: true))
     if !isThere { isFolderChanged = true }
     return file
   }
 
-  private func position(of name: String) -> Int? { changed.firstIndex { $0.name == name } }
+  private mutating func syncFile(at position: Int) throws(DiskFailure) {
+    guard opened[position].isChanged else { return }
+    try opened[position].file.sync()
+    opened[position].isChanged = false
+  }
+
+  private func position(of name: String) -> Int? { opened.firstIndex { $0.name == name } }
 
   private mutating func forget(_ name: String) {
-    if let position = position(of: name) { changed.remove(at: position) }
+    if let position = position(of: name) { opened.remove(at: position) }
   }
 
   /// Does something, unless something has failed before.
