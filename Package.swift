@@ -39,10 +39,11 @@ let grading = Context.environment["RAFTLABS_GRADING"]
 
 /// Servers are generic, and so is what wraps them. The programs that `lab` builds for speed, and the grader's, have
 /// versions of them for each type, also across modules: reads are half as fast again. Other tests would only take
-/// longer to build.
+/// longer to build. These check exclusive access to memory while they run, so the programs need not.
 let specialized: [SwiftSetting] =
   Context.environment["RAFTLABS_PROGRAM"] == nil && grading == nil
-  ? [] : [.unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))]
+  ? []
+  : [.unsafeFlags(["-cross-module-optimization", "-enforce-exclusivity=unchecked"], .when(configuration: .release))]
 
 let reference: [SwiftSetting] = [.swiftLanguageMode(.v6), .treatAllWarnings(as: .error)] + specialized
 

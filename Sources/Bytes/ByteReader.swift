@@ -1,6 +1,7 @@
 /// Reads numbers and byte strings from untrusted bytes, from the first to the last.
 ///
 /// No length that the bytes claim is trusted: what is not there is an error, and no more memory is used than they take.
+@usableFromInline
 package struct ByteReader {
   @usableFromInline var rest: ArraySlice<UInt8>
 

@@ -22,6 +22,8 @@ extension WireValue {
   /// The value's bytes.
   package var encoded: [UInt8] {
     var bytes: [UInt8] = []
+    // Enough for most messages, which would otherwise be moved several times while they grow.
+    bytes.reserveCapacity(192)
     encode(into: &bytes)
     return bytes
   }

@@ -78,7 +78,7 @@ struct LocalCluster {
 
   /// Waits for the end, and kills a server now and then if that is asked for.
   private func watch(_ servers: [LocalServer], on terminal: Terminal) throws {
-    var nextKill = killInterval.map { ContinuousClock.now + .seconds($0) }
+    var nextKill = killInterval.map { Moment.now + .seconds($0) }
     var status = LiveStatus(of: servers, on: terminal)
     while !isEnding.load(ordering: .relaxed) {
       if LiveStatus.isPossible(on: terminal) { status.renew() }

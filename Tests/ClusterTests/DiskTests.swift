@@ -27,7 +27,7 @@ struct DiskTests {
     let configuration = Configuration(groups: [[1]], learners: [2])
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: NodePlan.settings, from: DiskImage())
-    var hosted = HostedServer(of: 0, server, effects)
+    let hosted = HostedServer(of: 0, server, effects)
     #expect(hosted.takeEffects().ahead.isEmpty, "the term is not on the disk yet")
     hosted.synced()
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]

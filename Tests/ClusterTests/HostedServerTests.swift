@@ -75,7 +75,7 @@ struct HostedServerTests {
 
   @Test("a request that follows the start of a lease does not leave before it")
   func leases() throws {
-    var leader = try start(1, in: Configuration(groups: [[1]], learners: [2]))
+    let leader = try start(1, in: Configuration(groups: [[1]], learners: [2]))
     let request = Message.appendEntries(
       AppendEntries(term: leader.server.status.term, previous: .origin, commitIndex: .zero))
     leader.effects.add([

@@ -9,9 +9,9 @@ struct NetworkTests {
 
   /// Lets processes go on until a condition holds, however slow the machine is.
   private func run(_ processes: TestProcess..., until condition: () -> Bool) throws {
-    let end = ContinuousClock.now + .seconds(60)
+    let end = Moment.now + .seconds(60)
     while !condition() {
-      guard ContinuousClock.now < end else { throw ClusterFailure("not within a minute") }
+      guard Moment.now < end else { throw ClusterFailure("not within a minute") }
       for process in processes { process.turn() }
       clock.advance(by: .milliseconds(5))
     }

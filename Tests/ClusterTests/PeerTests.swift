@@ -12,8 +12,8 @@ struct PeerTests {
   @Test("the pauses between attempts to connect grow, up to a second")
   func pauses() throws {
     let port = try #require(try TestPorts.take(1).first)
-    var now = ContinuousClock.now
-    var peer = Peer(at: Address(host: "127.0.0.1", port: port), greeting, from: now)
+    var now = Moment.now
+    let peer = Peer(at: Address(host: "127.0.0.1", port: port), greeting, from: now)
     var pauses: [Duration] = []
     while pauses.count < 8 {
       peer.connect(at: now)
@@ -32,8 +32,8 @@ struct PeerTests {
   @Test("an attempt to connect to which nothing replies is given up after a second")
   func slowAttempts() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    let now = ContinuousClock.now
-    var peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: now)
+    let now = Moment.now
+    let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: now)
     #expect(peer.connect(at: now) == .begun)
     _ = try peer.receive(WatchedSockets(), at: now + .milliseconds(999))
     #expect(peer.watched != nil && peer.deadline == now + .seconds(1))
@@ -50,8 +50,8 @@ struct PeerTests {
       let connection = Connection(try #require(Socket.connecting(to: place)))
       connection.socket.breakAfterSilence(of: .milliseconds(300))
       // Nothing is read at the other end, so there is no more room for it after a while.
-      let end = ContinuousClock.now + .seconds(60)
-      while connection.isOpen, ContinuousClock.now < end {
+      let end = Moment.now + .seconds(60)
+      while connection.isOpen, Moment.now < end {
         connection.send([UInt8](repeating: 1, count: connection.backlog > 0 ? 0 : 1 << 20))
         connection.flush()
         var sockets = WatchedSockets()
@@ -68,7 +68,7 @@ struct PeerTests {
     let chunk = InstallSnapshot(
       term: 1, snapshot: metadata, offset: 0, data: [UInt8](repeating: 1, count: 1000), isLast: false)
     var pace = SnapshotPace()
-    let now = ContinuousClock.now
+    let now = Moment.now
     pace.add(chunk, of: 0, to: 2)
     #expect(pace.takeDue(at: now, bytesPerSecond: 1).count == 1)
     pace.add(chunk, of: 0, to: 2)
@@ -79,7 +79,7 @@ struct PeerTests {
   @Test("what cannot be sent is lost, and does not fill the memory")
   func backlog() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    var peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: .now)
+    let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: .now)
     peer.connect(at: .now)
     let message = Message.appendEntries(
       AppendEntries(

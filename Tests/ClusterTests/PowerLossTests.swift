@@ -150,9 +150,9 @@ private struct SingleServer {
   }
 
   func run(until condition: () throws -> Bool) throws {
-    let end = ContinuousClock.now + .seconds(60)
+    let end = Moment.now + .seconds(60)
     while try !condition() {
-      guard ContinuousClock.now < end else { throw NoReply() }
+      guard Moment.now < end else { throw NoReply() }
       try node.turn(waitingAtMost: .milliseconds(1))
     }
   }

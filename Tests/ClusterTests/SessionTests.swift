@@ -62,7 +62,7 @@ struct SessionTests {
   @Test("an outcome that comes late is not taken for that of the next order")
   func lateOutcomes() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    var clients = try RedisClients(NodePlan(1, of: "test", at: [1: address], redis: address, folder: ""))
+    let clients = try RedisClients(NodePlan(1, of: "test", at: [1: address], redis: address, folder: ""))
     var names = ClientNames(at: 1, startedAt: 0)
     let client = RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     /// Sends an order, and returns its name.
@@ -80,8 +80,8 @@ struct SessionTests {
     }
     func reply() -> String {
       clients.flush()
-      let end = ContinuousClock.now + .seconds(60)
-      while client.receive() == 0, ContinuousClock.now < end {}
+      let end = Moment.now + .seconds(60)
+      while client.receive() == 0, Moment.now < end {}
       return client.takeReply()
     }
     let first = try order("ADD 4")

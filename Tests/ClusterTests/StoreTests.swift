@@ -19,7 +19,7 @@ struct StoreTests {
   func patience() {
     for count in [1, 3, 5, 9] {
       let servers = ServerSet((1...count).map { ServerID($0) })
-      var caller = StoreCaller(1, of: 0, at: servers, NodePlan.settings.service)
+      let caller = StoreCaller(1, of: 0, at: servers, NodePlan.settings.service)
       caller.call(for: [StoreWork(commands: [.get("a")], client: 9)])
       var (outcomes, waits): ([(ClientID, StoreOutcome)], [Duration]) = ([], [])
       while outcomes.isEmpty {
@@ -42,7 +42,7 @@ struct StoreTests {
   func idleSessions() throws {
     var settings = ServiceSettings()
     settings.sessions = SessionLimits(lifetime: .milliseconds(2))
-    var calls = SharedCalls(of: 0, at: [1], settings)
+    let calls = SharedCalls(of: 0, at: [1], settings)
     var names = ClientNames(at: 1, startedAt: 0)
     /// Has a get executed, and returns the caller's name.
     func get() throws -> ClientID {
@@ -59,8 +59,8 @@ struct StoreTests {
       return try #require(caller)
     }
     let first = try get()
-    let end = ContinuousClock.now + .milliseconds(2)
-    while ContinuousClock.now < end {}
+    let end = Moment.now + .milliseconds(2)
+    while Moment.now < end {}
     #expect(try get() != first)
   }
 }

@@ -27,7 +27,7 @@ struct StrainTests {
       #expect(try cluster.reply(to: "RAFT SET snapshot_rate \(count * size)", of: administrator) == "OK")
     }
     let term = cluster.nodes[1]?.server.status.term
-    let (start, before) = (ContinuousClock.now, link.forwarded)
+    let (start, before) = (Moment.now, link.forwarded)
     try cluster.start(3)
     try cluster.run(until: { link.forwarded > before + count * size * 2 / 3 }, "two thirds of the snapshot")
     link.cut()
@@ -35,7 +35,7 @@ struct StrainTests {
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
     try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 has the snapshot")
     // At the rate that was set all of it takes a second.
-    #expect(ContinuousClock.now - start > .milliseconds(800))
+    #expect(Moment.now - start > .milliseconds(800))
     #expect(link.forwarded - before < count * size * 4 / 3, "the transfer began anew")
     #expect(cluster.nodes[1]?.server.status.term == term)
   }

@@ -113,9 +113,9 @@ final class TestCluster {
 
   /// Lets all servers go on until a condition holds.
   func run(until condition: () throws -> Bool, _ what: String) throws {
-    let end = ContinuousClock.now + Self.longestWait
+    let end = Moment.now + Self.longestWait
     while try !condition() {
-      guard ContinuousClock.now < end else { throw ClusterFailure("\(what): not within \(Self.longestWait)") }
+      guard Moment.now < end else { throw ClusterFailure("\(what): not within \(Self.longestWait)") }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
       guard let link else { continue }
       var sockets = WatchedSockets()

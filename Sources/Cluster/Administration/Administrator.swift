@@ -38,7 +38,7 @@ public struct Administrator {
       guard let first = addresses.first else { throw ClusterFailure("no server is named") }
       return try Administrator(at: first).carryOut(words, in: group)
     }
-    let end = ContinuousClock.now + longestElection
+    let end = Moment.now + longestElection
     while true {
       var latest: OrderOutcome?
       for address in addresses {
@@ -50,7 +50,7 @@ public struct Administrator {
       guard let latest else {
         throw ClusterFailure("no server replies at \(addresses.map(\.description).joined(separator: ", "))")
       }
-      guard ContinuousClock.now < end else { return latest }
+      guard Moment.now < end else { return latest }
       sleep(for: .milliseconds(100))
     }
   }
@@ -78,9 +78,9 @@ public struct Administrator {
 
   /// The reply to a command. Nil, if there is none within some time, or the connection breaks.
   private func reply(to command: String, within patience: Duration) -> OrderOutcome? {
-    let end = ContinuousClock.now + patience
+    let end = Moment.now + patience
     connection.send(Array("\(command)\r\n".utf8))
-    while ContinuousClock.now < end, connection.isOpen {
+    while Moment.now < end, connection.isOpen {
       connection.flush()
       var sockets = WatchedSockets()
       sockets.add(connection.socket, toWrite: connection.backlog > 0)

@@ -78,13 +78,13 @@ public final class StoreClient {
     for (request, group, id, client) in caller.takeRequests() {
       unsent = (.request(request, in: group, from: client), to: id)
     }
-    for id in servers.keys { servers[id]?.connect(at: .now) }
+    for server in servers.values { server.connect(at: .now) }
     if let (frame, id) = unsent, servers[id]?.isConnected ?? true {
       servers[id]?.send(frame)
       unsent = nil
     }
     var sockets = WatchedSockets()
-    for id in servers.keys { servers[id]?.flush(at: .now) }
+    for server in servers.values { server.flush(at: .now) }
     for case let (connection, wantsToWrite)? in servers.values.map({ $0.watched }) {
       sockets.add(connection.socket, toWrite: wantsToWrite)
     }

@@ -17,6 +17,12 @@ package struct WatchedSockets {
   /// No socket yet.
   package init() {}
 
+  /// Watches no socket any more, and keeps the memory for the next round.
+  mutating func removeAll() {
+    for watched in list { places[Int(watched.fd)] = Self.nowhere }
+    list.removeAll(keepingCapacity: true)
+  }
+
   /// Waits until a socket can be read from or written to, whichever is wanted. That it is broken is always noticed.
   package mutating func add(_ socket: Socket, toRead: Bool = true, toWrite: Bool = false) {
     let descriptor = Int(socket.descriptor)
@@ -29,10 +35,12 @@ package struct WatchedSockets {
   }
 
   /// Waits until there is something to do with one of the sockets, or until this moment.
-  package mutating func wait(until deadline: ContinuousClock.Instant) {
-    let rest = max(.zero, ContinuousClock.now.duration(to: deadline))
+  package mutating func wait(until deadline: Moment) { wait(atMost: deadline - .now) }
+
+  /// Waits until there is something to do with one of the sockets, or for so long.
+  mutating func wait(atMost limit: Duration) {
     // Rounded up: what comes too early would have to wait again.
-    let milliseconds = (rest.nanoseconds + 999_999) / 1_000_000
+    let milliseconds = (max(.zero, limit).nanoseconds + 999_999) / 1_000_000
     _ = poll(&list, nfds_t(list.count), Int32(clamping: milliseconds))
   }
 

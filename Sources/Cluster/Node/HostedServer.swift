@@ -6,12 +6,12 @@ import Vocabulary
 ///
 /// A process runs one server of each of its groups. A group is a cluster of its own, with its own leader, log and
 /// members.
-struct HostedServer<Server: ProcessServer> {
+final class HostedServer<Server: ProcessServer> {
   /// The group to which the server belongs.
   let group: GroupID
   var server: Server
   /// When its timers run out.
-  var timers: [Timer: ContinuousClock.Instant] = [:]
+  var timers: [Timer: Moment] = [:]
   /// What it has to handle next.
   var messages: [(Message, from: ServerID)] = []
   var requests: [(Request, from: ClientID)] = []
@@ -26,8 +26,8 @@ struct HostedServer<Server: ProcessServer> {
   private var longEvent: LongEvent<Server>?
   /// Whether the server has written something since then, so that the thread's copy is not what it was.
   private var hasWritten = false
-  /// The server's term and the last index of its log, as they are on the disk.
-  private var durable = (term: Term.zero, last: Index.zero)
+  /// How the server was when its latest effects had been performed: this term and this log are on the disk.
+  private var durable: Status?
   private var role: Role?
 
   /// A server that has started, with these effects.
@@ -40,7 +40,7 @@ struct HostedServer<Server: ProcessServer> {
 
   // MARK: Events
 
-  mutating func fireTimers(at now: ContinuousClock.Instant) {
+  func fireTimers(at now: Moment) {
     guard let first = timers.values.min(), first <= now else { return }
     let due = timers.filter { $0.value <= now }.sorted { ($0.value, $0.key.name) < ($1.value, $1.key.name) }
     for (timer, _) in due where timers[timer].map({ $0 <= now }) ?? false {
@@ -49,7 +49,7 @@ struct HostedServer<Server: ProcessServer> {
     }
   }
 
-  mutating func handleMessages() {
+  func handleMessages() {
     for (message, sender) in messages.takeAll() {
       if case .installSnapshot(let chunk) = message, chunk.isLast {
         // The leader repeats it. So while another thread is busy, it may be lost.
@@ -60,7 +60,7 @@ struct HostedServer<Server: ProcessServer> {
     }
   }
 
-  mutating func handleRequests() {
+  func handleRequests() {
     for (request, client) in requests.takeAll() { effects.add(server.receive(request, from: client)) }
   }
 
@@ -79,13 +79,13 @@ struct HostedServer<Server: ProcessServer> {
   }
 
   /// Has a snapshot taken, unless one is being taken.
-  mutating func askForSnapshot() {
+  func askForSnapshot() {
     if case .snapshotDue? = longEvent?.event { return }
     isSnapshotDue = true
   }
 
   /// Has another thread begin with what takes long. All effects must have been performed.
-  mutating func beginLongEvent(on disk: FileDisk, by queue: DispatchQueue) {
+  func beginLongEvent(on disk: FileDisk, by queue: DispatchQueue) {
     guard longEvent == nil else { return }
     let event: LongEvent<Server>.Event
     if let (chunk, sender) = arrivedSnapshot {
@@ -102,7 +102,7 @@ struct HostedServer<Server: ProcessServer> {
   }
 
   /// Continues with what another thread has done, if it is ready. Returns the answer if that was a compaction.
-  mutating func finishLongEvent() throws(DiskFailure) -> Compaction? {
+  func finishLongEvent() throws(DiskFailure) -> Compaction? {
     guard let longEvent else { return nil }
     let end = longEvent.use { outcome in
       Result { () throws(DiskFailure) in
@@ -118,7 +118,7 @@ struct HostedServer<Server: ProcessServer> {
     return try end.get()
   }
 
-  private mutating func compact(_ outcome: LongEvent<Server>.Outcome) throws(DiskFailure) -> Compaction {
+  private func compact(_ outcome: LongEvent<Server>.Outcome) throws(DiskFailure) -> Compaction {
     let (answer, effects): (Compaction, [Effect])
     switch outcome {
     case .compacted(let copy): (answer, effects) = server.compact(like: copy)
@@ -134,7 +134,7 @@ struct HostedServer<Server: ProcessServer> {
   /// Goes on as the copy that has installed the snapshot. What only the server itself has received meanwhile is lost.
   /// If it has written nothing, and is not about to, these were heartbeats, and requests that clients repeat. Otherwise
   /// the snapshot is installed anew.
-  private mutating func install(
+  private func install(
     _ outcome: LongEvent<Server>.Outcome, _ chunk: InstallSnapshot, from sender: ServerID
   ) throws(DiskFailure) -> Compaction? {
     switch outcome {
@@ -159,35 +159,33 @@ struct HostedServer<Server: ProcessServer> {
   ///
   /// A request that follows the start of a timer waits. The timer may be that of a lease, which must begin before the
   /// followers receive the request: otherwise it ends after what they have promised (lesson 8).
-  mutating func takeEffects() -> (ahead: [(Message, to: ServerID)], rest: [Effect]) {
+  func takeEffects() -> (ahead: [(Message, to: ServerID)], rest: [Effect]) {
     let all = effects.effects
     effects = GroupCommit()
     hasWritten = hasWritten || all.contains { if case .write = $0 { true } else { false } }
-    guard case .write? = all.first else { return ([], all) }
+    guard case .write? = all.first, let durable else { return ([], all) }
     let firstTimer = all.firstIndex { if case .arm = $0 { true } else { false } } ?? all.endIndex
     var (ahead, rest): ([(Message, to: ServerID)], [Effect]) = ([], [])
+    rest.reserveCapacity(all.count)
     for effect in all[..<firstTimer] {
       if case .send(.appendEntries(let request), let receiver) = effect, request.term == durable.term,
-        request.commitIndex <= durable.last
+        request.commitIndex <= durable.last.index
       {
         ahead.append((.appendEntries(request), to: receiver))
       } else {
         rest.append(effect)
       }
     }
-    return (ahead, rest + all[firstTimer...])
+    rest += all[firstTimer...]
+    return (ahead, rest)
   }
 
   /// Notes that everything up to now is on the disk.
-  mutating func synced() {
-    let status = server.status
-    durable = (status.term, status.last.index)
-  }
+  func synced() { durable = server.status }
 
   /// The server's role, if it has begun or ceased to lead since the last call.
-  mutating func takeChangeOfRole() -> Status? {
-    let status = server.status
-    guard status.role != role else { return nil }
+  func takeChangeOfRole() -> Status? {
+    guard let status = durable, status.role != role else { return nil }
     defer { role = status.role }
     return status.isLeader || role == .leader ? status : nil
   }
@@ -201,27 +199,5 @@ extension Array {
   fileprivate mutating func takeAll() -> [Element] {
     defer { self = [] }
     return self
-  }
-}
-
-extension DiskWrite {
-  /// The change, in the files of a group. Those of the first group have the names that its server gives them.
-  func inFiles(of group: GroupID) -> DiskWrite {
-    guard group > 0 else { return self }
-    func name(_ file: String) -> String { "\(group)-\(file)" }
-    switch self {
-    case .bytes(let bytes, let file, let offset): return .bytes(bytes, of: name(file), at: offset)
-    case .cut(let file, let length): return .cut(name(file), to: length)
-    case .rename(let file, let other): return .rename(name(file), to: name(other))
-    case .remove(let file): return .remove(name(file))
-    }
-  }
-
-  /// The files of a group, of all those on a disk.
-  static func files(of group: GroupID, among files: [String: [UInt8]]) -> [String: [UInt8]] {
-    guard group > 0 else { return files.filter { $0.key.first?.isNumber == false } }
-    let prefix = "\(group)-"
-    let own = files.filter { $0.key.hasPrefix(prefix) }.map { (String($0.key.dropFirst(prefix.count)), $0.value) }
-    return Dictionary(uniqueKeysWithValues: own)
   }
 }

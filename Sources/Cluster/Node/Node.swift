@@ -25,11 +25,13 @@ public final class Node<Server: ProcessServer> {
   /// The server of each group, at the place that is its group's number.
   var servers: [HostedServer<Server>] = []
   private var disk: FileDisk
-  var network: NodeNetwork
-  var clients: RedisClients
+  let network: NodeNetwork
+  let clients: RedisClients
   private var names: ClientNames
+  private var sockets = WatchedSockets()
   private var page: StatusPage?
   var running = RunningSettings()
+  private var chance = Chance()
   private var snapshotPace = SnapshotPace()
   /// The thread that takes and installs snapshots, one after the other.
   private let snapshots = DispatchQueue(label: "snapshots", qos: .utility)
@@ -97,25 +99,25 @@ public final class Node<Server: ProcessServer> {
   public func turn(waitingAtMost limit: Duration = .seconds(1)) throws(ClusterFailure) {
     let now = plan.now()
     network.connect(at: now, log: log)
-    var sockets = WatchedSockets()
+    sockets.removeAll()
     network.watch(&sockets)
     clients.watch(&sockets, atMost: running.mostClients)
     page?.watch(&sockets)
     let rest = clients.haveWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit)
-    sockets.wait(until: .now + rest)
+    sockets.wait(atMost: rest)
     // A server may be replaced here by what has become of its copy. So nothing new reaches it before.
     try finishLongEvents()
-    try receiveFromServers(sockets)
+    try receiveFromServers()
     clients.receive(sockets, naming: &names, atMost: running.mostClients)
     // Only now the clock is read: a timer that had run out when a message arrived comes before that message.
     let arrival = plan.now()
-    for group in servers.indices { servers[group].fireTimers(at: arrival) }
+    for hosted in servers { hosted.fireTimers(at: arrival) }
     clients.fireTimers(at: arrival)
     try settle()
     page?.receive(sockets, describing: status)
   }
 
-  private func receiveFromServers(_ sockets: WatchedSockets) throws(ClusterFailure) {
+  private func receiveFromServers() throws(ClusterFailure) {
     let known = network.others
     let frames = network.receive(sockets, naming: &names, log: log)
     if network.others != known {
@@ -139,11 +141,11 @@ public final class Node<Server: ProcessServer> {
   func status(of group: GroupID) -> NodeStatus { status(of: group..<group + 1)[0] }
 
   /// When something has to be done although nothing arrives.
-  private var deadline: ContinuousClock.Instant? {
-    let timers = servers.compactMap { $0.timers.values.min() }.min()
+  private var deadline: Moment? {
+    let timers = servers.reduce(nil) { earlier($0, $1.timers.values.min()) }
     let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
     let snapshot = servers.contains { $0.hasLongEvent } ? plan.now() + Self.snapshotCheck : nil
-    return [timers, network.deadline, clients.deadline, chunk, snapshot].compactMap { $0 }.min()
+    return [network.deadline, clients.deadline, chunk, snapshot].reduce(timers, earlier)
   }
 
   private func take(_ frame: PeerFrame, from sender: ServerID) {
@@ -168,22 +170,22 @@ public final class Node<Server: ProcessServer> {
   /// next commands go to the disk.
   private func settle() throws(ClusterFailure) {
     repeat {
-      for group in servers.indices { servers[group].handleMessages() }
+      for hosted in servers { hosted.handleMessages() }
       try performEffects()
       clients.flush()
       takeFromClients()
-      for group in servers.indices { servers[group].handleRequests() }
+      for hosted in servers { hosted.handleRequests() }
       try performEffects()
     } while clients.haveWork || servers.contains { !$0.effects.isEmpty }
-    for group in servers.indices { servers[group].beginLongEvent(on: disk, by: snapshots) }
+    for hosted in servers { hosted.beginLongEvent(on: disk, by: snapshots) }
     for (chunk, group, receiver) in snapshotPace.takeDue(at: plan.now(), bytesPerSecond: running.snapshotRate) {
       network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
     }
     network.flush()
     clients.flush()
-    for group in servers.indices {
-      guard let status = servers[group].takeChangeOfRole() else { continue }
-      log("\(name(of: servers[group])) is \(status.role) in term \(status.term)")
+    for hosted in servers {
+      guard let status = hosted.takeChangeOfRole() else { continue }
+      log("\(name(of: hosted)) is \(status.role) in term \(status.term)")
     }
   }
 
@@ -204,10 +206,10 @@ public final class Node<Server: ProcessServer> {
   /// Performs the effects of the latest events. The writes of all groups share a sync.
   private func performEffects() throws(ClusterFailure) {
     var rests: [(group: GroupID, effects: ArraySlice<Effect>)] = []
-    for group in servers.indices where !servers[group].effects.isEmpty {
-      let (ahead, rest) = servers[group].takeEffects()
-      for (message, receiver) in ahead { network.send(.message(message, in: group), to: receiver) }
-      rests.append((group, rest[...]))
+    for hosted in servers where !hosted.effects.isEmpty {
+      let (ahead, rest) = hosted.takeEffects()
+      for (message, receiver) in ahead { network.send(.message(message, in: hosted.group), to: receiver) }
+      rests.append((hosted.group, rest[...]))
     }
     guard !rests.isEmpty else { return }
     network.flush()
@@ -215,6 +217,7 @@ public final class Node<Server: ProcessServer> {
       try writeTogether(&rests)
       for (group, effects) in rests { for effect in effects { try perform(effect, of: group) } }
     }
+    network.flush()
     for (group, _) in rests { servers[group].synced() }
   }
 
@@ -236,7 +239,7 @@ public final class Node<Server: ProcessServer> {
       guard rests[place].effects.count >= 2, case .write(let write) = rests[place].effects[0],
         case .sync = rests[place].effects[1]
       else { continue }
-      try disk.perform(write.inFiles(of: rests[place].group))
+      try disk.perform(write.fillingSector.inFiles(of: rests[place].group))
       rests[place].effects.removeFirst(2)
       isWritten = true
     }
@@ -255,7 +258,7 @@ public final class Node<Server: ProcessServer> {
     case .send(.installSnapshot(let chunk), let receiver): snapshotPace.add(chunk, of: group, to: receiver)
     case .send(let message, let receiver): network.send(.message(message, in: group), to: receiver)
     case .respond(let response, let client): respond(response, to: client)
-    case .arm(let timer, let range): servers[group].timers[timer] = plan.now() + .random(in: range)
+    case .arm(let timer, let range): servers[group].timers[timer] = plan.now() + chance.duration(in: range)
     case .disarm(let timer): servers[group].timers[timer] = nil
     case .takeSnapshot: servers[group].askForSnapshot()
     case .announce(let outcome): changeEnded(outcome, in: group)
@@ -273,14 +276,4 @@ public final class Node<Server: ProcessServer> {
       clients.receive(response, from: plan.id, to: client)
     }
   }
-}
-
-extension Duration {
-  /// A duration that is drawn from a range, in whole nanoseconds.
-  static func random(in range: ClosedRange<Duration>) -> Duration {
-    .nanoseconds(Int64.random(in: range.lowerBound.nanoseconds...range.upperBound.nanoseconds))
-  }
-
-  /// Whole nanoseconds.
-  var nanoseconds: Int64 { components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000 }
 }

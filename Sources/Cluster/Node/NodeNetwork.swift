@@ -2,11 +2,11 @@ import Bytes
 import Vocabulary
 
 /// The connections of a process with the others of its cluster, and with programs that are its clients.
-struct NodeNetwork {
+final class NodeNetwork {
   /// A connection that another process has made, and which that is, once it has said so.
   private struct Arrival {
     let connection: Connection
-    let begin: ContinuousClock.Instant
+    let begin: Moment
     var sender: Sender?
   }
 
@@ -71,12 +71,12 @@ struct NodeNetwork {
   var connected: ServerSet { ServerSet(peers.filter { $0.value.isConnected }.keys.sorted()) }
 
   /// When something has to be done although nothing arrives.
-  var deadline: ContinuousClock.Instant? { peers.values.compactMap(\.deadline).min() }
+  var deadline: Moment? { peers.values.reduce(nil) { earlier($0, $1.deadline) } }
 
   /// Connects to processes to which there is no connection.
-  mutating func connect(at now: ContinuousClock.Instant, log: (String) -> Void) {
+  func connect(at now: Moment, log: (String) -> Void) {
     for (id, peer) in peers {
-      switch peers[id]?.connect(at: now) {
+      switch peer.connect(at: now) {
       case .begun?:
         unknownHosts.remove(id)
         send(introduction, to: id)
@@ -96,7 +96,7 @@ struct NodeNetwork {
       let isRead = connection.backlog < Self.largestBacklog
       sockets.add(connection.socket, toRead: isRead, toWrite: connection.backlog > 0)
     }
-    for case let (connection, wantsToWrite)? in peers.values.map(\.watched) {
+    for case let (connection, wantsToWrite)? in peers.values.lazy.map({ $0.watched }) {
       sockets.add(connection.socket, toWrite: wantsToWrite)
     }
   }
@@ -109,24 +109,24 @@ struct NodeNetwork {
     return clients[client] != nil
   }
 
-  mutating func flush() {
-    for id in peers.keys { peers[id]?.flush(at: plan.now()) }
+  func flush() {
+    for peer in peers.values where peer.hasBacklog { peer.flush(at: plan.now()) }
     for connection in clients.values { connection.flush() }
   }
 
   // MARK: What arrives
 
   /// What has arrived, and from which server. A server that has lost its disk is not listened to.
-  mutating func receive(
+  func receive(
     _ sockets: WatchedSockets, naming names: inout ClientNames, log: (String) -> Void
   ) -> [(PeerFrame, ServerID)] {
+    let now = plan.now()
     // Another server sends nothing on these connections. What arrives all the same is dropped.
-    for id in peers.keys {
-      do throws(Undecodable) { _ = try peers[id]?.receive(sockets, at: plan.now()) } catch {
+    for (id, peer) in peers {
+      do throws(Undecodable) { _ = try peer.receive(sockets, at: now) } catch {
         refuse("its connection to \(id)", error, log)
       }
     }
-    let now = plan.now()
     if sockets.isReadable(listener) {
       while arrivals.count < Self.mostArrivals, let socket = listener.accepted() {
         arrivals.append(Arrival(connection: Connection(socket), begin: now))
@@ -147,18 +147,18 @@ struct NodeNetwork {
       let isSilent = if case nil = arrival.sender { now - arrival.begin > Self.longestSilence } else { false }
       return isSilent || !arrival.connection.isOpen
     }
-    clients = clients.filter { $0.value.isOpen }
+    for (name, connection) in clients where !connection.isOpen { clients[name] = nil }
     for server in introduced { meet(server, log) }
     return frames
   }
 
-  private mutating func refuse(_ connection: String, _ error: Undecodable, _ log: (String) -> Void) {
+  private func refuse(_ connection: String, _ error: Undecodable, _ log: (String) -> Void) {
     refusals += 1
     log("\(plan.id) closes \(connection): \(error)")
   }
 
   /// Connects to a server that was not among those with which this one was started, and tells the others of it.
-  private mutating func meet(_ server: ServerAddress, _ log: (String) -> Void) {
+  private func meet(_ server: ServerAddress, _ log: (String) -> Void) {
     guard let address = try? Address(server.address), addresses[server.id] != address else { return }
     log("\(plan.id) meets \(server.id) at \(address)")
     // No number is used twice. So a server that has listened there before is gone for good.
@@ -169,7 +169,7 @@ struct NodeNetwork {
     for id in peers.keys { send(introduction, to: id) }
   }
 
-  private mutating func readFrames(
+  private func readFrames(
     at place: Int, into frames: inout [(PeerFrame, ServerID)], _ introduced: inout [ServerAddress],
     _ names: inout ClientNames
   ) throws(Undecodable) {

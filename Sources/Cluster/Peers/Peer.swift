@@ -8,7 +8,7 @@ import Bytes
 /// A network can fail without a word: what is sent gets lost, and TCP repeats it ever more rarely. So a connection on
 /// which the other side takes nothing for some seconds is given up, and so is an attempt that takes longer than a
 /// second.
-struct Peer {
+final class Peer {
   /// What has become of an attempt to connect.
   enum Attempt {
     /// It is under way.
@@ -27,10 +27,10 @@ struct Peer {
   /// Whether the other side has accepted the connection.
   private(set) var isConnected = false
   /// When the next attempt to connect is made.
-  private(set) var nextAttempt: ContinuousClock.Instant
+  private(set) var nextAttempt: Moment
   /// The pause before that, which grows with each connection that fails, or that breaks soon.
   private var pause = shortestPause
-  private var latestAttempt: ContinuousClock.Instant
+  private var latestAttempt: Moment
 
   private static let shortestPause = Duration.milliseconds(20), longestPause = Duration.seconds(1)
   private static let longestAttempt = Duration.seconds(1), longestSilence = Duration.seconds(3)
@@ -39,26 +39,29 @@ struct Peer {
   /// From this many unsent bytes on, further frames are lost.
   private static let largestBacklog = 1 << 26
 
-  init(at address: Address, _ greeting: PeerFrame, from now: ContinuousClock.Instant) {
+  init(at address: Address, _ greeting: PeerFrame, from now: Moment) {
     self.address = address
     self.greeting = greeting
     (nextAttempt, latestAttempt) = (now, now)
   }
 
+  /// Whether something waits to be sent.
+  var hasBacklog: Bool { (connection?.backlog ?? 0) > 0 }
+
   /// The connection to watch, if there is one, and whether it can be of use to write to it.
   var watched: (connection: Connection, wantsToWrite: Bool)? {
-    connection.map { ($0, !isConnected || $0.backlog > 0) }
+    connection.map { ($0, !isConnected || hasBacklog) }
   }
 
   /// When something has to be done although nothing arrives.
-  var deadline: ContinuousClock.Instant? {
+  var deadline: Moment? {
     if connection == nil { return nextAttempt }
     return isConnected ? nil : latestAttempt + Self.longestAttempt
   }
 
   /// Connects, if it is time to, and returns what has become of that. Nil, if there is nothing new.
   @discardableResult
-  mutating func connect(at now: ContinuousClock.Instant) -> Attempt? {
+  func connect(at now: Moment) -> Attempt? {
     guard connection == nil, nextAttempt <= now else { return nil }
     let lookup = lookup ?? HostLookup(address)
     guard let outcome = lookup.outcome else {
@@ -83,8 +86,8 @@ struct Peer {
   /// Handles what has happened to the connection, and returns what has arrived.
   ///
   /// - Throws: what is wrong with the bytes that have arrived. The connection is closed then.
-  mutating func receive(
-    _ sockets: WatchedSockets, at now: ContinuousClock.Instant
+  func receive(
+    _ sockets: WatchedSockets, at now: Moment
   ) throws(Undecodable) -> [PeerFrame] {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
     if connection != nil, !isConnected, now - latestAttempt >= Self.longestAttempt { fail(at: now) }
@@ -102,7 +105,7 @@ struct Peer {
   }
 
   /// Handles that the connection can be written to, or is broken.
-  private mutating func advance(at now: ContinuousClock.Instant) {
+  private func advance(at now: Moment) {
     guard let connection else { return }
     if !isConnected {
       guard connection.socket.isConnected else { return fail(at: now) }
@@ -118,14 +121,14 @@ struct Peer {
   }
 
   /// Sends what waits.
-  mutating func flush(at now: ContinuousClock.Instant) {
+  func flush(at now: Moment) {
     guard isConnected, let connection else { return }
     connection.flush()
     if !connection.isOpen { fail(at: now) }
   }
 
   /// Notes that the other side closed the connection.
-  private mutating func fail(at now: ContinuousClock.Instant) {
+  private func fail(at now: Moment) {
     connection = nil
     isConnected = false
     if now - latestAttempt > Self.longestPause { pause = Self.shortestPause }

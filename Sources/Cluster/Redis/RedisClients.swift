@@ -2,7 +2,7 @@ import KeyValue
 import Vocabulary
 
 /// The Redis clients that are connected to a process.
-struct RedisClients {
+final class RedisClients {
   private let listener: Socket?
   private var sessions: [ClientID: RedisSession] = [:]
   /// How many connections were closed because of bytes that are no command.
@@ -10,13 +10,13 @@ struct RedisClients {
   /// The clients to which something may have to be sent.
   private var active: [ClientID] = []
   /// The calls of each group. Commands that only read need no entry in the log, so they do not wait for those that do.
-  private var reads: [SharedCalls]
-  private var writes: [SharedCalls]
+  private let reads: [SharedCalls]
+  private let writes: [SharedCalls]
   /// The orders that administrators have sent.
   private var orders: [(order: Order, group: GroupID, client: ClientID)] = []
   /// The orders without an outcome, who has sent them, and until when these wait. Each order has a name of its own: a
   /// late outcome must not answer the next order of the same client.
-  private var openOrders: [ClientID: (client: ClientID, end: ContinuousClock.Instant)] = [:]
+  private var openOrders: [ClientID: (client: ClientID, end: Moment)] = [:]
 
   /// How long an administrator waits for the outcome of an order.
   private static let longestOrder = Duration.seconds(60)
@@ -24,7 +24,7 @@ struct RedisClients {
   /// Listens for clients, if the plan says where.
   init(_ plan: NodePlan) throws(ClusterFailure) {
     reads = (0..<plan.groups).map { SharedCalls(of: $0, at: plan.servers, plan.settings.service) }
-    writes = reads
+    writes = (0..<plan.groups).map { SharedCalls(of: $0, at: plan.servers, plan.settings.service) }
     if let address = plan.redis { listener = try Socket.listening(at: address) } else { listener = nil }
   }
 
@@ -35,8 +35,9 @@ struct RedisClients {
   var backlog: Int { sessions.values.reduce(0) { $0 + $1.connection.backlog } }
 
   /// When something has to be done although nothing arrives.
-  var deadline: ContinuousClock.Instant? {
-    ((reads + writes).map { $0.deadline } + openOrders.values.map { $0.end }).compactMap { $0 }.min()
+  var deadline: Moment? {
+    let calls = zip(reads, writes).reduce(nil) { earlier($0, earlier($1.0.deadline, $1.1.deadline)) }
+    return openOrders.values.reduce(calls) { earlier($0, $1.end) }
   }
 
   func watch(_ sockets: inout WatchedSockets, atMost mostClients: Int) {
@@ -52,7 +53,7 @@ struct RedisClients {
   var haveWork: Bool { !orders.isEmpty || reads.contains { $0.canBegin } || writes.contains { $0.canBegin } }
 
   /// Takes the requests that are to be sent to servers.
-  mutating func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
+  func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
       requests += reads[group].takeRequests(naming: &names) + writes[group].takeRequests(naming: &names)
@@ -61,7 +62,7 @@ struct RedisClients {
   }
 
   /// Takes the orders that administrators have sent.
-  mutating func takeOrders(naming names: inout ClientNames) -> [(Order, in: GroupID, name: ClientID)] {
+  func takeOrders(naming names: inout ClientNames) -> [(Order, in: GroupID, name: ClientID)] {
     defer { orders = [] }
     return orders.map { order, group, client in
       let name = names.take()
@@ -71,12 +72,12 @@ struct RedisClients {
   }
 
   /// Takes what a client asks for after an event. There may be something to be sent to it, too.
-  private mutating func collect(from session: RedisSession, _ id: ClientID) {
+  private func collect(from session: RedisSession, _ id: ClientID) {
     active.append(id)
     begin(session, id)
   }
 
-  private mutating func begin(_ session: RedisSession, _ id: ClientID) {
+  private func begin(_ session: RedisSession, _ id: ClientID) {
     let commands = session.takeCommands()
     if !commands.isEmpty {
       let work = StoreWork(commands: commands, client: id)
@@ -88,7 +89,7 @@ struct RedisClients {
   // MARK: Events
 
   /// Reads what has arrived from clients.
-  mutating func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, atMost mostClients: Int) {
+  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, atMost mostClients: Int) {
     if let listener, sockets.isReadable(listener) {
       while count < mostClients, let socket = listener.accepted() {
         sessions[names.take()] = RedisSession(Connection(socket), groups: reads.count)
@@ -101,7 +102,7 @@ struct RedisClients {
   }
 
   /// Handles a server's response.
-  mutating func receive(_ response: Response, from server: ServerID, to caller: ClientID) {
+  func receive(_ response: Response, from server: ServerID, to caller: ClientID) {
     for group in reads.indices {
       end(reads[group].receive(response, from: server, to: caller))
       end(writes[group].receive(response, from: server, to: caller))
@@ -109,14 +110,14 @@ struct RedisClients {
   }
 
   /// Handles the timeouts of calls and of orders.
-  mutating func fireTimers(at now: ContinuousClock.Instant) {
+  func fireTimers(at now: Moment) {
     for group in reads.indices { end(reads[group].fireTimers(at: now) + writes[group].fireTimers(at: now)) }
     for (name, order) in openOrders where order.end <= now {
       end(.unknown("there is no outcome yet, and the order may still be carried out; ask for RAFT STATUS"), for: name)
     }
   }
 
-  private mutating func end(_ outcomes: [(ClientID, StoreOutcome)]) {
+  private func end(_ outcomes: [(ClientID, StoreOutcome)]) {
     for (id, outcome) in outcomes {
       guard let session = sessions[id] else { continue }
       session.end(outcome)
@@ -125,14 +126,14 @@ struct RedisClients {
   }
 
   /// Handles the outcome of an order.
-  mutating func end(_ outcome: OrderOutcome, for order: ClientID) {
+  func end(_ outcome: OrderOutcome, for order: ClientID) {
     guard let (client, _) = openOrders.removeValue(forKey: order), let session = sessions[client] else { return }
     session.end(outcome)
     collect(from: session, client)
   }
 
   /// Sends replies, and forgets the clients that are gone.
-  mutating func flush() {
+  func flush() {
     let before = active
     active = []
     for id in before {

@@ -6,7 +6,7 @@ import Vocabulary
 /// A few callers take turns. What connections ask for while all callers wait for responses goes with the next call: one
 /// request, one entry of the log and one response. So many clients cost little more than one, and a connection that is
 /// idle needs no session.
-struct SharedCalls {
+final class SharedCalls {
   private let group: GroupID
   private let servers: ServerSet
   private let settings: ServiceSettings
@@ -25,30 +25,30 @@ struct SharedCalls {
   }
 
   /// When the next retry timer runs out.
-  var deadline: ContinuousClock.Instant? { callers.compactMap { $0.retry }.min() }
+  var deadline: Moment? { callers.reduce(nil) { earlier($0, $1.retry) } }
 
   /// Has commands executed as soon as a caller is free.
-  mutating func add(_ work: StoreWork) { waiting.append(work) }
+  func add(_ work: StoreWork) { waiting.append(work) }
 
   /// Whether something waits, and a caller is free.
   var canBegin: Bool { !waiting.isEmpty && (callers.count < Self.mostCalls || callers.contains { $0.isFree }) }
 
   /// Begins the calls that can begin now, and takes the requests that are to be sent.
-  mutating func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
-    while !waiting.isEmpty, let place = freeCaller(&names) { callers[place].call(for: takeWork()) }
-    return callers.indices.flatMap { callers[$0].takeRequests() }
+  func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
+    while !waiting.isEmpty, let caller = freeCaller(&names) { caller.call(for: takeWork()) }
+    return callers.flatMap { $0.takeRequests() }
   }
 
-  private mutating func freeCaller(_ names: inout ClientNames) -> Int? {
+  private func freeCaller(_ names: inout ClientNames) -> StoreCaller? {
     callers.removeAll { $0.isSpent }
-    if let place = callers.firstIndex(where: { $0.isFree }) { return place }
+    if let caller = callers.first(where: { $0.isFree }) { return caller }
     guard callers.count < Self.mostCalls else { return nil }
     callers.append(StoreCaller(names.take(), of: group, at: servers, settings))
-    return callers.count - 1
+    return callers.last
   }
 
   /// Takes as much of what waits as makes a call.
-  private mutating func takeWork() -> [StoreWork] {
+  private func takeWork() -> [StoreWork] {
     var (commands, bytes) = (0, 0)
     let work = waiting.prefix { part in
       defer {
@@ -62,17 +62,14 @@ struct SharedCalls {
   }
 
   /// Handles a server's response. Returns what came of the call, if it has ended.
-  mutating func receive(
+  func receive(
     _ response: Response, from server: ServerID, to caller: ClientID
   ) -> [(ClientID, StoreOutcome)] {
-    guard let place = callers.firstIndex(where: { $0.name == caller }) else { return [] }
-    return callers[place].receive(response, from: server)
+    callers.first { $0.name == caller }?.receive(response, from: server) ?? []
   }
 
   /// Handles the timeouts of retry timers. Returns what came of the calls that are given up.
-  mutating func fireTimers(at now: ContinuousClock.Instant) -> [(ClientID, StoreOutcome)] {
-    callers.indices.flatMap { place in
-      callers[place].retry.map { $0 <= now } ?? false ? callers[place].retryTimerFired() : []
-    }
+  func fireTimers(at now: Moment) -> [(ClientID, StoreOutcome)] {
+    callers.flatMap { caller in caller.retry.map { $0 <= now } ?? false ? caller.retryTimerFired() : [] }
   }
 }

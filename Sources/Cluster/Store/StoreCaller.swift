@@ -25,15 +25,16 @@ typealias StoreRequest = (request: Request, in: GroupID, to: ServerID, from: Cli
 /// It makes one call at a time, in a session of its own, so the service executes each command once. Reads go to the
 /// leader, too, which answers them without an entry in the log (lesson 8): a follower would have to wait until it knows
 /// what is committed, up to a heartbeat.
-struct StoreCaller {
+final class StoreCaller {
   /// The group that it calls.
   let group: GroupID
   /// The name to which servers respond.
   let name: ClientID
   /// When the client's retry timer runs out, or nil if it does not run.
-  private(set) var retry: ContinuousClock.Instant?
+  private(set) var retry: Moment?
   /// When its latest call began.
-  private var lastUse = ContinuousClock.now
+  private var lastUse = Moment.now
+  private var chance = Chance()
   private var client: Client
   /// What the call that is under way consists of.
   private var work: [StoreWork] = []
@@ -62,10 +63,10 @@ struct StoreCaller {
 
   /// Whether another caller has to take its place: it has given a call up, to which a response may still come, or its
   /// session may have ended because it was idle for long.
-  var isSpent: Bool { isFree && (hasGivenUp || lastUse < .now - sessionLifetime / 2) }
+  var isSpent: Bool { isFree && (hasGivenUp || (.now - lastUse) * 2 > sessionLifetime) }
 
   /// Calls the service.
-  mutating func call(for work: [StoreWork]) {
+  func call(for work: [StoreWork]) {
     self.work = work
     (lastUse, timeouts) = (.now, 0)
     var batch: [UInt8] = []
@@ -75,13 +76,13 @@ struct StoreCaller {
   }
 
   /// Takes the requests that are to be sent.
-  mutating func takeRequests() -> [StoreRequest] {
+  func takeRequests() -> [StoreRequest] {
     defer { requests = [] }
     return requests
   }
 
   /// Handles a server's response. Returns what came of the work, if the call has ended.
-  mutating func receive(_ response: Response, from server: ServerID) -> [(ClientID, StoreOutcome)] {
+  func receive(_ response: Response, from server: ServerID) -> [(ClientID, StoreOutcome)] {
     // A late response must not have the client go on with a call that was reported as refused.
     guard !hasGivenUp else { return [] }
     let effects = client.receive(response, from: server)
@@ -89,7 +90,7 @@ struct StoreCaller {
   }
 
   /// Handles the timeout of the retry timer. Without a session no command was sent.
-  mutating func retryTimerFired() -> [(ClientID, StoreOutcome)] {
+  func retryTimerFired() -> [(ClientID, StoreOutcome)] {
     retry = nil
     timeouts += 1
     if let patience, timeouts >= patience {
@@ -100,12 +101,12 @@ struct StoreCaller {
     return perform(effects)
   }
 
-  private mutating func perform(_ effects: [ClientEffect]) -> [(ClientID, StoreOutcome)] {
+  private func perform(_ effects: [ClientEffect]) -> [(ClientID, StoreOutcome)] {
     var outcomes: [(ClientID, StoreOutcome)] = []
     for effect in effects {
       switch effect {
       case .send(let request, let server): requests.append((request, in: group, to: server, from: name))
-      case .armRetry(let range): retry = .now + .random(in: range)
+      case .armRetry(let range): retry = .now + chance.duration(in: range)
       case .disarmRetry: retry = nil
       case .report(let outcome): outcomes = end(with: outcome)
       }
@@ -114,7 +115,7 @@ struct StoreCaller {
   }
 
   /// Divides the outcome of a call among those who share it.
-  private mutating func end(with outcome: CallOutcome) -> [(ClientID, StoreOutcome)] {
+  private func end(with outcome: CallOutcome) -> [(ClientID, StoreOutcome)] {
     defer { work = [] }
     switch outcome {
     case .refused(let reason): return work.map { ($0.client, .refused(reason)) }

@@ -22,7 +22,7 @@ public struct GroupCommit: Hashable, Sendable {
   public init() {}
 
   /// Whether there is nothing to perform.
-  public var isEmpty: Bool { write == nil && others.isEmpty }
+  public var isEmpty: Bool { if case nil = write { others.isEmpty } else { false } }
 
   /// Adds the effects of the next event.
   public mutating func add(_ effects: [Effect]) {

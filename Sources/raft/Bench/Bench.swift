@@ -11,6 +11,7 @@ struct Bench {
 
   private let duration: Duration
   private let count: Int
+  private static let turns = 15
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
@@ -24,15 +25,7 @@ struct Bench {
     let cluster = try MeasuredCluster(of: count)
     defer { cluster.stop() }
     let leader = try cluster.leader()
-    let sync = try Self.medianSync(by: 1, in: cluster.folder)
-    let shared = try Self.medianSync(by: count, in: cluster.folder)
-    let ping = try measure(1, 1, .ping, at: leader, terminal)
-    try terminal.say(
-      """
-      Half of all round trips take at most \(ping.median.text). Half of all syncs take at most \(sync.text), and \
-      \(shared.text) while \(counted(count, "server")) sync at the same time.
-
-      """)
+    try terminal.say(try latency(at: leader, in: cluster.folder, terminal) + "\n")
     for (clients, commands) in [(1, 1), (64, 1), (64, 16)] {
       for exchange in [BenchLoad.Exchange.set, .get] {
         let figures = try measure(clients, commands, exchange, at: leader, terminal)
@@ -41,6 +34,29 @@ struct Bench {
         try terminal.say("\(exchange.name.padded(to: 5))\(load.padded(to: 34))\(rate)median \(figures.median.text)")
       }
     }
+  }
+
+  /// What a single client waits for, beside what the network and the disk take. All are measured in short turns: a
+  /// machine is faster in one second than in the next.
+  private func latency(at leader: Address, in folder: URL, _ terminal: Terminal) throws -> String {
+    terminal.progress("round trips, syncs and commands, in turns")
+    defer { terminal.endProgress() }
+    func median(of exchange: BenchLoad.Exchange) throws -> Duration {
+      try BenchLoad(of: 1, sending: 1, exchange, to: leader).run(for: duration / 10).median
+    }
+    let turns = try (0..<Self.turns).map { _ in
+      (
+        shared: try Self.medianSync(by: count, in: folder), trip: try median(of: .ping),
+        sync: try Self.medianSync(by: 1, in: folder), set: try median(of: .set)
+      )
+    }
+    let ratio = turns.map { $0.set / ($0.trip + $0.sync * 2) }.median
+    return """
+      A round trip takes \(turns.map(\.trip).median.text) (all times are medians).
+      An append with its sync takes \(turns.map(\.sync).median.text) \
+      (\(turns.map(\.shared).median.text) beside those of the other servers).
+      One client's SET takes \(turns.map(\.set).median.text): \(ratio.twoDecimals) times a round trip and two syncs.
+      """
   }
 
   private func measure(
@@ -67,6 +83,8 @@ struct Bench {
   }
 
   private static func syncs(in folder: String) throws -> [Duration] {
+    // A server appends. To write over the bytes of an earlier turn is faster.
+    defer { try? FileManager.default.removeItem(atPath: folder) }
     do {
       var disk = try FileDisk(folder: folder)
       return try (0..<200).map { place in

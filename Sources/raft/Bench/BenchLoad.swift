@@ -25,6 +25,8 @@ struct BenchLoad {
   private let commands: Int
   private let request: [UInt8]
   private let replies: [UInt8]
+  /// How long the first reply may take.
+  private static let patience = Duration.seconds(10)
 
   /// Connects the clients.
   init(of clients: Int, sending commands: Int, _ exchange: Exchange, to address: Address) throws {
@@ -41,17 +43,17 @@ struct BenchLoad {
 
   /// Has the clients call for some time. They can go on with another run.
   func run(for duration: Duration) throws -> Figures {
-    let start = ContinuousClock.now
+    let start = Moment.now
     var began = Array(repeating: start, count: connections.count)
     var waits: [Duration] = []
-    while ContinuousClock.now < start + duration {
+    while Moment.now < start + (waits.isEmpty ? Self.patience : duration) {
       var sockets = WatchedSockets()
       for connection in connections {
         connection.flush()
         sockets.add(connection.socket, toWrite: connection.backlog > 0)
       }
       sockets.wait(until: start + duration)
-      let now = ContinuousClock.now
+      let now = Moment.now
       for (place, connection) in connections.enumerated() where sockets.isReadable(connection.socket) {
         connection.receive(limit: 1 << 20)
         guard try hasAllReplies(connection) else { continue }
@@ -60,7 +62,7 @@ struct BenchLoad {
         connection.send(request)
       }
     }
-    guard !waits.isEmpty else { throw Problem.failed("no reply within \(duration)") }
+    guard !waits.isEmpty else { throw Problem.failed("no reply within \(Self.patience)") }
     return Figures(rate: Double(waits.count * commands) / (duration / .seconds(1)), median: waits.median)
   }
 
@@ -75,6 +77,6 @@ struct BenchLoad {
   }
 }
 
-extension [Duration] {
-  var median: Duration { sorted()[count / 2] }
+extension Array where Element: Comparable {
+  var median: Element { sorted()[count / 2] }
 }

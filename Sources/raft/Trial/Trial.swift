@@ -130,9 +130,9 @@ struct TrialLoad {
   mutating func run(
     for duration: Duration, until isEnough: (TrialLoad) -> Bool = { _ in false }, _ what: String? = nil
   ) throws {
-    let end = ContinuousClock.now + duration
+    let end = Moment.now + duration
     while !isEnough(self) {
-      guard ContinuousClock.now < end else {
+      guard Moment.now < end else {
         guard let what else { return }
         throw Problem.failed("\(what): not within \(duration)")
       }
@@ -173,11 +173,18 @@ struct TrialLoad {
   mutating func takeHistory(within patience: Duration) throws -> History<KeyValueModel> {
     areCalling = false
     try run(for: patience, until: { $0.clients.allSatisfy(\.isIdle) }, "open calls end")
-    for key in Self.keys.map(key) {
-      try clients[0].call((.get(key), "GET \(key)"), in: &history)
-      try run(for: patience, until: { $0.clients[0].isIdle }, "the last read of \(key) ends")
-    }
+    for key in Self.keys.map(key) { try read(key, within: patience) }
     defer { (history, epoch, areCalling) = (History(), epoch + 1, true) }
     return history
+  }
+
+  /// Reads a key, again and again until a read has a result.
+  private mutating func read(_ key: String, within patience: Duration) throws {
+    let (reader, end) = (clients[0], Moment.now + patience)
+    let before = reader.completed
+    while reader.completed == before {
+      try reader.call((.get(key), "GET \(key)"), in: &history)
+      try run(for: end - .now, until: { _ in reader.isIdle }, "the last read of \(key) has a result")
+    }
   }
 }

@@ -20,7 +20,7 @@ final class TrialLink {
   private struct Way {
     let near: Connection
     let far: Connection
-    var held: [(due: ContinuousClock.Instant, bytes: [UInt8])] = []
+    var held: [(due: Moment, bytes: [UInt8])] = []
 
     var isOpen: Bool { near.isOpen && far.isOpen }
   }

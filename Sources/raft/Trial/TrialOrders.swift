@@ -15,7 +15,7 @@ struct TrialOrders {
 
   private var waiting: [Order] = []
   private var connection: Connection?
-  private var nextAttempt = ContinuousClock.now
+  private var nextAttempt = Moment.now
 
   /// A server that does not reply may be stopped, or cut off.
   private static let patience = Duration.seconds(2)
