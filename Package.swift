@@ -121,6 +121,7 @@ let surroundings: [Target] = [
     name: "Playground", dependencies: ["Checkers", "Simulator", "Vocabulary", "Holes"], swiftSettings: reference),
   .target(
     name: "ServerTable", dependencies: ["Checkers", "Simulator", "Vocabulary", "Console"], swiftSettings: reference),
+  .target(name: "TerminalPlayer", dependencies: ["ServerTable", "Console"], swiftSettings: reference),
   .target(
     name: "LessonPlaygrounds",
     dependencies: ["Playground", "Simulator", "Vocabulary"] + playedLayers,
@@ -183,12 +184,15 @@ let surroundings: [Target] = [
   program("history", on: ["Linearizability", "Course", "Console"]),
   program(
     "demo",
-    on: ["LessonPlaygrounds", "ServerTable", "Checkers", "Linearizability", "Simulator", "Vocabulary", "Console"]
+    on: [
+      "LessonPlaygrounds", "TerminalPlayer", "ServerTable", "Checkers", "Linearizability", "Simulator", "Vocabulary",
+      "Console",
+    ]
       + playedStore),
 
   .target(
     name: "LabSuite",
-    dependencies: ["Playground", "ServerTable", "Checkers", "Simulator", "Vocabulary", "Holes"]
+    dependencies: ["Playground", "TerminalPlayer", "ServerTable", "Checkers", "Simulator", "Vocabulary", "Holes"]
       + (grading == "judge" ? ["RemoteServer"] : []), path: "Tests/LabSuite",
     swiftSettings: optimized + (grading == "judge" ? [.define("JUDGE")] : [])),
   labSuite(1, "LeaderElection"),
@@ -234,7 +238,7 @@ let surroundings: [Target] = [
     dependencies: [
       "Cluster", "raft", "HostConformance", "SimulatedSystem", "Reads", "Availability", "KeyValue", "Membership",
       "Snapshots", "Persistence", "LogReplication", "LeaderElection", "FileDisk", "Simulator", "Vocabulary", "Bytes",
-      "Console",
+      "Linearizability", "Console",
     ], exclude: ["full-disk", "redis"], swiftSettings: reference),
   .target(
     name: "CourseTestSupport", dependencies: ["Course", "Console"], path: "Tests/CourseTestSupport",
@@ -265,7 +269,7 @@ let surroundings: [Target] = [
   .testTarget(
     name: "DemoTests",
     dependencies: [
-      "demo", "KeyValue", "StoreHistory", "Checkers", "Linearizability", "Simulator", "Vocabulary",
+      "demo", "TerminalPlayer", "KeyValue", "StoreHistory", "Checkers", "Linearizability", "Simulator", "Vocabulary",
       "CourseTestSupport", "Console",
     ],
     swiftSettings: reference),

@@ -84,7 +84,9 @@ extension String {
     return reduce(into: "") { text, character in
       switch character {
       case _ where character.isKnown: text.append(character)
-      case "–": text += "-"
+      case "–", "—": text += "-"
+      case "·": text += "."
+      case "†": text += "+"
       case "→": text += "->"
       case "…": text += ".."
       default: text += "?"

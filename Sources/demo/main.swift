@@ -1,5 +1,6 @@
 import Console
 import Foundation
+import TerminalPlayer
 
 // `lab demo`: plays a cluster with clients in the terminal.
 

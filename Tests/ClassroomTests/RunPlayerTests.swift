@@ -2,6 +2,7 @@ import Checkers
 import LogReplication
 import Playground
 import Simulator
+import TerminalPlayer
 import Testing
 import Vocabulary
 
@@ -29,6 +30,26 @@ struct RunPlayerTests {
     #expect(end.contains("This story fails."))
     #expect(end.contains("S1 ") && end.contains(" leader "))
     #expect(player.prompt.contains("event"))
+  }
+
+  @Test("in the demo's player the run plays to its failure, keys take over, and a key leads back")
+  func keys() {
+    var player = player()
+    func picture() -> String { player.picture(at: Pace(), in: .least).map(\.text).joined(separator: "\n") }
+    for _ in 1...2 { player.press(.nextScene) }
+    #expect(picture().contains("event 1 of"))
+    player.play(for: .seconds(60))
+    #expect(picture().contains("This story fails.") && !picture().contains("?"))
+    #expect(player.picture(at: Pace(), in: .least).count == 24)
+    player.press(.back)
+    let before = picture()
+    player.press(.server(2))
+    #expect(picture().contains("your own way") && picture().contains("S2 crashes"))
+    let crashed = player.prompt
+    player.play(for: .milliseconds(100))
+    #expect(player.prompt != crashed)
+    player.press(.back)
+    #expect(picture() == before)
   }
 
   @Test("a person takes over after any event, and finds the test's run again")

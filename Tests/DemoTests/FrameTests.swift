@@ -5,6 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
+@testable import TerminalPlayer
 @testable import demo
 
 @Suite("The picture")

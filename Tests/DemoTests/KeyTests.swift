@@ -1,5 +1,6 @@
 import Testing
 
+@testable import TerminalPlayer
 @testable import demo
 
 @Suite("Keys")
@@ -12,7 +13,7 @@ struct KeyTests {
     ([[0x1B], Array("[C".utf8)], [.step]),
     ([Array("\u{1B}[".utf8), Array("C".utf8)], [.step]),
     ([[0x1B], [0x5B], [0x43], [0x1B], [0x5B], [0x43]], [.step, .step]),
-    ([Array("\u{1B}[A\u{1B}[B\u{1B}[D".utf8)], []),
+    ([Array("\u{1B}[A\u{1B}[B\u{1B}[D".utf8)], [.back]),
     ([Array("\u{1B}[1;5C".utf8)], [.step]),
     ([Array("\u{1B}[15~s".utf8)], [.nextScene]),
     ([Array("\u{1B}[3~n\u{1B}[200~".utf8)], [.step]),

@@ -5,6 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
+@testable import TerminalPlayer
 @testable import demo
 
 @Suite("The demo of a lesson")
@@ -81,7 +82,7 @@ struct LessonTests {
 
   @Test("a story goes on if the key of a server is pressed that is not there; without a leader none is halted")
   func keysWithoutEffect() throws {
-    var player = Player(try Show(.crash, servers: 5, seed: 3), speed: .usual, hasColours: false)
+    var player = Player(try Show(.crash, servers: 5, seed: 3), at: Pace(), hasColours: false)
     try player.press(.server(9))
     #expect(player.show.scene.title == "The servers start")
     try player.press(.stall)

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import TerminalPlayer
 @testable import demo
 
 @Suite("The pace")

@@ -7,6 +7,7 @@ import StoreHistory
 import Testing
 import Vocabulary
 
+@testable import TerminalPlayer
 @testable import demo
 
 @Suite("The play")

@@ -3,6 +3,7 @@ import Foundation
 import Playground
 import ServerTable
 import Simulator
+import TerminalPlayer
 import Vocabulary
 
 /// Shows a run of a test to a person, event after event. After any of them the person can take over: a cluster is a
@@ -18,6 +19,12 @@ struct RunPlayer<Server: RaftServer> {
   private var playground: Playground<Server>
   /// Whether the person has taken over.
   private var isOwn = false
+  /// The latest event of the test's run that was shown.
+  private var branch: Int
+  /// The simulated time that has passed in the player, and not yet in the cluster.
+  private var owed = Duration.zero
+  /// Whether the person wants to type orders.
+  private(set) var isOver = false
 
   /// A player that stands right before the last event of a run that fails, or after the first one of a run that passes.
   init(_ scenario: Scenario<Server>, _ run: Run, abilities: [Ability<Server>]) {
@@ -25,8 +32,8 @@ struct RunPlayer<Server: RaftServer> {
     let (cluster, violation) = scenario.film(of: run)
     self.violation = violation
     length = cluster.coverage.events
-    let beginning = violation == nil ? 1 : max(1, length - 1)
-    playground = Playground(from: scenario.film(of: run, until: beginning).cluster, abilities: abilities)
+    branch = violation == nil ? 1 : max(1, length - 1)
+    playground = Playground(from: scenario.film(of: run, until: branch).cluster, abilities: abilities)
   }
 
   private var cluster: CheckedCluster<Server> { playground.cluster }
@@ -68,7 +75,7 @@ struct RunPlayer<Server: RaftServer> {
   /// Plays the test's run again, up to an event.
   private mutating func go(to event: Int) {
     playground = Playground(from: scenario.film(of: run, until: event).cluster, abilities: abilities)
-    isOwn = false
+    (isOwn, branch) = (false, event)
   }
 
   /// The orders that a key stands for, as in `lab demo`. Anything else is an order itself.
@@ -109,7 +116,9 @@ struct RunPlayer<Server: RaftServer> {
   }
 
   /// Where the person is.
-  var prompt: String { "\(cluster.now) ms, \(isOwn ? "your own way" : "event \(place) of \(length)")> " }
+  var prompt: String { whereabouts + "> " }
+
+  private var whereabouts: String { "\(cluster.now) ms, \(isOwn ? "your own way" : "event \(place) of \(length)")" }
 
   /// What the person can do.
   private var introduction: String {
@@ -132,8 +141,18 @@ struct RunPlayer<Server: RaftServer> {
 
   // MARK: Playing
 
-  /// Obeys the lines of the process's input, until there are no more, or until `q`.
+  /// Plays in the demo's player. Without a terminal, or when the person asks for it, orders are typed.
   mutating func play() {
+    guard RawTerminal.isThere else { return obeyLines() }
+    let hasColours = ProcessInfo.processInfo.environment["NO_COLOR", default: ""].isEmpty
+    var player = Player(self, at: Pace(isPaused: true), hasColours: hasColours)
+    _ = try? player.play()
+    self = player.show
+    if isOver { obeyLines() }
+  }
+
+  /// Obeys the lines of the process's input, until there are no more, or until `q`.
+  private mutating func obeyLines() {
     print(introduction)
     while true {
       print("\n" + prompt, terminator: "")
@@ -143,5 +162,68 @@ struct RunPlayer<Server: RaftServer> {
       print(Watchdog.shared.watch(scenario.test) { obey(line) })
     }
     print("")
+  }
+}
+
+extension RunPlayer: Playable {
+  /// The test's run stops at its end, and the person's own at a broken rule.
+  mutating func play(for duration: Duration) {
+    guard duration > .zero, !isAtEnd, broken == nil else { return }
+    owed += duration
+    let (start, end) = (cluster.now, cluster.now + max(.zero, owed))
+    if isOwn {
+      obeyQuietly("run \(Int(owed / .milliseconds(1)))")
+    } else {
+      // Each step plays the run from its beginning, so the steps grow.
+      let first = branch
+      while cluster.now < end, branch < length { go(to: min(length, branch + max(1, branch - first))) }
+    }
+    owed -= cluster.now.duration(since: start)
+  }
+
+  mutating func press(_ key: Key) {
+    owed = .zero
+    switch key {
+    case .step: obeyQuietly("")
+    case .back: go(to: isOwn ? branch : max(1, branch - 1))
+    case .nextScene: go(to: isAtEnd ? 1 : length)
+    case .server(let number): obeyQuietly("\(number)")
+    case .cut: obeyQuietly("c")
+    case .stall: obeyQuietly("w")
+    case .propose: obeyQuietly("p")
+    case .orders: isOver = true
+    case .pause, .faster, .slower, .end: break
+    }
+  }
+
+  /// What the code under test prints would spoil the picture.
+  private mutating func obeyQuietly(_ line: String) {
+    _ = Printout.discard { Watchdog.shared.watch(scenario.test) { obey(line) } }
+  }
+
+  /// From top to bottom: the servers, the latest events, the rule that is broken, and the keys.
+  func picture(at pace: Pace, in size: Size) -> [Line] {
+    func lines(_ text: String) -> [Line] { text.split(separator: "\n").map { Line(String($0)) } }
+    let title = Line(" \(scenario.test): \(whereabouts), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .strong)
+    let top = [title] + ServerTable(of: cluster, columns: size.columns).lines + [Line()]
+    let verdict = broken.map { [Line(), Line($0.property.name, .bad)] + lines($0.explanation.wrapped) } ?? []
+    let bottom = verdict + keys(at: pace)
+    let room = max(1, size.lines - top.count - bottom.count)
+    let chart = lines(cluster.trace?.chart(last: room, columns: size.columns) ?? "")
+    let events = chart.prefix(1) + chart.dropFirst().suffix(room - 1)
+    let all = top + events + Array(repeating: Line(), count: room - events.count) + bottom
+    return all.suffix(size.lines).map { $0.cut(to: size.columns) }
+  }
+
+  private func keys(at pace: Pace) -> [Line] {
+    let moves = [
+      ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("b", "back"), ("+-", "pace"),
+      ("s", isAtEnd ? "first event" : "last event"), ("q", "end"),
+    ]
+    let faults = [
+      ("1-\(min(9, run.servers))", "crash"), ("c", cutOff.isEmpty ? "cut" : "heal"), ("w", "halt"), ("p", "write"),
+      (":", "type orders"),
+    ]
+    return [Line(keys: moves), Line(keys: faults)]
   }
 }

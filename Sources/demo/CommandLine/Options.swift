@@ -1,4 +1,5 @@
 import Console
+import TerminalPlayer
 
 /// What the command line asks for.
 struct Options: Equatable {

@@ -4,6 +4,7 @@ import Foundation
 import ServerTable
 import Simulator
 import Synchronization
+import TerminalPlayer
 
 /// One performance of a show, and the verdict at its end.
 struct Performance {
@@ -75,7 +76,7 @@ struct Performance {
   }
 
   private func playPictures(of show: Show, hasColours: Bool) throws -> Bool {
-    var player = Player(show, speed: options.speed ?? .usual, hasColours: hasColours)
+    var player = Player(show, at: Pace(speed: options.speed ?? .usual), hasColours: hasColours)
     switch try player.play() {
     case .closed: throw Problem.environment("the terminal is closed")
     case .signal(let number):
@@ -113,9 +114,9 @@ struct Performance {
       """
 
       \(violation.property.name) (\(violation.property.section)) is broken.
-      \(violation.property.meaning)
+      \(violation.property.meaning.wrapped(to: terminal.reportColumns))
 
-      \(violation.explanation)
+      \(violation.explanation.wrapped(to: terminal.reportColumns))
 
       Replay the run: \(options.command)
       """)

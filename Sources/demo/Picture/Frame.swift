@@ -1,16 +1,8 @@
 import Console
 import ServerTable
 import Simulator
+import TerminalPlayer
 import Vocabulary
-
-/// The size of a terminal.
-struct Size: Hashable, Sendable {
-  var columns: Int
-  var lines: Int
-
-  /// The size that a picture is made for. A larger terminal shows more, on a smaller one the picture is cut off.
-  static let least = Size(columns: 80, lines: 24)
-}
 
 /// A still picture of a show, from top to bottom: the time, the scene, the servers, the clients, the messages in
 /// flight, the latest notes, and what the keys do.
@@ -115,13 +107,7 @@ struct Frame {
       ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("+-", "pace"), ("s", "next"), (digits, "crash"),
       ("c", stage.isCut ? "heal" : "cut"), ("w", "halt"), ("p", call), ("q", "end"),
     ]
-    var line = Line()
-    for (key, meaning) in pairs {
-      line.add(line.width == 0 ? " " : "  ")
-      line.add(key, .strong)
-      line.add(" " + meaning, .faint)
-    }
-    return line
+    return Line(keys: pairs)
   }
 }
 

@@ -2,6 +2,7 @@ import Checkers
 import Console
 import Foundation
 import ServerTable
+import TerminalPlayer
 
 /// Plays a show as lines of text, one for each note: for files, pipes, and terminals that cannot draw.
 struct PlainPlayer {

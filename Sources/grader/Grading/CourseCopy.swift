@@ -6,7 +6,8 @@ struct CourseCopy: Sendable {
   /// The modules that the suites use, besides the lessons.
   private static let surroundings = [
     "Sources/Vocabulary", "Sources/Bytes", "Sources/Holes", "Sources/Simulator", "Sources/Linearizability",
-    "Sources/Checkers", "Sources/Playground", "Sources/ServerTable", "Sources/StoreHistory", "Sources/Wire",
+    "Sources/Checkers", "Sources/Playground", "Sources/ServerTable", "Sources/TerminalPlayer", "Sources/StoreHistory",
+    "Sources/Wire",
     "Sources/ServerHost", "Sources/RemoteServer", "Sources/Console", "Tests/LabSuite",
   ]
 

@@ -1,5 +1,6 @@
 import Console
 import Course
+import Foundation
 
 /// `lab replay`: plays one run of one test again, and prints everything that happens in it.
 struct ReplayCommand: Command {
@@ -81,8 +82,15 @@ struct ReplayCommand: Command {
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
+    var modes = termios()
+    let isTerminal = tcgetattr(STDOUT_FILENO, &modes) == 0
     let ending = try runner.open(SuiteRunner.Choice(only: test, run: run), isFailing: replay.breaksRule)
     if ending != .exited(0) {
+      if isTerminal {
+        // The player had no time to give back the keyboard, the cursor and the screen.
+        tcsetattr(STDOUT_FILENO, TCSAFLUSH, &modes)
+        try context.terminal.write("\u{1B}[?25h\u{1B}[?1047l")
+      }
       try context.terminal.say("\n\nThe code under test trapped, or did not come to an end. \(replay.verdict)")
     }
     return replay.passed
@@ -155,7 +163,7 @@ extension ReplayCommand {
       --mine           builds your own files of the earlier lessons, too, as `swift run lab test N --mine` does
       --reference      plays it with the solution in Sources/
       --compare        plays it with the solution, too: the page shows both, and where they differ first
-      --play           opens the run, one event at a time. After any of them you can take over: crash a server, cut
+      --play           opens the run in the demo's player. After any event you can take over: crash a server, cut
                        links, have the leader stand still, propose a command; and go back to try another way
       --format json    prints one JSON document
 

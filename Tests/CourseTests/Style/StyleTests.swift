@@ -148,8 +148,9 @@ private enum Layers {
       "StoreHistory": ["KeyValue", "Linearizability"],
       "demo": [
         "LessonPlaygrounds", "KeyValue", "StoreHistory", "ServerTable", "Checkers", "Linearizability", "Simulator",
-        "Vocabulary", "Console", "Foundation", "Synchronization", "Glibc", "Musl", "Darwin",
+        "TerminalPlayer", "Vocabulary", "Console", "Foundation", "Synchronization", "Glibc", "Musl", "Darwin",
       ],
+      "TerminalPlayer": ["ServerTable", "Console", "Synchronization", "Glibc", "Musl", "Darwin"],
       "ServerTable": ["Checkers", "Simulator", "Vocabulary", "Console"],
       "history": ["Linearizability", "Course", "Console", "Foundation"],
       "Topologies": ["LogReplication", "Simulator", "Vocabulary"],

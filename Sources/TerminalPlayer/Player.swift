@@ -1,12 +1,8 @@
-import Checkers
-import Simulator
-import Vocabulary
-
 /// Plays a show on a terminal with a keyboard.
-struct Player {
+package struct Player<Show: Playable> {
   /// How the show ended.
-  enum Ending: Equatable {
-    /// The last scene has ended, or the user pressed the key for the end.
+  package enum Ending: Equatable {
+    /// The show is over, or the user pressed the key for the end.
     case over
     /// The terminal is gone.
     case closed
@@ -14,8 +10,8 @@ struct Player {
     case signal(Int32)
   }
 
-  private(set) var show: Show
-  private(set) var pace: Pace
+  package private(set) var show: Show
+  package private(set) var pace: Pace
   private var parser = KeyParser()
   private var screen: Screen
   private var hasEnded = false
@@ -24,19 +20,19 @@ struct Player {
   private let start: ContinuousClock.Instant
 
   /// How long a picture is shown at least: there are at most thirty in a second.
-  private static let frameTime = Duration.milliseconds(34)
+  private static var frameTime: Duration { .milliseconds(34) }
 
-  init(_ show: Show, speed: Speed, hasColours: Bool) {
+  package init(_ show: Show, at pace: Pace, hasColours: Bool) {
     self.show = show
-    pace = Pace(speed: speed)
+    self.pace = pace
     screen = Screen(hasColours: hasColours)
     start = clock.now
   }
 
   /// Plays, and restores the terminal.
   ///
-  /// - Throws: `Violation`, if an invariant is broken.
-  mutating func play() throws -> Ending {
+  /// - Throws: what the show throws.
+  package mutating func play() throws -> Ending {
     Signals.note()
     defer { Signals.release() }
     guard terminal.take() else { return .closed }
@@ -52,14 +48,14 @@ struct Player {
   /// Shows the present picture. False if the terminal is gone.
   private mutating func draw() -> Bool {
     let size = terminal.size
-    let text = screen.update(to: Frame(of: show, at: pace, in: size).lines, in: size)
+    let text = screen.update(to: show.picture(at: pace, in: size), in: size)
     return text.isEmpty || RawTerminal.show(text)
   }
 
   /// Waits for keys, and handles them. False if the terminal is gone.
   private mutating func listen(until end: ContinuousClock.Instant) throws -> Bool {
     while !hasEnded, clock.now < end {
-      switch terminal.read(within: Int((end - clock.now).inMilliseconds) + 1) {
+      switch terminal.read(within: Int((end - clock.now) / .milliseconds(1)) + 1) {
       case .closed: return false
       case .bytes(let bytes): for key in parser.parse(bytes) { try press(key) }
       case .nothing: return true
@@ -72,19 +68,13 @@ struct Player {
   mutating func press(_ key: Key) throws {
     switch key {
     case .pause: pace.isPaused.toggle()
-    case .step:
+    case .step, .back:
       pace.isPaused = true
-      try show.step()
+      try show.press(key)
     case .faster: pace.speed = pace.speed.faster
     case .slower: pace.speed = pace.speed.slower
-    case .nextScene: try show.skip()
     case .end: hasEnded = true
-    // The story goes on if there is no such server.
-    case .server(let number) where !show.stage.shown.contains(ServerID(number)): break
-    case .server(let number): try show.improvise { try $0.toggle(ServerID(number)) }
-    case .cut: try show.improvise { $0.toggleCut() }
-    case .stall: try show.improvise { $0.stallLeader() }
-    case .propose: try show.improvise { try $0.propose() }
+    case .nextScene, .server, .cut, .stall, .propose, .orders: try show.press(key)
     }
   }
 

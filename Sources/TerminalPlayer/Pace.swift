@@ -1,11 +1,11 @@
 /// How fast simulated time passes in relation to real time: twice as fast, or, at a tenth, ten times as slowly.
-struct Speed: Hashable, Sendable {
+package struct Speed: Hashable, Sendable {
   /// Seconds of simulated time in a second.
-  let factor: Double
+  package let factor: Double
 
   /// Slow enough to see a message in flight, and a story in a minute.
-  static let usual = Speed(factor: 0.1)
-  static let allowed = 0.0001...1000.0
+  package static let usual = Speed(factor: 0.1)
+  package static let allowed = 0.0001...1000.0
 
   /// The speeds that the keys `+` and `-` choose from.
   private static let steps = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10]
@@ -17,7 +17,7 @@ struct Speed: Hashable, Sendable {
 
 extension Speed {
   /// The speed that is written `2`, `0.1`, or `1/10`; nil if it is none.
-  init?(parsing text: String) {
+  package init?(parsing text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Double($0) }
     guard let first = parts[0], parts.count <= 2, let second = parts.count == 2 ? parts[1] : 1, second > 0 else {
       return nil
@@ -29,7 +29,7 @@ extension Speed {
 
 extension Speed: CustomStringConvertible {
   /// A fraction where time passes more slowly, and a multiple where it passes faster.
-  var description: String {
+  package var description: String {
     let whole = (factor < 1 ? 1 / factor : factor).rounded()
     guard abs((factor < 1 ? 1 / factor : factor) - whole) < 0.005 * whole else {
       return "\((factor * 1000).rounded() / 1000)"
@@ -39,21 +39,21 @@ extension Speed: CustomStringConvertible {
 }
 
 /// Turns readings of a clock into simulated time.
-struct Pace: Hashable, Sendable {
-  var speed = Speed.usual
-  var isPaused = false
+package struct Pace: Hashable, Sendable {
+  package var speed = Speed.usual
+  package var isPaused = false
   private var lastReading: Duration?
 
   /// A longer time between two readings than this means that the program was stopped. It does not count.
   static let longestGap = Duration.milliseconds(200)
 
-  init(speed: Speed = .usual, isPaused: Bool = false) {
+  package init(speed: Speed = .usual, isPaused: Bool = false) {
     self.speed = speed
     self.isPaused = isPaused
   }
 
   /// How much simulated time is to pass since the last reading of the clock.
-  mutating func advance(to reading: Duration) -> Duration {
+  package mutating func advance(to reading: Duration) -> Duration {
     defer { lastReading = reading }
     guard let lastReading, !isPaused, reading > lastReading else { return .zero }
     return min(reading - lastReading, Self.longestGap) * speed.factor

@@ -1,5 +1,14 @@
 import ServerTable
 
+/// The size of a terminal.
+package struct Size: Hashable, Sendable {
+  package var columns: Int
+  package var lines: Int
+
+  /// The size that a picture is made for. A larger terminal shows more, on a smaller one the picture is cut off.
+  package static let least = Size(columns: 80, lines: 24)
+}
+
 /// The picture on a terminal's screen, and what has to be sent to replace it by another one: the lines that differ, in
 /// one piece, so that nothing flickers and little is sent.
 struct Screen {

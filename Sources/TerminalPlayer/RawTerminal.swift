@@ -10,7 +10,7 @@ import Console
 
 /// The terminal of this program: keys come one by one, and a picture takes the place of what was on the screen, until
 /// it is restored.
-final class RawTerminal {
+package final class RawTerminal {
   /// What there was to read.
   enum Input {
     case bytes([UInt8])
@@ -27,7 +27,7 @@ final class RawTerminal {
   private static let leaveScreen = "\u{1B}[?25h\u{1B}[?1049l"
 
   /// Whether there is a screen and a keyboard.
-  static var isThere: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
+  package static var isThere: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
 
   deinit { restore() }
 

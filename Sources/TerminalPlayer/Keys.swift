@@ -1,5 +1,5 @@
 /// What a user can do while a story plays.
-enum Key: Hashable, Sendable {
+package enum Key: Hashable, Sendable {
   case pause, step, faster, slower, nextScene, end
   /// Crashes a server, or starts it.
   case server(Int)
@@ -8,6 +8,10 @@ enum Key: Hashable, Sendable {
   /// Has the leader stand still.
   case stall
   case propose
+  /// Goes back by one event, in a run that can be played again.
+  case back
+  /// Goes on with orders that are typed, in such a run.
+  case orders
 }
 
 /// Makes keys of the bytes that a terminal sends. An arrow is three bytes, which may come in several pieces.
@@ -31,7 +35,7 @@ struct KeyParser: Hashable, Sendable {
     case (.escape, UInt8(ascii: "[")), (.escape, UInt8(ascii: "O")): state = .sequence
     case (.sequence, 0x40...0x7E):
       state = .text
-      return byte == UInt8(ascii: "C") ? .step : nil
+      return byte == UInt8(ascii: "C") ? .step : byte == UInt8(ascii: "D") ? .back : nil
     case (.sequence, _): break
     case (.text, _), (.escape, _):
       state = .text
@@ -44,6 +48,8 @@ struct KeyParser: Hashable, Sendable {
     switch byte {
     case UInt8(ascii: " "): .pause
     case UInt8(ascii: "n"): .step
+    case UInt8(ascii: "b"): .back
+    case UInt8(ascii: ":"): .orders
     case UInt8(ascii: "+"), UInt8(ascii: "="): .faster
     case UInt8(ascii: "-"): .slower
     case UInt8(ascii: "s"): .nextScene

@@ -10,7 +10,7 @@ import Synchronization
 
 /// The signals that would end the program, or stop it, while the terminal is not as it was found. They are only noted:
 /// the player looks for them several times a second, and restores the terminal first.
-enum Signals {
+package enum Signals {
   private static let caught = Atomic<Int32>(0)
   private static let noted = [SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGTSTP]
 
@@ -35,7 +35,7 @@ enum Signals {
   }
 
   /// Does to this program what a signal would have done.
-  static func obey(_ number: Int32) {
+  package static func obey(_ number: Int32) {
     signal(number, SIG_DFL)
     raise(number)
   }
