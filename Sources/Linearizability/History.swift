@@ -48,7 +48,7 @@ public struct History<Model: SequentialModel>: Sendable {
   }
 
   /// The operations that may have taken effect.
-  var effective: [Operation] {
+  public var effective: [Operation] {
     withdrawn.isEmpty ? operations : operations.indices.filter { !withdrawn.contains($0) }.map { operations[$0] }
   }
 }

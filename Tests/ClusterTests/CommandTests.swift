@@ -63,6 +63,6 @@ struct CommandTests {
       Endurance.growth(in: [[use(9, 9), use(100, 9)], [use(9, 9), use(200, 9)]])
         == "S2 needs more and more memory: 100 MB, and then 200 MB")
     #expect(
-      Endurance.growth(in: [[use(9, 9)], [use(9, 10)]]) == "S1 has more and more open files: 9, and then 10")
+      Endurance.growth(in: [[use(9, 9)], [use(9, 12)]]) == "S1 has more and more open files: 9, and then 12")
   }
 }

@@ -67,7 +67,8 @@ struct Bench {
     return try BenchLoad(of: clients, sending: commands, exchange, to: leader).run(for: duration)
   }
 
-  /// How long the disk takes for what a server writes for a command, while so many of them use it.
+  /// How long the disk takes to append as many bytes as a command has in a journal, while so many threads do so. Most
+  /// syncs of a server are faster: they leave the size of the file alone.
   private static func medianSync(by count: Int, in folder: URL) throws -> Duration {
     let results = Mutex<[Result<[Duration], any Error>]>([])
     let group = DispatchGroup()
@@ -83,7 +84,7 @@ struct Bench {
   }
 
   private static func syncs(in folder: String) throws -> [Duration] {
-    // A server appends. To write over the bytes of an earlier turn is faster.
+    // To write over the bytes of an earlier turn is faster.
     defer { try? FileManager.default.removeItem(atPath: folder) }
     do {
       var disk = try FileDisk(folder: folder)

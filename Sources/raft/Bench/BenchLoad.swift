@@ -46,13 +46,14 @@ struct BenchLoad {
     let start = Moment.now
     var began = Array(repeating: start, count: connections.count)
     var waits: [Duration] = []
-    while Moment.now < start + (waits.isEmpty ? Self.patience : duration) {
+    var end: Moment { start + (waits.isEmpty ? Self.patience : duration) }
+    while Moment.now < end {
       var sockets = WatchedSockets()
       for connection in connections {
         connection.flush()
         sockets.add(connection.socket, toWrite: connection.backlog > 0)
       }
-      sockets.wait(until: start + duration)
+      sockets.wait(until: end)
       let now = Moment.now
       for (place, connection) in connections.enumerated() where sockets.isReadable(connection.socket) {
         connection.receive(limit: 1 << 20)

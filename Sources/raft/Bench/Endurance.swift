@@ -46,6 +46,8 @@ struct Endurance {
 
   /// Between two snapshots the log grows by so much. That is no leak.
   private static let log = NodePlan.settings.snapshots.interval ?? 0
+  /// While a snapshot is taken, so many more files are open.
+  private static let snapshotFiles = 2
 
   /// What has grown in the second half, in words; nil if nothing has.
   static func growth(in uses: [[Use]]) -> String? {
@@ -54,7 +56,7 @@ struct Endurance {
       if after.memory > before.memory + before.memory / 10 + log {
         return "S\(place + 1) needs more and more memory: \(before.memory >> 20) MB, and then \(after.memory >> 20) MB"
       }
-      if after.descriptors > before.descriptors {
+      if after.descriptors > before.descriptors + snapshotFiles {
         return "S\(place + 1) has more and more open files: \(before.descriptors), and then \(after.descriptors)"
       }
     }

@@ -80,7 +80,7 @@ struct Trial {
     let history = try load.takeHistory(within: Self.patience)
     try keep(history)
     terminal.endProgress()
-    let calls = counted(history.operations.count, "call")
+    let calls = counted(history.effective.count, "call")
     switch LinearizabilityChecker(KeyValueModel(), bounds: Self.bounds).check(history) {
     case .linearizable:
       try terminal.say("\(round) of \(rounds) rounds: \(calls) since the last line, linearizable")
@@ -95,7 +95,7 @@ struct Trial {
 
   /// Writes a history down before it is judged: that can take long, and the calls are worth more than the verdict.
   private func keep(_ history: History<KeyValueModel>) throws {
-    let lines = history.operations.map { call in
+    let lines = history.effective.map { call in
       let (response, output) = (call.response.map { "\($0)" } ?? "", call.output.map { "\($0)" } ?? "no result")
       return "\(call.invocation)-\(response) client \(call.client): \(call.input), \(output)\n"
     }

@@ -11,6 +11,8 @@ final class TrialClient {
   private var connection: Connection?
   /// The call that is under way: its place in the history, and what it calls for.
   private var open: (operation: Int, input: KeyValueModel.Input)?
+  /// Whether the system has taken all bytes of that call.
+  private var isSent = false
   /// The client's number in the history. After a call without a result it is another one: that call may still be
   /// executed.
   private var number: Int
@@ -36,22 +38,25 @@ final class TrialClient {
     }
     open = (history.call(operation.input, by: number), operation.input)
     connection?.send(Array("\(operation.command)\r\n".utf8))
-    connection?.flush()
+    isSent = false
+    flush()
+  }
+
+  private func flush() {
+    guard let connection else { return }
+    connection.flush()
+    if connection.isOpen, connection.backlog == 0 { isSent = true }
   }
 
   /// Reads the reply, if it has arrived.
   func advance(in history: inout History<KeyValueModel>) throws(ClusterFailure) {
-    guard let connection, let open else { return }
-    connection.flush()
+    guard let open else { return }
+    guard let connection else { return withdraw(from: &history) }
+    flush()
     connection.receive(limit: 1 << 20)
     if let reply = Self.takeReply(connection) {
       if reply.hasPrefix("-UNKNOWN") { return loseSight() }
-      if reply == "-ERR \(StoreFailure.noLeader)" {
-        // There was no leader for some seconds. The call was not executed, and will not be.
-        history.withdraw(open.operation)
-        self.open = nil
-        return
-      }
+      if reply == "-ERR \(StoreFailure.noLeader)" { return withdraw(from: &history) }
       guard let output = Self.output(reply, for: open.input) else {
         throw ClusterFailure("a server replies \"\(reply)\" to \(open.input)")
       }
@@ -59,8 +64,14 @@ final class TrialClient {
       self.open = nil
       completed += 1
     } else if !connection.isOpen {
-      loseSight()
+      if isSent { loseSight() } else { withdraw(from: &history) }
     }
+  }
+
+  /// Forgets a call that was not executed, and will not be. As one without a result it could explain a lost write.
+  private func withdraw(from history: inout History<KeyValueModel>) {
+    if let open { history.withdraw(open.operation) }
+    open = nil
   }
 
   /// Gives a call up. It may have been executed, or may be later.
