@@ -72,6 +72,13 @@ public struct FileDisk: Disk, Sendable {
   /// To free a large file takes the system long, and the thread that lets go of it last has to wait.
   package func hold(_ name: String) throws(DiskFailure) -> HeldFile { HeldFile(file: try place.open(name, O_RDONLY)) }
 
+  /// The same folder, for another thread. That one does not keep the files open that this value has open.
+  package var forAnotherThread: FileDisk {
+    var copy = self
+    copy.opened = []
+    return copy
+  }
+
   /// Makes a change.
   public mutating func perform(_ write: DiskWrite) throws(DiskFailure) {
     try unlessFailed { disk throws(DiskFailure) in

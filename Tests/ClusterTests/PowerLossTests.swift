@@ -35,6 +35,22 @@ struct PowerLossTests {
     #expect(call > 60, "the script makes few calls")
   }
 
+  @Test("the commands of a hundred groups take a few syncs together, and outlive a power failure")
+  func sharedSyncs() throws {
+    var plan = try SingleServer.plan(of: [1])
+    plan.groups = 100
+    let system = SimulatedSystem(longestPart: 1 << 16)
+    do {
+      let server = try SingleServer(on: system, plan)
+      _ = try server.replies(to: "INCR n")
+      let before = system.callsMade.count
+      _ = try server.replies(to: "INCR n")
+      #expect((1...10).contains(system.callsMade.dropFirst(before).count { $0 == "sync" }))
+    }
+    system.crash()
+    #expect(try Set(SingleServer(on: system, plan).replies(to: "GET n")) == ["2"])
+  }
+
   private static let long = String(repeating: "x", count: 500)
 
   /// Counts in both groups, until the system fails, and returns how far the clients have got.

@@ -82,7 +82,7 @@ struct StrainTests {
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
   }
 
-  @Test("a hundred groups share the ports, the thread and the syncs of three processes")
+  @Test("a hundred groups share the ports and the thread of three processes")
   func groups() throws {
     let cluster = try TestCluster(of: 3, groups: 100)
     func leaders(by id: ServerID) -> [ServerID?] {

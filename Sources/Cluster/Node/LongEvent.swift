@@ -48,7 +48,7 @@ final class LongEvent<Server: ProcessServer>: Sendable {
   ) -> LongEvent {
     let journal = try? disk.hold(DiskWrite.remove(Journal.file).inFiles(of: group).file)
     let longEvent = LongEvent(event, queue, replaced: (server, journal))
-    queue.async {
+    queue.async { [disk = disk.forAnotherThread] in
       giveWay()
       var disk = disk
       let outcome =

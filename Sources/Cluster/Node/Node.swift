@@ -25,6 +25,7 @@ public final class Node<Server: ProcessServer> {
   /// The server of each group, at the place that is its group's number.
   var servers: [HostedServer<Server>] = []
   private var disk: FileDisk
+  private var shared = SharedJournal()
   let network: NodeNetwork
   let clients: RedisClients
   private var names: ClientNames
@@ -51,10 +52,11 @@ public final class Node<Server: ProcessServer> {
       disk = try FileDisk(folder: plan.folder, calls: plan.calls)
       log("\(plan.id) has locked its folder")
       log("\(plan.id) reads \(plan.folder)")
-      let files = try disk.files()
+      var files = try disk.files()
       let owner = try FolderOwner(of: &disk, files, for: plan)
       log("\(plan.id) of the cluster \(plan.cluster) is the owner of \(files.isEmpty ? "a new" : "that") folder")
       (incarnation, others) = (owner.incarnation, FolderOwner.others(in: files))
+      files = try SharedJournal.recover(files, on: &disk)
       for group in 0..<plan.groups { servers.append(try Self.boot(group, plan, files)) }
       for line in servers.beginning(inNewFolder: files.isEmpty) { log("\(plan.id) \(line)") }
     } catch {
@@ -234,16 +236,17 @@ public final class Node<Server: ProcessServer> {
   private func writeTogether(
     _ rests: inout [(group: GroupID, effects: ArraySlice<Effect>)]
   ) throws(DiskFailure) {
-    var isWritten = false
+    var round: [(write: DiskWrite, of: GroupID)] = []
     for place in rests.indices {
-      guard rests[place].effects.count >= 2, case .write(let write) = rests[place].effects[0],
+      guard rests[place].effects.count >= 2, case .write(let write) = rests[place].effects[0], case .bytes = write,
         case .sync = rests[place].effects[1]
       else { continue }
-      try disk.perform(write.fillingSector.inFiles(of: rests[place].group))
+      round.append((write, of: rests[place].group))
       rests[place].effects.removeFirst(2)
-      isWritten = true
     }
-    if isWritten { try sync() }
+    guard !round.isEmpty else { return }
+    try shared.write(round, on: &disk)
+    try sync()
   }
 
   private func sync() throws(DiskFailure) {
@@ -253,7 +256,9 @@ public final class Node<Server: ProcessServer> {
 
   private func perform(_ effect: Effect, of group: GroupID) throws(DiskFailure) {
     switch effect {
-    case .write(let write): try disk.perform(write.inFiles(of: group))
+    case .write(let write):
+      try shared.checkpoint(on: &disk)
+      try disk.perform(write.inFiles(of: group))
     case .sync: try sync()
     case .send(.installSnapshot(let chunk), let receiver): snapshotPace.add(chunk, of: group, to: receiver)
     case .send(let message, let receiver): network.send(.message(message, in: group), to: receiver)

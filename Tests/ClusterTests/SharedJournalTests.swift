@@ -1,0 +1,53 @@
+import FileDisk
+import Persistence
+import SimulatedSystem
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+@Suite("How a process writes the journals of its servers")
+struct SharedJournalTests {
+  private var disk: FileDisk
+  private var shared = SharedJournal()
+
+  init() throws { disk = try FileDisk(folder: "server", calls: SimulatedSystem(longestPart: 1 << 24).calls) }
+
+  private mutating func append(_ count: Int, at offset: Int, by groups: GroupID...) throws {
+    let write = DiskWrite.bytes(Array(repeating: 7, count: count), of: Journal.file, at: offset)
+    try shared.write(groups.map { (write, of: $0) }, on: &disk)
+    try disk.sync()
+  }
+
+  @Test(
+    "a short append of a single server fills its last sector, and no further one",
+    arguments: [(100, 0, 512), (12, 500, 512), (13, 500, 1024), (600, 0, 600)])
+  mutating func sectors(count: Int, offset: Int, size: Int) throws {
+    try append(count, at: offset, by: 0)
+    #expect(try disk.files().mapValues(\.count) == [Journal.file: size])
+  }
+
+  @Test("a server's append does not overtake an earlier one that it has shared with others")
+  mutating func order() throws {
+    try append(3, at: 0, by: 0, 1)
+    try append(2, at: 3, by: 1)
+    #expect(try Array(disk.files().keys) == [SharedJournal.file])
+    #expect(try SharedJournal.recover(disk.files(), on: &disk).mapValues(\.count) == ["journal": 3, "1-journal": 5])
+  }
+
+  @Test("the shared file does not grow without end")
+  mutating func checkpoints() throws {
+    try append(1 << 21, at: 0, by: 0, 1)
+    try append(1, at: 1 << 21, by: 0, 1)
+    #expect(try disk.files().mapValues(\.count) == ["journal": 1 << 21, "1-journal": 1 << 21, "shared": 512])
+  }
+
+  @Test("a damaged shared file is refused by its name, and stays")
+  mutating func damage() throws {
+    try append(3, at: 0, by: 0, 1)
+    try disk.perform(.bytes([99], of: SharedJournal.file, at: 30))
+    let failure = #expect(throws: DiskFailure.self) { try SharedJournal.recover(disk.files(), on: &disk) }
+    #expect(failure?.description.contains("The file \"shared\" is damaged at byte 8") == true)
+    #expect(try Array(disk.files().keys) == [SharedJournal.file])
+  }
+}
