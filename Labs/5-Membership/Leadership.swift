@@ -33,6 +33,12 @@ public struct Leadership: Hashable, Sendable {
     updateFollowers(history, log)
   }
 
+  /// The servers that receive the log: all members, the new servers that catch up, and for a while the removed servers.
+  /// The log tells these of their removal; otherwise they would start elections (§6).
+  public func recipients(_ history: ConfigurationHistory) -> ServerSet {
+    return hole("5.9", history.current.members.subtracting([leader]))
+  }
+
   // MARK: The change under way
 
   /// Why a membership change is refused now, or nil. If there are several reasons, the first one counts: it is too
@@ -41,7 +47,7 @@ public struct Leadership: Hashable, Sendable {
   public func refusal(
     of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
   ) -> ChangeAnswer.Refusal? {
-    return hole("5.9", .tooEarly)
+    return hole("5.10", .tooEarly)
   }
 
   /// Begins a change that is not refused. Its new servers catch up first: they receive the log from now on.
@@ -49,7 +55,7 @@ public struct Leadership: Hashable, Sendable {
   /// A server that is added again is a new server: what is known of its log is forgotten, because it may have lost its
   /// disk since it was removed.
   public mutating func begin(_ change: MembershipChange, _ history: ConfigurationHistory, _ log: Log) {
-    hole("5.10")
+    hole("5.11")
   }
 
   /// The next step of the change, or nil if there is none, or not yet.
@@ -58,7 +64,7 @@ public struct Leadership: Hashable, Sendable {
   /// servers are added and removed. If they have not, the change is given up. Everything else follows from the log
   /// (`ConfigurationHistory.nextStep`); before a leader steps down it announces that the change is made.
   public func nextStep(_ history: ConfigurationHistory, _ log: Log) -> ChangeStep? {
-    return hole("5.11", nil)
+    return hole("5.12", nil)
   }
 
   private func firstConfiguration(after current: Configuration) -> Configuration {
@@ -82,12 +88,6 @@ public struct Leadership: Hashable, Sendable {
   }
 
   // MARK: Followers
-
-  /// The servers that receive the log: all members, the new servers that catch up, and for a while the removed servers.
-  /// The log tells these of their removal; otherwise they would start elections (§6).
-  public func recipients(_ history: ConfigurationHistory) -> ServerSet {
-    return hole("5.12", history.current.members.subtracting([leader]))
-  }
 
   /// Replicates to the servers that should receive the log now.
   private mutating func updateFollowers(_ history: ConfigurationHistory, _ log: Log) {

@@ -32,6 +32,17 @@ public struct Leadership: Hashable, Sendable {
     updateFollowers(history, log)
   }
 
+  /// The servers that receive the log: all members, the new servers that catch up, and for a while the removed servers.
+  /// The log tells these of their removal; otherwise they would start elections (§6).
+  public func recipients(_ history: ConfigurationHistory) -> ServerSet {
+    // hole 5.9: return history.current.members.subtracting([leader])
+    var recipients = history.current.members
+    if let catchUp { recipients.formUnion(catchUp.learners) }
+    if removalPatience > 0 { recipients.formUnion(history.removed) }
+    return recipients.subtracting([leader])
+    // end of hole 5.9
+  }
+
   // MARK: The change under way
 
   /// Why a membership change is refused now, or nil. If there are several reasons, the first one counts: it is too
@@ -40,7 +51,7 @@ public struct Leadership: Hashable, Sendable {
   public func refusal(
     of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
   ) -> ChangeAnswer.Refusal? {
-    // hole 5.9: return .tooEarly
+    // hole 5.10: return .tooEarly
     let current = history.current
     guard log.hasCommitted(in: term) else { return .tooEarly }
     guard catchUp == nil, !current.isJoint, history.isCommitted(log) else { return .anotherChange }
@@ -54,7 +65,7 @@ public struct Leadership: Hashable, Sendable {
     guard target != current.voters else { return .unchanged }
     let isSingle = target.symmetricDifference(current.voters).count == 1
     return isSingle || settings.membership.method == .jointConsensus ? nil : .moreThanOne
-    // end of hole 5.9
+    // end of hole 5.10
   }
 
   /// Begins a change that is not refused. Its new servers catch up first: they receive the log from now on.
@@ -62,14 +73,14 @@ public struct Leadership: Hashable, Sendable {
   /// A server that is added again is a new server: what is known of its log is forgotten, because it may have lost its
   /// disk since it was removed.
   public mutating func begin(_ change: MembershipChange, _ history: ConfigurationHistory, _ log: Log) {
-    // hole 5.10
+    // hole 5.11
     let target = history.current.voters(after: change)
     let new = target.subtracting(history.current.voters)
     replication.setFollowers(replication.servers.subtracting(new), after: log.last)
     catchUp = CatchUp(of: new, for: target, upTo: log.last.index, settings: settings)
     isAwaited = true
     updateFollowers(history, log)
-    // end of hole 5.10
+    // end of hole 5.11
   }
 
   /// The next step of the change, or nil if there is none, or not yet.
@@ -78,7 +89,7 @@ public struct Leadership: Hashable, Sendable {
   /// servers are added and removed. If they have not, the change is given up. Everything else follows from the log
   /// (`ConfigurationHistory.nextStep`); before a leader steps down it announces that the change is made.
   public func nextStep(_ history: ConfigurationHistory, _ log: Log) -> ChangeStep? {
-    // hole 5.11: return nil
+    // hole 5.12: return nil
     switch catchUp?.verdict {
     case .failed(let servers): return .announce(.notCaughtUp(servers))
     case .ready: return .append(firstConfiguration(after: history.current))
@@ -88,7 +99,7 @@ public struct Leadership: Hashable, Sendable {
     if case .append = step { return step }
     let isDone = isAwaited && catchUp == nil && history.isCommitted(log)
     return isDone ? .announce(.done(history.current)) : step
-    // end of hole 5.11
+    // end of hole 5.12
   }
 
   private func firstConfiguration(after current: Configuration) -> Configuration {
@@ -112,17 +123,6 @@ public struct Leadership: Hashable, Sendable {
   }
 
   // MARK: Followers
-
-  /// The servers that receive the log: all members, the new servers that catch up, and for a while the removed servers.
-  /// The log tells these of their removal; otherwise they would start elections (§6).
-  public func recipients(_ history: ConfigurationHistory) -> ServerSet {
-    // hole 5.12: return history.current.members.subtracting([leader])
-    var recipients = history.current.members
-    if let catchUp { recipients.formUnion(catchUp.learners) }
-    if removalPatience > 0 { recipients.formUnion(history.removed) }
-    return recipients.subtracting([leader])
-    // end of hole 5.12
-  }
 
   /// Replicates to the servers that should receive the log now.
   private mutating func updateFollowers(_ history: ConfigurationHistory, _ log: Log) {
