@@ -128,7 +128,7 @@ extension CheckedCluster {
       until: { cluster in group.contains { cluster.status($0)?.isLeader == true } }, within: duration)
     try require(
       !isElected, .electionSafety,
-      "Expected: \(group) elect no leader, for they are no majority. They do: \(summary(of: group)).")
+      "Expected: \(group) elect no leader, for none can get the votes of a quorum. Got: \(summary(of: group)).")
   }
 
   /// The trace of the run so far, if one is kept.

@@ -14,7 +14,7 @@ extension LogRules {
     } else {
       let reason = isCurrent ? "does not hold \(request.previous), after which they stand" : "is in a newer term"
       try require(
-        change.isEmpty, .logMatching,
+        change.isEmpty, isCurrent ? .logMatching : .staleTerm,
         """
         \(step.server) receives \(count(request.entries.count)) of term \(request.term), and \(reason). Expected: its \
         log stays as it is. It changes from index \(change.kept + 1) on.
@@ -83,7 +83,7 @@ extension LogRules {
   ) throws(Violation) {
     let id = step.server
     try require(
-      request.term >= term, .termRule,
+      request.term >= term, .staleTerm,
       "\(id) is in term \(term). Expected: it refuses a leader of term \(request.term). It accepts it.")
     try require(
       isStored, .logMatching,

@@ -1,7 +1,8 @@
 extension Property {
   /// All rules that the suites check, in the order in which the lessons need them.
   public static let all: [Property] = [
-    .majority, .electionSafety, .oneVote, .monotonicTerms, .termRule, .currentTerm, .voteRule, .roles, .liveness,
+    .majority, .electionSafety, .oneVote, .monotonicTerms, .termRule, .staleTerm, .currentTerm, .voteRule, .roles,
+    .liveness,
     .stability, .electionTimer, .cost,
     .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .progress,
     .requestNumbers, .replication, .proposals,

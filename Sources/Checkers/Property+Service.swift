@@ -8,8 +8,8 @@ extension Property {
       that explains every result.
       """,
     advice: """
-      Which server gave this result, how could it know that its state was the latest, and had it executed each \
-      command once?
+      Which server gave this result? Was the command committed by then, was it executed once, and how could the server \
+      know that its state was the latest?
       """)
 
   /// A command is executed once.

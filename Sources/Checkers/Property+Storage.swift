@@ -4,8 +4,7 @@ extension Property {
   public static let persistBeforeReply = Property(
     "Persistent before responding", "Figure 2 (persistent state)",
     meaning: """
-      The term, the vote and the entries are written and synced before a message is sent that depends on them, and \
-      only when they have changed.
+      The term, the vote and the entries are written and synced before a message is sent that depends on them.
       """,
     advice: "Read the effects from the first to the last. What would be true if the server crashed after each of them?")
 
@@ -29,7 +28,8 @@ extension Property {
     "Log compaction", "§7, Figure 12",
     meaning: """
       A snapshot replaces the committed entries that the state machine had applied when it took the snapshot. The \
-      entries after them stay, and so does the configuration. The base of a log never goes back.
+      entries after them stay, and so does the configuration. The base of a log never goes back. A snapshot is due \
+      when the log has grown as much as the settings say.
       """,
     advice: """
       Up to which entry had the state machine applied the log, which entries does the snapshot replace, and what has \
@@ -44,15 +44,18 @@ extension Property {
       one leader, in order and each once. The complete snapshot replaces its log, unless the log holds the snapshot's \
       last entry.
       """,
-    advice:
-      "Compare the receiver's eight steps in Figure 13 with your code. Which chunk is this, and of which snapshot?")
+    advice: """
+      Which chunk is this, and of which snapshot? Figure 13 says what a leader puts into a chunk, and lists the \
+      receiver's eight steps.
+      """)
 
   /// When a leader sends its snapshot.
   public static let snapshotSending = Property(
     "When a snapshot is sent", "§7",
     meaning: """
       A leader sends its snapshot to a follower if, and only if, its log no longer holds the follower's next entry. \
-      Heartbeats and other transfers go on meanwhile. After the snapshot it sends entries again.
+      Heartbeats and other transfers go on meanwhile. After the snapshot it sends entries again. It keeps the entries \
+      that the follower needs then, for a while.
       """,
     advice: """
       Which followers lag, by nextIndex and by the base of the leader's log? To which is a snapshot being sent, and \

@@ -61,12 +61,17 @@ extension Property {
   public static let termRule = Property(
     "Newer terms are adopted", "§5.1, Figure 2 (All Servers)",
     meaning: """
-      A server that handles a message of a newer term, whatever the message, becomes a follower in this term. From \
-      then on it refuses requests of older terms.
+      A server that handles a request or a reply of a newer term becomes a follower in this term.
       """,
     advice: """
       Which way does this message take through the code, and where on it is its term compared with the server's own?
       """)
+
+  /// Requests of older terms are refused.
+  public static let staleTerm = Property(
+    "Older terms are refused", "§5.1, Figure 2 (Receiver implementation, 1)",
+    meaning: "A server refuses a request of an older term than its own, and replies with its own term.",
+    advice: "Is the request's term compared with the server's own before anything else is done with the request?")
 
   /// Messages carry their sender's current term.
   public static let currentTerm = Property(
@@ -135,5 +140,7 @@ extension Property {
   public static let coverage = Property(
     "Coverage", "no vacuous pass",
     meaning: "A scenario passes only if the events that it tests have occurred.",
-    advice: "If the servers behave as they should, the scenario itself is wrong.")
+    advice: """
+      Which rule of the lesson leads to such an event, and what keeps your servers from following it?
+      """)
 }

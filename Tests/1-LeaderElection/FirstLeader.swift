@@ -23,7 +23,9 @@ struct FirstLeader {
     lab.examine(servers: 1, covering: .electedLeader) { cluster in
       try cluster.awaitLeader(within: cluster.simulation.settings.election.timeout.upperBound)
       try require(
-        cluster.term(1) == 1, .stability, "The first election is in term 1, and S1 leads term \(cluster.term(1)).")
+        cluster.term(1) == 1, .stability,
+        "S1 is the only server: expected the leader of term 1, got that of term \(cluster.term(1)).",
+        advice: "How many elections does S1 start, and by how much does each raise the term?")
     }
   }
 
@@ -37,9 +39,12 @@ struct FirstLeader {
           """
           S1 starts an election of five servers. Expected: it requests the votes of S2, S3, S4, S5. It requests those \
           of \(receivers).
-          """)
+          """,
+          advice: "To which servers does a candidate send its RequestVote?")
         try require(
-          cluster.term(1) == term, .roles, "S1's election number \(term) is in term \(cluster.term(1)).")
+          cluster.term(1) == term, .roles,
+          "S1 starts election number \(term): expected term \(term), got \(cluster.term(1)).",
+          advice: "By how much does an election raise the term?")
       }
     }
   }
@@ -88,8 +93,8 @@ struct FirstLeader {
           """
           A heartbeat of this lesson has no entries, the origin as previous position, and commit index 0: \
           \(heartbeat).
-          """
-        )
+          """,
+          advice: "With which values is a heartbeat created?")
       }
       return
     }
@@ -119,8 +124,8 @@ struct FirstLeader {
       try require(cluster.leads(1), .liveness, "S1 has all votes, and does not lead.")
       let expected = 3 * (servers - 1)
       try require(
-        cluster.coverage[.message] == expected, .cost,
-        "An election of \(servers) servers takes \(expected) messages, not \(cluster.coverage[.message]).")
+        cluster.coverage[.message] == expected, cluster.coverage[.message] > expected ? .cost : .stability,
+        "An election of \(servers) servers: expected \(expected) messages, got \(cluster.coverage[.message]).")
     }
   }
 }

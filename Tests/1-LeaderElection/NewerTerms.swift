@@ -22,12 +22,20 @@ struct NewerTerms {
   private func expectReply(in step: Step, to kind: Message.Kind) throws {
     if kind == .requestVote {
       try require(
-        step.vote?.granted == true, .voteRule, "\(step.server) has not voted in the newer term, and refuses S3.")
+        step.vote?.granted == true, .voteRule,
+        "\(step.server) has not voted in the newer term. Expected: it grants S3 its vote. It \(step.verdict).")
     }
     if kind == .appendEntries {
       try require(
-        step.after?.role == .follower(of: 3) && step.answer?.outcome == .matched(through: 0), .roles,
+        step.after?.role == .follower(of: 3), .roles,
         "\(step.server) receives a heartbeat of S3, which leads the newer term, and does not follow it.")
+      try require(
+        step.answer?.outcome == .matched(through: 0), .roles,
+        """
+        \(step.server) follows S3: expected a reply that matches through 0, got \
+        \(step.answer?.outcome.description ?? "no reply").
+        """,
+        advice: "What does a server reply to a heartbeat of its leader?")
     }
   }
 
@@ -40,7 +48,10 @@ struct NewerTerms {
       try require(
         !cluster.leads(1) && cluster.term(1) == 5, .termRule,
         "S1 led term 1 and received \(kind.withArticle) of term 5: \(cluster.summary(of: [1])).")
-      try require(step.arms(.election), .liveness, "S1 stepped down, and its election timer does not run.")
+      try require(
+        step.arms(.election), .liveness,
+        "S1 stepped down, and its election timer does not run.",
+        advice: Property.electionTimer.advice)
       try expectReply(in: step, to: kind)
     }
   }
@@ -82,11 +93,11 @@ struct NewerTerms {
       for _ in 1...3 { try cluster.campaign(1) }
       let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
       try require(
-        cluster.role(1) == .candidate(votes: [1]), .roles,
+        cluster.role(1) == .candidate(votes: [1]), .staleTerm,
         "S1 was a candidate of term 3 and received a heartbeat of term 2: \(cluster.summary(of: [1])).")
       try require(
-        step.answer?.term == 3, .currentTerm,
-        "The reply to the former leader should have term 3, and has term \(step.answer?.term ?? 0).")
+        step.answer?.term == 3, step.answer == nil ? .staleTerm : .currentTerm,
+        "Expected a reply of term 3 to the former leader, got \(step.answer.map { "term \($0.term)" } ?? "no reply").")
     }
   }
 
@@ -116,10 +127,13 @@ struct NewerTerms {
         let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
         let step = try cluster.hand(.installSnapshot(chunk), from: 2, to: 1)
         try require(
-          step.sent.isEmpty && cluster.term(1) == max(2, term), .roles,
+          step.sent.isEmpty, .roles,
+          "S1 receives an InstallSnapshot, which this lesson ignores: expected no message, got \(step.sent.count).")
+        try require(
+          cluster.term(1) == max(2, term), term > 2 ? .termRule : .roles,
           """
-          S1 was in term 2 and receives an InstallSnapshot of term \(term): expected term \(max(2, term)) and no \
-          message, got term \(cluster.term(1)) and \(step.sent.count).
+          S1 was in term 2 and receives an InstallSnapshot of term \(term): expected term \(max(2, term)), got \
+          \(cluster.term(1)).
           """)
         try require(
           term > 2 || !step.arms(.election), .electionTimer,
@@ -129,12 +143,11 @@ struct NewerTerms {
       let before = server
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
+        let story = "S1 is a follower, and its \"\(timer)\" timer runs out"
+        try require(effects.isEmpty, .roles, "\(story): expected no effect, got \(effects.count).")
         try require(
-          effects.isEmpty && server.status == before.status && server.persistent == before.persistent, .roles,
-          """
-          S1 is a follower, and its \"\(timer)\" timer runs out: expected no change and no effect, got \
-          \(effects.count) effects.
-          """)
+          server.status == before.status && server.persistent == before.persistent, .roles,
+          "\(story). Expected: its state stays as it is. It changes.")
       }
     }
   }
@@ -145,11 +158,14 @@ struct NewerTerms {
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
         let step = try cluster.hand(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
         try require(
-          step.answer?.number == number, .roles,
+          step.answer != nil, .roles, "S1 receives an AppendEntries: expected a reply, got none.",
+          advice: "Every request has a reply. Does each way through the handler send one?")
+        try require(
+          step.answer?.number == number, .requestNumbers,
           """
           S1 replies to request number \(number): the reply should have that number, and has \
           \(step.answer.map { "\($0.number)" } ?? "none").
-          """, advice: Property.requestNumbers.advice)
+          """)
       }
     }
   }
@@ -170,7 +186,11 @@ struct NewerTerms {
       try cluster.run(for: .milliseconds(65))
       try require(
         !cluster.leads(old), .termRule,
-        "\(old) led an older term, sent heartbeats, received a reply of a newer term, and still leads.")
+        """
+        \(old) leads an older term, and has had a link to a server of a newer term for 65 ms. Expected: it has stepped \
+        down. It still leads.
+        """,
+        advice: "Does its heartbeat receive a reply with the newer term, and is the term of a reply adopted?")
     }
   }
 }

@@ -28,12 +28,16 @@ struct SplitVotes {
       cluster.dropAll()
       try cluster.campaign(2)
       try require(
-        cluster.role(2) == .candidate(votes: [2]), .roles, "S2's second election starts with its own vote only.")
+        cluster.role(2) == .candidate(votes: [2]), .roles,
+        """
+        S2 starts its second election. Expected: a candidate with its own vote only. Got: \(cluster.summary(of: [2])).
+        """)
       for voter: ServerID in [1, 3] {
         let reply = try cluster.deliver(.requestVote, from: 2, to: voter).vote
         try require(
-          reply?.granted == true, .liveness,
-          "\(voter) voted for itself in term 1. It has not voted in term 2, and refuses S2.")
+          reply?.granted == true, .voteRule,
+          "\(voter) voted for itself in term 1. It has not voted in term 2, and does not grant S2 its vote.",
+          advice: "What becomes of the vote when the term changes?")
       }
     }
   }

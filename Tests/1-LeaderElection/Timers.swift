@@ -20,7 +20,10 @@ struct Timers {
         let refused = try cluster.hand(cluster.request(of: term), from: candidate, to: 1)
         try require(
           !refused.arms(.election), .electionTimer,
-          "S1 refused \(candidate), and restarted its election timer: repeated requests keep it from an election.")
+          """
+          S1 voted for S2 in term 1, and \(candidate) requests its vote in term \(term). Expected: it refuses, and its \
+          election timer goes on. It \(refused.verdict), and the timer restarts.
+          """)
       }
     }
   }
@@ -52,7 +55,9 @@ struct Timers {
       try require(
         !old.arms(.election), .electionTimer,
         "S1 is in term 2, and a heartbeat of the leader of term 1 restarted its election timer.")
-      try require(old.answer?.outcome == .refused, .roles, "S1 is in term 2, and does not refuse the leader of term 1.")
+      try require(
+        old.answer?.outcome == .refused, .staleTerm,
+        "S1 is in term 2, and does not refuse the leader of term 1.")
       try require(
         old.answer?.term == 2, .currentTerm,
         "The refusal's term should be the follower's, 2, and is \(old.answer?.term ?? 0).")
@@ -101,7 +106,10 @@ struct Timers {
   func roles() {
     lab.examine(servers: 3, covering: .electedLeader) { cluster in
       let step = try cluster.campaign(1)
-      try require(step.arms(.election), .liveness, "S1 started an election, and its election timer does not run.")
+      try require(
+        step.arms(.election), .liveness,
+        "S1 started an election, and its election timer does not run.",
+        advice: Property.electionTimer.advice)
       try cluster.exchange(.requestVote, from: 1, to: 2)
       cluster.dropAll()
       try require(cluster.leads(1), .liveness, "S1 has a majority, and does not lead.")
@@ -111,7 +119,11 @@ struct Timers {
       try cluster.run(for: .seconds(2))
       try require(
         cluster.leads(1) && cluster.coverage[.election] == elections, .stability,
-        "A leader started an election: its election timer still runs.")
+        """
+        S1 led term 1, and received nothing for 2 seconds. Expected: it leads on, without an election. Got: \
+        \(cluster.summary(of: [1])).
+        """,
+        advice: "Which timers run while a server leads, and what does it do when they run out?")
     }
   }
 
@@ -148,7 +160,8 @@ struct Timers {
         """
         A heartbeat every \(milliseconds) ms, two followers and their replies: 10 seconds take \(expected) messages, \
         not \(sent).
-        """)
+        """,
+        advice: "When are heartbeats sent and replied to, and with which duration does their timer restart?")
     }
   }
 
@@ -161,7 +174,8 @@ struct Timers {
       try require(step.arms(.election), .electionTimer, "S1 was deposed, and its election timer does not run.")
       try require(
         cluster.simulation.world.deadline(of: .heartbeat, at: 1) == nil, .roles,
-        "S1 was deposed, and its heartbeat timer still runs.")
+        "S1 was deposed, and its heartbeat timer still runs.",
+        advice: "Every place that starts or stops the heartbeat timer.")
       cluster.isolate(1)
       let sent = cluster.coverage[.message]
       for id: ServerID in [2, 3] { try cluster.crash(id) }

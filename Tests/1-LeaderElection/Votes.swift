@@ -27,7 +27,9 @@ struct Votes {
       let request = try cluster.intercept(.requestVote, from: 1, to: 2)
       for _ in 1...3 {
         let reply = try cluster.deliver(request).vote
-        try require(reply?.granted == true, .voteRule, "S2 voted for S1, and refuses the same request again.")
+        try require(
+          reply?.granted == true, .voteRule,
+          "S1 is the only candidate. Expected: S2 grants its request each time that it arrives. It does not.")
         try cluster.deliver(.requestVoteReply, from: 2, to: 1)
       }
       try require(!cluster.leads(1), .electionSafety, "S1 leads five servers with the votes of S1 and S2.")
@@ -63,8 +65,9 @@ struct Votes {
       try require(cluster.leads(1), .liveness, "S1 has all votes, and does not lead.")
       let sent = cluster.coverage[.message]
       for reply in replies + replies { try cluster.deliver(reply) }
+      try require(cluster.leads(1), .roles, "Votes arrive after the election. Expected: S1 leads on. It does not.")
       try require(
-        cluster.leads(1) && cluster.coverage[.message] == sent, .cost,
+        cluster.coverage[.message] == sent, .cost,
         "Votes arrive after the election: expected no message, got \(cluster.coverage[.message] - sent).")
       // A heartbeat overtakes the one before it.
       let early = try cluster.intercept(.appendEntries, from: 1, to: 2)
@@ -120,14 +123,17 @@ struct Votes {
     lab.examine(servers: 3, absent: [2, 3], covering: .refusedVote) { cluster in
       try cluster.hand(cluster.heartbeat(of: 5), from: 2, to: 1)
       let reply = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
-      try require(reply?.granted == false, .voteRule, "S1 is in term 5, and does not refuse a candidate of term 3.")
+      try require(reply?.granted == false, .staleTerm, "S1 is in term 5, and does not refuse a candidate of term 3.")
       try require(
         reply?.term == 5, .currentTerm, "The refusal's term should be the voter's, 5, and is \(reply?.term ?? 0).")
       let next = try cluster.hand(cluster.request(of: 6), from: 3, to: 1).vote
-      try require(next?.granted == true && next?.term == 6, .voteRule, "S1 refuses the only candidate of term 6.")
+      try require(next?.granted == true, .voteRule, "S1 does not grant the only candidate of term 6 its vote.")
+      try require(
+        next?.term == 6, .currentTerm,
+        "S1 votes in term 6: expected a reply of term 6, got \(next?.term ?? 0).")
       let late = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
-        late?.granted == false, .voteRule,
+        late?.granted == false, .staleTerm,
         "S1 has voted for S3 in term 6, and receives S3's old request of term 3 again. Expected: a refusal.")
     }
   }
@@ -139,7 +145,9 @@ struct Votes {
         try cluster.campaign(1)
         cluster.dropAll()
         try require(
-          cluster.term(1) == round, .roles, "S1's election number \(round) is in term \(cluster.term(1)).")
+          cluster.term(1) == round, .roles,
+          "S1 starts election number \(round): expected term \(round), got \(cluster.term(1)).",
+          advice: "By how much does an election raise the term?")
       }
       try cluster.awaitLeader()
     }

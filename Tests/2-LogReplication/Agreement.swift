@@ -17,8 +17,8 @@ struct Agreement {
         """
         \(leader) was elected with an empty log: expected one no-op entry, got \
         \(cluster.log(leader).map { "\($0.content)" }).
-        """
-      )
+        """,
+        advice: "What does a server append when it becomes leader (§8)?")
       try cluster.awaitApplied(position, within: .seconds(1))
     }
   }
@@ -35,7 +35,9 @@ struct Agreement {
       let sent = cluster.inFlight(.appendEntries).filter { $0.sender == 1 }
       let receivers = sent.reduce(into: ServerSet()) { $0.insert($1.receiver) }
       try require(
-        receivers == others, .stability, "S1 was elected: expected a request to \(others), got one to \(receivers).")
+        receivers == others, receivers.contains(1) ? .cost : .stability,
+        "S1 was elected: expected a request to \(others), got one to \(receivers).",
+        advice: "Which servers are the followers of a new leader, and when does it first send to them?")
       for envelope in sent {
         guard case .appendEntries(let request) = envelope.message else { continue }
         try require(
@@ -104,7 +106,10 @@ struct Agreement {
       try require(!cluster.leads(1), .termRule, "S1 led term 1 and received a reply of term 9: it should step down.")
       try cluster.fire(.election, of: 1)
       try require(
-        cluster.leads(1) && cluster.terms(1) == [1, 1, 10] && cluster.commitIndex(1) == 3, .replication,
+        cluster.leads(1), .liveness,
+        "S1 is the only voter, and its election timer runs out. Expected: it leads. It does not.")
+      try require(
+        cluster.terms(1) == [1, 1, 10] && cluster.commitIndex(1) == 3, .replication,
         """
         S1 is the only voter and leads term 10: expected a log with the terms [1, 1, 10], all committed, got \
         \(cluster.terms(1)) with commit index \(cluster.commitIndex(1)).
@@ -118,11 +123,15 @@ struct Agreement {
       for story in ["a follower", "a candidate"] {
         let answer = try cluster.propose(command("early"), to: 1)
         try require(
-          answer == .refused(leader: nil) && cluster.log(1).isEmpty, .proposals,
+          answer == .refused(leader: nil), .proposals,
           """
           S1 is \(story), and knows no leader: it should refuse a command without naming one, and answers \
           "\(answer.map { "\($0)" } ?? "")".
           """)
+        try require(
+          cluster.log(1).isEmpty, .proposals,
+          "S1 is \(story), and refuses a command: expected no entry in its log, got \(cluster.log(1).count).",
+          advice: "Is the role checked before the command is appended?")
         try cluster.campaign(1)
       }
     }

@@ -76,13 +76,10 @@ struct Failures {
       let leader = try cluster.awaitLeader()
       let last = cluster.status(leader)?.last ?? .origin
       try cluster.awaitApplied(last, within: .seconds(1))
+      let commands = cluster.committed.count { if case .command = $0.content { true } else { false } }
       try require(
-        cluster.committed.count { if case .command = $0.content { true } else { false } } == 9, .durability,
-        """
-        Nine commands were committed before all servers crashed. After it \(cluster.committed.count) entries are \
-        committed, and not all nine commands are among them.
-        """
-      )
+        commands == 9, .durability,
+        "All servers crashed and restarted: expected 9 committed commands, got \(commands).")
     }
   }
 

@@ -31,19 +31,18 @@ struct Figures {
       cluster.drop(.requestVote)
       let conflicts = try cluster.converse(1, with: 2)
       try require(
-        cluster.log(2) == cluster.log(1), .logMatching,
+        cluster.log(2) == cluster.log(1), .replication,
         """
         No message is in flight any more: the log of follower (\(name)) should have the terms \(cluster.terms(1)), and \
         has \(cluster.terms(2)).
-        """
-      )
+        """)
       try require(
         conflicts <= 3, .cost,
         """
         Follower (\(name)) has at most two terms that the leader has not: expected at most 3 conflicts, got \
         \(conflicts).
-        """
-      )
+        """,
+        advice: "How far back does the hint of a conflict point, and how far does nextIndex move with it?")
     }
   }
 

@@ -25,7 +25,7 @@ struct LateReplies {
         """
       )
       try require(
-        cluster.commitIndex(1) == 2, .leaderCompleteness,
+        cluster.commitIndex(1) == 2, cluster.commitIndex(1) > 2 ? .leaderCompleteness : .replication,
         "S2 acknowledged index 2: expected commit index 2, got \(cluster.commitIndex(1)).")
     }
   }
@@ -42,12 +42,11 @@ struct LateReplies {
       }
       for reply in replies.reversed() + replies { try cluster.deliver(reply) }
       try require(
-        cluster.progress(of: 2, at: 1)?.matchIndex == 4 && cluster.commitIndex(1) == 4, .progress,
-        """
-        S2 acknowledged 4 entries: expected matchIndex and commit index 4, got \
-        \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \(cluster.commitIndex(1)).
-        """
-      )
+        cluster.progress(of: 2, at: 1)?.matchIndex == 4, .progress,
+        "S2 acknowledged 4 entries: expected matchIndex 4, got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).")
+      try require(
+        cluster.commitIndex(1) == 4, .replication,
+        "S2 acknowledged 4 entries: expected commit index 4, got \(cluster.commitIndex(1)).")
     }
   }
 
@@ -94,10 +93,10 @@ struct LateReplies {
       try require(
         cluster.progress(of: 2, at: 1) == before, .progress,
         """
-        S2 matches up to 4, and an old conflict arrives: expected nextIndex 5, got \
+        An old conflict of S2 arrives: expected matchIndex \(before?.matchIndex ?? 0) and nextIndex \
+        \(before?.nextIndex ?? 0) as before, got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
         \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
-        """
-      )
+        """)
     }
   }
 
@@ -130,7 +129,9 @@ struct LateReplies {
       try require(
         cluster.role(1) == .follower(of: nil) && cluster.term(1) == 9, .termRule,
         "S1 receives a refusal of term 9: \(cluster.summary(of: [1])).")
-      try require(step.receivers(of: .appendEntries).isEmpty, .roles, "S1 does not lead any more, and sends entries.")
+      try require(
+        step.receivers(of: .appendEntries).isEmpty, .roles,
+        "S1 does not lead any more, and sends an AppendEntries.")
     }
   }
 
@@ -141,12 +142,16 @@ struct LateReplies {
       let before = cluster.progress(of: 2, at: 1)
       let step = try cluster.hand(cluster.reply(.refused, of: 1), from: 2, to: 1)
       try require(
-        cluster.progress(of: 2, at: 1) == before && step.receivers(of: .appendEntries).isEmpty, .progress,
+        cluster.progress(of: 2, at: 1) == before, .progress,
         """
-        S2 refuses a request in S1's own term: expected no change and no message, got nextIndex \
-        \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0) and messages to \(step.receivers(of: .appendEntries)).
-        """
-      )
+        S2 refuses a request in S1's own term: expected matchIndex \(before?.matchIndex ?? 0) and nextIndex \
+        \(before?.nextIndex ?? 0) as before, got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
+        \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
+        """)
+      try require(
+        step.receivers(of: .appendEntries).isEmpty, .progress,
+        "S2 refuses a request in S1's own term: expected no request, got one to \(step.receivers(of: .appendEntries)).",
+        advice: "A refusal says nothing about the follower's log. Does it move nextIndex back all the same?")
     }
   }
 

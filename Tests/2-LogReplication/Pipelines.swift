@@ -26,16 +26,18 @@ struct Pipelines {
       let sent = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
         sent.count == width, sent.count < width ? .replication : .cost,
-        "Ten commands are proposed, the window is \(width): expected \(width) requests in flight, got \(sent.count).")
+        """
+        Ten commands are proposed: expected as many requests in flight as the window allows, \(width), got \
+        \(sent.count).
+        """)
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       let then = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
         then.count == width && then.reduce(0, +) == 9, .replication,
         """
-        The reply to the first request has arrived: expected 9 entries in \(width) requests in flight, got \
-        \(then.reduce(0, +)) in \(then.count).
-        """
-      )
+        The reply to the first request has arrived: expected 9 entries in flight, in \
+        \(width == 1 ? "1 request" : "\(width) requests"), got requests of \(then) entries.
+        """)
     }
   }
 
@@ -51,12 +53,11 @@ struct Pipelines {
         guard case .appendEntries(let request) = envelope.message else { continue }
         let bytes = request.entries.reduce(0) { $0 + $1.size }
         try require(
-          request.entries.count <= entries && (bytes <= 2000 || request.entries.count == 1), .cost,
-          """
-          A request may carry \(entries) entries and 2000 bytes, and carries \(request.entries.count) entries of \
-          \(bytes) bytes.
-          """
-        )
+          request.entries.count <= entries, .cost,
+          "Entries in a request: expected at most \(entries), got \(request.entries.count).")
+        try require(
+          bytes <= 2000 || request.entries.count == 1, .cost,
+          "A request carries several entries: expected at most 2000 bytes, got \(bytes).")
         try cluster.exchange(.appendEntries, from: 1, to: 2)
       }
       try require(
@@ -103,9 +104,8 @@ struct Pipelines {
         if case .appendEntries(let request) = envelope.message { request.number } else { nil }
       }
       try require(
-        numbers.count > 2 && Set(numbers).count == numbers.count, .progress,
-        "Expected: several requests in flight, each with a number of its own. Their numbers are \(numbers).",
-        advice: Property.requestNumbers.advice)
+        numbers.count > 2 && Set(numbers).count == numbers.count, numbers.count > 2 ? .requestNumbers : .replication,
+        "Expected: several requests in flight, each with a number of its own. Their numbers are \(numbers).")
     }
   }
 
@@ -139,9 +139,8 @@ struct Pipelines {
         """)
       let messages = cluster.coverage[.message] - before
       try require(
-        messages == 2 * (servers - 1), .cost,
-        "A command to \(servers) servers should take \(2 * (servers - 1)) messages, and took \(messages)."
-      )
+        messages == 2 * (servers - 1), messages > 2 * (servers - 1) ? .cost : .replication,
+        "A command to \(servers) servers should take \(2 * (servers - 1)) messages, and took \(messages).")
     }
   }
 
@@ -159,7 +158,11 @@ struct Pipelines {
         "Two idle seconds take \(expected) messages, 40 heartbeats to each follower and the replies; sent were \(sent)."
       )
       try require(
-        size < sent * 60, .cost, "In two idle seconds \(sent) messages took \(size) bytes: heartbeats carry entries.")
+        size < sent * 60, sent == 0 ? .stability : .cost,
+        """
+        Two idle seconds: expected heartbeats and replies of less than 60 bytes on average, got \(size) bytes for \
+        \(sent) of them.
+        """)
     }
   }
 }

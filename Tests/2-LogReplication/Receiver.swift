@@ -53,10 +53,10 @@ struct Receiver {
         try require(
           hint == expected, .cost,
           """
-          S2's log has the terms 1, 1, 2, 2, 3, 3. A leader that holds \(previous) shares at most up to \(expected): \
-          the hint is \(hint).
-          """
-        )
+          S2's log has the terms 1, 1, 2, 2, 3, 3, and its leader holds \(previous): expected the hint \(expected), \
+          got \(hint).
+          """,
+          advice: "Which terms can the leader's log hold up to its position, and where does S2's log have them?")
       }
     }
   }
@@ -90,15 +90,14 @@ struct Receiver {
       let step = try cluster.hand(
         cluster.append(entries([2], after: 2), after: at(1, 2), of: 2, committed: 2), from: 1, to: 2)
       try require(
-        step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .termRule,
+        step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .staleTerm,
         """
         S2 is in term 3 and receives a request of term 2: expected refused in term 3, got \
         \(step.answer.map { "\($0.outcome) in term \($0.term)" } ?? "no reply").
         """
       )
       try expect([1, 1], cluster, "S2 is in term 3 and receives an entry of a leader of term 2")
-      try require(
-        cluster.commitIndex(2) == 0, .stateMachineSafety, "S2 is in term 3, and commits what a leader of term 2 says.")
+      try require(cluster.commitIndex(2) == 0, .staleTerm, "S2 is in term 3, and commits what a leader of term 2 says.")
     }
   }
 
@@ -133,11 +132,14 @@ struct Receiver {
           term: term, number: RequestNumber(number), previous: previous, entries: [], commitIndex: 0)
         let reply = try cluster.hand(.appendEntries(request), from: 1, to: 2).answer
         try require(
-          reply?.number == request.number, .roles,
+          reply != nil, .roles, "S2 receives an AppendEntries: expected a reply, got none.",
+          advice: "Every request has a reply. Does each way through the handler send one?")
+        try require(
+          reply?.number == request.number, .requestNumbers,
           """
           S2 replies to request number \(number) with "\(reply.map { "\($0.outcome)" } ?? "")": expected that number, \
           got \(reply.map { "\($0.number)" } ?? "none").
-          """, advice: Property.requestNumbers.advice)
+          """)
       }
     }
   }
@@ -162,9 +164,11 @@ struct Receiver {
       let before = server
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
+        let story = "S2 is a follower, and its \"\(timer)\" timer runs out"
+        try require(effects.isEmpty, .roles, "\(story): expected no effect, got \(effects.count).")
         try require(
-          effects.isEmpty && server.status == before.status && server.persistent == before.persistent, .roles,
-          "S2 is a follower, and its \"\(timer)\" timer runs out: expected no change and no effect.")
+          server.status == before.status && server.persistent == before.persistent, .roles,
+          "\(story). Expected: its state stays as it is. It changes.")
       }
     }
   }

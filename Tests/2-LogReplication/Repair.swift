@@ -26,15 +26,18 @@ struct Repair {
       cluster.drop(.requestVote)
       let conflicts = try cluster.converse(1, with: 2)
       try require(
-        cluster.log(2) == cluster.log(1), .logMatching,
-        "No message is in flight any more, and the logs of S1 and S2 differ.")
+        cluster.log(2) == cluster.log(1), .replication,
+        """
+        No message is in flight any more. Expected: S2's log equals S1's, which ends at \
+        \(cluster.status(1)?.last ?? .origin). It differs, and ends at \(cluster.status(2)?.last ?? .origin).
+        """)
       try require(
         conflicts <= 2 * terms + 1, .cost,
         """
-        S1 and S2 have \(terms) terms each that the other has not: expected at most \(2 * terms + 1) conflicts, got \
+        Of the terms in each log, the other log lacks \(terms): expected at most \(2 * terms + 1) conflicts, got \
         \(conflicts).
-        """
-      )
+        """,
+        advice: "How far back does the hint of a conflict point, and how far does nextIndex move with it?")
     }
   }
 
@@ -47,11 +50,15 @@ struct Repair {
       try cluster.elect(1, with: [2])
       let conflicts = try cluster.converse(1, with: 2)
       try require(
-        cluster.log(2) == cluster.log(1), .logMatching,
-        "No message is in flight any more, and the logs of S1 and S2 differ.")
+        cluster.log(2) == cluster.log(1), .replication,
+        """
+        No message is in flight any more. Expected: S2's log equals S1's, which ends at \
+        \(cluster.status(1)?.last ?? .origin). It differs, and ends at \(cluster.status(2)?.last ?? .origin).
+        """)
       try require(
         conflicts <= 1, .cost,
-        "S2 lacks the end of S1's log, and its hint says so: expected one conflict, got \(conflicts).")
+        "S2 lacks the end of S1's log, and its hint says so: expected one conflict, got \(conflicts).",
+        advice: "How far back does the hint of a conflict point, and how far does nextIndex move with it?")
       let messages = cluster.simulation.world.traffic(from: 1, to: 2).messages
       try require(messages <= 10, .cost, "998 entries should take at most 10 messages, and took \(messages).")
     }

@@ -17,12 +17,11 @@ struct Restarts {
         let (log, term) = (cluster.log(id), cluster.term(id))
         try cluster.restart(id)
         try require(
-          cluster.log(id) == log && cluster.term(id) >= term, .durability,
-          """
-          \(id) crashed in term \(term) with \(log.count) entries, and restarts in term \(cluster.term(id)) with \
-          \(cluster.log(id).count).
-          """
-        )
+          cluster.log(id) == log, .durability,
+          "\(id) restarts: \(difference(of: cluster.log(id), from: log)).")
+        try require(
+          cluster.term(id) >= term, .monotonicTerms,
+          "\(id) restarts: expected at least term \(term), got \(cluster.term(id)).")
         try cluster.commit(command("after \(id)"))
       }
       try cluster.recover()
@@ -88,7 +87,9 @@ struct Restarts {
         step.vote?.granted == false, .oneVote,
         "S2 voted for S1, crashed, and S3 requests its vote in that term. Expected: it refuses. It \(step.verdict).")
       let again = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
-      try require(again.vote?.granted == true, .oneVote, "S2 voted for S1, crashed, and refuses S1 the same vote.")
+      try require(
+        again.vote?.granted == true, .oneVote,
+        "S2 voted for S1, crashed, and S1 repeats its request. Expected: it grants its vote. It \(again.verdict).")
     }
   }
 
@@ -103,7 +104,7 @@ struct Restarts {
         "S2 was in term 5 when it crashed, and restarts in term \(cluster.term(2)).")
       let step = try cluster.hand(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
       try require(
-        step.answer?.outcome == .refused, .termRule,
+        step.answer?.outcome == .refused, .staleTerm,
         "S2 was in term 5, crashed, and does not refuse a leader of term 4.")
     }
   }

@@ -20,12 +20,12 @@ struct Writes {
       }
     }
     try require(
-      (writes.count, syncs.count) == (records ? (1, 1) : (0, 0)), records ? .persistBeforeReply : .cost,
+      (writes.count, syncs.count) == (records ? (1, 1) : (0, 0)),
+      records && (writes.isEmpty || syncs.isEmpty) ? .persistBeforeReply : .cost,
       """
       \(story): expected \(records ? "one write and one sync" : "no write and no sync"), got \(writes.count) and \
       \(syncs.count).
-      """
-    )
+      """)
     guard let write = writes.last, let sync = syncs.last else { return }
     try require(
       write < sync && (messages.first.map { sync < $0 } ?? true), .persistBeforeReply,
@@ -110,7 +110,7 @@ struct Writes {
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))
       let before = cluster.servers.map { cluster.simulation.world.disk(of: $0).writes }
-      try require(!before.contains(0), .durability, "An entry is committed, and a server has written nothing.")
+      try require(!before.contains(0), .persistBeforeReply, "An entry is committed, and a server has written nothing.")
       try cluster.run(for: .seconds(2))
       let after = cluster.servers.map { cluster.simulation.world.disk(of: $0).writes }
       try require(

@@ -67,10 +67,10 @@ struct CatchingUp {
       try require(
         held <= 50, .compaction,
         """
-        \(last) went down a second ago, when it had received a half of a snapshot. A command arrives every 3 ms, \
-        and \(leader)'s state machine returns a snapshot every 90 ms. Expected: at most 50 entries in its log. There \
-        are \(held).
-        """)
+        \(last) needed a snapshot, and went down a second ago. A command arrives every 3 ms, and \(leader)'s state \
+        machine returns a snapshot every 90 ms. Expected: at most 50 entries in its log. There are \(held).
+        """,
+        advice: "For how long does compaction wait for a follower that does not reply?")
     }
   }
 }

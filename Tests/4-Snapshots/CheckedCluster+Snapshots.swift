@@ -38,8 +38,19 @@ func chunk(_ range: Range<Int>, of snapshot: Snapshot, in term: Term = 3) -> Ins
     isLast: range.upperBound == snapshot.data.count)
 }
 
+/// A snapshot in a few words, by the first thing in which it differs from `original`.
+func words(for found: Snapshot?, beside original: Snapshot) -> String {
+  guard let found else { return "none" }
+  if found.last != original.last { return "one through \(found.last)" }
+  if found.metadata != original.metadata { return "one with the configuration \(found.metadata.configuration)" }
+  if found.data.count != original.data.count { return "one of \(count(found.data.count, "byte"))" }
+  return found == original ? "the snapshot" : "one with other bytes"
+}
+
 /// "1 byte", "2 bytes".
-func count(_ number: Int, _ noun: String) -> String { "\(number) \(noun)\(number == 1 ? "" : "s")" }
+func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
+  "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
+}
 
 extension CheckedCluster where Server: CompactedLog {
   /// The terms of the entries that a server's log still holds.

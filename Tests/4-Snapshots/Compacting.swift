@@ -107,7 +107,8 @@ struct Compacting {
         """
         A snapshot is due every 160 bytes, each has \(snapshot), and an entry has \(entry). Expected: one after every \
         \(expected) entries. They come after \(found).
-        """)
+        """,
+        advice: "Which entries are counted, up to how many bytes, and when does a new count begin?")
     }
   }
 
@@ -154,7 +155,8 @@ struct Compacting {
         """
         A server starts with 8 entries of 20 bytes, its leader has committed them, and a snapshot is due every 150 \
         bytes. Expected: one through 8 is requested. None is.
-        """)
+        """,
+        advice: "Which entries are counted, up to how many bytes, and when does a new count begin?")
     }
   }
 
@@ -163,7 +165,10 @@ struct Compacting {
     lab.examine(servers: 3, settings: onRequest) { cluster in
       for number in 1...30 { try cluster.commit(command(number)) }
       let found = cluster.coverage[.snapshot]
-      try require(found == 0, .compaction, "There is no interval. Expected: no snapshot. Taken: \(found).")
+      try require(
+        found == 0, .compaction,
+        "There is no interval. Expected: no snapshot. Taken: \(found).",
+        advice: "When is a snapshot due if the settings have no interval?")
     }
   }
 
@@ -187,7 +192,8 @@ struct Compacting {
         """
         60 entries are committed, a snapshot is due every 150 bytes, and none is taken. Expected: it is asked for five \
         times or more. It was, through \(asked).
-        """)
+        """,
+        advice: "Which entries are counted, up to how many bytes, and when does a new count begin?")
     }
   }
 
@@ -243,14 +249,16 @@ struct Compacting {
           let end = previous.advanced(by: number)
           let expected = AppendEntries.Reply.Outcome.matched(through: end)
           let committed = [3, 5].filter { $0 > end }.map { AppendEntries.Reply.Outcome.matched(through: $0) }
-          let story = "S2's log begins after 1.3 and ends at 1.6, and receives \(number) entries after \(position)"
+          let sent = count(number, "entry", "entries")
+          let story = "S2's log begins after 1.3 and ends at 1.6, and receives \(sent) after \(position)"
           try require(
             step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 }, .compaction,
             """
             \(story). Expected: "\(expected)". The reply is "\(step.answer?.outcome.description ?? "none")".
-            """)
+            """,
+            advice: "Where is the previous position looked up? All before the base is committed, and matches.")
           try require(
-            step.answer?.number == 7, .compaction,
+            step.answer?.number == 7, .requestNumbers,
             "\(story). Expected: the reply has the request's number, 7. It has \(step.answer?.number ?? .zero).")
           try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: story)
         }
@@ -307,8 +315,8 @@ struct Compacting {
         try require(
           step.vote?.granted == isGranted, .voteRule,
           """
-          S2's log ended at 2.3 and was compacted. A candidate's log ends at \(last). Expected: the vote is \
-          \(isGranted ? "granted" : "refused"). It is \(isGranted ? "refused" : "granted").
+          S2's log ended at 2.3 and was compacted. A candidate's log ends at \(last). Expected: S2 \
+          \(isGranted ? "grants" : "refuses") its vote. It \(step.verdict).
           """)
       }
     }

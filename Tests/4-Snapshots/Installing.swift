@@ -27,7 +27,7 @@ struct Installing {
 
   private func expect(_ step: Step, _ outcome: InstallSnapshot.Reply.Outcome, _ story: String) throws {
     try require(
-      step.installation == outcome, .installation,
+      step.installation == outcome, outcome == .refused ? .staleTerm : .installation,
       "\(story). Expected from S2: \"\(outcome)\". It replies \"\(step.installation?.description ?? "nothing")\".")
   }
 
@@ -140,8 +140,8 @@ struct Installing {
         cluster.commitIndex(2) == Index(UInt64(committed)) && cluster.applied(2) == Index(UInt64(committed)),
         .stateMachineSafety,
         """
-        S2 has applied up to \(committed), and receives a snapshot through 1.5. Expected: it stays there. It is at \
-        \(cluster.applied(2)).
+        S2 has committed and applied up to \(committed), and receives a snapshot through 1.5. Expected: it stays \
+        there. It has committed up to \(cluster.commitIndex(2)) and applied up to \(cluster.applied(2)).
         """)
       try cluster.compact(2)
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
@@ -251,7 +251,8 @@ struct Installing {
         """
         S2 received two of three chunks of the leader of term 1, and then a heartbeat of the leader of term 2. \
         Expected: the chunks are dropped. S2's state still depends on their bytes.
-        """)
+        """,
+        advice: "When can the chunks that have arrived no longer be of use, and where are they dropped?")
     }
   }
 }

@@ -56,7 +56,7 @@ struct Restarts {
         _ = server.timerFired(.election)
         let isCommitted = server.status.commitIndex == server.status.last.index
         try require(
-          isCommitted == (voters == [1]), .replication,
+          isCommitted == (voters == [1]), isCommitted ? .leaderCompleteness : .replication,
           """
           One of \(count(voters.count, "voter")) is in term 9, and its election timer runs out. Expected: it \
           \(voters == [1] ? "leads at once, and commits its log" : "commits nothing"). It is \(server.status.role), \
@@ -96,12 +96,18 @@ struct Restarts {
       try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
       try cluster.compact(2)
       try cluster.restart(2)
+      let story = "S2 voted for S1 in term 5, compacted its log, and restarts"
       try require(
-        cluster.term(2) == 5 && cluster.status(2)?.vote == 1, .oneVote,
+        cluster.term(2) == 5, .monotonicTerms,
+        "\(story). Expected: term 5. It is in term \(cluster.term(2)).",
+        advice: "Which records does the rewritten journal hold?")
+      try require(
+        cluster.status(2)?.vote == 1, .oneVote,
         """
-        S2 voted for S1 in term 5, compacted its log, and restarts. Expected: term 5 and the vote for S1. It is in \
-        term \(cluster.term(2)), with \(cluster.status(2)?.vote.map { "a vote for \($0)" } ?? "no vote").
-        """)
+        \(story). Expected: the vote for S1. It has \
+        \(cluster.status(2)?.vote.map { "a vote for \($0)" } ?? "no vote").
+        """,
+        advice: "Which records does the rewritten journal hold?")
       let step = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
       try require(
         step.vote?.granted == false, .oneVote,
@@ -225,13 +231,13 @@ struct Restarts {
       let before = writes(cluster)
       try cluster.run(for: .seconds(1))
       try require(
-        writes(cluster) == before, .persistBeforeReply,
-        "Nothing has changed since the compaction. Expected: no write. There were \(writes(cluster) - before).")
+        writes(cluster) == before, .cost,
+        "Nothing has changed since the compaction. Expected: no write. Got: \(writes(cluster) - before).")
       try cluster.commit(command("one"))
       try cluster.run(for: .milliseconds(200))
       try require(
-        writes(cluster) == before + 3, .persistBeforeReply,
-        "One entry is stored by three servers. Expected: 3 writes. There were \(writes(cluster) - before).")
+        writes(cluster) == before + 3, writes(cluster) > before + 3 ? .cost : .persistBeforeReply,
+        "One entry is stored by three servers. Expected: 3 writes. Got: \(writes(cluster) - before).")
     }
   }
 }

@@ -96,7 +96,8 @@ struct Sending {
           """
           S3 holds \(start) of \(size) bytes of a snapshot, and chunks have \(count(setting, "byte")). Expected: one \
           with \(expected) from \(start) on. S1 sends \(chunk.data.count) from \(chunk.offset) on.
-          """)
+          """,
+          advice: "Where does the next chunk begin, and how many bytes may it have? It has at least one.")
         try sendChunk(&cluster)
       }
     }
@@ -136,7 +137,7 @@ struct Sending {
       try cluster.compact(1)
       let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
-        !step.sent.contains { $0.message.kind == .installSnapshot }, .snapshotSending,
+        !step.sent.contains { $0.message.kind == .installSnapshot }, .roles,
         "S3 lacks entries that S1 has compacted, and replies in a newer term. Expected: no chunk. S1 sends one.")
     }
   }

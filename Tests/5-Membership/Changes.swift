@@ -107,7 +107,10 @@ struct Changes {
       _ = try cluster.run(until: { $0.configuration(leader) == voters([3, 4, 5]) }, within: .seconds(5))
       try require(
         cluster.simulation.world.outcomes.isEmpty, .changesComplete,
-        "\(leader) has appended C_new, and no server has replied. Expected: no announcement yet. There is one.")
+        """
+        Expected: \(leader) announces nothing before C_new is committed. It has announced \
+        \(cluster.simulation.world.outcomes), and \(cluster.committedConfiguration) is committed.
+        """)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(5))
       let seen = cluster.committed.compactMap { entry in
         if case .configuration(let configuration) = entry.content { configuration } else { nil }
@@ -133,7 +136,8 @@ struct Changes {
       _ = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(5))
       let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
       try require(
-        count == 2, .succession, "A single server was added. Expected: 1 new configuration. There are \(count - 1).")
+        count == 2, .succession,
+        "A single server is to be added. Expected: 1 new configuration is committed. Committed: \(count - 1).")
       try cluster.run(for: .seconds(1))
       let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadiness())
       try require(

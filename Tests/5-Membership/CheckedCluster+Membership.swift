@@ -31,6 +31,15 @@ func voters(_ voters: ServerSet) -> Configuration { Configuration(voters: voters
 /// C_old,new of these groups.
 func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(groups: [old, new]) }
 
+/// Fails unless a membership change request has the expected answer.
+func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
+  let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
+  try require(
+    found == expected, mustWait && found == .accepted ? .oneChange : .changesComplete,
+    "\(story). Expected: \(expected). It answers: \(found?.description ?? "nothing").",
+    advice: "Which reasons to refuse a change apply at this moment, and which of them comes first?")
+}
+
 /// "1 entry", "2 entries".
 func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
   "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
@@ -99,11 +108,7 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Requests a change that a leader has to accept.
   mutating func begin(_ change: MembershipChange, at leader: ServerID) throws {
     let answer = try self.change(change, at: leader)
-    try require(
-      answer == .accepted, .changesComplete,
-      """
-      \(leader) leads and is asked to \(change). Expected: accepted. It answers: \(answer?.description ?? "nothing").
-      """)
+    try expectAnswer(answer, .accepted, "\(leader) leads and is asked to \(change)")
   }
 
   /// Waits until these servers follow one of them and have committed a command.

@@ -60,7 +60,7 @@ struct Interruptions {
       let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
       try require(
         count == 3, .succession,
-        "Expected: 3 configurations are committed, the first one, C_old,new and C_new. There are \(count).")
+        "Expected: 3 configurations are committed, the first one, C_old,new and C_new. Committed: \(count).")
     }
   }
 
@@ -133,9 +133,10 @@ struct Interruptions {
         try require(
           cluster.configuration(leader).voters == [1, 2, 3, 4], .latestConfiguration,
           """
-          \(leader) has appended a configuration with S4. Expected: it is in force. The configuration in force is \
-          \(cluster.configuration(leader)).
-          """)
+          \(leader) was asked to add S4, and reaches it. Expected: a configuration with S4 is appended, and in force. \
+          The configuration in force is \(cluster.configuration(leader)).
+          """,
+          advice: "Has S4 caught up, is the configuration in the log, and when does its entry take effect?")
         try cluster.awaitLeader(of: others)
         try cluster.commit(command("instead"), by: others)
         cluster.reconnect()
@@ -183,8 +184,8 @@ struct Interruptions {
       try require(
         isMade, .changesComplete,
         """
-        S1 and S2 are removed, and crashed when C_old,new was committed. Expected: C_new is committed without them. \
-        It is not.
+        S1 and S2 are to be removed, and have crashed. Expected: C_old,new was committed before, and C_new is \
+        committed without them. Committed is \(cluster.committedConfiguration).
         """)
       try cluster.expectCluster([3, 4, 5])
     }
@@ -206,7 +207,10 @@ struct Interruptions {
       }
       try require(
         cluster.configuration(1).voters.contains(5), .changesComplete,
-        "S5 has caught up. Expected: it votes in S1's configuration. It does not.")
+        """
+        S5 is to be added, and has exchanged messages with S1 for 10 heartbeats. Expected: it votes in S1's \
+        configuration. It does not.
+        """)
       _ = try cluster.converse(1, with: 5)
       cluster.partition([1, 5], from: [2, 3, 4])
       cluster.dropAll()

@@ -181,7 +181,8 @@ struct NewServers {
         """
         \(leader) is cut off from \(others), and S4 and S5 do not vote yet. Expected: it commits nothing beyond \
         \(before). It commits up to \(cluster.commitIndex(leader)).
-        """)
+        """,
+        advice: "Which servers count towards a majority? One that catches up is no voter yet.")
       try cluster.crash(leader)
       cluster.world { $0.heal() }
       try cluster.expectNoLeader(among: [4, 5], for: .seconds(2))
@@ -225,7 +226,8 @@ struct NewServers {
           """
           S3 is added again, and S1 does not know what it holds. Expected: no chunk of a snapshot, or the first. S1 \
           sends "\(chunk)".
-          """)
+          """,
+          advice: "What does the leader still know of a server that is added again? It may have lost its disk.")
       }
     }
   }
@@ -262,10 +264,10 @@ struct NewServers {
       try require(
         isMade, .changesComplete,
         """
-        S4 receives a snapshot, some bytes with every heartbeat. Expected: it is added. It is not, and the last \
-        outcome \
-        is "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
-        """)
+        S4 needs a snapshot of 50 chunks, which takes longer than the patience. Expected: it is added. It is not, and \
+        the last outcome is "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
+        """,
+        advice: "Is the snapshot sent, and do its bytes count as progress of the catch-up?")
     }
   }
 
@@ -289,7 +291,8 @@ struct NewServers {
         """
         S4 needs a snapshot, which takes 640 ms. A command arrives every 3 ms, and \(leader) compacts its log every \
         90 ms. Expected: S4 is added within two seconds. It is not.
-        """)
+        """,
+        advice: "What does S4 need after the snapshot, and does the log still hold it then?")
     }
   }
 }

@@ -21,10 +21,9 @@ struct RemovedLeaders {
         try require(
           isMade, .changesComplete,
           """
-          \(leader) was removed. Expected within 2 seconds: \(target). The voters are \
+          \(leader) is asked to remove itself. Expected within 2 seconds: \(target). The voters are \
           \(cluster.committedConfiguration).
-          """
-        )
+          """)
         try cluster.run(for: .seconds(1))
         try cluster.expectCluster(target)
         try require(
@@ -49,7 +48,8 @@ struct RemovedLeaders {
         try require(
           cluster.role(1) == .follower(of: nil) && cluster.term(1) == 1, .removedLeader,
           """
-          S1 led term 1, and {S2, S3} is committed. Expected: it is a follower in term 1 that knows no leader. It is \
+          S1 led term 1 and was asked to remove itself; \(cluster.committedConfiguration) is committed. Expected: {S2, \
+          S3} is committed, and S1 is a follower in term 1 that knows no leader. It is \
           \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
           """)
         try cluster.expectOutcome(.done(voters([2, 3])))
@@ -85,7 +85,8 @@ struct RemovedLeaders {
         """
         S1 and S4 hold {S4, S5, S6}, which is in force, at \(index). Expected: S1 does not commit it, because it is \
         none of the three. It commits up to \(found).
-        """)
+        """,
+        advice: "Which servers count towards a majority of C_new? Is the leader one of them?")
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster([4, 5, 6])
     }

@@ -26,8 +26,8 @@ struct RemovedServers {
         cluster.leader == leader && cluster.term(leader) == cluster.term(target.first { $0 != leader } ?? leader),
         .stickiness,
         """
-        \(victim) was removed and does not know it. Expected: \(leader) leads as before. It does not: \
-        \(cluster.summary(of: cluster.running)).
+        \(victim) was removed and does not know it. Expected: \(leader) leads as before, and the voters are in its \
+        term. Now \(cluster.summary(of: cluster.running)).
         """)
       try cluster.expectCluster(target)
     }
@@ -42,7 +42,8 @@ struct RemovedServers {
       \(victim) was removed half a second ago by \(cluster.committedConfiguration) at \(index). Expected: it holds \
       that entry and has committed it. \(cluster.configuration(victim)) is in force, and it is committed up to \
       \(committed).
-      """)
+      """,
+      advice: "For how long does the leader replicate to a removed server, and from when is that counted?")
   }
 
   @Test("A removed server receives its removal, and starts no election", .graded(1, "§6"), arguments: [1, 2])
@@ -111,8 +112,8 @@ struct RemovedServers {
         """
         \(victim) was removed three seconds ago. Expected: no more messages to it. \(leader) sends \(after - before) \
         in a second.
-        """
-      )
+        """,
+        advice: "When does the leader stop replicating to a removed server?")
     }
   }
 
@@ -136,7 +137,8 @@ struct RemovedServers {
         \(first)'s removal is in \(leader)'s snapshot, and then \(second) is removed. Expected: no message to \
         \(first). \
         \(leader) sends \(after - before).
-        """)
+        """,
+        advice: "Which configurations does the server still keep after a compaction?")
     }
   }
 }

@@ -11,9 +11,7 @@ struct Requests {
   private func expect(
     _ answer: ChangeAnswer?, _ expected: ChangeAnswer, _ question: MembershipChange, _ id: ServerID
   ) throws {
-    try require(
-      answer == expected, .changesComplete,
-      "\(id) is asked to \(question). Expected: \(expected). It answers: \(answer?.description ?? "nothing").")
+    try expectAnswer(answer, expected, "\(id) is asked to \(question)")
   }
 
   /// A server that has this configuration in its log and on its disk.
@@ -42,7 +40,8 @@ struct Requests {
       try expect(follower.change(.add(3)).0, .refused(.notLeader(nil)), .add(3), 2)
       try require(
         follower.persistent.entries == log, .changesComplete,
-        "S2 refused a change. Expected: its log is the same. It is not.")
+        "S2 refused a change. Expected: its log is the same. It is not.",
+        advice: "Is anything appended before the request is checked?")
     }
   }
 
@@ -61,7 +60,8 @@ struct Requests {
       }
       try require(
         cluster.log(leader) == log, .changesComplete,
-        "Requests were refused. Expected: \(leader)'s log is the same. It is not.")
+        "Requests were refused. Expected: \(leader)'s log is the same. It is not.",
+        advice: "Is anything appended before the request is checked?")
       let follower = ServerID(leader.number % 3 + 1)
       try expect(try cluster.change(.add(4), at: follower), .refused(.notLeader(leader)), .add(4), follower)
     }

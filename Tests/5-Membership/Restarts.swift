@@ -9,6 +9,8 @@ import Vocabulary
 /// Behaviour tests: the configuration after a crash.
 @Suite("Restarts")
 struct Restarts {
+  private let declaring = "Which cluster may a server declare, in which term, and what does it do next?"
+
   typealias DurableCluster = CheckedCluster<Submitted<Durable<ReconfigurableServer>>>
 
   private func restartAll(_ cluster: inout DurableCluster, _ story: String) throws {
@@ -107,13 +109,17 @@ struct Restarts {
         """
         \(first) is to declare a cluster without itself. Expected: \(ChangeAnswer.refused(.notMember(first))). It \
         answers: \(answer?.description ?? "nothing").
-        """)
+        """,
+        advice: declaring)
       try cluster.resetPeers(to: survivors, at: first)
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster(survivors)
       try require(
         cluster.committed.count > 5, .changesComplete,
-        "Entries were committed before. Expected: they are there. They are not.")
+        """
+        Expected: more than the 5 commands from before the reset are committed. Committed: \(cluster.committed.count).
+        """,
+        advice: declaring)
       for id in survivors { try cluster.restart(id) }
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster(survivors)
@@ -174,9 +180,10 @@ struct Restarts {
       try require(
         refusal == .refused(.notMember(1)) && server == started, .changesComplete,
         """
-        S1 is to declare the cluster {S2, S3}. Expected: \(ChangeAnswer.refused(.notMember(1))), and nothing \
-        changes. It answers: \(refusal).
-        """)
+        S1 is to declare the cluster {S2, S3}. Expected: \(ChangeAnswer.refused(.notMember(1))), and nothing changes. \
+        It answers: \(refusal), and its state \(server == started ? "is the same" : "has changed").
+        """,
+        advice: declaring)
       let (answer, _) = server.resetPeers(to: [1])
       let entry = server.persistent.entries.dropFirst(2).first
       try require(
@@ -184,7 +191,8 @@ struct Restarts {
         """
         S1 is in term 4 and is to declare the cluster {S1}. Expected: accepted, and {S1} is appended in term 5. It \
         answers: \(answer); appended is \(entry.map { "\($0.content) of term \($0.term)" } ?? "nothing").
-        """)
+        """,
+        advice: declaring)
       try require(
         server.status.role == .leader && server.status.term == 6 && server.configuration == voters([1])
           && server.status.commitIndex == server.status.last.index && server.status.last.term == 6, .changesComplete,
@@ -192,7 +200,8 @@ struct Restarts {
         S1 declared the cluster {S1} in term 5. Expected: it leads it in term 6, and has committed its first entry. \
         It is \(server.status.role) in term \(server.status.term), with \(server.configuration) in force, and has \
         committed up to \(server.status.commitIndex) of \(server.status.last).
-        """)
+        """,
+        advice: declaring)
     }
   }
 
@@ -204,8 +213,9 @@ struct Restarts {
         .latestConfiguration,
         """
         S1 is started as a cluster of one. Expected: it leads, and has committed its configuration at index 1. \
-        Committed are \(cluster.committed.map(\.content)).
-        """)
+        Committed are \(cluster.committed.map(\.content)), and its commit index is \(cluster.commitIndex(1)).
+        """,
+        advice: "What does the first leader of a cluster append, and when does a single voter lead and commit?")
       try cluster.accept(command("on"), by: 1)
       try require(
         cluster.commitIndex(1) == 2, .replication,

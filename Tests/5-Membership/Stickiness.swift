@@ -17,13 +17,18 @@ struct Stickiness {
       try require(
         step.effects.isEmpty && cluster.term(2) == 0, .stickiness,
         """
-        S2 belongs to no cluster and holds no entry, and receives a RequestVote of term 4. Expected: it ignores it. \
-        It is in term \(cluster.term(2)).
-        """)
+        S2 belongs to no cluster and holds no entry, and receives a RequestVote of term 4. Expected: it stays in term \
+        0, without effects. It is in term \(cluster.term(2)), with the effects \(step.effects).
+        """,
+        advice: "A server without a configuration and without an entry may have lost its disk. May it vote?")
       let heartbeat = try cluster.hand(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
       try require(
         !heartbeat.sent.isEmpty && cluster.term(2) == 4, .roles,
-        "Then S2 receives a heartbeat of term 4. Expected: it follows S3. It is in term \(cluster.term(2)).")
+        """
+        Then S2 receives a heartbeat of term 4. Expected: it adopts term 4, and replies. It is in term \
+        \(cluster.term(2)), and \(heartbeat.sent.isEmpty ? "does not reply" : "replies").
+        """,
+        advice: "Which messages does a server without a configuration ignore? It needs those of a leader.")
     }
   }
 
@@ -33,7 +38,8 @@ struct Stickiness {
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .voteRule,
-        "S2 has received no message of a leader, and S3 requests its vote. Expected: it is granted. It is not.")
+        "S2 has received no message of a leader, and S3 requests its vote. Expected: it is granted. It is not.",
+        advice: "Which servers ignore RequestVote? S2 has an empty log, but it has a configuration and no leader.")
     }
   }
 
@@ -94,7 +100,10 @@ struct Stickiness {
       try cluster.hand(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
       try require(
         cluster.leads(1) && cluster.term(1) == 1, .stickiness,
-        "S1 leads term 1 and receives a RequestVote of term 7. Expected: it leads term 1. It does not.")
+        """
+        S1 leads term 1 and receives a RequestVote of term 7. Expected: it leads term 1. Now \
+        \(cluster.summary(of: [1])).
+        """)
       try cluster.hand(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
         cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .termRule,

@@ -20,7 +20,7 @@ struct Votes {
         until: { cluster in (1...5).allSatisfy { cluster.configuration(ServerID($0)) == both } }, within: .seconds(1))
       try require(
         cluster.configuration(5) == both, .changesComplete,
-        "A change is under way. Expected: \(both) is in force at all five servers at the same time. It is not.")
+        "A change is under way. Expected in force at S5: \(both). It is \(cluster.configuration(5)).")
       cluster.partition([1, 2], from: [3, 4, 5])
       cluster.dropAll()
       try cluster.crash(3)
@@ -51,7 +51,8 @@ struct Votes {
         """
         \(cut), a majority of one group, are cut off. Expected: S3 commits nothing beyond \(before). It commits up to \
         \(cluster.commitIndex(3)).
-        """)
+        """,
+        advice: "Is a majority counted in each group of C_old,new by itself?")
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
       let target: ServerSet = [3, 4, 5, 6, 7]
@@ -73,7 +74,10 @@ struct Votes {
       cluster.dropAll()
       try require(
         cluster.configuration(2) == voters([1]), .latestConfiguration,
-        "S2 holds the configuration {S1}. Expected: it is in force. It is \(cluster.configuration(2)).")
+        """
+        S2 is being added to {S1}. Expected: it has caught up, so {S1} is in force there. It is \
+        \(cluster.configuration(2)).
+        """)
       try cluster.restart(1)
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster([1, 2])
@@ -101,7 +105,8 @@ struct Votes {
       let heartbeat = server.timerFired(.heartbeat)
       try require(
         heartbeat.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }, .stability,
-        "S1 leads, and its heartbeat timer runs out. Expected: the timer restarts. It does not.")
+        "S1 leads, and its heartbeat timer runs out. Expected: the timer restarts. It does not.",
+        advice: "Does the heartbeat timer restart when there is no follower?")
       _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
       _ = server.timerFired(.election)
       try require(
@@ -109,7 +114,8 @@ struct Votes {
         """
         S1, the only voter, was deposed, and its election timer runs out. Expected: it leads, and has committed its \
         log. It is \(server.status.role), and has committed up to \(server.status.commitIndex) of \(server.status.last).
-        """)
+        """,
+        advice: "A single voter receives no reply. In which event does it win its election, and commit?")
     }
   }
 
@@ -125,7 +131,8 @@ struct Votes {
       let step = try cluster.hand(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .voteRule,
-        "S2 is not in {S1, S3}, its configuration, and S3's log is as long. Expected: it votes for S3. It does not.")
+        "S2 is not in {S1, S3}, its configuration, and S3's log is as long. Expected: it votes for S3. It does not.",
+        advice: "Does the vote depend on the voter's configuration? The candidate's may be another one.")
     }
   }
 
@@ -141,8 +148,10 @@ struct Votes {
           step.vote?.granted == isGranted, .voteRule,
           """
           S2's configuration is {S1, S2, S3}, its log ends at 1.2, and S4, whose log ends at \(last), requests its \
-          vote: S4 may have been added since. Expected: it is \(isGranted ? "granted" : "refused"). It is not.
-          """)
+          vote: S4 may have been added since. Expected: it is \(isGranted ? "granted" : "refused"). \
+          \(step.vote.map { $0.granted ? "It is granted" : "It is refused" } ?? "There is no reply").
+          """,
+          advice: "Does the vote depend on the voter's configuration, or only on terms, votes and logs?")
       }
     }
   }

@@ -27,7 +27,8 @@ struct WipedServers {
       let step = try cluster.hand(request, from: 3, to: 2)
       try require(
         step.sent.isEmpty, .stickiness,
-        "S2 holds no entry and belongs to no cluster, and S3 requests its vote. Expected: no reply. It replies.")
+        "S2 holds no entry and belongs to no cluster, and S3 requests its vote. Expected: no reply. It replies.",
+        advice: "A server without a configuration and without an entry may have lost its disk. May it vote?")
       cluster.reconnect()
       try cluster.expectNoLeader(among: [2, 3], for: .seconds(2))
       try cluster.start(1)
@@ -167,7 +168,8 @@ struct WipedServers {
         S3 lost its disk and reports a conflict at an index that S1 takes it to hold. Expected: S1 sends it everything \
         again, up to \(cluster.status(1)?.last ?? .origin). Its log ends at \(cluster.status(3)?.last ?? .origin), and \
         matchIndex is \(cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero).
-        """)
+        """,
+        advice: "What does the leader do when a new reply reports a conflict at or below matchIndex?")
       try cluster.expectCluster([1, 2, 3])
     }
   }

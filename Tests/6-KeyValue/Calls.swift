@@ -37,6 +37,10 @@ struct Calls {
 
   private func words(_ request: Request?) -> String { request.map { "\($0)" } ?? "no request" }
 
+  private func sent(_ found: (request: Request, server: ServerID)?) -> String {
+    found.map { "\($0.request) to \($0.server)" } ?? "no request"
+  }
+
   /// A client with session 7, which S1 has opened. Its request for the first command is sent to S1.
   private func openCall(_ settings: ServiceSettings = ServiceSettings()) throws -> (Client, Request) {
     var client = client(settings)
@@ -73,7 +77,7 @@ struct Calls {
         servers.insert(server)
       }
       try require(
-        servers.count == 3, .routes, "No server responds, so all 3 should be tried. \(servers.count) are.")
+        servers.count == 3, .routes, "No server responds, so all 3 should be tried. Tried: \(servers.sorted()).")
       var other = self.client()
       let opening = request(in: other.call([1]))?.request
       let again = request(in: other.retryTimerFired())?.request
@@ -101,7 +105,10 @@ struct Calls {
       let second = request(in: effects)?.request
       try require(
         second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number, .clientRequests,
-        "The next call should be sent under a new number. The client sends \(words(second)).")
+        """
+        The next call should be sent in session 7, under a number above \(first.number). The client sends \
+        \(words(second)).
+        """)
       let late = client.receive(response(first.number, .done([9])), from: 1)
       try require(
         outcome(in: late) == nil, .clientRequests,
@@ -208,25 +215,22 @@ struct Calls {
       let followed = request(in: client.receive(response(first.number, .redirected(to: 3)), from: 1))
       try require(
         followed?.server == 3 && followed?.request == first, .routes,
-        "S1 names S3, so S3 should be sent the same request at once. The client sends \(words(followed?.request)).")
+        "S1 names S3, so the client should send \(first) to S3 at once. It sends \(sent(followed)).")
       let double = client.receive(response(first.number, .redirected(to: 2)), from: 1)
       try require(
         request(in: double) == nil, .routes,
-        """
-        S3 was asked last, so another response of S1 should be ignored. The client sends \
-        \(words(request(in: double)?.request)).
-        """)
+        "S3 was asked last, so S1's response should be ignored. The client sends \(sent(request(in: double))).")
       let last = request(in: client.receive(response(first.number, .redirected(to: nil)), from: 3))
       try require(
         last?.server == 2 && last?.request == first, .routes,
-        "S1 and S3 were tried, so S2 should be tried at once. The client sends \(words(last?.request)).")
+        "S1 and S3 were tried, so the client should send \(first) to S2 at once. It sends \(sent(last)).")
       let end = client.receive(response(first.number, .redirected(to: 1)), from: 2)
       try require(
         request(in: end) == nil, .routes,
         "All servers were tried, so the client should wait for its timer; it does not.")
       let next = request(in: client.retryTimerFired())?.request
       try require(
-        next == first, .routes, "When the timer runs out, the client should retry. It sends \(words(next)).")
+        next == first, .routes, "When the timer runs out, the client should send \(first). It sends \(words(next)).")
     }
   }
 
@@ -330,7 +334,7 @@ struct Calls {
       let again = request(in: client.retryTimerFired())
       try require(
         again?.request == first, .limits,
-        "A server was busy, so the client should retry. It sends \(words(again?.request)).")
+        "A server was busy, so the client should send \(first) again. It sends \(words(again?.request)).")
       try require(
         again?.server == 1, .routes,
         "S1 has responded that it is busy, so it leads, and should be asked again. \(again?.server ?? 1) is asked.")
@@ -357,7 +361,7 @@ struct Calls {
         ([1, 2, 3, 7], 8, [1, 2, 3, 7]), ([1, 2, 3], 4, [1, 2, 3, 7]), ([], 9, [1, 2, 3, 7]),
         ([4, 5, 6], 9, [4, 5, 6]),
       ]
-      for (members, index, expected) in story {
+      for (members, index, expected) in noted(story) {
         // Of a late response only the members count.
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
         try require(
@@ -379,7 +383,7 @@ struct Calls {
   func formerMembers() {
     lab.inspect {
       var (client, call) = try openCall()
-      for (members, index) in [([4, 5], 8), ([6], 9)] as [(ServerSet, Index)] {
+      for (members, index) in noted([([4, 5], 8), ([6], 9)] as [(ServerSet, Index)]) {
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
       }
       let servers = (1...5).compactMap { _ in request(in: client.retryTimerFired())?.server }

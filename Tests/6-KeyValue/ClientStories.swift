@@ -63,7 +63,8 @@ struct ClientStories {
       let rate = cluster.calls.count - before
       try require(
         rate >= 60, .callsComplete,
-        "Without faults a client should complete 60 calls in a second; it completes \(rate).")
+        "Without faults a client should complete 60 calls in a second; it completes \(rate).",
+        advice: "Does an entry, a response or the next call wait for a timer?")
     }
   }
 
@@ -78,7 +79,8 @@ struct ClientStories {
       let rate = (cluster.simulation.clients.ended - before) * 2
       try require(
         rate >= 1000, .callsComplete,
-        "Without faults twenty clients should complete 1000 calls in a second; they complete \(rate).")
+        "Without faults twenty clients should complete 1000 calls in a second; they complete \(rate).",
+        advice: "Does a request wait for a timer, or for another client's request?")
       try cluster.expectLinearizable()
     }
   }

@@ -43,7 +43,10 @@ struct DeposedLeaders {
     var server = try lab.start(1, in: Configuration(voters: [1, 2, 3])).server
     for _ in 1...2 { _ = server.timerFired(.election) }
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 2, granted: true)), from: 2)
-    try require(server.status.isLeader, .coverage, "S1 has a majority of the votes, and should lead; it does not.")
+    try require(
+      server.status.isLeader, .coverage,
+      "S1 has a majority of the votes, and should lead; it does not.",
+      advice: "Does the service pass every timeout and message on to the server inside?")
     for client in 1...8 { _ = server.receive(Request(number: UInt64(client) + 4, .open), from: ClientID(client)) }
     return server
   }
@@ -114,7 +117,7 @@ struct DeposedLeaders {
       let failed = (2...9).filter { !cluster.answers(to: UInt64($0)).isEmpty }
       try require(
         failed == Array(2...9), .callsComplete,
-        "\(old) was deposed, so the pending requests 2 to 9 should fail. Only \(failed) are answered.")
+        "\(old) was deposed, so the pending requests 2 to 9 should fail. Answered: \(failed).")
       try require(
         !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: old)) }, .routes,
         "\(old) was deposed, and should not name itself as the leader; it does.")
@@ -140,7 +143,8 @@ struct DeposedLeaders {
       try cluster.expect(done(.done), to: .append("a", [2]), number: 3, in: session, of: again, .ownEntry)
       let late = cluster.answers(to: 2).filter { if case .done = $0 { true } else { false } }
       try require(
-        late.isEmpty, .ownEntry, "The entry of number 2 was overwritten, and number 2 is answered with \(words(late)).")
+        late.isEmpty, .ownEntry,
+        "The entry of number 2 was overwritten, so it should have no result. It is answered with \(words(late)).")
       try cluster.expect(done(.value([2])), to: .get("a"), number: 4, in: session, of: leader, .exactlyOnce)
     }
   }

@@ -38,6 +38,7 @@ struct Lock: StateMachine {
 struct OtherServices {
   private typealias LockServer = ServiceServer<Lock, ReconfigurableServer>
 
+  private let failing = "Does the server remember that it could not read a snapshot, and which events check that?"
   private let lab = Lab<LockServer>(lesson: 6)
   private let durableLab = Lab<Durable<LockServer>>(lesson: 6)
 
@@ -58,7 +59,11 @@ struct OtherServices {
       try cluster.awaitEnd()
       try require(
         cluster.calls[4].outcome == cluster.calls[0].outcome, .serviceSnapshot,
-        "After a crash of all servers the lock should have the same owner. It has another one.")
+        """
+        After a crash of all servers the lock should have the same owner. Expected: \
+        \(cluster.calls[0].outcome?.description ?? "none"). The outcome is \
+        \(cluster.calls[4].outcome?.description ?? "none").
+        """)
       guard case .refused? = cluster.calls[5].outcome else {
         throw Violation(
           .limits,
@@ -123,7 +128,7 @@ struct OtherServices {
         && events(cluster).count { $0 == .followingEnded(former) } == 1, .notifications,
       """
       \(id) has saved a snapshot, and then its leader has crashed. Its state machine should observe a saved snapshot \
-      and \(ServerEvent.followingEnded(former)), in this order, once each; it observes \(events(cluster)).
+      and \(ServerEvent.followingEnded(former)), in this order, the latter once; it observes \(events(cluster)).
       """)
     try cluster.restart(id)
     guard case .snapshotLoaded? = events(cluster).first else {
@@ -150,7 +155,7 @@ struct OtherServices {
         throw Violation(
           .notifications,
           """
-          The snapshot cannot be read, and the state machine should observe the failure. It observes \
+          The snapshot cannot be read, and the state machine should observe the failure first. It observes \
           \(server.machine.events).
           """)
       }
@@ -160,7 +165,8 @@ struct OtherServices {
       _ = server.receive(.appendEntries(request), from: 2)
       try require(
         server.machine.value == [0], .serviceSnapshot,
-        "The server has failed, and should execute no command. Its register has the value \(server.machine.value).")
+        "The server has failed, and should execute no command. Its register has the value \(server.machine.value).",
+        advice: failing)
       try expectNoService(of: server)
     }
   }
@@ -171,10 +177,14 @@ struct OtherServices {
     _ = server.timerFired(.election)
     try require(
       !server.status.isLeader, .notifications,
-      "The server has failed, and should not start an election. It does.")
+      "The server has failed, and should not start an election. It does.",
+      advice: failing)
     // A server can be elected without a timeout of its own, as by leadership transfer.
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 2)
-    try require(server.status.isLeader, .coverage, "The scripted server should lead now; it does not.")
+    try require(
+      server.status.isLeader, .coverage,
+      "The scripted server should lead now; it does not.",
+      advice: "Does a service that has failed still pass messages on to the server inside?")
     let answer = server.receive(Request(number: 1, .open), from: 1).responses.first?.response.answer
     let isRefused = if case .redirected? = answer { true } else { answer == nil }
     try require(
@@ -182,7 +192,8 @@ struct OtherServices {
       """
       The server has failed, so its answer to a request should be \(words(.redirected(to: nil))). It is \
       \(words(answer)).
-      """)
+      """,
+      advice: failing)
   }
 
   @Test("The service asks the server inside only by its protocol", .graded(1, "lesson 6"))
@@ -193,7 +204,10 @@ struct OtherServices {
       let opened = server.commit(through: 1).responses
       try require(
         opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1), .callsComplete,
-        "The entry at index 1 opens a session for C7. The answers are \(words(opened.map { $0.response.answer })).")
+        """
+        The entry at index 1 is committed. Expected: session 1, to [C7]. The answers are \
+        \(words(opened.map { $0.response.answer })), to \(opened.map { $0.client }).
+        """)
       _ = server.receive(Request(number: 2, .command([5], in: 1)), from: 7)
       let effects = server.commit(through: 2)
       let answered = effects.responses
@@ -202,31 +216,41 @@ struct OtherServices {
       }
       try require(
         answered.map { $0.response.answer } == [.done([0])], .callsComplete,
-        "The answer should be .done([0]); the answers are \(words(answered.map { $0.response.answer })).")
+        "The answer should be [0]; the answers are \(words(answered.map { $0.response.answer })).")
       try require(
         answered.first?.response.members == [1, 2], .routes,
         "The members should be {S1, S2}; the response says \(answered.first?.response.members ?? []).")
       try require(
         server.stateMachineSnapshot?.last == 2 && server.status.commitIndex == 2 && server.machine.value == [5],
-        .stateMachineSafety, "The entries up to 2 are committed, and should be applied; they are not.")
-      _ = server.receive(.timeoutNow(TimeoutNow(term: 3)), from: 2)
-      _ = server.resetPeers(to: [1, 3])
-      let postponed = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
-      try require(
-        postponed.map { $0.response.answer } == [.busy], .callsComplete,
+        .stateMachineSafety,
         """
-        The server inside postpones a command, so the answer should be \(words(.busy)). The answers are \
-        \(words(postponed.map { $0.response.answer })).
+        Expected: the entries up to 2 are committed and applied, and the value is [5]. The commit index is \
+        \(server.status.commitIndex), `stateMachineSnapshot` ends at \(server.stateMachineSnapshot?.last ?? .zero), \
+        and the value is \(server.machine.value).
         """)
-      try require(
-        postponed.first?.response.members == [1, 3], .routes,
-        "S3 is now in S2's place. The response says that the members are \(postponed.first?.response.members ?? []).")
-      try require(
-        ScriptedService.holdsStateMachine && ScriptedService.compactsLog && ScriptedService.writesToDisk
-          && !StoreServer.writesToDisk,
-        .notifications,
-        "The service should have the traits of the server inside, and hold its state machine; it does not.")
+      try expectForwarding(by: &server)
     }
+  }
+
+  /// A service passes on a postponement, the members and the traits of the server inside.
+  private func expectForwarding(by server: inout ScriptedService) throws {
+    _ = server.receive(.timeoutNow(TimeoutNow(term: 3)), from: 2)
+    _ = server.resetPeers(to: [1, 3])
+    let postponed = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
+    try require(
+      postponed.map { $0.response.answer } == [.busy], .callsComplete,
+      """
+      The server inside postpones a command, so the answer should be \(words(.busy)). The answers are \
+      \(words(postponed.map { $0.response.answer })).
+      """)
+    try require(
+      postponed.first?.response.members == [1, 3], .routes,
+      "After a reset the members should be {S1, S3}; the response says \(postponed.first?.response.members ?? []).")
+    try require(
+      ScriptedService.holdsStateMachine && ScriptedService.compactsLog && ScriptedService.writesToDisk
+        && !StoreServer.writesToDisk, .notifications,
+      "The service should have the traits of the server inside, and hold its state machine; it does not.",
+      advice: "`holdsStateMachine` is true. `compactsLog` and `writesToDisk` are those of the server inside.")
   }
 
   @Test("A request is answered when its entry is committed, by whatever event", .graded(1, "lesson 6"))
@@ -237,10 +261,10 @@ struct OtherServices {
         ("a compaction", { $0.compact(through: 1, []).1 }), ("a membership change", { $0.change(.add(3)).1 }),
         ("a reset of the peers", { $0.resetPeers(to: [1]).1 }), ("a proposal", { $0.propose([]).1 }),
       ]
-      for (place, (story, event)) in events.enumerated() {
+      for (place, story) in noted(events.map { $0.story }.enumerated()) {
         let number = UInt64(place) + 1
         _ = server.receive(Request(number: number, .open), from: 7)
-        let answers = event(&server).responses.map { $0.response.answer }
+        let answers = events[place].event(&server).responses.map { $0.response.answer }
         try require(
           answers == [.opened(Index(number))], .callsComplete,
           """

@@ -20,7 +20,11 @@ struct Requests {
       try cluster.run(for: .milliseconds(100))
       let early = cluster.answers(to: 2) + cluster.answers(to: 9)
       if servers == 1 {
-        try require(early.count == 2, .callsComplete, "\(leader) is a cluster of one, and should answer; it does not.")
+        try require(
+          early.count == 2, .callsComplete,
+          """
+          \(leader) is a cluster of one, and should answer both requests, once each. Its answers are \(words(early)).
+          """)
       } else {
         try require(
           early.isEmpty, .linearizability,
@@ -31,7 +35,7 @@ struct Requests {
       let answers = cluster.answers(to: 2)
       try require(
         answers == [done(.done)], .callsComplete,
-        "The command is committed, so the answer should be \(words(done(.done))). It is \(words(answers)).")
+        "The leader reaches all servers, so the answer should be \(words(done(.done))). It is \(words(answers)).")
       try cluster.expect(done(.value([1])), to: .get("a"), number: 3, in: session, of: leader, .linearizability)
     }
   }
@@ -201,7 +205,8 @@ struct Requests {
         """
         Number 3 is answered, and number 4 arrives again while it is pending. There should be three entries by now; \
         there are \(cluster.log(leader).count - length).
-        """)
+        """,
+        advice: "Is a later request of a client still pending when its earlier one is answered?")
       try cluster.expect(done(.value([1, 2])), to: .get("a"), number: 5, in: session, of: leader, .exactlyOnce)
     }
   }

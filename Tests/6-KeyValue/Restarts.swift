@@ -174,11 +174,14 @@ struct Restarts {
           guard let state = cluster.state(id) else { continue }
           let size = state.entries.reduce(0) { $0 + $1.size }
           try require(
-            size <= 20_000, .compaction, "A snapshot is due every 1,500 bytes. \(id)'s log holds \(size) bytes.")
+            size <= 20_000, .compaction,
+            "A snapshot is due every 1,500 bytes. \(id)'s log should hold at most 20,000 bytes; it holds \(size).",
+            advice: "Does the service pass `.takeSnapshot` on, and what does `stateMachineSnapshot` return?")
           let snapshot = state.snapshot?.data.count ?? 0
           try require(
             snapshot <= 600, .compaction,
-            "Four short values and four sessions should take at most 600 bytes; \(id)'s snapshot has \(snapshot).")
+            "Four short values and four sessions should take at most 600 bytes; \(id)'s snapshot has \(snapshot).",
+            advice: "What in the serialized state grows with every call? A session keeps one result.")
         }
       }
       cluster.setPlan(nil)
@@ -198,10 +201,13 @@ struct Restarts {
       } catch {
         return try require(
           error.description.contains("1.4"), .serviceSnapshot,
-          "The failure should name the snapshot through 1.4. It says: \(error).")
+          "The failure should name the snapshot through 1.4. It says: \(error).",
+          advice: "What does `boot` throw when the snapshot on the disk cannot be read?")
       }
       throw Violation(
-        .serviceSnapshot, "A snapshot of two bytes cannot be read, so the server should not start. It does.")
+        .serviceSnapshot,
+        "A snapshot of two bytes cannot be read, so the server should not start. It does.",
+        advice: "What does `boot` throw when the snapshot on the disk cannot be read?")
     }
   }
 

@@ -31,7 +31,12 @@ extension CheckedCluster where Server: Service {
     try send(.open, number: number, to: leader, by: client)
     let isAnswered = try run(until: { !$0.answers(to: number, of: client).isEmpty }, within: .seconds(2))
     guard isAnswered, case .opened(let session) = answers(to: number, of: client)[0] else {
-      throw Violation(.sessions, "\(leader) leads, and has not opened a session two seconds after the request for it.")
+      throw Violation(
+        .sessions,
+        """
+        \(leader) should open a session within two seconds. Its answer is \(words(answers(to: number, of: client))).
+        """,
+        advice: "Follow the request: is it proposed, is its entry applied, and is the client answered then?")
     }
     return session
   }

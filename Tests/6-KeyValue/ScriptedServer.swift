@@ -1,5 +1,6 @@
 import Bytes
 import KeyValue
+import LabSuite
 import Vocabulary
 
 /// A register, as a state machine: a command is its new value, and the result is the value before. It begins with [0].
@@ -150,14 +151,14 @@ extension ScriptedService {
   /// What a leader of this term writes into its log for C1's requests. The bytes are the service's own.
   static func log(for requests: [Request], in term: Term) throws -> [Entry] {
     var leader = try leader(in: term)
-    for request in requests { _ = leader.receive(request, from: 1) }
+    for request in noted(requests) { _ = leader.receive(request, from: 1) }
     return leader.persistent.entries
   }
 
   /// The snapshot of a server whose register has this value. C1 has session 1.
   static func snapshot(of value: [UInt8]) throws -> [UInt8] {
     var leader = try leader(in: 1)
-    for (number, call) in [(1, .open), (2, .command(value, in: 1))] as [(UInt64, Request.Call)] {
+    for (number, call) in noted([(1, .open), (2, .command(value, in: 1))] as [(UInt64, Request.Call)]) {
       _ = leader.receive(Request(number: number, call), from: 1)
       _ = leader.commit(through: Index(number))
     }

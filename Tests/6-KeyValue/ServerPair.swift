@@ -45,7 +45,9 @@ struct ServerPair {
     try start(id == 1 ? 2 : 1)
     perform(servers[id]?.timerFired(.election), of: id)
     try require(
-      servers[id]?.status.isLeader == true, .coverage, "\(id) should lead; it does not, and the test says nothing.")
+      servers[id]?.status.isLeader == true, .coverage,
+      "\(id) should lead; it does not, and the test says nothing.",
+      advice: "Does the service pass every event to the server inside, and all its effects to the host?")
   }
 
   private mutating func request(_ call: Request.Call, at leader: ServerID) -> Response.Answer? {

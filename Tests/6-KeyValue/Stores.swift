@@ -8,11 +8,12 @@ import Vocabulary
 @Suite("Stores")
 struct Stores {
   private func play(_ story: [(StoreCommand, StoreResult)], in store: inout Store) throws {
-    for (command, expected) in story {
+    for (place, name) in noted(story.map { words($0.0) }.enumerated()) {
+      let (command, expected) = story[place]
       let found = try result(of: command, in: &store)
       try require(
         found == expected, .store,
-        "The result of \(words(command)) should be \(words(expected)); it is \(words(found)).")
+        "The result of \(name) should be \(words(expected)); it is \(words(found)).")
     }
   }
 
@@ -101,14 +102,18 @@ struct Stores {
       _ = store.apply(commands)
       _ = other.apply(commands.reversed())
       try require(
-        store.serialized == other.serialized, .serviceSnapshot, "Two equal stores should be serialized to equal bytes.")
+        store.serialized == other.serialized, .serviceSnapshot,
+        "Two equal stores should be serialized to equal bytes. They differ.",
+        advice: "Do the bytes depend on the order of a Dictionary or a Set?")
       let restored = try Store(serialized: store.serialized)
       try require(
         restored.serialized == store.serialized, .serviceSnapshot,
-        "A store that is read from a serialized store should be serialized to the same bytes.")
+        "A store that is read from a serialized store should be serialized to the same bytes. They differ.",
+        advice: "Is every key and value read as it was written, and written in a fixed order?")
       try require(
         (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .serviceSnapshot,
-        "Bytes that end too early should be refused; a store was read from them.")
+        "Bytes that end too early should be refused; a store was read from them.",
+        advice: "What does `init(serialized:)` do when the bytes end within a key or a value?")
     }
   }
 
@@ -126,7 +131,7 @@ struct Stores {
         [6, 1, 0, 0, 0, 97, 1, 0, 0, 0, 1], [5, 1, 0, 0, 0, 97, 0, 0, 0, 0, 1, 0, 0, 0, 1],
         [5, 1, 0, 0, 0, 97, 2, 0, 0, 0, 1, 2, 0, 0, 0, 0],
       ]
-      for (command, bytes) in zip(commands, known) {
+      for (command, bytes) in noted(zip(commands, known)) {
         try require(
           command.bytes == bytes, .store, "\(command) should be the bytes \(bytes) in the log; it is \(command.bytes).")
         try require(
@@ -144,7 +149,7 @@ struct Stores {
       let results: [StoreResult] = [
         .value(nil), .value([]), .value([1]), .done, .swapped(true), .swapped(false), .tooLong, .notUnderstood,
       ]
-      for (result, bytes) in zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]]) {
+      for (result, bytes) in noted(zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]])) {
         try require(
           result.bytes == bytes, .store, "\(result) should be the bytes \(bytes); it is \(result.bytes).")
         try require((try? StoreResult(result.bytes)) == result, .store, "\(result) should be read from its own bytes.")

@@ -91,7 +91,8 @@ extension CheckedCluster where Server: Reconfigurable {
       answer == .accepted, .changesComplete,
       """
       \(leader) leads and is asked to \(change). Expected: accepted. It answers: \(answer?.description ?? "nothing").
-      """)
+      """,
+      advice: "Which reasons to refuse a change apply at this moment?")
     let isMade = try run(until: { $0.committedConfiguration == expected }, within: limit)
     try require(
       isMade, .changesComplete,
@@ -105,6 +106,6 @@ extension CheckedCluster where Server: Reconfigurable {
   func expectStays(_ leader: ServerID, in term: Term, _ property: Property, _ story: String) throws {
     try require(
       self.leader == leader && self.term(leader) == term, property,
-      "\(story). Expected: \(leader) still leads term \(term). It does not: \(summary(of: running)).")
+      "\(story). Expected: \(leader) leads term \(term). Now \(summary(of: running)).")
   }
 }

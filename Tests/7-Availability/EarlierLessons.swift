@@ -16,9 +16,10 @@ struct EarlierLessons {
         cluster.leads(1) && first == .configuration(voters([1])), .latestConfiguration,
         """
         S1 is alone, and starts. Expected: it leads at once, and commits its configuration, which servers that are \
-        added later do not know. It is \(cluster.summary(of: [1])), and has committed \
+        added later do not know. Now \(cluster.summary(of: [1])), and has committed \
         \(first.map { "\($0)" } ?? "nothing").
-        """)
+        """,
+        advice: "What does the first leader of a cluster append, and when does a single voter lead and commit?")
       let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
       let disk = DiskImage(kept: PersistentState(term: 1, entries: log))
       var server = try lab.start(3, in: .none, from: disk).server
@@ -31,7 +32,8 @@ struct EarlierLessons {
         asks && asked.status.term > 1, .candidacy,
         """
         S3's log holds {S2, S3} and then {S1, S2}, and nothing is committed. Its election timer runs out, or S2 asks \
-        it to start an election. Expected: it does so, because no other server's log may be complete. It does not.
+        it to start an election. Expected: it does so, because no other server's log may be complete. It ignores \
+        \(asks ? "the TimeoutNow" : "the timeout").
         """)
       let joining = [voters([1, 2, 3]), voters([1, 2, 3], learners: [4])].map { Entry(term: 1, .configuration($0)) }
       var learner = try lab.start(4, in: .none, from: DiskImage(kept: PersistentState(term: 1, entries: joining)))
@@ -39,8 +41,11 @@ struct EarlierLessons {
       let sends = learner.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
         !sends, .learners,
-        "S4's log makes it a learner, and nothing is committed. Its election timer runs out, and it sends something."
-      )
+        """
+        S4's log makes it a learner, and nothing is committed. Its election timer runs out. Expected: it sends \
+        nothing. It sends a message.
+        """,
+        advice: "Which servers may ask for votes when their election timer runs out?")
     }
   }
 
@@ -90,18 +95,24 @@ struct EarlierLessons {
         """
         \(follower) is receiving a snapshot from \(leader), whose state machine returns a newer one. Expected: the log \
         stays as it is, so that \(follower) can go on with it. Its beginning moves.
-        """)
-      let entries = [Entry](repeating: Entry(term: 1, .command(command("12345678"))), count: 10)
-      let disk = DiskImage(kept: PersistentState(term: 1, entries: entries))
-      var server = try lab.start(1, in: voters([1, 2, 3]), settings: settings, from: disk).server
-      let heartbeat = AppendEntries(term: 1, previous: at(1, 10), commitIndex: 8)
-      let isDue = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))
-      try require(
-        isDue, .compaction,
-        """
-        S1's log has 10 entries of 25 bytes, and 8 are committed; the interval is 200 bytes. Expected: S1 requests a \
-        snapshot through 8. It does not.
-        """)
+        """,
+        advice: "Does the leader postpone a compaction while it sends a snapshot?")
+      try expectSnapshotRequest(settings)
     }
+  }
+
+  /// A follower requests a snapshot when enough of its log is committed.
+  private func expectSnapshotRequest(_ settings: Settings) throws {
+    let entries = [Entry](repeating: Entry(term: 1, .command(command("12345678"))), count: 10)
+    let disk = DiskImage(kept: PersistentState(term: 1, entries: entries))
+    var server = try lab.start(1, in: voters([1, 2, 3]), settings: settings, from: disk).server
+    let heartbeat = AppendEntries(term: 1, previous: at(1, 10), commitIndex: 8)
+    let isDue = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))
+    try require(
+      isDue, .compaction,
+      """
+      S1's log has 10 entries of 25 bytes, and 8 are committed; the interval is 200 bytes. Expected: S1 requests a \
+      snapshot through 8. It does not.
+      """)
   }
 }

@@ -21,9 +21,10 @@ struct ForcedResets {
         try require(
           answer == .refused(.leaderIsAlive), .latestConfiguration,
           """
-          \(leader) leads. \(id) is asked to be a cluster by itself. Expected: refused. It answers: \
-          \(answer?.description ?? "nothing").
-          """, advice: declaring)
+          \(leader) leads. \(id) is asked to be a cluster by itself. Expected: \
+          \(ChangeAnswer.refused(.leaderIsAlive)). It answers: \(answer?.description ?? "nothing").
+          """,
+          advice: declaring)
         let other = ServerID(id.number % 3 + 1)
         let second = try cluster.resetPeers(to: [other], at: id)
         try require(
@@ -72,9 +73,11 @@ struct ForcedResets {
         cluster.leads(leader) && cluster.commitIndex(leader) == cluster.status(leader)?.last.index,
         .latestConfiguration,
         """
-        \(leader) declares itself to be the cluster. Expected: it leads at once, and has committed all of its log. \
-        It is \(cluster.summary(of: [leader])), and its commit index is \(cluster.commitIndex(leader)).
-        """, advice: declaring)
+        \(leader) declares itself to be the cluster. Expected: it leads at once, and has committed all of its log. Now \
+        \(cluster.summary(of: [leader])), and has committed up to \(cluster.commitIndex(leader)) of \
+        \(cluster.status(leader)?.last.index ?? .zero).
+        """,
+        advice: declaring)
     }
   }
 }

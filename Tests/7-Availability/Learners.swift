@@ -13,17 +13,7 @@ struct Learners {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
-      let answer = try cluster.change(.setLearners([4, 5]), at: leader)
-      try require(
-        answer == .refused(.unchanged), .learners,
-        "S4 and S5 are learners, and are to be. Expected: refused. The answer: \(answer?.description ?? "none").")
-      let removal = try cluster.change(.remove(4), at: leader)
-      try require(
-        removal == .refused(.notMember(4)), .learners,
-        """
-        \(leader) is asked to remove S4, a learner. Expected: refused, because S4 does not vote. The answer: \
-        \(removal?.description ?? "none").
-        """)
+      try expectRefusals(at: leader, &cluster)
       try cluster.commit(command("for all"), by: [1, 2, 3, 4, 5])
       try cluster.hand(.timeoutNow(TimeoutNow(term: cluster.term(leader))), from: leader, to: 4)
       cluster.partition([leader, 4, 5], from: ServerSet([1, 2, 3]).subtracting([leader]))
@@ -35,7 +25,8 @@ struct Learners {
         """
         The learners hold more of \(leader)'s log than any voter. \(leader) is asked to hand over to the best server. \
         Expected: it takes a voter. It answers: \(transfer?.description ?? "nothing").
-        """)
+        """,
+        advice: "Among which servers does the leader choose its successor?")
       try cluster.run(for: .milliseconds(200))
       try require(
         cluster.commitIndex(leader) < position.index, .learners,
@@ -50,18 +41,30 @@ struct Learners {
     }
   }
 
+  /// S4 and S5 are learners: they cannot become learners again, nor be removed like voters.
+  private func expectRefusals(at leader: ServerID, _ cluster: inout Cluster) throws {
+    let answer = try cluster.change(.setLearners([4, 5]), at: leader)
+    try require(
+      answer == .refused(.unchanged), .learners,
+      """
+      S4 and S5 are learners, and the same learners are requested again. Expected: \
+      \(ChangeAnswer.refused(.unchanged)). The answer: \(answer?.description ?? "none").
+      """)
+    let removal = try cluster.change(.remove(4), at: leader)
+    try require(
+      removal == .refused(.notMember(4)), .learners,
+      """
+      \(leader) is asked to remove S4, a learner. Expected: refused, because S4 does not vote. The answer: \
+      \(removal?.description ?? "none").
+      """)
+  }
+
   @Test("A learner becomes a voter, and a voter a learner", .graded(2, "Thesis §4.2.1"), arguments: [false, true])
   func promotion(ofLeader: Bool) {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       var leader = try cluster.awaitReadiness()
       try cluster.make(.setLearners([4]), at: leader, voters([1, 2, 3], learners: [4]))
-      try cluster.crash(4)
-      try cluster.make(.setLearners([]), at: leader, voters([1, 2, 3]))
-      try cluster.start(4)
-      try cluster.run(for: .milliseconds(300))
-      try require(
-        cluster.status(4)?.configuration == voters([1, 2, 3]), .learners,
-        "S4, a learner, was down when it was removed. Expected: the leader tells it when it is back. It does not.")
+      try removeCrashedLearner(at: leader, &cluster)
       try cluster.make(.setLearners([4]), at: leader, voters([1, 2, 3], learners: [4]))
       try cluster.crash(4)
       try cluster.change(.add(4), at: leader)
@@ -91,6 +94,21 @@ struct Learners {
       try require(
         !cluster.leads(demoted), .learners, "\(demoted) is a learner. Expected: it does not lead. It does.")
     }
+  }
+
+  /// S4, a learner, is removed while it is down, and receives its removal after its restart.
+  private func removeCrashedLearner(at leader: ServerID, _ cluster: inout Cluster) throws {
+    try cluster.crash(4)
+    try cluster.make(.setLearners([]), at: leader, voters([1, 2, 3]))
+    try cluster.start(4)
+    try cluster.run(for: .milliseconds(300))
+    try require(
+      cluster.status(4)?.configuration == voters([1, 2, 3]), .learners,
+      """
+      S4, a learner, was down when it was removed. Expected in force at S4 after its restart: {S1, S2, S3}. It is \
+      \(cluster.status(4)?.configuration ?? Configuration.none).
+      """,
+      advice: "Does the leader still replicate to a removed learner for a while?")
   }
 
   @Test("Learners stay learners across crashes and snapshots", .graded(2, "§7, thesis §4.2.1"))

@@ -23,7 +23,7 @@ struct Limits {
           accepted == 8, .flowControl,
           """
           In round \(round) \(leader) can commit nothing. A command takes 25 bytes, and the limit is 200. Expected: 8 \
-          commands are accepted. \(accepted) are.
+          commands are accepted. Accepted: \(accepted).
           """)
         cluster.reconnect()
         try cluster.run(for: .milliseconds(100))
@@ -76,8 +76,8 @@ struct Limits {
       try require(
         requests <= 3 && entries <= 30, .flowControl,
         """
-        S3 replies to nothing. Expected: S1 sends it 3 requests of at most 10 entries. It sends \(requests) requests \
-        with \(entries) entries.
+        S3 replies to nothing. Expected: S1 sends it at most 3 requests, with at most 30 entries in all. Requests: \
+        \(requests); entries: \(entries).
         """)
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
@@ -122,7 +122,7 @@ struct Limits {
         requests == 2, .flowControl,
         """
         S3's replies to two requests were lost, and its reply to a heartbeat arrived. The window is 2, and two \
-        commands follow. Expected: 2 requests to S3. There are \(requests).
+        commands follow. Expected: 2 requests to S3. Sent: \(requests).
         """)
     }
   }

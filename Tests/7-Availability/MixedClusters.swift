@@ -41,7 +41,8 @@ struct MixedClusters {
         """
         S1 and S2 are two of three voters. Only S1 can be elected, and S2 does not know PreVote. Expected: S1 leads. \
         It does not: \(cluster.summary(of: [1, 2])).
-        """)
+        """,
+        advice: "S2 never replies to a PreVote. What does S2's RequestVote show, and must S1 still ask then?")
       try cluster.commit(command("end"), by: [1, 2])
     }
   }

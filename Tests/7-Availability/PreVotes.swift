@@ -32,7 +32,8 @@ struct PreVotes {
         """
         \(victim) has waited for its leader in vain. Expected: it knows no leader any more. It is \
         \(cluster.role(victim)?.description ?? "down").
-        """)
+        """,
+        advice: "What does a server know of its leader when it begins to ask by PreVote?")
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
       try cluster.expectStays(leader, in: term, .preVote, "\(victim) was cut off for three seconds, and is back")
@@ -62,11 +63,13 @@ struct PreVotes {
       for candidate: ServerID in [1, 2] { try cluster.ask(3, by: candidate) }
       for candidate: ServerID in [1, 2] {
         try require(
-          cluster.role(candidate) == .candidate(votes: [candidate]), .electionSafety,
+          cluster.role(candidate) == .candidate(votes: [candidate]),
+          cluster.role(candidate) == .follower(of: nil) ? .preVote : .electionSafety,
           """
           S3 would vote for S1, and for S2, and has voted for none. Expected: \(candidate) is a candidate with its own \
           vote. It is \(cluster.role(candidate)?.description ?? "down").
-          """)
+          """,
+          advice: "A quorum of replies to a PreVote starts an election. Is any of them counted as a vote?")
       }
       try cluster.exchange(.requestVote, from: 1, to: 3)
       try cluster.exchange(.requestVote, from: 2, to: 3)
@@ -99,7 +102,8 @@ struct PreVotes {
         """
         S3 lost its leader, and S2 said that it would vote for S3. Then both followed S1 again. Expected: the reply \
         does not count any more. S3 is in term \(cluster.term(3)).
-        """)
+        """,
+        advice: "To which question does the reply belong, and which events end a question?")
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
       try require(
@@ -107,7 +111,8 @@ struct PreVotes {
         """
         S3 lost its leader, and S2 said that it would vote for S3. Then both followed S1 again, and S3 asks anew. \
         Expected: the old reply does not count. S3 is in term \(cluster.term(3)).
-        """)
+        """,
+        advice: "To which question does the reply belong, and which events end a question?")
     }
   }
 
@@ -175,7 +180,8 @@ struct PreVotes {
         """
         S1 was elected. Then S3's reply arrives: it would vote for S1. Expected: S1 leads. It is \
         \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
-        """)
+        """,
+        advice: "To which question does the reply belong, and which events end a question?")
     }
   }
 
@@ -232,7 +238,10 @@ struct PreVotes {
       let vote = try cluster.deliver(.requestVote, from: 2, to: 3).vote
       try require(
         vote?.granted == false, .oneVote,
-        "S3 voted for S1 in term 1, and asked about term 2 since. S2 requests its vote in term 1. Expected: refused.")
+        """
+        S3 voted for S1 in term 1, and asked about term 2 since. S2 requests its vote in term 1. Expected: refused. \
+        \(vote == nil ? "There is no reply" : "It is granted").
+        """)
     }
   }
 
@@ -246,7 +255,8 @@ struct PreVotes {
       try cluster.awaitLeader(within: .seconds(2))
       let terms = cluster.term(cluster.leader ?? leader).number - term.number
       try require(
-        terms <= 3, .liveness, "The leader of term \(term) crashed. Expected: an election or two. There were \(terms).")
+        terms <= 3, .liveness,
+        "The leader of term \(term) crashed. Expected: at most 3 elections. There were \(terms).")
     }
   }
 
@@ -262,7 +272,8 @@ struct PreVotes {
         """
         S1 is in term 1, and S2 in term 5. S1 holds an entry that S2 lacks. Expected: S1 leads within two seconds. \
         It does not: \(cluster.summary(of: [1, 2])).
-        """)
+        """,
+        advice: "Is a refused PreVote answered, in which term, and what does the sender do with that term?")
     }
   }
 
@@ -284,7 +295,8 @@ struct PreVotes {
         """
         \(leader) crashed. \(behind) lacks an entry, and asks in vain whether it would be elected. Expected: \
         \(other) leads within two seconds. It does not: \(cluster.summary(of: cluster.running)).
-        """)
+        """,
+        advice: "Does a PreVote restart its receiver's election timer, or make the receiver sticky?")
     }
   }
 }

@@ -46,8 +46,10 @@ struct Successors {
       _ = try cluster.run(until: { $0.committedConfiguration == voters([2]) }, within: .seconds(1))
       try require(
         !cluster.inFlight(.timeoutNow).isEmpty, .leadershipTransfer,
-        "S1 was removed, and that is committed. Expected: it asks S2 to start an election. No TimeoutNow is on its way."
-      )
+        """
+        S1 is asked to remove itself. Expected: it commits that, and asks S2 to start an election. No TimeoutNow is on \
+        its way.
+        """)
       cluster.drop(.timeoutNow)
       let isElected = try cluster.run(until: { $0.leads(2) }, within: .seconds(1))
       try require(

@@ -80,7 +80,8 @@ struct Transfers {
         """
         S3 holds S1's whole log, and S2 lacks an entry. Expected: S3 is to lead. S1 answers: \
         \(answer?.description ?? "nothing").
-        """)
+        """,
+        advice: "Which servers can be the successor, and which of them holds the most of the log?")
     }
   }
 
@@ -195,7 +196,10 @@ struct Transfers {
       try cluster.run(for: .milliseconds(250))
       try require(
         cluster.simulation.world.transferOutcomes.last == .steppedDown(for: 1), .leadershipTransfer,
-        "S1 asked S3 to lead 250 ms ago. Expected: S3 has 300 ms. S1 has given up.")
+        """
+        S1 asked S3 to lead 250 ms ago. Expected: S3 has 300 ms, so the last report is still that S2 stepped down for \
+        S1. It is: \(cluster.simulation.world.transferOutcomes.last?.description ?? "none").
+        """)
     }
   }
 
@@ -209,7 +213,8 @@ struct Transfers {
           """
           \(id) is asked to hand over to \(target?.description ?? "the best server"). Expected: \(expected). It \
           answers: \(answer?.description ?? "nothing").
-          """)
+          """,
+          advice: "Which reasons to refuse a transfer apply at this moment, and which of them comes first?")
       }
       // S4 belongs to no cluster yet, and votes for no server. The rules are checked when the request arrives.
       try cluster.hand(.requestVoteInTransfer(RequestVote(term: 1, last: at(1, 1))), from: 1, to: 4)
@@ -231,10 +236,9 @@ struct Transfers {
       try require(
         answer == .refused(.leadershipTransfer), .leadershipTransfer,
         """
-        S1 hands over to S4, and is asked to remove it. Expected: refused. \
-        It answers: \(answer?.description ?? "nothing").
-        """
-      )
+        S1 hands over to S4, and is asked to remove it. Expected: \(ChangeAnswer.refused(.leadershipTransfer)). It \
+        answers: \(answer?.description ?? "nothing").
+        """)
     }
   }
 }

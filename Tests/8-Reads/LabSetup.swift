@@ -114,7 +114,9 @@ extension Cluster {
     for (former, next) in [(leader, other), (other, leader)] {
       try transferLeadership(to: next, at: former)
       try run(for: .milliseconds(200))
-      try require(leads(next), .leadershipTransfer, "\(former) hands over to \(next). Expected: it leads. It does not.")
+      try require(
+        leads(next), .leadershipTransfer,
+        "\(former) hands over to \(next). Expected: \(next) leads. Now \(summary(of: running)).")
     }
   }
 }

@@ -44,11 +44,14 @@ struct LeaderReading {
       let rounds = cluster.coverage[.readRound] - before
       try require(
         rounds <= 3, .cost,
-        "100 reads arrive at once. Expected: two rounds, and at most one repetition. It is \(rounds).")
+        "100 reads arrive at once. Expected: two rounds, and at most one repetition. It is \(rounds).",
+        advice: "Do all waiting reads share the next round?")
       try cluster.run(for: .milliseconds(200))
       let answers = cluster.answers(to: 1).count
       try require(
-        answers == 1, .readIndex, "A read arrives twice before it is answered. Expected: one answer. It is \(answers).")
+        answers == 1, .readIndex,
+        "A read arrives twice before it is answered. Expected: one answer. It is \(answers).",
+        advice: "Is this read waiting already when it arrives?")
     }
   }
 
@@ -114,9 +117,10 @@ struct LeaderReading {
       try require(
         cluster.answers(to: 1) == [.redirected(to: nil)], .callsComplete,
         """
-        \(leader) was cut off, and has stepped down. Expected: it sends the reader to another server. The answer is \
-        \(words(cluster.answers(to: 1).first)).
-        """)
+        \(leader) was cut off over a second ago. Expected: it steps down, and redirects the reader once, naming no \
+        leader. The answers are [\(cluster.answers(to: 1).map { words($0) }.joined(separator: ", "))].
+        """,
+        advice: "What happens to waiting reads when a leadership ends?")
     }
   }
 
@@ -259,7 +263,11 @@ struct LeaderReading {
       try cluster.read(as: 1, at: leader, nil)
       try require(
         cluster.status(leader)?.last.index == last.next, .readIndex,
-        "By the settings reads go through the log, and the leader receives one. Expected: its log grows. It does not.",
+        """
+        By the settings reads go through the log. C1 reads with a consistency, and the reader without one. Expected: \
+        only the latter takes an entry, so the log ends at \(last.next). It ends at \
+        \(cluster.status(leader)?.last.index ?? .zero).
+        """,
         advice: kinds)
     }
   }
@@ -280,7 +288,8 @@ struct LeaderReading {
           answers == [[], [], [.busy]], !isRead ? .limits : server == leader ? .readIndex : .followerReads,
           """
           By the settings two requests can be pending, and three reads arrive at \(server). Expected: the third is \
-          answered with "busy", and the others wait. The answers are \(answers.map { words($0.first) }).
+          answered with "busy", and the others wait. The answers are \
+          \(answers.map { words($0.first) }.joined(separator: ", ")).
           """)
       }
     }

@@ -17,8 +17,10 @@ struct Leases {
         let step = try cluster.read(as: UInt64(number), at: leader)
         try require(
           step.effects.count == 1 && step.responses.count == 1, .lease,
-          "\(leader) has led without faults for 200 ms. It should answer a read at once. Its effects: \(step.effects)."
-        )
+          """
+          \(leader) has led without faults for 200 ms. It should answer a read at once, and do nothing else. Its \
+          effects: \(step.effects).
+          """)
         try cluster.run(for: .milliseconds(7))
       }
     }
@@ -173,7 +175,10 @@ struct Leases {
       let what = isRefusal ? "the refusal of a request" : "a reply"
       try require(
         step.responses.isEmpty, .lease,
-        "\(leader) was cut off 200 ms ago, and receives \(what) of an older term. It should have no lease; it has.",
+        """
+        \(leader) was cut off 200 ms ago, and receives \(what) of an older term. It should have no lease, so a read \
+        should wait. It responds at once.
+        """,
         advice: "Which replies show that a follower has received a heartbeat of this very leadership?")
     }
   }
@@ -191,8 +196,10 @@ struct Leases {
           (step.vote?.granted == true) == expected, .lease,
           """
           S2 starts for the first time, and S3 with term 2 on its disk. \(moment) ms later S1 requests \(server)'s \
-          vote. Expected: \(expected ? "granted" : "the request is ignored"). It is not so.
-          """)
+          vote. Expected: \(expected ? "granted" : "the request is ignored"). \
+          \(step.vote.map { $0.granted ? "It is granted" : "It is refused" } ?? "There is no reply").
+          """,
+          advice: "Which servers may have received a heartbeat before they started, and for how long are they sticky?")
       }
     }
   }
@@ -214,7 +221,8 @@ struct Leases {
         """
         \(voter) received a heartbeat of \(leader), restarted, and \(candidate) asks for its vote. Expected: \(voter) \
         ignores it for the minimum election timeout. Within 60 ms \(candidate) leads.
-        """)
+        """,
+        advice: "Does a server that restarts ignore both PreVote and RequestVote?")
       try cluster.awaitLeader(of: [voter, candidate])
     }
   }

@@ -58,7 +58,11 @@ struct ReadingAnywhere {
       while let step = try cluster.step(until: end) {
         try require(
           step.receivers(of: .readIndex).isEmpty, .followerReads,
-          "\(leader) has replied which index \(follower) needs, and should not be asked again. It is.")
+          """
+          \(follower) has asked \(leader) about a read, and no question or reply is lost. Expected: it does not ask \
+          again. It does.
+          """,
+          advice: "Does the leader reply, and is a read that has its index left out when questions are repeated?")
         cluster.dropEntries(to: follower)
       }
       try cluster.expect(
@@ -76,7 +80,9 @@ struct ReadingAnywhere {
       try cluster.read(as: 1, at: follower)
       let hasReply = try cluster.run(until: { !$0.inFlight(.readIndexReply).isEmpty }, within: .milliseconds(50))
       try require(
-        hasReply, .followerReads, "\(follower) receives a read, and should ask \(leader) about it. It does not.")
+        hasReply, .followerReads,
+        "\(follower) receives a read. Expected: it asks \(leader), which replies within 50 ms. No reply is sent.",
+        advice: "Does the follower send ReadIndex, and does the leader confirm that read and reply?")
       let reply = try cluster.intercept(.readIndexReply, from: leader, to: follower)
       try cluster.writeNew(unnoticedBy: follower)
       try cluster.read(as: 2, at: follower)
@@ -218,7 +224,8 @@ struct ReadingAnywhere {
         others.contains { $0.1 > 0 }, .callsComplete,
         """
         \(leader) is down, and C1 has waited for 190 ms. Expected: after 100 ms it has asked another server. It has not.
-        """)
+        """,
+        advice: memory)
       try cluster.awaitEnd(of: [place], within: .seconds(3))
     }
   }

@@ -20,7 +20,11 @@ struct StaleReads {
         let step = try cluster.read(as: number, at: server, .stale)
         try require(
           step.effects.count == 1 && step.responses.count == 1, .followerReads,
-          "A stale read arrives at \(server). Expected: it answers at once. Its effects: \(step.effects).")
+          """
+          A stale read arrives at \(server). Expected: it answers at once, and does nothing else. Its effects: \
+          \(step.effects).
+          """,
+          advice: "A stale read is the exception: it needs no leader and no index. Is the consistency checked first?")
         try cluster.expect(
           value, as: number, at: server, .followerReads, within: .milliseconds(20),
           "\"new\" was stored while \(follower) was cut off, and the read may be stale")

@@ -98,7 +98,7 @@ struct LogRuleTests {
     #expect(guilt { try $0.step(2, .timer(.election), [1]) } == .logMatching)
     #expect(guilt { try $0.step(2, append([1], after: LogPosition(term: 1, index: 4)), [1]) } == .logMatching)
     #expect(guilt { try $0.step(2, append([1, 1]), [1]) } == .logMatching)
-    #expect(guilt { try $0.step(2, append([1], of: 1), term: 2, [1]) } == .logMatching)
+    #expect(guilt { try $0.step(2, append([1], of: 1), term: 2, [1]) } == .staleTerm)
   }
 
   @Test("a leader that drops an entry, and one that writes in another's name")

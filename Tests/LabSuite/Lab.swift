@@ -69,6 +69,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in Orders.current.furtherRuns(after: runs)
     where failed.isEmpty && openHole == nil && unseen(counters, in: coverage) != nil { play(run) }
     Ledger.current.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
+    keep(printed, of: scenario.test)
     if let (run, found, _) = failed.min(by: { $0.events < $1.events }) {
       let recording = recordingFile(about: scenario.test, run)
       let (violation, evidence) = scenario.replay(run, found, recordedIn: recording)
@@ -111,7 +112,13 @@ public struct Lab<Server: RaftServer>: Sendable {
         return Violation(error)
       }
     }
+    keep(printed, of: test)
     if let violation { fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed), at: location) }
+  }
+
+  /// Keeps what the code under test has printed, for the case that the test passes.
+  private func keep(_ printed: String, of test: String) {
+    if !printed.isEmpty { Ledger.current.write(.printed(printed), of: test) }
   }
 
   private func streamedTrace(of run: Run) -> Trace? {

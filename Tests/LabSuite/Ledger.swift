@@ -12,6 +12,7 @@ struct Ledger: Sendable {
     case began(title: String, points: Int, section: String, place: String)
     case run(Run)
     case played(seeds: Int, digest: String)
+    case printed(String)
     case failed(Failure)
     case stopped(Death, why: String)
     case ended(seconds: Double)
@@ -85,6 +86,7 @@ struct Ledger: Sendable {
       case .run(let run):
         (servers, seed) = (run.servers, run.seed)
       case .played(let seeds, let digest): (self.seeds, self.digest) = (seeds, digest)
+      case .printed(let text): report = text
       case .failed(let failure):
         (servers, seed) = (failure.run.servers, failure.run.seed)
         (property, section) = (failure.violation.property.name, failure.violation.property.section)
@@ -104,6 +106,7 @@ extension Ledger.Entry {
     case .began: "began"
     case .run: "run"
     case .played: "played"
+    case .printed: "printed"
     case .failed: "failed"
     case .stopped: "stopped"
     case .ended: "ended"

@@ -80,7 +80,7 @@ extension Property {
   fileprivate var isAboutLogs: Bool {
     [
       .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .progress, .durability,
-      .replication,
+      .replication, .compaction, .installation,
     ].contains(self)
   }
 }
@@ -89,7 +89,8 @@ extension CheckedCluster {
   /// The logs at the end of a run, a line for each server. Empty if no log has an entry.
   fileprivate var logs: String {
     let lines = servers.filter { !log($0).isEmpty }.map { id in
-      "\(id)  \(outline(of: log(id), committed: status(id)?.commitIndex))"
+      let snapshot = state(id)?.snapshot.map { "  (snapshot through \($0.last.index))" } ?? ""
+      return "\(id)  \(outline(of: log(id), committed: status(id)?.commitIndex))\(snapshot)"
     }
     return lines.joined(separator: "\n")
   }

@@ -10,6 +10,8 @@ enum LedgerEntry: Equatable {
   /// All runs of a test, or of one case of it, were played, each with a seed of its own. Runs that are repeated come to
   /// the same digest.
   case played(test: String, seeds: Int, digest: String)
+  /// The code under test has printed this at the end of the first run.
+  case printed(test: String, String)
   /// Something that must hold did not.
   case failed(test: String, Failure)
   /// The suite's watchdog ends the process.
@@ -42,8 +44,8 @@ extension LedgerEntry: Decodable {
       self = .played(
         test: test, seeds: try line.count(.seeds) ?? 0,
         digest: try line.decodeIfPresent(String.self, forKey: .digest) ?? "")
-    case "failed":
-      self = .failed(test: test, try Self.failure(line))
+    case "printed": self = .printed(test: test, try line.decode(String.self, forKey: .report))
+    case "failed": self = .failed(test: test, try Self.failure(line))
     case "stopped":
       self = .stopped(
         test: test,

@@ -18,6 +18,8 @@ package struct TestResult: Equatable {
   package var seeds = 0
   /// The outcomes of its runs, a word for each case, in the order of the words. Runs that are repeated have the same.
   package var digests: [String] = []
+  /// The end of what the code under test has printed in one of its runs.
+  package var printed = ""
   /// Why it did not come to its end, if it did not.
   package var death: Death?
 
@@ -113,6 +115,7 @@ extension TestResult {
       case .played(let test, let seeds, let digest):
         if seeds > results[test]?.seeds ?? 0 { results[test]?.seeds = seeds }
         results[test]?.digests.append(digest)
+      case .printed(let test, let text): results[test]?.printed = text
       case .failed(let test, let failure): results[test]?.failures.append(failure)
       case .stopped(let test, let death): results[test]?.death = death
       case .ended(let test, let seconds):

@@ -16,6 +16,8 @@ import Vocabulary
 /// - A session ends when it was idle for longer than its lifetime, by the time in the log. Leaders write that time,
 ///   which they count in heartbeats. It does not go back. If there are too many sessions, the one that was idle for
 ///   longest ends; of several such sessions the one that was opened first.
+/// - A session is idle since it was opened, or since its last command was executed: a duplicate or an earlier number
+///   does not count as use.
 /// - A leader writes the limits of its settings into each entry that opens a session. From there on they hold for all
 ///   sessions, on all servers.
 public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Service {

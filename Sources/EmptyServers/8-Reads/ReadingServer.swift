@@ -57,6 +57,11 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// While as many reads wait as `settings.service` allows for requests, the answer to a further one is `.busy`. A
   /// server that knows no leader redirects the client, and a leader that is deposed redirects those whose reads wait.
   /// Reads that wait at any other server wait for the next leader.
+  ///
+  /// - If the way is `.log`, a read with the consistency `.linearizable` still takes no entry: a round confirms it.
+  /// - A read that takes no entry is not validated: it has the result of `machine.read`, even with a validation error.
+  /// - A server whose service has failed returns no result: when it would answer a read, even a stale one, it redirects
+  ///   the client to the leader that it follows, if there is one.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] { [] }
 
   /// Lets the service inside handle an event, whatever it is.

@@ -8,6 +8,15 @@ extension Collection<UInt8> {
     guard count <= 12, allSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
     return "\"\(String(decoding: self, as: UTF8.self))\""
   }
+
+  /// A command or a result of any state machine: its text, or its size and the texts between its numbers, which are a
+  /// store's keys and values: `11 bytes with "x" "1"`.
+  package var contentInWords: String {
+    if let shortText { return shortText }
+    guard count <= 32 else { return sizeInWords }
+    let texts = split { $0 <= 0x20 }.compactMap { $0.shortText }
+    return texts.isEmpty ? sizeInWords : "\(sizeInWords) with \(texts.joined(separator: " "))"
+  }
 }
 
 extension Int {

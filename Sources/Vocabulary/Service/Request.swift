@@ -75,7 +75,7 @@ extension Request: CustomStringConvertible {
   public var description: String {
     switch call {
     case .open: "#\(number) open a session"
-    case .command(let command, let session): "#\(number) of session \(session), \(Entry.Content.command(command))"
+    case .command(let command, let session): "#\(number) of session \(session), \(command.contentInWords)"
     }
   }
 }
@@ -85,7 +85,7 @@ extension Response: CustomStringConvertible {
   public var description: String {
     switch answer {
     case .opened(let session): "#\(number) session \(session) is open"
-    case .done(let result): "#\(number) done, \(result.shortText ?? result.sizeInWords)"
+    case .done(let result): "#\(number) done, \(result.contentInWords)"
     case .resultNotKept: "#\(number) done, the result was not kept"
     case .redirected(nil): "#\(number) ask another"
     case .redirected(let leader?): "#\(number) ask \(leader)"

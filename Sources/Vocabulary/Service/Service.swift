@@ -42,7 +42,7 @@ extension CallOutcome: CustomStringConvertible {
   /// The outcome in a few words.
   public var description: String {
     switch self {
-    case .done(let result): "done, \(result.shortText ?? result.sizeInWords)"
+    case .done(let result): "done, \(result.contentInWords)"
     case .refused(let reason): "refused, \(reason)"
     case .unknown: "unknown"
     }

@@ -18,8 +18,8 @@ struct PostMortem: Equatable {
   let again: Repeat
   /// The calls in which the process ended, if that is known.
   var stack = CallStack()
-  /// The line of the test that made the call.
-  var testCall = ""
+  /// How the test made the call.
+  var testCall = TestCall()
   /// The end of what the student's code printed before.
   var printed: [String] = []
 
@@ -51,7 +51,7 @@ struct PostMortem: Equatable {
     guard let call = stack.inLesson else { return [] }
     let place = "It was in \(call.function), \(call.place)"
     guard result.lastRun == nil, let test = stack.inTest else { return [place] }
-    return ["\(place)\nThe test called it in \(test.place):\n\n  \(testCall)"]
+    return ["\(place)\nThe test called it in \(test.place):\n\n\(testCall.text)"]
   }
 
   private var output: [String] {
@@ -92,8 +92,9 @@ extension SuiteRunner {
       again: round.died ? .died(trace: try Trace.lines(of: trace)) : .ended)
     postMortem.stack = CallStack(in: round.output, of: build.package)
     if let call = postMortem.stack.inTest {
-      let lines = try Checkout(root: build.package).text(of: call.path).lines
-      postMortem.testCall = lines.dropFirst(call.line - 1).first?.trimmed ?? ""
+      postMortem.testCall = TestCall(
+        at: call.line, in: try Checkout(root: build.package).text(of: call.path), cases: Trace.cases(during: trace)
+      ) { try? String(contentsOfFile: $0, encoding: .utf8) }
     }
     postMortem.printed = Trace.printed(during: trace)
     return postMortem
@@ -102,6 +103,7 @@ extension SuiteRunner {
   /// A file for the trace, without what an earlier run left in it.
   func emptyTrace() throws -> URL {
     let trace = build.scratch.appending(path: "trace.txt")
+    try? FileManager.default.removeItem(atPath: trace.path + ".cases")
     guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
       throw Problem.environment("cannot write \(trace.path)")
     }
@@ -112,8 +114,13 @@ extension SuiteRunner {
 /// What happened in a run, a line an event, as the suite wrote it down.
 enum Trace {
   /// The lines that the student's code printed in that run.
-  static func printed(during file: URL) -> [String] {
-    let data = FileManager.default.contents(atPath: file.path + ".printed") ?? Data()
+  static func printed(during file: URL) -> [String] { notes(in: file.path + ".printed") }
+
+  /// The cases at which the loops of the test were when it ended.
+  static func cases(during file: URL) -> [String] { notes(in: file.path + ".cases") }
+
+  private static func notes(in path: String) -> [String] {
+    let data = FileManager.default.contents(atPath: path) ?? Data()
     return String(decoding: data, as: UTF8.self).lines.map(String.init).filter { !$0.isEmpty }
   }
 

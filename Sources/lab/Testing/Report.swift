@@ -19,9 +19,10 @@ struct Report {
   let terminal: Terminal
 
   private static let otherLines = 10
+  private static let mostPrintouts = 3
 
   /// The whole report.
-  var text: String { paragraphs([heading, table, total] + advice) }
+  var text: String { paragraphs([heading, table] + printouts + [total] + advice) }
 
   /// The one thing to do, and the count: the report that `lab watch` prints after every save.
   var gist: String { paragraphs(firstThing + [total]) }
@@ -78,6 +79,19 @@ struct Report {
     case .passed: terminal.paint("ok  ", .green)
     case .failed: terminal.paint("FAIL", .red)
     case .open: terminal.paint("open", .yellow)
+    }
+  }
+
+  /// What the student's code has printed in tests that pass. A failure has that in its own report.
+  private var printouts: [String] {
+    let printing = grade.results.filter { $0.passed && !$0.printed.isEmpty }
+    guard printing.count <= Self.mostPrintouts else {
+      let words =
+        "Your code printed in \(printing.count) tests that pass. To read it, add `--only \(printing[0].test)`."
+      return [words.wrapped(to: terminal.reportColumns)]
+    }
+    return printing.map { result in
+      (["In \(result.test) your code printed:"] + result.printed.lines.map { "  \($0)" }).joined(separator: "\n")
     }
   }
 

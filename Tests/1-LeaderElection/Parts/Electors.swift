@@ -41,8 +41,9 @@ struct Electors {
       // To stop a timer that does not run changes nothing.
       let isFine = change == expected || (expected == .none && timer == .heartbeat && change == .stopped)
       try require(
-        isFine, timer == .election ? .electionTimer : .stability,
-        "\(story): the \(timer) timer should be \(expected), and is \(change).")
+        isFine, timer == .election ? .electionTimer : expected == .stopped ? .roles : .stability,
+        "\(story): the \(timer) timer should be \(expected), and is \(change).",
+        advice: "Every place that starts or stops the \(timer) timer.")
     }
   }
 
@@ -53,11 +54,14 @@ struct Electors {
       let effects = effects { elector.start(in: cluster, last: .origin, into: &$0) }
       try expect(effects, "S1 of three servers starts", election: electionTimeout)
       try require(
-        elector.election.role == .follower(of: nil) && elector.term == 4 && effects.sent.isEmpty, .roles,
+        elector.election.role == .follower(of: nil) && elector.term == 4, .roles,
         """
-        S1 of three servers starts in term 4: expected a follower in term 4 that sends nothing, got \
-        \(elector.election.role) in term \(elector.term) with \(effects.sent.count) messages.
+        S1 of three servers starts in term 4: expected a follower without a leader in term 4, got \
+        \(elector.election.role) in term \(elector.term).
         """)
+      try require(
+        effects.sent.isEmpty, .roles,
+        "S1 starts as a follower: expected no message, got \(effects.sent.count).")
     }
   }
 
@@ -71,10 +75,11 @@ struct Electors {
         "S1 is the only voter: expected the leader of term 5, got \(elector.election.role) in term \(elector.term).")
       try require(
         effects.change(of: .heartbeat) == heartbeatInterval, .stability,
-        "S1 leads, and its heartbeat timer does not run.")
+        "S1 leads: the heartbeat timer should be \(heartbeatInterval), and is \(effects.change(of: .heartbeat)).",
+        advice: "Every place that starts or stops the heartbeat timer.")
       try require(
         effects.change(of: .election) != electionTimeout, .electionTimer, "S1 leads, and its election timer runs.")
-      try require(effects.sent.isEmpty, .cost, "S1 is alone, and sends \(effects.sent.count) messages.")
+      try require(effects.sent.isEmpty, .cost, "S1 is alone: expected no message, got \(effects.sent.count).")
     }
   }
 
@@ -82,21 +87,25 @@ struct Electors {
     "Figure 2, Candidates: an election requests every other vote, and restarts the election timer", .graded(2, "§5.2"))
   func requestsVotes() {
     lab.inspect {
-      var elector = elector(term: 4)
+      var elector = elector(term: 4, vote: 2)
       let last = LogPosition(term: 3, index: 7)
-      for term: Term in [5, 6] {
+      for term in noted([5, 6] as [Term]) {
         let effects = effects { elector.startElection(in: cluster, last: last, into: &$0) }
         try expect(effects, "S1 starts an election", election: electionTimeout)
         try require(
           elector.election.role == .candidate(votes: [1]) && elector.term == term, .roles,
           """
-          Expected a candidate with its own vote in term \(term), got \(elector.election.role) in term \
-          \(elector.term).
+          S1 has voted in the term before, and starts an election: expected a candidate with its own vote in term \
+          \(term), got \(elector.election.role) in term \(elector.term).
           """
         )
         try require(
           effects.sent.map(\.receiver).sorted() == [2, 3], effects.sent.count > 2 ? .cost : .liveness,
-          "S1 requests the votes of S2 and S3, once each, and S4 has none; got \(effects.sent.map(\.receiver)).")
+          """
+          S2 and S3 are the other voters, and S4 is a learner: expected requests to [S2, S3], got \
+          \(effects.sent.map(\.receiver)).
+          """,
+          advice: "To which servers does a candidate send its RequestVote?")
         for (message, receiver) in effects.sent {
           try require(
             message == .requestVote(RequestVote(term: term, last: last)), .voteRule,
@@ -111,12 +120,15 @@ struct Electors {
     lab.inspect {
       var elector = leader()
       let effects = effects { elector.startElection(in: cluster, last: .origin, into: &$0) }
+      let story = "The leader of term 1 is asked to start an election"
       try require(
-        elector.isLeader && elector.term == 1 && effects.list.isEmpty, .stability,
-        """
-        The leader of term 1 is asked to start an election: expected no change and no effect, got \
-        \(elector.election.role) in term \(elector.term) and \(effects.list.count) effects.
-        """)
+        elector.isLeader && elector.term == 1, .stability,
+        "\(story): expected no change, got \(elector.election.role) in term \(elector.term).",
+        advice: "Which roles may start an election?")
+      try require(
+        effects.list.isEmpty, .stability,
+        "\(story): expected no effect, got \(effects.list.count).",
+        advice: "Is the role checked before the first effect?")
     }
   }
 
@@ -127,8 +139,17 @@ struct Electors {
       let down = effects { elector.stepDown(into: &$0) }
       try expect(down, "A leader steps down", election: electionTimeout, heartbeat: .stopped)
       try require(
-        elector.election.role == .follower(of: nil) && elector.term == 1 && elector.election.vote == 1, .roles,
-        "After it stepped down in term 1, expected a follower in term 1 that has voted, got \(elector.election).")
+        elector.election.role == .follower(of: nil) && elector.term == 1, .roles,
+        """
+        The leader of term 1 steps down: expected a follower without a leader in term 1, got \(elector.election.role) \
+        in term \(elector.term).
+        """)
+      try require(
+        elector.election.vote == 1, .oneVote,
+        """
+        S1 steps down in its term: expected its vote for S1, got \
+        \(elector.election.vote.map { "a vote for \($0)" } ?? "no vote").
+        """)
     }
   }
 
@@ -136,17 +157,23 @@ struct Electors {
   func observes() {
     lab.inspect {
       var elector = leader()
-      for term: Term in [0, 1] {
+      for term in noted([0, 1] as [Term]) {
         let none = effects { elector.observe(term, into: &$0) }
         try require(
-          elector.isLeader && none.list.isEmpty, .roles,
+          elector.isLeader, .roles,
           "The leader of term 1 observes term \(term): expected no change, got \(elector.election.role).")
+        try require(
+          none.list.isEmpty, .roles,
+          "The leader of term 1 observes term \(term): expected no effect, got \(none.list.count).")
       }
       let newer = effects { elector.observe(2, into: &$0) }
       try expect(newer, "The leader of term 1 observes term 2", election: electionTimeout, heartbeat: .stopped)
       try require(
         elector.term == 2 && elector.election.role == .follower(of: nil), .termRule,
-        "The leader of term 1 observes term 2: it is \(elector.election.role) in term \(elector.term).")
+        """
+        The leader of term 1 observes term 2: expected a follower without a leader in term 2, got \
+        \(elector.election.role) in term \(elector.term).
+        """)
     }
   }
 
@@ -171,7 +198,7 @@ struct Electors {
         (2, LogPosition(term: 1, index: 3), false, "its log is shorter"), (3, own, true, "S1 has not voted"),
         (2, own, false, "S1 voted for S3"), (3, own, true, "S1 voted for it before"),
       ]
-      for (candidate, last, granted, why) in cases {
+      for (candidate, last, granted, why) in noted(cases) {
         let effects = effects {
           elector.receiveRequestVote(RequestVote(term: 2, last: last), from: candidate, last: own, into: &$0)
         }
@@ -186,6 +213,22 @@ struct Electors {
           effects, "S1 \(granted ? "grants" : "refuses") \(candidate) its vote",
           election: granted ? electionTimeout : .none)
       }
+      try expectRefusalsOfCandidate()
+    }
+  }
+
+  private func expectRefusalsOfCandidate() throws {
+    var candidate = elector(term: 2)
+    _ = effects { candidate.startElection(in: cluster, last: .origin, into: &$0) }
+    for term in noted([3, 2] as [Term]) {
+      let request = RequestVote(term: term, last: .origin)
+      let effects = effects { candidate.receiveRequestVote(request, from: 2, last: .origin, into: &$0) }
+      let story = "A candidate of term 3 receives a RequestVote of term \(term)"
+      let refusal = Message.requestVoteReply(RequestVote.Reply(term: 3, granted: false))
+      try require(
+        effects.sent.map(\.message) == [refusal], term == 3 ? .voteRule : .staleTerm,
+        "\(story): expected \([refusal]), got \(effects.sent.map(\.message)).")
+      try expect(effects, story)
     }
   }
 
@@ -195,7 +238,7 @@ struct Electors {
       let five = Configuration(voters: [1, 2, 3, 4, 5])
       var elector = elector()
       _ = effects { elector.startElection(in: five, last: .origin, into: &$0) }
-      for (voter, isDecisive): (ServerID, Bool) in [(2, false), (3, true), (4, false), (5, false)] {
+      for (voter, isDecisive) in noted([(2, false), (3, true), (4, false), (5, false)] as [(ServerID, Bool)]) {
         let effects = effects {
           elector.receiveRequestVoteReply(
             RequestVote.Reply(term: 1, granted: true), from: voter, in: five, into: &$0)
@@ -215,16 +258,15 @@ struct Electors {
     lab.inspect {
       var elector = elector(term: 3)
       let cases: [(leader: ServerID, term: Term, isFollowed: Bool)] = [(2, 3, true), (2, 3, true), (3, 2, false)]
-      for (leader, term, isFollowed) in cases {
+      for (leader, term, isFollowed) in noted(cases) {
         var follows = false
         let effects = effects { follows = elector.follow(leader, in: term, into: &$0) }
         try require(
-          follows == isFollowed, .roles,
+          follows == isFollowed, isFollowed ? .roles : .staleTerm,
           """
           S1 is in term 3 and receives a message of the leader of term \(term): expected \(isFollowed), got \
           \(follows).
-          """
-        )
+          """)
         try expect(
           effects, "S1 is in term 3 and receives a message of the leader of term \(term)",
           election: isFollowed ? electionTimeout : .none)

@@ -8,16 +8,18 @@ import Vocabulary
 @Suite("Quorums")
 struct Quorums {
   @Test(
-    "§5.2: a majority is more than half, also of an even number", .graded(2, "§5.2"),
-    arguments: [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)])
-  func majority(servers: Int, needed: Int) {
+    "§5.2: a majority is more than half, also of an even number", .graded(2, "§5.2"))
+  func majority() {
     lab.inspect {
-      let configuration = Configuration(voters: ServerSet(first: servers))
-      for count in 0...servers {
-        let decides = configuration.hasQuorum(ServerSet(first: count))
-        try require(
-          decides == (count >= needed), .majority,
-          "In a group of \(servers), a quorum has at least \(needed). For \(count) hasQuorum returns \(decides).")
+      let cases: [(Int, Int)] = [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)]
+      for (servers, needed) in noted(cases) {
+        let configuration = Configuration(voters: ServerSet(first: servers))
+        for count in noted(0...servers) {
+          let decides = configuration.hasQuorum(ServerSet(first: count))
+          try require(
+            decides == (count >= needed), .majority,
+            "hasQuorum for \(count) of a group of \(servers): expected \(!decides), got \(decides).")
+        }
       }
     }
   }
@@ -50,7 +52,7 @@ struct Quorums {
   @Test("§6: every voter group must agree, and without a group there is no quorum", .graded(1, "§6"))
   func groups() {
     lab.inspect {
-      for (groups, servers, isQuorum) in Self.groupCases {
+      for (groups, servers, isQuorum) in noted(Self.groupCases) {
         let configuration = Configuration(groups: groups)
         try require(
           configuration.hasQuorum(servers) == isQuorum, .majority,

@@ -22,7 +22,7 @@ struct Rules {
   }
 
   private func vote(_ election: inout Election, of voters: [ServerID], term: Term, granted: Bool = true) {
-    for voter in voters {
+    for voter in noted(voters) {
       election.receiveRequestVoteReply(RequestVote.Reply(term: term, granted: granted), from: voter, in: cluster)
     }
   }
@@ -32,7 +32,7 @@ struct Rules {
   func newerTerm() {
     lab.inspect {
       var election = server(1, term: 3, vote: 2)
-      for older: Term in [0, 2, 3] {
+      for older in noted([0, 2, 3] as [Term]) {
         election.observe(older)
         try require(
           election.term == 3 && election.vote == 2, election.term == 3 ? .oneVote : .monotonicTerms,
@@ -45,7 +45,9 @@ struct Rules {
       try require(
         election.term == 7, .termRule, "A server in term 3 observes term 7: expected term 7, got \(election.term).")
       try require(
-        election.vote == nil, .liveness, "The server voted in term 3. In term 7 it has not voted yet, and has a vote.")
+        election.vote == nil, .oneVote,
+        "The server voted in term 3, and observes term 7. Expected: it has no vote. It has one.",
+        advice: "What becomes of the vote when the term changes?")
     }
   }
 
@@ -53,9 +55,12 @@ struct Rules {
   func starts() {
     lab.inspect {
       var election = server(3, term: 4, vote: 2)
-      for term: Term in [5, 6] {
+      for term in noted([5, 6] as [Term]) {
         election.start(in: cluster)
-        try require(election.term == term, .roles, "The election is in term \(term), not \(election.term).")
+        try require(
+          election.term == term, .roles,
+          "S3 starts an election: expected term \(term), got \(election.term).",
+          advice: "By how much does an election raise the term?")
         try require(election.vote == 3, .oneVote, "A candidate votes for itself, and S3 has not.")
         try require(
           election.role == .candidate(votes: [3]), .roles,
@@ -65,7 +70,11 @@ struct Rules {
       alone.start(in: Configuration(voters: [1]))
       try require(
         alone.isLeader && alone.term == 1, .liveness,
-        "S1 is the only voter, so its own vote is a quorum: expected the leader of term 1, got \(alone.role).")
+        """
+        S1 is the only voter, so its own vote is a quorum: expected the leader of term 1, got \(alone.role) in term \
+        \(alone.term).
+        """,
+        advice: "Is the candidate's own vote counted when the election starts?")
     }
   }
 
@@ -76,13 +85,16 @@ struct Rules {
       candidate.start(in: cluster)
       var leader = server(1)
       leader.start(in: Configuration(voters: [1]))
-      for (name, server) in [("candidate", candidate), ("leader", leader)] {
+      for (name, server) in noted([("candidate", candidate), ("leader", leader)]) {
         var election = server
-        for unchanged: Term in [0, 1] {
+        for unchanged in noted([0, 1] as [Term]) {
           election.observe(unchanged)
           try require(
             election == server, .roles,
-            "A \(name) of term 1 observes term \(unchanged): expected \(server.role), got \(election.role).")
+            """
+            A \(name) of term 1 observes term \(unchanged): expected no change, got \(election.role) in term \
+            \(election.term) with \(election.vote.map { "a vote for \($0)" } ?? "no vote").
+            """)
         }
         election.observe(2)
         try require(
@@ -101,13 +113,19 @@ struct Rules {
         request(&election, from: 2, term: 1).granted, .voteRule, "S1 has not voted in term 1, and refuses S2.")
       try require(election.vote == 2, .oneVote, "S1 granted S2 its vote, and does not remember it.")
       try require(
+        election.role == .follower(of: nil), .roles,
+        "S1 granted S2 its vote: expected a follower that knows no leader, got \(election.role).",
+        advice: "A candidate may lose. By which message does a follower learn of a leader?")
+      try require(
         !request(&election, from: 3, term: 1).granted, .oneVote,
         "S1 voted for S2 in term 1, and grants S3 its vote too.")
       try require(
         request(&election, from: 2, term: 1).granted, .voteRule,
         "S2 requests the vote again, since the reply was lost, and S1, which voted for S2, refuses.")
       try require(
-        request(&election, from: 3, term: 2).granted, .liveness, "S1 has not voted in term 2, and refuses S3.")
+        request(&election, from: 3, term: 2).granted, .voteRule,
+        "S1 has not voted in term 2, and refuses S3.",
+        advice: "What becomes of the vote when the term changes?")
     }
   }
 
@@ -118,38 +136,43 @@ struct Rules {
     lab.inspect {
       var election = server(1, term: 5)
       let late = request(&election, from: 2, term: 3)
-      try require(!late.granted, .voteRule, "A server in term 5 grants a candidate of term 3 its vote.")
+      try require(!late.granted, .staleTerm, "A server in term 5 grants a candidate of term 3 its vote.")
       try require(election.vote == nil, .oneVote, "A refused candidate of term 3 has taken S1's vote in term 5.")
       try require(late.term == 5, .currentTerm, "The refusal's term: expected the voter's, 5, got \(late.term).")
       let granted = request(&election, from: 2, term: 8)
       try require(granted.term == 8, .currentTerm, "A vote in term 8: the reply's term is \(granted.term).")
       let old = request(&election, from: 2, term: 7)
-      try require(!old.granted, .voteRule, "S1 voted for S2 in term 8, and grants a late request of S2, of term 7.")
+      try require(!old.granted, .staleTerm, "S1 voted for S2 in term 8, and grants a late request of S2, of term 7.")
     }
   }
 
   @Test(
-    "§5.4.1: a vote is only for a log that is at least as up-to-date", .graded(2, "§5.4.1"),
-    arguments: [
-      (LogPosition(term: 2, index: 5), true), (LogPosition(term: 2, index: 6), true),
-      (LogPosition(term: 3, index: 1), true), (LogPosition(term: 2, index: 4), false),
-      (LogPosition(term: 1, index: 9), false), (LogPosition.origin, false),
-    ])
-  func upToDate(log: LogPosition, isGranted: Bool) {
+    "§5.4.1: a vote is only for a log that is at least as up-to-date", .graded(2, "§5.4.1"))
+  func upToDate() {
     lab.inspect {
-      var election = server(1)
-      let own = LogPosition(term: 2, index: 5)
-      let reply = request(&election, from: 2, term: 4, log: log, own: own)
-      try require(
-        reply.granted == isGranted, .voteRule,
-        "The voter's log ends at \(own), the candidate's at \(log): the vote is \(isGranted ? "refused" : "granted").")
-      try require(
-        isGranted || election.vote == nil, .oneVote, "A refused candidate has taken the vote from other candidates.")
-      let longer = LogPosition(term: 4, index: 9)
-      let late = request(&election, from: 2, term: 4, log: log, own: longer)
-      try require(
-        !late.granted, .voteRule,
-        "The candidate's request arrives again. The voter's log now ends at \(longer), and the vote is granted.")
+      let cases: [(LogPosition, Bool)] = [
+        (LogPosition(term: 2, index: 5), true), (LogPosition(term: 2, index: 6), true),
+        (LogPosition(term: 3, index: 1), true), (LogPosition(term: 2, index: 4), false),
+        (LogPosition(term: 1, index: 9), false), (LogPosition.origin, false),
+      ]
+      for (log, isGranted) in noted(cases) {
+        var election = server(1)
+        let own = LogPosition(term: 2, index: 5)
+        let reply = request(&election, from: 2, term: 4, log: log, own: own)
+        try require(
+          reply.granted == isGranted, .voteRule,
+          """
+          The voter's log ends at \(own), the candidate's at \(log): expected \
+          \(isGranted ? "a vote, got a refusal" : "a refusal, got a vote").
+          """)
+        try require(
+          isGranted || election.vote == nil, .oneVote, "A refused candidate has taken the vote from other candidates.")
+        let longer = LogPosition(term: 4, index: 9)
+        let late = request(&election, from: 2, term: 4, log: log, own: longer)
+        try require(
+          !late.granted, .voteRule,
+          "The candidate's request arrives again. The voter's log now ends at \(longer), and the vote is granted.")
+      }
     }
   }
 
@@ -173,6 +196,15 @@ struct Rules {
       try require(election.isLeader, .liveness, "S1 has the votes of S1, S2 and S4, and does not lead five servers.")
       vote(&election, of: [5], term: 1)
       try require(election.isLeader, .roles, "S1 led when another vote arrived, and does not lead any more.")
+      vote(&election, of: [3], term: 1, granted: false)
+      try require(election.isLeader, .roles, "S1 led when a refusal of its term arrived, and does not lead any more.")
+
+      var refused = server(1)
+      refused.start(in: cluster)
+      vote(&refused, of: [2, 3, 4], term: 1, granted: false)
+      try require(
+        refused.role == .candidate(votes: [1]), .roles,
+        "A majority refuses S1: expected a candidate that waits for a leader or its timer, got \(refused.role).")
     }
   }
 
@@ -198,9 +230,9 @@ struct Rules {
     lab.inspect {
       var election = server(1, term: 2)
       election.start(in: cluster)
-      try require(!election.follow(4, in: 2), .roles, "A candidate of term 3 follows the leader of term 2.")
+      try require(!election.follow(4, in: 2), .staleTerm, "A candidate of term 3 follows the leader of term 2.")
       try require(
-        election.role == .candidate(votes: [1]), .roles,
+        election.role == .candidate(votes: [1]), .staleTerm,
         "A message of the leader of term 2 made a candidate of term 3 \(election.role).")
       try require(election.follow(4, in: 3), .roles, "A candidate of term 3 does not follow the leader of term 3.")
       try require(
@@ -220,7 +252,12 @@ struct Rules {
     lab.inspect {
       var election = server(1)
       election.start(in: Configuration(voters: [1]))
-      try require(!election.follow(2, in: 1) && election.isLeader, .roles, "S1 leads term 1, and follows S2 in term 1.")
+      try require(
+        !election.follow(2, in: 1), .roles,
+        "S1 leads term 1, and is asked to follow S2 in term 1: expected false, got true.")
+      try require(
+        election.isLeader, .roles,
+        "S1 refuses to follow S2 in term 1: expected a leader, got \(election.role).")
     }
   }
 

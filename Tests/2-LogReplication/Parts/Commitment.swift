@@ -17,7 +17,7 @@ struct Commitment {
     var replication = Replication(
       by: 1, in: term, to: voters.subtracting([1]), after: log.last, settings: ReplicationSettings())
     replication.sendHeartbeats(from: log, into: &effects)
-    for (number, (id, index)) in zip(voters.subtracting([1]), matching).enumerated() {
+    for (number, (id, index)) in noted(zip(voters.subtracting([1]), matching).enumerated()) {
       // The log is a copy, so that only `commitIndex` below decides.
       var copy = Log(entries(terms))
       replication.receive(
@@ -52,7 +52,7 @@ struct Commitment {
     "§5.4.2: committed is what a majority holds and what is of the leader's own term", .graded(2, "§5.3, §5.4.2"))
   func majority() {
     lab.inspect {
-      for (terms, term, matching, committed, why) in Self.cases {
+      for (terms, term, matching, committed, why) in noted(Self.cases) {
         let index = commitIndex(terms, of: term, matching: matching)
         try require(
           index == committed, index > committed ? .leaderCompleteness : .replication,
@@ -69,7 +69,7 @@ struct Commitment {
     lab.inspect {
       let index = commitIndex([1, 1, 2], of: 2, matching: [0, 0], committed: 2)
       try require(
-        index == 2, .commitIndex,
+        index == 2, index > 2 ? .leaderCompleteness : .commitIndex,
         "Index 2 was committed before the election, and no follower matches yet: expected 2, got \(index).")
     }
   }

@@ -56,12 +56,14 @@ struct Followers {
     _ request: AppendEntries?, carries indexes: [Index], after previous: LogPosition, _ story: String
   ) throws {
     guard let request else { throw Violation(.replication, "\(story): nothing is sent.") }
+    let areOthers = request.previous == previous && request.entries.count == indexes.count
     try require(
       request.entries == indexes.map { log[$0] } && request.previous == previous, .progress,
       """
-      \(story): the request should carry the entries \(indexes) after \(previous), and carries \
-      \(request.entries.count) after \(request.previous).
-      """)
+      \(story): expected a request with the entries \(indexes) after \(previous), got \
+      \(request)\(areOthers ? ", with other entries" : "").
+      """,
+      advice: "Where does a request begin, by nextIndex, and which entries may it carry at this moment?")
   }
 
   private func expectNothing(_ request: AppendEntries?, _ property: Property, _ story: String) throws {
@@ -94,18 +96,21 @@ struct Followers {
       var effects = Effects()
       committed.commit(through: 4, into: &effects)
       var leader = Leader(committed, after: at(1, 2), settings, next: 7)
-      for number: RequestNumber in [7, 8, 9] {
+      for number in noted([7, 8, 9] as [RequestNumber]) {
         let request = number == 9 ? leader.heartbeat() : leader.send()
         try require(
-          request?.term == 3 && request?.commitIndex == 4, .replication,
+          request?.term == 3, request == nil ? .replication : .currentTerm,
+          "Expected a request of term 3, got \(request.map { "one of term \($0.term)" } ?? "none").",
+          advice: "Is a request created, and which term does it take?")
+        try require(
+          request?.commitIndex == 4, .replication,
           """
-          The leader of term 3 has committed index 4: its request should say so, and has term \
-          \(request?.term ?? 0) and commit index \(request?.commitIndex ?? 0).
+          The leader has committed index 4: expected that commit index in its request, got \
+          \(request?.commitIndex ?? 0).
           """)
         try require(
-          request?.number == number, .progress,
-          "The request should have number \(number), and has \(request.map { "\($0.number)" } ?? "none").",
-          advice: Property.requestNumbers.advice)
+          request?.number == number, .requestNumbers,
+          "The request should have number \(number), and has \(request.map { "\($0.number)" } ?? "none").")
       }
     }
   }
@@ -129,12 +134,13 @@ struct Followers {
       try expectNothing(leader.send(), .progress, "nextIndex is 2, and the log begins after index 3")
       let heartbeat = leader.heartbeat()
       try require(
-        heartbeat.previous == at(2, 3) && heartbeat.entries.isEmpty, .progress,
+        heartbeat.previous == at(2, 3), .progress,
         """
         nextIndex is 2, and the log begins after 2.3: a heartbeat should ask for 2.3, and asks for \
         \(heartbeat.previous).
-        """
-      )
+        """,
+        advice: "Which is the earliest position whose term the log still knows?")
+      try require(heartbeat.entries.isEmpty, .cost, "Expected no entry in a heartbeat, got \(heartbeat.entries.count).")
       var next = Leader(compacted, after: at(2, 3), settings)
       try require(
         next.send()?.entries == compacted.entries, .replication,
@@ -207,12 +213,12 @@ struct Followers {
       leader.receive(.matched(through: 9), to: 4)
       try expect(leader, match: 0, next: 6, "A follower matches index 9, and the leader's log ends at 5")
       let replies: [AppendEntries.Reply.Outcome] = [.matched(through: 5), .conflict(at: at(2, 5), hint: at(1, 1))]
-      for reply in replies {
-        for number: RequestNumber in [5, 9] {
+      for reply in noted(replies) {
+        for number in noted([5, 9] as [RequestNumber]) {
           leader.receive(reply, to: number)
           try expect(leader, match: 0, next: 6, "\"\(reply)\" replies to request \(number), and 4 was the last one")
         }
-        for number: RequestNumber in [0, 3] {
+        for number in noted([0, 3] as [RequestNumber]) {
           leader.receive(reply, to: number)
           try expect(
             leader, match: 0, next: 6, "\"\(reply)\" replies to request \(number), sent before this follower's first, 4"
@@ -286,7 +292,7 @@ struct Followers {
       leader.receive(.conflict(at: at(2, 5), hint: .origin), to: 2)
       try expect(leader, match: 0, next: 1, "Index 5 was acknowledged, and a request sent after that conflicts at 5")
       try expect(leader.send(), carries: [], after: .origin, "The leader starts over")
-      for number: RequestNumber in [0, 1, 2] {
+      for number in noted([0, 1, 2] as [RequestNumber]) {
         leader.receive(.matched(through: 5), to: number)
         leader.receive(.conflict(at: at(1, 2), hint: .origin), to: number)
         try expect(leader, match: 0, next: 1, "A reply to request \(number) is about the log that was lost")

@@ -50,7 +50,9 @@ struct Leaderships {
       )
       var again = Effects()
       replication.replicate(&log, in: five, into: &again)
-      try require(again.list.isEmpty, .cost, "Everything was sent, and \(again.list.count) effects follow.")
+      try require(
+        again.list.isEmpty, .cost,
+        "Everything was sent: expected no further effect, got \(again.list.count).")
       try require(
         log.commitIndex == 0, .leaderCompleteness,
         "No follower has acknowledged anything, and \(log.commitIndex) is committed.")
@@ -67,12 +69,16 @@ struct Leaderships {
       var log = Log(entries([2, 2, 2, 2, 2]))
       var effects = Effects()
       replication.replicate(&log, in: five, into: &effects)
+      let numbers = requests(effects).filter { $0.receiver == 2 }.map(\.request.number)
+      try require(
+        Set(numbers).count == numbers.count, .requestNumbers,
+        "Expected a number of its own for each request to S2, got \(numbers).")
       // S2's requests are the numbers 0 and 1. One acknowledgement of five commits nothing.
       let answer = match(2, by: 2, to: 1, &replication, &log)
       for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
         let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
         try require(
-          toS2 == indexes, .replication,
+          toS2 == indexes, toS2.count > indexes.count ? .cost : .replication,
           """
           A request carries one entry, and two may be unacknowledged: expected requests to S2 that end at \(indexes), \
           got \(toS2).
@@ -89,7 +95,10 @@ struct Leaderships {
       var effects = Effects()
       replication.replicate(&log, in: alone, into: &effects)
       try require(
-        log.commitIndex == 4 && effects.applied == [1, 2, 3, 4], .replication,
+        log.commitIndex == 4, .replication,
+        "S1 is alone with four entries: expected commit index 4, got \(log.commitIndex).")
+      try require(
+        effects.applied == [1, 2, 3, 4], .replication,
         "S1 is alone with four entries: expected to apply all of them, got \(effects.applied).")
     }
   }
@@ -107,9 +116,12 @@ struct Leaderships {
       replication.sendHeartbeats(from: log, into: &effects)
       let numbers = requests(effects).map(\.request.number)
       try require(
-        numbers == (0..<16).map { RequestNumber($0) }, .progress,
-        "16 requests should have the numbers 0 to 15 in the order of sending, and have \(numbers).",
-        advice: Property.requestNumbers.advice)
+        numbers == (0..<16).map { RequestNumber($0) },
+        numbers.count == 16 ? .requestNumbers : numbers.count > 16 ? .cost : .replication,
+        """
+        Entries and heartbeats are sent to four followers, twice: expected 16 requests with the numbers 0 to 15, in \
+        this order, got \(numbers).
+        """)
       let receivers = requests(effects).suffix(4).map(\.receiver)
       try require(receivers == [2, 3, 4, 5], .stability, "A heartbeat goes to S2, S3, S4 and S5, not to \(receivers).")
     }
@@ -124,7 +136,7 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &effects)
       let first = match(4, by: 2, to: 0, &replication, &log)
       try require(
-        first.list.isEmpty, .leaderCompleteness,
+        first.list.isEmpty, first.applied.isEmpty ? .cost : .leaderCompleteness,
         "S1 and S2 of five servers hold four entries: expected no effect, got \(first.list.count).")
       // An entry that was not sent yet goes with the effects of the reply.
       _ = log.append(Entry(term: 2, .noop))
@@ -150,11 +162,13 @@ struct Leaderships {
       var effects = Effects()
       replication.replicate(&log, in: five, into: &effects)
       let before = replication
-      for (follower, term): (ServerID, Term) in [(2, 1), (2, 3), (9, 2), (1, 2)] {
+      for (follower, term) in noted([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
         let ignored = match(4, by: follower, to: 0, term: term, &replication, &log)
+        let story = "S1 leads S2 to S5 in term 2, and receives a reply of \(follower) in term \(term)"
         try require(
-          replication == before && ignored.list.isEmpty, .progress,
-          "S1 leads term 2, and handles a reply of \(follower) in term \(term). It should be ignored.")
+          replication == before, .progress,
+          "\(story). Expected: nothing changes. The state of the leadership does.")
+        try require(ignored.list.isEmpty, .progress, "\(story): expected no effect, got \(ignored.list.count).")
       }
     }
   }
@@ -192,11 +206,14 @@ struct Leaderships {
       try require(
         status == [
           Status.Follower(id: 3, matchIndex: 4, nextIndex: 5), Status.Follower(id: 6, matchIndex: 0, nextIndex: 5),
-        ] && replication.servers == [3, 6], .progress,
+        ], .progress,
         """
-        S3 stays, with matchIndex 4, and S6 comes, with nextIndex 5: got \
+        S3 stays and S6 is added: expected matchIndex 4 for S3, 0 for S6, and nextIndex 5 for both, got \
         \(status.map { "\($0.id): matchIndex \($0.matchIndex), nextIndex \($0.nextIndex)" }).
         """)
+      try require(
+        replication.servers == [3, 6], .progress,
+        "Expected the servers S3 and S6, got \(replication.servers).")
       // A reply that S6 gave before it was a follower does not count.
       _ = match(4, by: 6, to: 2, &replication, &log)
       try require(

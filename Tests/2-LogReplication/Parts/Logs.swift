@@ -12,21 +12,24 @@ struct Logs {
     let advice = "Which term does the log have at this index, if it has one, and is that the position's term?"
     lab.inspect {
       let log = Log(entries([1, 1, 2]))
-      for position in [LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)] {
+      for position in noted([LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)]) {
         try require(
           log.contains(position), .logMatching, "A log of the terms 1, 1, 2 contains \(position): got false.",
           advice: advice)
       }
-      for position in [at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))] {
+      for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
         try require(
           !log.contains(position), .logMatching, "A log of the terms 1, 1, 2 does not contain \(position): got true.",
           advice: advice)
       }
       try require(Log().contains(.origin), .logMatching, "An empty log contains the origin: got false.", advice: advice)
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
-      try require(
-        compacted.contains(at(2, 4)) && compacted.contains(at(3, 6)) && !compacted.contains(at(1, 4)), .logMatching,
-        "A log with entries of the terms 2, 3 after 2.4 contains 2.4 and 3.6, and not 1.4.", advice: advice)
+      for (position, isHeld) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
+        try require(
+          compacted.contains(position) == isHeld, .logMatching,
+          "Does a log of the terms 2, 3 after 2.4 contain \(position)? Expected \(isHeld), got \(!isHeld).",
+          advice: advice)
+      }
     }
   }
 
@@ -50,7 +53,7 @@ struct Logs {
   @Test("§5.3, end: what is of a newer term, or beyond, is not shared with another log", .graded(1, "§5.3, end"))
   func hints() {
     lab.inspect {
-      for (terms, other, shared) in Self.hints {
+      for (terms, other, shared) in noted(Self.hints) {
         let hint = Log(entries(terms)).highestShared(withLogThatHolds: other)
         let expected = at(shared == 0 ? 0 : terms[Int(shared.number) - 1], shared)
         try require(
@@ -62,7 +65,7 @@ struct Logs {
       }
       let compacted = Log(entries([4, 5], after: 4), after: at(2, 4))
       let others = [(at(3, 6), at(2, 4)), (at(4, 6), at(4, 5)), (at(1, 2), at(2, 4)), (at(9, 4), at(2, 4))]
-      for (other, expected) in others {
+      for (other, expected) in noted(others) {
         let hint = compacted.highestShared(withLogThatHolds: other)
         try require(
           hint == expected, .progress,
@@ -92,7 +95,7 @@ struct Logs {
     .graded(2, "Figure 2, AppendEntries 3, 4"))
   func stores() {
     lab.inspect {
-      for (terms, new, index, result, why) in Self.storing {
+      for (terms, new, index, result, why) in noted(Self.storing) {
         var log = Log(entries(terms))
         let previous = at(log.term(at: index) ?? 0, index)
         log.store(entries(new, after: index), after: previous)
@@ -105,6 +108,12 @@ struct Logs {
           \(index): expected \(result), got \(log.entries.map(\.term)).
           """)
       }
+      var log = Log([Entry(term: 1, .command(command("x")))])
+      log.store([Entry(term: 2, .command(command("x")))], after: .origin)
+      try require(
+        log.entries.map(\.term) == [2], .logMatching,
+        "A log holds a command in term 1, and stores the same in term 2: expected [2], got \(log.entries.map(\.term)).",
+        advice: "Two leaders can append equal commands. What tells their entries apart?")
     }
   }
 
@@ -125,15 +134,17 @@ struct Logs {
         (3, ReplicationSettings.Batch(entries: 9, bytes: 1), 1),
         (2, ReplicationSettings.Batch(entries: 1, bytes: 10_000), 1),
       ]
-      for (index, limit, count) in cases {
+      for (index, limit, count) in noted(cases) {
         let batch = log.entries(after: index, limit: limit)
         let expected = Array(log.entries[Int(index.number)...].prefix(count))
         try require(
-          batch == expected, .cost,
+          batch == expected, batch.count > count ? .cost : .replication,
           """
-          Entries with commands of \(sizes) bytes, at most \(limit.entries) entries and \(limit.bytes) bytes: after \
-          index \(index) expected \(count), got \(batch.count)\(batch.count == count ? " other ones" : "").
-          """, advice: "Add up the sizes: which is the last entry within both limits? The first one is always taken.")
+          A log has entries of \(log.entries.map(\.size)) bytes, and the limits are entries: \(limit.entries), bytes: \
+          \(limit.bytes). After index \(index) expected a batch of \(count), got \
+          \(batch.count == count ? "other entries" : "one of \(batch.count)").
+          """,
+          advice: "Add up the sizes: which is the last entry within both limits? The first one is always taken.")
       }
     }
   }
@@ -145,18 +156,24 @@ struct Logs {
       let stages: [(through: Index, applied: [Index], commitIndex: Index)] = [
         (0, [], 0), (2, [1, 2], 2), (1, [], 2), (2, [], 2), (3, [3], 3), (9, [4], 4), (9, [], 4),
       ]
-      for (index, indexes, commitIndex) in stages {
+      for (index, indexes, commitIndex) in noted(stages) {
         var effects = Effects()
+        let before = log.commitIndex
         log.commit(through: index, into: &effects)
+        let fault: Property = log.commitIndex > commitIndex ? .stateMachineSafety : .replication
         try require(
-          log.commitIndex == commitIndex, .commitIndex,
+          log.commitIndex == commitIndex, log.commitIndex < before || log.commitIndex > 4 ? .commitIndex : fault,
           """
           A log of four entries commits through \(index): the commit index should be \(commitIndex), and is \
           \(log.commitIndex).
-          """)
+          """,
+          advice: Property.commitIndex.advice)
         try require(
           effects.list == indexes.map { Effect.apply(log[$0], at: $0) }, .stateMachineSafety,
-          "A log of four entries commits through \(index): expected to apply \(indexes), got \(effects.applied).")
+          """
+          A log of four entries commits through \(index): expected to apply \(indexes), got \
+          \(effects.applied)\(effects.applied == indexes ? " with other entries or further effects" : "").
+          """)
       }
     }
   }
@@ -167,13 +184,24 @@ struct Logs {
       let cases: [(known: Index, commitIndex: Index, applied: [Index])] = [
         (0, 4, [5, 6]), (4, 4, [5, 6]), (5, 5, [6]),
       ]
-      for (known, commitIndex, applied) in cases {
+      for (known, commitIndex, applied) in noted(cases) {
         var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: known)
         let story = "A log with entries of the terms 2, 3 after 2.4, of which index \(known) is known to be committed"
         try require(
-          log.commitIndex == commitIndex && log.last == at(3, 6) && log.term(at: 5) == 2 && log.term(at: 3) == nil,
-          .commitIndex,
-          "\(story): expected commit index \(commitIndex) and the end 3.6, got \(log.commitIndex) and \(log.last).")
+          log.commitIndex == commitIndex, .commitIndex,
+          "\(story): expected commit index \(commitIndex), got \(log.commitIndex).",
+          advice: "What is known to be committed when a log is created?")
+        try require(
+          log.last == at(3, 6), .logMatching,
+          "\(story): expected the end 3.6, got \(log.last).",
+          advice: "At which index is the first entry of a log that begins after a base?")
+        try require(
+          log.term(at: 5) == 2 && log.term(at: 3) == nil, .logMatching,
+          """
+          \(story): expected term 2 at index 5 and none at 3, got \(log.term(at: 5).map { "\($0)" } ?? "none") and \
+          \(log.term(at: 3).map { "\($0)" } ?? "none").
+          """,
+          advice: "At which index is the first entry of a log that begins after a base?")
         var effects = Effects()
         log.commit(through: 6, into: &effects)
         try require(
@@ -204,7 +232,7 @@ struct Logs {
   @Test("Figure 2, AppendEntries 2 to 5: the receiver's rule", .graded(2, "Figure 2, AppendEntries 2 to 5"))
   func receives() {
     lab.inspect {
-      for (previous, new, committed, outcome, terms, commitIndex, why) in Self.requests {
+      for (previous, new, committed, outcome, terms, commitIndex, why) in noted(Self.requests) {
         var log = Log(entries([1, 1, 2, 2]))
         var effects = Effects()
         log.commit(through: 1, into: &effects)
@@ -219,7 +247,10 @@ struct Logs {
         try require(
           log.commitIndex == commitIndex, log.commitIndex > commitIndex ? .stateMachineSafety : .replication,
           "\(story): the commit index should be \(commitIndex), and is \(log.commitIndex).")
-        try require(received == outcome, .progress, "\(story): expected \"\(outcome)\", got \"\(received)\".")
+        try require(
+          received == outcome, .progress,
+          "\(story): expected \"\(outcome)\", got \"\(received)\".",
+          advice: "Up to which index does the request prove a match? Which position and hint does a conflict name?")
         let applied = commitIndex > 1 ? Array(Index(2)...commitIndex) : []
         try require(
           effects.applied == applied, .stateMachineSafety,

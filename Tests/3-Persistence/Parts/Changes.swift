@@ -19,11 +19,11 @@ struct Changes {
   @Test("§5.3, Log Matching: two logs match up to the last index at which their terms are equal", .graded(2, "§5.3"))
   func agreement() {
     lab.inspect {
-      for (saved, now, same) in Self.logs {
+      for (saved, now, same) in noted(Self.logs) {
         let index = TermRuns(of: entries(saved)).agreement(with: entries(now))
         try require(
-          index == same, .recovery,
-          "Logs of the terms \(saved) and \(now) match up to index \(same), not \(index).",
+          index == same, index > same ? .persistBeforeReply : .cost,
+          "Logs of the terms \(saved) and \(now): expected a match up to index \(same), got \(index).",
           advice: comparison)
       }
     }
@@ -38,12 +38,12 @@ struct Changes {
   @Test("§7: so do two logs that begin after a snapshot", .graded(1, "§7, Log Matching"))
   func agreementAfterSnapshot() {
     lab.inspect {
-      for (saved, now, same) in Self.compactedLogs {
+      for (saved, now, same) in noted(Self.compactedLogs) {
         let runs = TermRuns(of: entries(saved, after: 3), after: at(2, 3))
         let index = runs.agreement(with: entries(now, after: 3))
         try require(
-          index == same, .recovery,
-          "After 2.3 two logs have the terms \(saved) and \(now): they match up to index \(same), not \(index).",
+          index == same, index > same ? .persistBeforeReply : .cost,
+          "Logs of the terms \(saved) and \(now) after 2.3: expected a match up to index \(same), got \(index).",
           advice: comparison)
       }
     }
@@ -57,16 +57,17 @@ struct Changes {
         let log = entries(terms.compactMap { $0 }, after: 3)
         let agreement = runs.agreement(with: log)
         try require(
-          agreement == runs.last, .recovery,
+          agreement == runs.last, agreement > runs.last ? .persistBeforeReply : .cost,
           "A log of the terms \(log.map(\.term)) after 1.3 matches itself up to \(runs.last), not \(agreement).",
           advice: comparison)
-        for (index, term) in zip(Index(4)..., terms) {
+        for (index, term) in noted(zip(Index(4)..., terms)) {
           try require(
-            runs.term(at: index) == term, .recovery,
+            runs.term(at: index) == term, .persistBeforeReply,
             """
-            The term at index \(index) is \(term.map { "\($0)" } ?? "none"), not \
-            \(runs.term(at: index).map { "\($0)" } ?? "none").
-            """, advice: comparison)
+            The saved log has the terms \(log.map(\.term)) after 1.3. The term at index \(index): expected \
+            \(term.map { "\($0)" } ?? "none"), got \(runs.term(at: index).map { "\($0)" } ?? "none").
+            """,
+            advice: "Which runs are there after entries are appended or truncated, and where does each begin?")
         }
       }
       try expect([1, 1, 3, 3, 4, nil])
@@ -80,9 +81,18 @@ struct Changes {
       try expect([5, nil])
       runs.truncate(after: 3)
       try require(
-        runs.last == 3 && runs.base == at(1, 3), .recovery, "The log is empty after 1.3, and ends at \(runs.last).",
-        advice: comparison)
+        runs.last == 3 && runs.base == at(1, 3), .persistBeforeReply,
+        "The saved log is truncated after 1.3: expected last index 3 and base 1.3, got \(runs.last) and \(runs.base).",
+        advice: "Which runs are there after entries are appended or truncated, and where does each begin?")
     }
+  }
+
+  /// The right records in another order cannot be replayed, and further ones are not needed.
+  private func expect(_ records: [Record], toBe expected: [Record], _ story: String) throws {
+    let explanation = "\(story): expected \(expected), got \(records)."
+    try require(expected.allSatisfy { records.contains($0) }, .persistBeforeReply, explanation, advice: comparison)
+    try require(records.count == expected.count, .cost, explanation, advice: comparison)
+    try require(records == expected, .recovery, explanation)
   }
 
   private static func state(_ term: Term, _ vote: ServerID?, _ terms: [Term]) -> PersistentState {
@@ -113,16 +123,15 @@ struct Changes {
   @Test("Figure 2, Persistent state: the records of an event are its changes, in order", .graded(3, "Figure 2"))
   func records() {
     lab.inspect {
-      for (why, before, after, expected) in Self.changes {
+      for (why, before, after, expected) in noted(Self.changes) {
         var saved = SavedState(before)
         let records = saved.records(for: after)
-        try require(
-          records == expected, .recovery,
-          "\(why.prefix(1).uppercased() + why.dropFirst()): expected \(expected), got \(records).",
-          advice: comparison)
+        let story = why.prefix(1).uppercased() + why.dropFirst()
+        try expect(records, toBe: expected, story)
         let again = saved.records(for: after)
         try require(
-          again.isEmpty, .persistBeforeReply, "\(why): the records \(again) are written a second time.",
+          again.isEmpty, .cost,
+          "\(story), and then no further change: expected no record, got \(again).",
           advice: "Once its records are made, a change counts as saved. Where is that noted?")
       }
     }
@@ -139,9 +148,9 @@ struct Changes {
         (Self.state(2, 3, [1, 2, 2, 2]), [.entries([2], after: 3)]),
         (Self.state(3, nil, [1, 2]), [.term(3, vote: nil), .truncate(after: 2)]),
       ]
-      for (state, expected) in stages {
+      for (state, expected) in noted(stages) {
         let records = saved.records(for: state)
-        try require(records == expected, .recovery, "Expected \(expected), got \(records).", advice: comparison)
+        try expect(records, toBe: expected, "The state changes to \(state)")
       }
     }
   }

@@ -92,11 +92,11 @@ struct Formats {
   @Test("A record of every kind has the bytes of Notes/journal-format.md", .graded(2, "Notes/journal-format.md"))
   func written() {
     lab.inspect {
-      for sample in Self.samples {
+      for sample in noted(Self.samples) {
         try expect(try journal(sample.records), sample, "A journal with \(sample.name)")
         var one = Journal()
         guard case .bytes(let bytes, _, _)? = one.append(sample.records) else {
-          throw Violation(.recovery, "\(sample.records.count) records are appended, and nothing is written.")
+          throw Violation(.recovery, "A journal appends \(sample.name): expected a write of bytes, got none.")
         }
         try expect(bytes, sample, "A journal with \(sample.name) in one write")
       }
@@ -106,11 +106,9 @@ struct Formats {
   @Test("A journal with the bytes of Notes/journal-format.md is read", .graded(2, "Notes/journal-format.md"))
   func read() {
     lab.inspect {
-      for sample in Self.samples {
+      for sample in noted(Self.samples) {
         let state = try Recovery(of: sample.bytes).state
-        try require(
-          state == sample.state, .recovery,
-          "A journal with \(sample.name): expected \(sample.state), got \(state).")
+        try expectState(state, toBe: sample.state, "A journal with \(sample.name) is read")
       }
     }
   }
@@ -118,7 +116,7 @@ struct Formats {
   @Test("A record must use all of its bytes, and no length in it is trusted", .graded(1, "Notes/journal-format.md"))
   func decodes() {
     lab.inspect {
-      for sample in Self.samples {
+      for sample in noted(Self.samples) {
         let scan = Scan(sample.bytes)
         var place = 8
         while let payload = try scan.frame(at: place) {
@@ -126,10 +124,10 @@ struct Formats {
           try require(
             (try? Record(decoding: longer[...])) == nil || payload.first == 4, .recovery,
             "A byte follows a record of kind \(payload.first ?? 0), and the record is read.")
-          for length in 0..<payload.count where payload.first != 4 && payload.first != 2 {
+          for length in noted(0..<payload.count) where payload.first != 4 && payload.first != 2 {
             try require(
               (try? Record(decoding: payload.prefix(length))) == nil, .recovery,
-              "Of a record of \(payload.count) bytes only \(length) are there, and the record is read.")
+              "A record of \(payload.count) bytes is cut to \(length): expected an error, got a record.")
           }
           place = payload.endIndex + 4
         }
@@ -140,7 +138,7 @@ struct Formats {
       let vote: [UInt8] = [1] + Array(repeating: 0, count: 8) + [65]
       let kind: [UInt8] = [5] + Array(repeating: 0, count: 8)
       let entry: [UInt8] = [2] + Array(repeating: 0, count: 16) + [3]
-      for bytes in [command, vote, kind, entry, []] {
+      for bytes in noted([command, vote, kind, entry, []]) {
         try require(
           (try? Record(decoding: bytes[...])) == nil, .recovery,
           "The bytes \(bytes) are no record, and are read as one.")

@@ -22,9 +22,10 @@ struct Frames {
       guard case .bytes(_, Journal.file, at: all.count)? = one.append([.term(9, vote: nil)]) else {
         throw Violation(.recovery, "The journal has \(all.count) bytes, and the next write does not begin there.")
       }
+      try require(one.append([]) == nil, .cost, "There is no further record, and something is written.")
       try require(
-        one.append([]) == nil && one.length > all.count, .recovery,
-        "The journal's length should be that of all writes, and is \(one.length).")
+        one.length > all.count, .recovery,
+        "After a second write: expected a length of more than \(all.count), got \(one.length).")
     }
   }
 
@@ -34,7 +35,7 @@ struct Frames {
       let bytes = try journal(sample)
       let places = try framePlaces()
       let scan = Scan(bytes)
-      for (record, place) in zip(sample, places) {
+      for (record, place) in noted(zip(sample, places)) {
         let payload = try scan.frame(at: place)
         let read = try payload.map { try Record(decoding: $0) }
         try require(
@@ -53,8 +54,8 @@ struct Frames {
   func tornFrame() {
     lab.inspect {
       let whole = try journal([.term(1, vote: 2)])
-      for length in 8..<whole.count {
-        for zeros in [0, 1, 30] {
+      for length in noted(8..<whole.count) {
+        for zeros in noted([0, 1, 30]) {
           let bytes = Array(whole.prefix(length)) + Array(repeating: 0, count: zeros)
           let payload: ArraySlice<UInt8>?
           do {
@@ -63,18 +64,17 @@ struct Frames {
             throw Violation(
               .recovery,
               """
-              Of \(whole.count) bytes \(length) were written, and \(zeros) zeros follow: expected a torn frame, got: \
-              \(error)
+              \(whole.count) bytes are cut to \(length), and zero-filled to \(bytes.count): expected a torn frame, \
+              got: \(error)
               """
             )
           }
           try require(
             payload == nil, .recovery,
             """
-            Of \(whole.count) bytes \(length) were written, and \(zeros) zeros follow: expected a torn frame, got a \
+            \(whole.count) bytes are cut to \(length), and zero-filled to \(bytes.count): expected a torn frame, got a \
             record.
-            """
-          )
+            """)
         }
       }
     }
@@ -87,7 +87,7 @@ struct Frames {
     lab.inspect {
       let first = try journal([.term(1, vote: 2)])
       let whole = try journal([.term(1, vote: 2), .entries([1], after: 0)])
-      for bit in (8 * first.count)..<(8 * whole.count) {
+      for bit in noted((8 * first.count)..<(8 * whole.count)) {
         var bytes = whole
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {

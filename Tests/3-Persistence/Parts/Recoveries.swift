@@ -11,20 +11,22 @@ struct Recoveries {
   @Test("The state that was written is recovered", .graded(2, "Figure 2, Persistent state"))
   func roundTrip() {
     lab.inspect {
-      for count in 0...sample.count {
+      for count in noted(0...sample.count) {
         let bytes = try journal(Array(sample.prefix(count)))
         let recovery = try Recovery(of: bytes)
+        try expectState(recovery.state, toBe: state(after: count), "A journal is read after record \(count)")
         try require(
-          recovery.state == state(after: count), .recovery,
-          "Records written: \(count). Expected \(state(after: count)), got \(recovery.state).")
+          recovery.journal.length == bytes.count, .recovery,
+          "A journal is complete: expected the length \(bytes.count), got \(recovery.journal.length).")
         try require(
-          recovery.journal.length == bytes.count && recovery.repair.isEmpty, .recovery,
-          "A journal of \(bytes.count) bytes is complete, and is taken to end at \(recovery.journal.length).")
+          recovery.repair.isEmpty, .recovery,
+          "A journal is complete: expected no repair, got \(recovery.repair).")
       }
       let none = try Recovery(of: nil)
+      try expectState(none.state, toBe: PersistentState(), "There is no journal")
+      try require(none.repair.isEmpty, .recovery, "There is no journal: expected no repair, got \(none.repair).")
       try require(
-        none.state == PersistentState() && none.repair.isEmpty && none.journal.length == 0, .recovery,
-        "There is no journal: expected an empty state, got \(none.state).")
+        none.journal.length == 0, .recovery, "There is no journal: expected the length 0, got \(none.journal.length).")
     }
   }
 
@@ -34,20 +36,18 @@ struct Recoveries {
     lab.inspect {
       let whole = try journal(sample)
       let places = try framePlaces()
-      for length in 0...whole.count {
+      for length in noted(0...whole.count) {
         let count = places.lastIndex { $0 <= length } ?? 0
-        for zeros in [0, 1, 9, 100] {
+        for zeros in noted([0, 1, 9, 100]) {
           let bytes = Array(whole.prefix(length)) + Array(repeating: 0, count: zeros)
-          let story = "Of \(whole.count) bytes \(length) were written, and \(zeros) zeros follow"
+          let story = "\(whole.count) bytes are cut to \(length), and zero-filled to \(bytes.count)"
           let recovery: Recovery
           do {
             recovery = try Recovery(of: bytes)
           } catch {
             throw Violation(.recovery, "\(story): expected a torn tail, got: \(error)")
           }
-          try require(
-            recovery.state == state(after: count), .recovery,
-            "\(story). Complete records: \(count). Expected \(state(after: count)), got \(recovery.state).")
+          try expectState(recovery.state, toBe: state(after: count), "\(story) (complete records: \(count))")
           try expectContinues(after: recovery, with: bytes)
         }
       }
@@ -61,9 +61,12 @@ struct Recoveries {
     for write in recovery.repair { try disk.perform(write) }
     if let write = journal.append([.term(99, vote: 7)]) { try disk.perform(write) }
     let second = try Recovery(of: disk.files()[Journal.file])
+    let story = "A torn journal is repaired, term 99 is appended, and the journal is read again"
+    try require(second.state.term == 99, .recovery, "\(story): expected term 99, got \(second.state.term).")
     try require(
-      second.state.term == 99 && second.state.entries == recovery.state.entries && second.repair.isEmpty, .recovery,
-      "After the repair term 99 was appended. Recovered is \(second.state), and the repair \(second.repair) is left.")
+      second.state.entries == recovery.state.entries, .recovery,
+      "\(story): \(difference(of: second.state.entries, from: recovery.state.entries)).")
+    try require(second.repair.isEmpty, .recovery, "\(story): expected no further repair, got \(second.repair).")
   }
 
   @Test(
@@ -73,7 +76,7 @@ struct Recoveries {
     lab.inspect {
       let whole = try journal(sample)
       let places = try framePlaces()
-      for bit in 0..<(8 * whole.count) {
+      for bit in noted(0..<(8 * whole.count)) {
         var bytes = whole
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {
@@ -95,9 +98,10 @@ struct Recoveries {
     lab.inspect {
       let whole = try journal(sample)
       let places = try framePlaces()
-      for (place, next) in zip(places, places.dropFirst()) {
+      for (place, next) in noted(zip(places, places.dropFirst())) {
         // The checksum of the length, that of the record, and all of the frame; the last frame ends the file.
-        for zeros in [place + 4..<place + 8, next - 4..<next, place..<next] where zeros.upperBound < whole.count {
+        for zeros in noted([place + 4..<place + 8, next - 4..<next, place..<next]) where zeros.upperBound < whole.count
+        {
           var bytes = whole
           for byte in zeros { bytes[byte] = 0 }
           let offset: Int?
@@ -125,7 +129,7 @@ struct Recoveries {
       let records: [Record] = [
         .term(2, vote: nil), .term(3, vote: 5), .entries([3], after: 5), .entries([4], after: 4), .truncate(after: 5),
       ]
-      for record in records {
+      for record in noted(records) {
         let bytes = try journal(sample + [record, .term(9, vote: nil)])
         do {
           _ = try Recovery(of: bytes)
@@ -147,7 +151,7 @@ struct Recoveries {
       let terms = try journal([.term(1, vote: nil), .term(2, vote: nil), .term(3, vote: nil)])
       let frame = (terms.count - 8) / 3
       let withoutSecond = Array(terms[..<(8 + frame)] + terms[(8 + 2 * frame)...])
-      for bytes in [withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]] {
+      for bytes in noted([withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]]) {
         try require(
           (try? Recovery(of: bytes)) == nil, .recovery, "A frame is read at a place at which it was not written.")
       }
@@ -157,19 +161,24 @@ struct Recoveries {
   @Test("A file with another beginning is no journal", .graded(1, "Notes/journal-format.md"))
   func otherFile() {
     lab.inspect {
-      for text in ["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"] {
+      for text in noted(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
         guard text != "Raft" else {
           let torn = try Recovery(of: Array(text.utf8))
           try require(
-            torn.journal.length == 0 && torn.repair == [.cut(Journal.file, to: 0)], .recovery,
-            "A torn signature should be cut off, and the repair is \(torn.repair).")
+            torn.journal.length == 0, .recovery,
+            "The signature is torn: expected the length 0, got \(torn.journal.length).")
+          try require(
+            torn.repair == [.cut(Journal.file, to: 0)], .recovery,
+            "The signature is torn: expected a repair that cuts the file to 0 bytes, got \(torn.repair).")
           continue
         }
         do {
           _ = try Recovery(of: Array(text.utf8))
           throw Violation(.recovery, "A file that begins with \"\(text)\" is read as a journal.")
         } catch let corrupt as CorruptJournal {
-          try require(corrupt.offset == 0, .recovery, "The file begins with \"\(text)\", and the error is: \(corrupt)")
+          try require(
+            corrupt.offset == 0, .recovery,
+            "The file begins with \"\(text)\": expected an error at place 0, got: \(corrupt)")
         }
       }
     }

@@ -14,19 +14,16 @@ struct Replays {
   func changes() {
     lab.inspect {
       var replayed = PersistentState()
-      for (count, record) in zip(1..., sample) {
+      for (count, record) in noted(zip(1..., sample)) {
         try replayed.replay(record)
-        try require(
-          replayed == state(after: count), .recovery,
-          "After \"\(record)\" expected \(state(after: count)), got \(replayed).")
+        try expectState(replayed, toBe: state(after: count), "\"\(record)\" is replayed")
       }
       var compacted = PersistentState(term: 3)
       try compacted.replay(.snapshot(snapshot))
       try compacted.replay(.entries([2, 3, 3], after: 3))
       try compacted.replay(.truncate(after: 5))
       let expected = PersistentState(term: 3, snapshot: snapshot, entries: entries([2, 3], after: 3))
-      try require(
-        compacted == expected, .recovery, "Entries after a snapshot: expected \(expected), got \(compacted).")
+      try expectState(compacted, toBe: expected, "Entries after a snapshot are replayed")
     }
   }
 
@@ -56,7 +53,7 @@ struct Replays {
   @Test("A record that no server can have written here is refused", .graded(2, "Figure 2, Persistent state"))
   func refuses() {
     lab.inspect {
-      for record in Self.possible {
+      for record in noted(Self.possible) {
         var end = state(after: sample.count)
         do {
           try end.replay(record)
@@ -64,12 +61,11 @@ struct Replays {
           throw Violation(.recovery, "A server may write \"\(record)\" here, and it is refused: \(error)")
         }
       }
-      for (why, record) in Self.impossible {
+      for (why, record) in noted(Self.impossible) {
         var end = state(after: sample.count)
         try require(
           (try? end.replay(record)) == nil, .recovery, "\"\(record)\" is replayed, although it is impossible: \(why).")
-        try require(
-          end == state(after: sample.count), .recovery, "\"\(record)\" is refused, and yet the state has changed.")
+        try expectState(end, toBe: state(after: sample.count), "\"\(record)\" is refused, and must change nothing")
       }
     }
   }
@@ -102,13 +98,13 @@ struct Replays {
         ([.snapshot(snapshot), .entries([1], after: 3)], "entries of an older term than the snapshot's"),
         ([.snapshot(snapshot), .truncate(after: 2)], "a truncation before the snapshot's end"),
       ]
-      for (records, why) in cases {
+      for (records, why) in noted(cases) {
         var state = PersistentState(term: 3)
         try require(
           (try? records.forEach { try state.replay($0) }) == nil, .recovery,
           "Records are replayed, although they are impossible: \(why).")
       }
-      for index in [1, Index(1 << 62 - 1)] {
+      for index in noted([1, Index(1 << 62 - 1)]) {
         var state = PersistentState(term: 3)
         try require(
           (try? state.replay(metadata(at(3, index)))) != nil, .recovery,

@@ -29,17 +29,14 @@ struct Rewriting {
       for round in 1...2 {
         for effect in journal.replace(with: SavedState.allRecords(of: compacted)) { try disk.perform(effect) }
         let found = try disk.recovered()
-        try require(
-          found == compacted, .recovery,
-          "Rewritten \(round) times, the journal should hold \(compacted), and holds \(found).")
+        try expectState(found, toBe: compacted, "The journal is read after rewrite \(round)")
       }
       var longer = compacted
       longer.entries += entries([3], after: 5)
       var saved = SavedState(compacted)
       if let write = journal.append(saved.records(for: longer)) { try disk.perform(write) }
       let found = try disk.recovered()
-      try require(
-        found == longer, .recovery, "An entry was appended to the rewritten journal: expected \(longer), got \(found).")
+      try expectState(found, toBe: longer, "An entry is appended to the rewritten journal")
     }
   }
 
@@ -47,7 +44,7 @@ struct Rewriting {
   func crashes() {
     lab.inspect {
       let before = state(after: sample.count)
-      for seed in UInt64(0)..<60 {
+      for seed in noted(UInt64(0)..<60) {
         var random = Random(seed: seed)
         var (disk, journal) = try disk(holding: before)
         disk.faults.tearsWrites = seed % 2 == 0
@@ -63,9 +60,11 @@ struct Rewriting {
         try require(
           found == compacted || found == before && performed < effects.count, .recovery,
           """
-          A crash after \(performed) of \(effects.count) effects: expected the old state or the new one, and the new \
-          one after all effects; got \(found).
-          """)
+          A crash after effect \(performed) of \(effects.count): expected \
+          \(performed < effects.count ? "the old state or the new one" : "the new state"), got \
+          \(found == before ? "the old one" : found.description).
+          """,
+          advice: Property.persistBeforeReply.advice)
       }
     }
   }
@@ -84,7 +83,7 @@ struct Rewriting {
         (compacted, "The log begins after a snapshot", 1...5), (compacted, "Nothing has changed", 0...0),
         (longer, "An entry is appended", 1...1), (shorter, "The log begins after a later snapshot", 1...5),
       ]
-      for (state, story, writes) in stages {
+      for (state, story, writes) in noted(stages) {
         let (_, effects) = server.handle { inner in
           inner.persistent = state
           return ((), [.disarm(.heartbeat)])
@@ -94,9 +93,12 @@ struct Rewriting {
           "\(story): the inner server's effects should come last.")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let made = effects.filter { if case .write = $0 { true } else { false } }.count
-        try require(writes.contains(made), .cost, "\(story): expected \(writes) writes, got \(made).")
+        let bound = made < writes.lowerBound ? "at least \(writes.lowerBound)" : "at most \(writes.upperBound)"
+        try require(
+          writes.contains(made), made < writes.lowerBound ? .persistBeforeReply : .cost,
+          "\(story). Writes: expected \(bound), got \(made).")
         let found = try disk.recovered()
-        try require(found == state, .recovery, "\(story): the journal should hold \(state), and holds \(found).")
+        try expectState(found, toBe: state, "\(story), and the journal is read")
       }
     }
   }

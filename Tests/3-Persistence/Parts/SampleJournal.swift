@@ -51,7 +51,7 @@ func journal(_ records: [Record]) throws -> [UInt8] {
   let bytes = disk.files()[Journal.file] ?? []
   try require(
     bytes.count > 12 * records.count, .recovery,
-    "\(records.count) records were appended, and the journal has only \(bytes.count) bytes.")
+    "After record \(records.count): expected a journal of more than \(12 * records.count) bytes, got \(bytes.count).")
   return bytes
 }
 

@@ -39,7 +39,11 @@ extension Writes {
       try cluster.start(1)
       try require(
         cluster.term(1) > 3, .durability,
-        "S1 was in term 3, its torn record was cut off, and it leads term \(cluster.term(1)).")
+        """
+        S1 is the only voter, and has started twice from a torn journal of term 2: expected at least term 4, got \
+        \(cluster.term(1)).
+        """,
+        advice: "Is the term of the election at the first start saved, after the repair?")
       try require(
         cluster.log(1).prefix(4) == state(after: 6).entries.prefix(4), .durability,
         "S1's log should begin with the terms \(state(after: 6).entries.map(\.term)), and has \(cluster.terms(1)).")
@@ -84,16 +88,15 @@ extension Writes {
       var (server, _) = try Server.boot(
         1, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage())
       var disk = MemoryDisk()
-      for (term, event) in zip(Term(1).number..., Self.events) {
+      for (term, event) in noted(zip(Term(1).number..., Self.events)) {
         let effects = event.handle(&server)
         try require(
           effects.last == .disarm(.heartbeat), .persistBeforeReply,
           "The inner server's effect for \(event.name) should come last: got \(effects).")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let found = try disk.recovered()
-        try require(
-          found == PersistentState(term: Term(term)), .durability,
-          "The inner server is in term \(term) after \(event.name). On the disk is \(found).")
+        try expectState(
+          found, toBe: PersistentState(term: Term(term)), "On the disk after \(event.name)", else: .persistBeforeReply)
       }
       try expectForwarding(by: server)
     }
@@ -117,7 +120,10 @@ extension Writes {
       ),
     ]
     for (name, isForwarded) in facts {
-      try require(isForwarded, .roles, "Expected as of the inner server: \(name). It differs.")
+      try require(
+        isForwarded, .roles,
+        "Expected as of the inner server: \(name). It differs.",
+        advice: "Does the durable server return what the inner server returns, unchanged?")
     }
   }
 }

@@ -12,23 +12,23 @@ struct IncomingSnapshots {
   private func expect(_ incoming: IncomingSnapshot, _ bytes: Int, _ story: String) throws {
     try require(
       incoming.count == bytes, .installation,
-      "\(story). Expected: \(count(bytes, "byte")) of the snapshot. There are \(incoming.count).")
+      "\(story). Expected: \(count(bytes, "byte")) of the snapshot. Got: \(incoming.count).")
   }
 
   @Test("Chunks in order make up the snapshot, and the last one completes it", .graded(1, "Figure 13 (2–4)"))
   func inOrder() {
     lab.inspect {
-      for size in [1, 7, 50, 99, 100, 200] {
+      for size in noted([1, 7, 50, 99, 100, 200]) {
         let original = snapshot(data)
         var incoming = IncomingSnapshot()
-        for start in stride(from: 0, to: 100, by: size) {
+        for start in noted(stride(from: 0, to: 100, by: size)) {
           let end = min(100, start + size)
           let result = incoming.receive(chunk(start..<end, of: original))
           try require(
             result == (end == 100 ? original : nil), .installation,
             """
-            A snapshot of 100 bytes arrives in chunks of \(size). Expected after \(count(end, "byte")): it is \
-            \(end == 100 ? "complete, with all its bytes" : "not complete"). It is not so.
+            A snapshot of 100 bytes arrives in chunks of \(size). Expected after \(count(end, "byte")): \
+            \(end == 100 ? "the snapshot" : "no snapshot yet"). Got: \(words(for: result, beside: original)).
             """)
         }
       }
@@ -39,9 +39,13 @@ struct IncomingSnapshots {
   func empty() {
     lab.inspect {
       var incoming = IncomingSnapshot()
+      let result = incoming.receive(chunk(0..<0, of: snapshot([])))
       try require(
-        incoming.receive(chunk(0..<0, of: snapshot([]))) == snapshot([]), .installation,
-        "A snapshot of 0 bytes arrives in one chunk, the last. Expected: it is complete. It is not.")
+        result == snapshot([]), .installation,
+        """
+        A snapshot of 0 bytes arrives in one chunk, the last. Expected: the snapshot. Got: \
+        \(words(for: result, beside: snapshot([]))).
+        """)
     }
   }
 
@@ -63,9 +67,10 @@ struct IncomingSnapshots {
       try receive(20..<40, "The second", leaving: 40)
       try receive(0..<20, "The first, once more", leaving: 40)
       try receive(40..<80, "The third", leaving: 80)
+      let result = incoming.receive(chunk(80..<100, of: original))
       try require(
-        incoming.receive(chunk(80..<100, of: original)) == original, .installation,
-        "All chunks have arrived in order. Expected: the snapshot is complete. It is not.")
+        result == original, .installation,
+        "All chunks have arrived in order. Expected: the snapshot. Got: \(words(for: result, beside: original)).")
     }
   }
 
@@ -79,7 +84,7 @@ struct IncomingSnapshots {
         ("of the leader of the next term, whose bytes differ", chunk(0..<10, of: original, in: 4)),
         ("of a snapshot through the same index in another term", chunk(0..<10, of: snapshot(data, through: at(2, 5)))),
       ]
-      for (name, other) in others {
+      for (name, other) in noted(others) {
         var incoming = IncomingSnapshot()
         _ = incoming.receive(chunk(0..<60, of: original))
         _ = incoming.receive(other)

@@ -14,7 +14,7 @@ struct LogCompaction {
   @Test("Compaction keeps the entries after the index, at their places", .graded(1, "§7, Figure 12"))
   func keepsTheRest() {
     lab.inspect {
-      for (index, kept) in zip(Index(1)...4, [4, 3, 2, 1]) {
+      for (index, kept) in noted(zip(Index(1)...4, [4, 3, 2, 1])) {
         var log = log()
         let terms = (1...5).map { log.term(at: Index($0)) }
         log.compact(through: index)
@@ -23,9 +23,9 @@ struct LogCompaction {
           log.base == base && log.entries.count == kept, .compaction,
           """
           A log of 5 entries is compacted through \(index). Expected: it begins after \(base) and holds \
-          \(count(kept, "of them")). It begins after \(log.base) and holds \(log.entries.count).
+          \(count(kept, "entry", "entries")). It begins after \(log.base) and holds \(log.entries.count).
           """)
-        for place in index.place...5 {
+        for place in noted(index.place...5) {
           let term = log.term(at: Index(UInt64(place)))
           try require(
             term == terms[place - 1], .compaction,
@@ -41,7 +41,7 @@ struct LogCompaction {
   @Test("Compaction changes neither the last position nor the commit index", .graded(1, "§7, Figure 2"))
   func keepsTheEnd() {
     lab.inspect {
-      for index in Index(1)...4 {
+      for index in noted(Index(1)...4) {
         var log = log()
         log.compact(through: index)
         try require(
@@ -82,12 +82,10 @@ struct LogCompaction {
     lab.inspect {
       var log = log(committed: 5)
       log.compact(through: 5)
-      try require(
-        log.last == at(3, 5) && log.contains(at(3, 5)) && log.entries.isEmpty, .compaction,
-        """
-        A log ends at 3.5 and is compacted through 5. Expected: it holds no entry and ends at 3.5. It holds \
-        \(log.entries.count) and ends at \(log.last).
-        """)
+      let story = "A log is compacted through its end, 3.5"
+      try require(log.last == at(3, 5), .compaction, "\(story). Expected: it ends there. It ends at \(log.last).")
+      try require(log.contains(at(3, 5)), .compaction, "\(story). Expected: it contains that position. It does not.")
+      try require(log.entries.isEmpty, .compaction, "\(story). Expected: no entry. It holds \(log.entries.count).")
       log.append(Entry(term: 4, .noop))
       try require(
         log.last == at(4, 6), .compaction, "Expected: the next entry is at 4.6. It is at \(log.last).")
@@ -111,7 +109,7 @@ struct LogCompaction {
   @Test("A request that begins before the base is reduced to the entries after it", .graded(1, "§7; Figure 2"))
   func trims() {
     lab.inspect {
-      for (previous, terms, base, left) in Self.requests {
+      for (previous, terms, base, left) in noted(Self.requests) {
         let sent = entries(terms, after: previous.index)
         let request = AppendEntries(term: 4, number: 7, previous: previous, entries: sent, commitIndex: 3)
         let trimmed = request.trimmed(to: base)
@@ -120,13 +118,15 @@ struct LogCompaction {
           """
           A request has entries of the terms \(terms) after \(previous), and the log begins after \(base). Expected: \
           \(left.1) after \(left.0). Left are \(trimmed.entries.map(\.term)) after \(trimmed.previous).
-          """)
+          """,
+          advice: "Which entries of the request lie after the base, and which position precedes them?")
         try require(
           trimmed.term == 4 && trimmed.number == 7 && trimmed.commitIndex == 3, .compaction,
           """
           A request of term 4 has the number 7 and the commit index 3. Expected: they stay. They are \(trimmed.term), \
           \(trimmed.number) and \(trimmed.commitIndex).
-          """)
+          """,
+          advice: "Which fields of a request does trimming change?")
       }
     }
   }

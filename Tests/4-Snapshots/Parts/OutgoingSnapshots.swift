@@ -14,23 +14,37 @@ struct OutgoingSnapshots {
   private func expect(
     _ chunk: InstallSnapshot, from start: Int, of original: Snapshot, size: Int
   ) throws {
+    let advice = "Compare the arguments of InstallSnapshot in Figure 13 with the chunk that you create."
     try require(
-      chunk.offset == start && chunk.term == 7 && chunk.number == 9 && chunk.snapshot == original.metadata,
-      .installation,
+      chunk.offset == start, .installation,
+      "Expected: a chunk from byte \(start) on. It begins at byte \(chunk.offset).",
+      advice: advice)
+    try require(
+      chunk.term == 7, .currentTerm,
+      "Expected: a chunk of term 7. It is of term \(chunk.term).",
+      advice: advice)
+    try require(chunk.number == 9, .requestNumbers, "Expected: a chunk with the number 9. It has \(chunk.number).")
+    try require(
+      chunk.snapshot == original.metadata, .installation,
       """
-      Expected: a chunk from byte \(start) on, of term 7, with the number 9 and the snapshot's metadata. It begins \
-      at byte \(chunk.offset), is of term \(chunk.term), has the number \(chunk.number), and names a snapshot \
-      through \(chunk.snapshot.last).
-      """)
+      Expected: a chunk of a snapshot through \(original.last) with \(original.metadata.configuration). It names \
+      \(chunk.snapshot.last) with \(chunk.snapshot.configuration).
+      """,
+      advice: advice)
     let (total, most) = (original.data.count, max(1, size))
     let end = min(total, start + most)
+    let story = "A snapshot of \(count(total, "byte")) is sent in chunks of \(size)"
     try require(
-      chunk.data == Array(original.data[start..<end]) && chunk.isLast == (end == total), .installation,
+      chunk.data == Array(original.data[start..<end]), .installation,
       """
-      A snapshot of \(count(total, "byte")) is sent in chunks of \(size). Expected: the bytes \(start) to \(end), \
-      which \(end == total ? "are" : "are not") the last. The chunk has \(count(chunk.data.count, "byte")), and is \
-      \(chunk.isLast ? "" : "not ")marked as the last.
-      """)
+      \(story). Expected: \(count(end - start, "byte")) from byte \(start) on. The chunk has \
+      \(chunk.data.count == end - start ? "other bytes" : count(chunk.data.count, "byte")).
+      """,
+      advice: advice)
+    try require(
+      chunk.isLast == (end == total), .installation,
+      "\(story). Expected of the chunk from byte \(start) on: isLast is \(end == total). It is \(chunk.isLast).",
+      advice: advice)
   }
 
   private static let sizes = [
@@ -45,7 +59,7 @@ struct OutgoingSnapshots {
         covered == [5, 6, 7, 8, 9], .chunkPacing,
         "A transfer begins with request 5. Expected: it covers the requests [5, 6, 7, 8, 9]. It covers \(covered)."
       )
-      for (bytes, size) in Self.sizes {
+      for (bytes, size) in noted(Self.sizes) {
         let original = snapshot(Array(data.prefix(bytes)))
         let transfer = OutgoingSnapshot(of: original, to: 2, next: 5)
         try expect(transfer.chunk(in: 7, number: 9, size: size), from: 0, of: original, size: size)
@@ -56,10 +70,10 @@ struct OutgoingSnapshots {
   @Test("The chunks hold all bytes in order, and the last one says so", .graded(1, "Figure 13: offset, data, done"))
   func chunks() {
     lab.inspect {
-      for (bytes, size) in Self.sizes where bytes > 0 {
+      for (bytes, size) in noted(Self.sizes) where bytes > 0 {
         let original = snapshot(Array(data.prefix(bytes)))
         var transfer = OutgoingSnapshot(of: original, to: 2, next: 5)
-        for start in stride(from: 0, to: bytes, by: max(1, size)) {
+        for start in noted(stride(from: 0, to: bytes, by: max(1, size))) {
           if start > 0 { _ = transfer.acknowledged(start, by: 9) }
           try expect(transfer.chunk(in: 7, number: 9, size: size), from: start, of: original, size: size)
         }
@@ -82,7 +96,7 @@ struct OutgoingSnapshots {
         (0, 100, true, 100, "the follower holds the last byte"), (0, 100, false, 100, "a duplicate reply"),
       ]
       var (age, start) = (0, 0)
-      for (heartbeats, bytes, isNew, offset, why) in replies {
+      for (heartbeats, bytes, isNew, offset, why) in noted(replies) {
         for _ in 0..<heartbeats { _ = transfer.heartbeatPassed() }
         age += heartbeats
         let isDue = transfer.acknowledged(bytes, by: 5)
@@ -143,7 +157,7 @@ struct OutgoingSnapshots {
         A chunk was sent again after 60 heartbeats, and 3 heartbeats later came the reply to that request. Expected: \
         the next one is sent again after 6. It is after \(repeated).
         """)
-      for number in 8...40 {
+      for number in noted(8...40) {
         _ = repetitions(in: 60)
         transfer.sent(RequestNumber(UInt64(number)))
       }

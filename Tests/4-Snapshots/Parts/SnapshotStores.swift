@@ -31,17 +31,22 @@ struct SnapshotStores {
         (0, .outdated(by: base)), (1, .outdated(by: base)), (2, .outdated(by: base)), (5, .beyondCommitted(4)),
         (9, .beyondCommitted(4)),
       ]
-      for (index, expected) in cases {
+      for (index, expected) in noted(cases) {
         var log = Log(entries([1, 1, 1], after: 2), after: base, commitIndex: 4)
         var store = SnapshotStore(snapshot([9], through: base))
         let before = (log, store)
         let answer = store.compact(&log, through: index, data, configuration: metadata().configuration)
         try require(
-          answer == expected && log == before.0 && store == before.1, .compaction,
+          answer == expected, .compaction,
           """
           A log begins after 1.2, ends at 1.5, and is committed up to 4. The state machine returns a snapshot through \
-          \(index). Expected: "\(expected)", and nothing changes. The answer is "\(answer)", and the log begins after \
-          \(log.base).
+          \(index). Expected: "\(expected)". The answer is "\(answer)".
+          """)
+        try require(
+          log == before.0 && store == before.1, .compaction,
+          """
+          A snapshot through \(index) is refused. Expected: nothing changes. The \
+          \(log == before.0 ? "snapshot store" : "log") does.
           """)
       }
     }
@@ -55,14 +60,24 @@ struct SnapshotStores {
       let configuration = Configuration(voters: [2, 3, 4])
       let answer = store.compact(&log, through: 3, data, configuration: configuration)
       let expected = Snapshot(SnapshotMetadata(last: at(2, 3), configuration: configuration), data: data)
+      let story = "A log of the terms 1, 1, 2, 2 is committed, and the state machine returns a snapshot through 3"
       try require(
-        answer == .done(through: at(2, 3)) && log.base == at(2, 3) && store.latest == expected, .compaction,
+        answer == .done(through: at(2, 3)), .compaction,
+        "\(story). Expected: \"\(Compaction.done(through: at(2, 3)))\". The answer is \"\(answer)\".")
+      try require(
+        log.base == at(2, 3), .compaction,
+        "\(story). Expected: the log begins after 2.3. It begins after \(log.base).")
+      try require(
+        store.latest == expected, .compaction,
         """
-        A log of the terms 1, 1, 2, 2 is committed, and the state machine returns a snapshot through 3. Expected: it \
-        is kept, with the position 2.3 and the configuration \(configuration), and the log begins after 2.3. The \
-        answer is "\(answer)", the log begins after \(log.base), and the snapshot that is kept has \
-        \(store.latest.map { "the position \($0.last) and \($0.metadata.configuration)" } ?? "nothing").
+        \(story). Expected: its 48 bytes are kept, with the position 2.3 and the configuration \(configuration). Kept: \
+        \(words(for: store.latest, beside: expected)).
         """)
+      _ = store.compact(&log, through: 4, [7], configuration: configuration)
+      let next = Snapshot(SnapshotMetadata(last: at(2, 4), configuration: configuration), data: [7])
+      try require(
+        store.latest == next, .compaction,
+        "\(story), and one through 4. Expected: the second is kept. Kept: \(words(for: store.latest, beside: next)).")
     }
   }
 
@@ -71,58 +86,71 @@ struct SnapshotStores {
   @Test("A complete snapshot replaces a log that ends before it, or conflicts with it", .graded(1, "Figure 13 (5–8)"))
   func replaces() {
     lab.inspect {
-      for (terms, committed) in [([], 0), ([1, 1], 2), ([1, 1, 2, 2, 2, 2], 1)] as [([Term], Index)] {
+      for (terms, committed) in noted([([], 0), ([1, 1], 2), ([1, 1, 2, 2, 2, 2], 1)] as [([Term], Index)]) {
         var log = Log(entries(terms), commitIndex: committed)
         var store = SnapshotStore(nil)
         var effects = Effects()
-        for (chunk, bytes) in zip(chunks.dropLast(), [16, 32]) {
+        for (chunk, bytes) in noted(zip(chunks.dropLast(), [16, 32])) {
           try expect(
             store.receive(chunk, &log, into: &effects), .received(last: at(1, 5), bytes: bytes),
             "A log holds entries of the terms \(terms), and \(bytes) bytes of a snapshot through 1.5 arrive")
         }
         try require(
           store.latest == nil && effects.list.isEmpty && log.base == .origin, .installation,
-          "A snapshot is not complete yet. Expected: nothing changes but the bytes. The log begins after \(log.base).")
-        try expect(
-          store.receive(chunks[2], &log, into: &effects), .installed(through: 5),
-          "A log holds entries of the terms \(terms), and a snapshot through 1.5 is complete")
-        try require(
-          log == Log(after: at(1, 5)) && store.latest == snapshot(data)
-            && effects.list == [.restore(snapshot(data))], .installation,
           """
-          A log holds entries of the terms \(terms), and a snapshot through 1.5 is complete. Expected: the log is \
-          empty after 1.5, the snapshot is kept, and the state machine is restored from it. The log holds \
-          \(log.entries.map(\.term)) after \(log.base), the snapshot is \(store.latest == nil ? "not " : "")kept, \
-          and there are \(count(effects.list.count, "effect")).
+          A snapshot is not complete yet. Expected: none is kept, no effect, and the log begins after the origin. Got: \
+          \(store.latest == nil ? "none" : "one") is kept, \(count(effects.list.count, "effect")), and the log begins \
+          after \(log.base).
+          """)
+        let story = "A log holds entries of the terms \(terms), and a snapshot through 1.5 is complete"
+        try expect(store.receive(chunks[2], &log, into: &effects), .installed(through: 5), story)
+        try require(
+          log == Log(after: at(1, 5)), .installation,
+          """
+          \(story). Expected: the log is empty after 1.5, and committed up to 5. It holds \(log.entries.map(\.term)) \
+          after \(log.base), and is committed up to \(log.commitIndex).
+          """)
+        try require(
+          store.latest == snapshot(data), .installation,
+          "\(story). Expected: it is kept. Kept: \(words(for: store.latest, beside: snapshot(data))).")
+        try require(
+          effects.list == [.restore(snapshot(data))], .installation,
+          """
+          \(story). Expected: one effect, which restores it. Got: \
+          \(count(effects.list.count, "effect"))\(effects.list.count == 1 ? ", another one" : "").
           """)
       }
     }
   }
 
   @Test(
-    "A log that holds the snapshot's last entry stays, and is committed up to it", .graded(1, "Figure 13 (6)"),
-    arguments: [0, 3, 5, 6])
-  func keeps(committed: Int) {
+    "A log that holds the snapshot's last entry stays, and is committed up to it", .graded(1, "Figure 13 (6)"))
+  func keeps() {
     lab.inspect {
-      let all = entries([1, 1, 1, 1, 1, 1, 1])
-      var log = Log(all, commitIndex: Index(UInt64(committed)))
-      var store = SnapshotStore(nil)
-      var effects = Effects()
-      for chunk in chunks {
-        try expect(
-          store.receive(chunk, &log, into: &effects), .installed(through: 5),
-          "A log holds seven entries of term 1, committed up to \(committed), and a snapshot through 1.5 arrives")
+      for committed in noted([0, 3, 5, 6]) {
+        let story =
+          "A log holds seven entries of term 1, committed up to \(committed), and a snapshot through 1.5 arrives"
+        let all = entries([1, 1, 1, 1, 1, 1, 1])
+        var log = Log(all, commitIndex: Index(UInt64(committed)))
+        var store = SnapshotStore(nil)
+        var effects = Effects()
+        for chunk in noted(chunks) {
+          try expect(store.receive(chunk, &log, into: &effects), .installed(through: 5), story)
+        }
+        let applied: [Effect] = committed < 5 ? (committed..<5).map { .apply(all[$0], at: Index(UInt64($0 + 1))) } : []
+        try require(
+          log.entries == all && log.base == .origin, .installation,
+          "\(story). Expected: all of them stay. It holds \(log.entries.count) after \(log.base).")
+        try require(
+          log.commitIndex.place == max(5, committed), .replication,
+          "\(story). Expected: commit index \(max(5, committed)). It is \(log.commitIndex).")
+        try require(
+          effects.list == applied, .replication,
+          """
+          \(story). Expected: it applies \(count(applied.count, "entry", "entries")), and nothing else. Got: \
+          \(count(effects.list.count, effects.list.count == applied.count ? "other effect" : "effect")).
+          """)
       }
-      let applied: [Effect] = committed < 5 ? (committed..<5).map { .apply(all[$0], at: Index(UInt64($0 + 1))) } : []
-      try require(
-        log.entries == all && log.base == .origin && log.commitIndex.place == max(5, committed)
-          && effects.list == applied, .replication,
-        """
-        A log holds seven entries of term 1, committed up to \(committed), and a snapshot through 1.5 arrives. \
-        Expected: all of them stay, and it is committed up to \(max(5, committed)), with \
-        \(count(applied.count, "entry applied")). It holds \(log.entries.count) after \(log.base), is committed up to \
-        \(log.commitIndex), and there are \(count(effects.list.count, "effect")).
-        """)
     }
   }
 
@@ -132,19 +160,23 @@ struct SnapshotStores {
       var store = SnapshotStore(nil)
       var effects = Effects()
       var log = Log()
-      for chunk in chunks.dropLast() { _ = store.receive(chunk, &log, into: &effects) }
+      for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, Log(entries([1, 1, 1, 1, 1]), commitIndex: 5))
       try require(
         store == SnapshotStore(nil), .installation,
         """
         32 bytes of a snapshot through 1.5 arrived, and the log is committed through 5 now. Expected: the bytes are \
         dropped. They are still there.
-        """)
-      for chunk in chunks { _ = store.receive(chunk, &log, into: &effects) }
+        """,
+        advice: "When can the chunks that have arrived no longer be of use, and where are they dropped?")
+      for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, log)
       try require(
         store == SnapshotStore(snapshot(data)), .installation,
-        "A snapshot is complete and kept. Expected: its chunks are dropped. They are still there.")
+        """
+        A snapshot is complete. Expected: it is kept, and its chunks are dropped. \
+        \(store.latest == snapshot(data) ? "They are still there" : "It is not kept as it was sent").
+        """)
     }
   }
 
@@ -153,7 +185,7 @@ struct SnapshotStores {
     lab.inspect {
       var store = SnapshotStore(nil)
       var (log, effects) = (Log(), Effects())
-      for chunk in chunks { _ = store.receive(chunk, &log, into: &effects) }
+      for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, log)
       let newer = snapshot(data, through: at(1, 9))
       _ = store.receive(chunk(0..<16, of: newer), &log, into: &effects)
@@ -175,7 +207,7 @@ struct SnapshotStores {
     lab.inspect {
       var store = SnapshotStore(nil)
       var (log, effects) = (Log(), Effects())
-      for chunk in chunks.dropLast() { _ = store.receive(chunk, &log, into: &effects) }
+      for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, log)
       try expect(
         store.receive(chunks[1], &log, into: &effects), .received(last: at(1, 5), bytes: 32),
@@ -186,7 +218,8 @@ struct SnapshotStores {
         """
         32 bytes of a snapshot of the leader of term 3 arrived, and term 4 begins. Expected: the bytes are dropped. \
         They are still there.
-        """)
+        """,
+        advice: "When can the chunks that have arrived no longer be of use, and where are they dropped?")
     }
   }
 }

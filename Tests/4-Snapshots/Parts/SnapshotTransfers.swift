@@ -169,7 +169,7 @@ struct SnapshotTransfers {
   @Test("A reply of another term sends nothing: this leadership is over", .graded(1, "§5.1"))
   func otherTerms() {
     lab.inspect {
-      for term: Term in [2, 4] {
+      for term in noted([2, 4] as [Term]) {
         var leader = leader([2: 3])
         leader.snapshot = new
         try expect(
@@ -231,7 +231,7 @@ struct SnapshotTransfers {
     lab.inspect {
       var fresh = leader([:])
       try expect(delay: 0, &fresh, "A leadership begins")
-      for isInstalled in [false, true] {
+      for isInstalled in noted([false, true]) {
         var leader = leader([2: 3, 3: 8])
         leader.snapshot = new
         _ = leader.look()
@@ -255,7 +255,8 @@ struct SnapshotTransfers {
     }
     try require(
       found == delay, .snapshotSending,
-      "\(story). Expected: compaction waits for \(count(delay, "heartbeat")). It waits for \(found).")
+      "\(story). Expected: compaction waits for \(count(delay, "heartbeat")). It waits for \(found).",
+      advice: "Which replies make compaction wait, and where are the heartbeats since then counted?")
   }
 
   @Test("A log that is too large is compacted all the same", .graded(1, "§7"))
@@ -265,7 +266,7 @@ struct SnapshotTransfers {
       leader.snapshot = new
       _ = leader.look()
       _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.last)
-      for (size, isDelayed) in [(199, true), (200, false), (300, false)] {
+      for (size, isDelayed) in noted([(199, true), (200, false), (300, false)]) {
         let half = Entry(term: 1, .command([UInt8](repeating: 0, count: 100 - 17)))
         let rest = Entry(term: 1, .command([UInt8](repeating: 0, count: size - 100 - 17)))
         let log = Log([half, rest], after: at(1, 9))
@@ -274,7 +275,8 @@ struct SnapshotTransfers {
           """
           S2 is receiving a snapshot, and the largest log has 200 bytes. The log has \(size). Expected: \
           compaction \(isDelayed ? "waits" : "does not wait"). It \(isDelayed ? "does not" : "does").
-          """)
+          """,
+          advice: "From which size of the log on does compaction wait for no follower?")
       }
     }
   }

@@ -8,6 +8,8 @@ import Vocabulary
 /// Tests of a part: when a snapshot is due (§7).
 @Suite("When a snapshot is due")
 struct SnapshotTriggers {
+  private let counting = "Which entries are counted, up to how many bytes, and when does a new count begin?"
+
   /// Commits entries of `size` bytes one after another, and returns after which of them a snapshot was due.
   private func due(
     _ trigger: inout SnapshotTrigger, _ log: inout Log, entries: Int, ofSize size: Int = 25, latest: Int = 0
@@ -23,7 +25,8 @@ struct SnapshotTriggers {
   private func expect(_ found: [Int], _ expected: [Int], _ story: String) throws {
     try require(
       found == expected, .compaction,
-      "\(story). Expected: a snapshot is due after the entries \(expected). It is after \(found).")
+      "\(story). Expected: a snapshot is due after the entries \(expected). It is after \(found).",
+      advice: counting)
   }
 
   @Test("A snapshot is due each time the committed entries reach the interval, and never without one", .graded(1, "§7"))
@@ -70,17 +73,20 @@ struct SnapshotTriggers {
       var trigger = SnapshotTrigger(interval: 100, after: .zero)
       try require(
         !trigger.becomesDue(with: log, latestSize: 0), .compaction,
-        "A log has 200 bytes of entries, none committed. Expected: no snapshot is due. One is.")
+        "A log has 200 bytes of entries, none committed. Expected: no snapshot is due. One is.",
+        advice: counting)
       log.commit(through: 3, into: &effects)
       let answers = (1...5).map { _ in trigger.becomesDue(with: log, latestSize: 0) }
       try require(
         !answers.contains(true), .compaction,
-        "75 bytes are committed, and the trigger is asked five times. Expected: no snapshot is due. One is.")
+        "75 bytes are committed, and the trigger is asked five times. Expected: no snapshot is due. One is.",
+        advice: counting)
       var (other, longer) = (trigger, log)
       longer.commit(through: 4, into: &effects)
       try require(
         other.becomesDue(with: longer, latestSize: 0), .compaction,
-        "Then 25 more bytes are committed, which were in the log before. Expected: a snapshot is due. None is.")
+        "Then 25 more bytes are committed, which were in the log before. Expected: a snapshot is due. None is.",
+        advice: counting)
       log = Log([Entry](repeating: entry, count: 4), after: at(1, 100))
       log.commit(through: 103, into: &effects)
       try require(
@@ -88,11 +94,13 @@ struct SnapshotTriggers {
         """
         75 bytes were counted. Then a snapshot replaced the log, and 75 bytes after its end were committed; the \
         interval is 100. Expected: a snapshot is due. None is.
-        """)
+        """,
+        advice: counting)
       log = Log([entry], after: at(1, 1000))
       try require(
         !trigger.becomesDue(with: log, latestSize: 0), .compaction,
-        "A snapshot replaced the log up to 1.1000. Expected: these entries are not counted. A snapshot is due.")
+        "A snapshot replaced the log up to 1.1000. Expected: these entries are not counted. A snapshot is due.",
+        advice: counting)
     }
   }
 }

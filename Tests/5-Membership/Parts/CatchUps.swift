@@ -7,13 +7,17 @@ import Vocabulary
 /// Tests of a part: new servers receive the log before they vote (thesis §4.2.1).
 @Suite("New servers catch up")
 struct CatchUps {
+  private let advice = "When does a round end, how long has it taken, and what counts as progress of a new server?"
+
   /// S4 and S5 are to be added, and the leader's log ends at 10. A heartbeat every 50 ms, a minimum election timeout of
   /// 150 ms, at most 10 rounds, a patience of 20 heartbeats.
   private func catchUp() -> CatchUp { CatchUp(of: [4, 5], for: [1, 4, 5], upTo: 10, settings: Settings()) }
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ story: String) throws {
     try require(
-      found == expected, .changesComplete, "\(story). Expected: \(text(expected)). The verdict is: \(text(found)).")
+      found == expected, .changesComplete,
+      "\(story). Expected: \(text(expected)). The verdict is: \(text(found)).",
+      advice: advice)
   }
 
   private func text(_ verdict: CatchUp.Verdict) -> String {
@@ -39,8 +43,7 @@ struct CatchUps {
       var catchUp = catchUp()
       try expect(reply(&catchUp, 4, 10), .undecided, "The first round is up to 10, S4 is at 10 and S5 at 0")
       try expect(reply(&catchUp, 5, 9, last: 12), .undecided, "S5 is at 9")
-      for _ in 1...2 { catchUp.heartbeatPassed() }
-      try expect(reply(&catchUp, 5, 10, last: 12), .ready, "S5 is at 10, and the round took 100 ms")
+      try expect(reply(&catchUp, 5, 10, last: 12), .ready, "S5 is at 10, and no heartbeat has passed")
     }
   }
 
@@ -57,6 +60,10 @@ struct CatchUps {
       _ = reply(&catchUp, 5, 20, last: 25)
       try expect(reply(&catchUp, 4, 19, last: 25), .undecided, "The second round is up to 20, and S4 is at 19")
       try expect(reply(&catchUp, 4, 20, last: 30), .ready, "S4 is at 20, and the second round took 100 ms")
+      var quick = self.catchUp()
+      for _ in 1...2 { quick.heartbeatPassed() }
+      _ = reply(&quick, 4, 10, last: 12)
+      try expect(reply(&quick, 5, 10, last: 12), .ready, "Both are at 10, and the first round took 100 ms")
     }
   }
 
@@ -64,7 +71,7 @@ struct CatchUps {
   func tooSlow() {
     lab.inspect {
       var catchUp = catchUp()
-      for round in 1...10 {
+      for round in noted(1...10) {
         for _ in 1...3 { catchUp.heartbeatPassed() }
         let end = Index(UInt64(10 * round))
         _ = reply(&catchUp, 4, end, last: end)
@@ -80,7 +87,7 @@ struct CatchUps {
     within heartbeats: Int, _ meanwhile: (inout CatchUp, Int) -> Void
   ) -> (heartbeat: Int, verdict: CatchUp.Verdict)? {
     var catchUp = catchUp()
-    for heartbeat in 1...heartbeats {
+    for heartbeat in noted(1...heartbeats) {
       catchUp.heartbeatPassed()
       if catchUp.verdict != .undecided { return (heartbeat, catchUp.verdict) }
       meanwhile(&catchUp, heartbeat)
@@ -96,7 +103,8 @@ struct CatchUps {
       """
       \(story). Expected: \(servers) failed at heartbeat \(heartbeat). The verdict is: \
       \(found.map { "\(text($0.verdict)) at heartbeat \($0.heartbeat)" } ?? "undecided").
-      """)
+      """,
+      advice: advice)
   }
 
   @Test("A new server that does not reply is given up", .graded(1, "Thesis §4.2.1"))
@@ -137,10 +145,11 @@ struct CatchUps {
       try require(
         found == nil, .changesComplete,
         """
-        S4 receives bytes of a snapshot and then entries, one reply every 19 heartbeats, and S5 has reached the \
-        goal; the patience is 20. Expected: the catch-up goes on. A server failed at heartbeat \
-        \(found?.heartbeat ?? 0).
-        """)
+        S4 receives bytes of a snapshot and then entries, one reply every 19 heartbeats, and S5 has reached the goal; \
+        the patience is 20. Expected: the catch-up goes on. The verdict is: \(text(found?.verdict ?? .undecided)) at \
+        heartbeat \(found?.heartbeat ?? 0).
+        """,
+        advice: advice)
     }
   }
 
@@ -149,7 +158,7 @@ struct CatchUps {
     lab.inspect {
       var failed = catchUp()
       for _ in 1...20 { failed.heartbeatPassed() }
-      for _ in 1...3 { for id: ServerID in [4, 5] { _ = reply(&failed, id, 10) } }
+      for _ in 1...3 { for id in noted([4, 5] as [ServerID]) { _ = reply(&failed, id, 10) } }
       try expect(failed.verdict, .failed([4, 5]), "S4 and S5 failed, and then reach the goal in several rounds")
       var ready = catchUp()
       _ = reply(&ready, 4, 10)

@@ -38,7 +38,7 @@ struct ChangeSteps {
   @Test("When C_old,new is committed, any leader appends C_new", .graded(1, "§6, Figure 11"))
   func joint() {
     lab.inspect {
-      for leader: ServerID in [1, 2, 3, 4] {
+      for leader in noted([1, 2, 3, 4] as [ServerID]) {
         try expect(
           step(leader, both, committed: 3), .append(new), .changesComplete,
           "\(leader) leads term 2 and has committed \(both) and an entry of its own term")
@@ -49,7 +49,7 @@ struct ChangeSteps {
   @Test("When C_new is committed, a leader outside it steps down", .graded(1, "§6, Figure 11"))
   func outside() {
     lab.inspect {
-      for leader: ServerID in [1, 2, 3, 4] {
+      for leader in noted([1, 2, 3, 4] as [ServerID]) {
         try expect(
           step(leader, new, committed: 3), new.voters.contains(leader) ? nil : .stepDown, .removedLeader,
           "\(leader) leads term 2 and has committed \(new) and an entry of its own term")
@@ -60,7 +60,7 @@ struct ChangeSteps {
   @Test("No step is due before the configuration in force is committed", .graded(1, "§6"))
   func uncommitted() {
     lab.inspect {
-      for configuration in [both, new] {
+      for configuration in noted([both, new]) {
         let log = Log(
           [Entry(term: 2, .noop), Entry(term: 2, .configuration(configuration))], commitIndex: 1)
         try expect(
@@ -74,7 +74,7 @@ struct ChangeSteps {
     "No step is due before an entry of the leader's own term is committed", .graded(1, "Thesis §4.1, erratum of 2015"))
   func ownTerm() {
     lab.inspect {
-      for configuration in [both, new] {
+      for configuration in noted([both, new]) {
         try expect(
           step(1, configuration, committed: 2), nil, .oneChange,
           "S1 leads term 2 and has committed \(configuration), which is of term 1, and no entry of its own term")

@@ -38,7 +38,7 @@ struct ConfigurationHistories {
   @Test("A configuration is undone when its entry is truncated", .graded(1, "§6"))
   func truncated() {
     lab.inspect {
-      for (kept, expected) in zip(Index(0)..., [old, old, old, both, both, new]) {
+      for (kept, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new])) {
         var history = ConfigurationHistory(old, log)
         var log = log
         log.store([Entry(term: 2, .noop)], after: at(kept == .zero ? 0 : 1, kept))
@@ -59,7 +59,7 @@ struct ConfigurationHistories {
   func atIndex() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
-      for (index, expected) in zip(Index(0)..., [old, old, old, both, both, new, new]) {
+      for (index, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new, new])) {
         try expect(
           history.configuration(at: index), expected,
           "C_old,new is at 3 and C_new at 5, and the log is looked at up to index \(index)")
@@ -70,9 +70,9 @@ struct ConfigurationHistories {
   @Test("A snapshot's configuration replaces those of the entries that it replaces", .graded(1, "§6, §7"))
   func snapshots() {
     lab.inspect {
-      for (base, first) in zip(Index(1)...6, [old, old, both, both, new, new]) {
+      for (base, first) in noted(zip(Index(1)...6, [old, old, both, both, new, new])) {
         // The second log ends with C_new.
-        for log in [log, Log(Array(log.entries.prefix(max(5, base.place))))] {
+        for log in noted([log, Log(Array(log.entries.prefix(max(5, base.place))))]) {
           var history = ConfigurationHistory(old, log)
           let metadata = SnapshotMetadata(last: at(1, base), configuration: first)
           let shorter = Log(Array(log.entries.dropFirst(base.place)), after: at(1, base))
@@ -112,7 +112,7 @@ struct ConfigurationHistories {
       let cases: [(committed: Index, may: ServerSet)] = [
         (0, [1, 2, 3, 4]), (2, [1, 2, 3, 4]), (3, [1, 2, 3, 4]), (4, [1, 2, 3, 4]), (5, [3, 4]), (6, [3, 4]),
       ]
-      for (committed, may) in cases {
+      for (committed, may) in noted(cases) {
         let found = ServerSet(ServerSet(first: 6).filter { history.mayStartElection($0, committed: committed) })
         try require(
           found == may, .candidacy,
@@ -134,7 +134,7 @@ struct ConfigurationHistories {
         !ConfigurationHistory(.none, Log()).mayStartElection(1, committed: 0), .candidacy,
         "S1 belongs to no cluster. Expected: it may not start an election. It may.")
       let learning = Configuration(voters: [1, 2], learners: [7])
-      for log in [Log(), Log([Entry(term: 1, .configuration(learning))])] {
+      for log in noted([Log(), Log([Entry(term: 1, .configuration(learning))])]) {
         try require(
           !ConfigurationHistory(learning, log).mayStartElection(7, committed: 0), .candidacy,
           "S7 receives the log, and does not vote. Expected: it may not start an election. It may.")

@@ -31,19 +31,39 @@ struct Leaderships {
     leadership.refusal(of: change, ConfigurationHistory(.none, log), log).map { .refused($0) } ?? .accepted
   }
 
-  private func expect(_ found: ChangeAnswer, _ expected: ChangeAnswer, _ story: String) throws {
-    try require(found == expected, .changesComplete, "\(story). Expected: \(expected). It is \(found).")
+  @Test("Removed servers receive the log for a while after their removal is committed", .graded(1, "§6"))
+  func removed() {
+    lab.inspect {
+      func heartbeats(_ count: Int, committed: Index, _ leadership: inout Leadership) {
+        var (log, effects) = (self.log(Configuration(voters: [3, 4]), committed: committed), Effects())
+        for _ in 1...count {
+          leadership.sendHeartbeats(ConfigurationHistory(old, log), log, into: &effects)
+        }
+      }
+      let history = ConfigurationHistory(old, log(Configuration(voters: [3, 4]), committed: 3))
+      var leadership = leadership()
+      let all: ServerSet = [2, 3, 4, 7]
+      try expect(leadership, history, all, "S1 leads, and \(old) was replaced by {S3, S4}")
+      heartbeats(50, committed: 1, &leadership)
+      try expect(leadership, history, all, "{S3, S4} is not committed for 50 heartbeats")
+      heartbeats(19, committed: 3, &leadership)
+      try expect(leadership, history, all, "{S3, S4} has been committed for 19 heartbeats, and the patience is 20")
+      heartbeats(1, committed: 3, &leadership)
+      try expect(leadership, history, [3, 4], "{S3, S4} has been committed for 20 heartbeats, and the patience is 20")
+      leadership.appendedConfiguration()
+      try expect(leadership, history, all, "Another configuration was appended")
+    }
   }
 
   @Test("A change is refused before an entry of this term is committed", .graded(1, "Thesis §4.1, erratum of 2015"))
   func tooEarly() {
     lab.inspect {
-      for change: MembershipChange in [.add(4), .add(2), .remove(4), .replace(with: [])] {
-        try expect(
+      for change in noted([.add(4), .add(2), .remove(4), .replace(with: [])] as [MembershipChange]) {
+        try expectAnswer(
           refusal(of: change, leadership(), self.log(old, committed: 2)), .refused(.tooEarly),
           "S1 leads term 2 and has committed nothing of it. It is asked to \(change)")
       }
-      try expect(
+      try expectAnswer(
         refusal(of: .add(4), leadership(), self.log(old, committed: 3)), .accepted,
         "S1 leads term 2 and has committed an entry of it. It is asked to add S4")
     }
@@ -52,20 +72,20 @@ struct Leaderships {
   @Test("A change is refused while another one is under way", .graded(1, "§6"))
   func anotherChange() {
     lab.inspect {
-      for change: MembershipChange in [.add(5), .add(2), .remove(9), .replace(with: [])] {
+      for change in noted([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
         var catchingUp = leadership()
         let log = self.log(old, committed: 3)
         catchingUp.begin(.add(4), ConfigurationHistory(.none, log), log)
-        try expect(
+        try expectAnswer(
           refusal(of: change, catchingUp, log), .refused(.anotherChange),
           "S4 catches up. S1 is asked to \(change)")
-        try expect(
+        try expectAnswer(
           refusal(of: change, leadership(), self.log(both, committed: 3)), .refused(.anotherChange),
           "C_old,new is in force and committed. S1 is asked to \(change)")
         let uncommitted = Log(
           [Entry(term: 1, .configuration(both)), Entry(term: 2, .noop), Entry(term: 2, .configuration(old))],
           commitIndex: 2)
-        try expect(
+        try expectAnswer(
           refusal(of: change, leadership(), uncommitted), .refused(.anotherChange),
           "C_old,new and an entry of term 2 are committed, and C_new is not. S1 is asked to \(change)")
       }
@@ -80,13 +100,13 @@ struct Leaderships {
         (.replace(with: []), .refused(.noVoterLeft)), (.replace(with: [1, 2, 3]), .refused(.unchanged)),
         (.add(7), .accepted), (.remove(2), .accepted), (.replace(with: [4, 5]), .accepted),
       ]
-      for (change, expected) in cases {
-        try expect(
+      for (change, expected) in noted(cases) {
+        try expectAnswer(
           refusal(of: change, leadership(), self.log(old, committed: 3)), expected,
           "\(old) is committed. S1 is asked to \(change)")
       }
       let alone = Configuration(voters: [1])
-      try expect(
+      try expectAnswer(
         refusal(of: .remove(1), leadership(), self.log(alone, committed: 3)), .refused(.noVoterLeft),
         "S1 is the only voter. It is asked to remove S1")
     }
@@ -99,8 +119,8 @@ struct Leaderships {
         (.replace(with: [1, 2]), .accepted), (.replace(with: [1, 2, 3, 4]), .accepted),
         (.replace(with: [1]), .refused(.moreThanOne)), (.replace(with: [1, 2, 4]), .refused(.moreThanOne)),
       ]
-      for (change, expected) in cases {
-        try expect(
+      for (change, expected) in noted(cases) {
+        try expectAnswer(
           refusal(of: change, leadership(oneAtATime), self.log(old, committed: 3)), expected,
           "\(old) is committed, one server at a time may be added or removed, and S1 is asked to \(change)")
       }
@@ -134,11 +154,13 @@ struct Leaderships {
         """
         S1 leads \(old), and a change to {S2, S4, S5} begins. Expected: an administrator waits for its outcome, and \
         {S4, S5} catch up. \(leadership.isAwaited ? "One waits" : "None waits"), and those that catch up are \
-        \(leadership.catchUp?.learners ?? []).
+        \(leadership.catchUp?.learners ?? []), for a change to \(leadership.catchUp?.target ?? []).
         """)
-      for (end, expected) in [(2, .undecided), (3, .ready)] as [(Index, CatchUp.Verdict)] {
+      for (end, expected) in noted([(2, .undecided), (3, .ready)] as [(Index, CatchUp.Verdict)]) {
         var catchUp = leadership.catchUp
-        for id: ServerID in [4, 5] { catchUp?.receivedReply(from: id, matchIndex: end, snapshotBytes: 0, last: 3) }
+        for id in noted([4, 5] as [ServerID]) {
+          catchUp?.receivedReply(from: id, matchIndex: end, snapshotBytes: 0, last: 3)
+        }
         try require(
           catchUp?.verdict == expected, .changesComplete,
           """
@@ -158,7 +180,7 @@ struct Leaderships {
       var leadership = Leadership(by: 1, in: 2, history, log, settings: Settings())
       var effects = Effects()
       leadership.sendHeartbeats(history, log, into: &effects)
-      for id: ServerID in [2, 4] {
+      for id in noted([2, 4] as [ServerID]) {
         let reply = AppendEntries.Reply(term: 2, number: 0, outcome: .matched(through: 3))
         leadership.receive(reply, from: id, &log, history, nil, into: &effects)
       }
@@ -270,7 +292,10 @@ struct Leaderships {
     throws
   {
     let found = leadership.recipients(history)
-    try require(found == expected, .changesComplete, "\(story). Expected recipients: \(expected). They are \(found).")
+    try require(
+      found == expected, .changesComplete,
+      "\(story). Expected recipients: \(expected). They are \(found).",
+      advice: "Which servers need the log besides the members, from when, and for how long?")
   }
 
   @Test("Members and new servers receive the log", .graded(1, "§6; thesis §4.2.1"))
@@ -289,27 +314,4 @@ struct Leaderships {
     }
   }
 
-  @Test("Removed servers receive the log for a while after their removal is committed", .graded(1, "§6"))
-  func removed() {
-    lab.inspect {
-      func heartbeats(_ count: Int, committed: Index, _ leadership: inout Leadership) {
-        var (log, effects) = (self.log(Configuration(voters: [3, 4]), committed: committed), Effects())
-        for _ in 1...count {
-          leadership.sendHeartbeats(ConfigurationHistory(old, log), log, into: &effects)
-        }
-      }
-      let history = ConfigurationHistory(old, log(Configuration(voters: [3, 4]), committed: 3))
-      var leadership = leadership()
-      let all: ServerSet = [2, 3, 4, 7]
-      try expect(leadership, history, all, "S1 leads, and \(old) was replaced by {S3, S4}")
-      heartbeats(50, committed: 1, &leadership)
-      try expect(leadership, history, all, "{S3, S4} is not committed for 50 heartbeats")
-      heartbeats(19, committed: 3, &leadership)
-      try expect(leadership, history, all, "{S3, S4} has been committed for 19 heartbeats, and the patience is 20")
-      heartbeats(1, committed: 3, &leadership)
-      try expect(leadership, history, [3, 4], "{S3, S4} has been committed for 20 heartbeats, and the patience is 20")
-      leadership.appendedConfiguration()
-      try expect(leadership, history, all, "Another configuration was appended")
-    }
-  }
 }

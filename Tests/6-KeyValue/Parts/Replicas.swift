@@ -30,7 +30,10 @@ struct Replicas {
     let answer = answers.indices.contains(index - 1) ? answers[index - 1] : nil
     try require(
       answer == expected, isOfStore(answer, expected) ? .store : property,
-      "The answer to the request at index \(index) should be \(words(expected)). It is \(words(answer)).")
+      """
+      The answer to entry \(index) of the \(answers.count) just applied should be \(words(expected)). It is \
+      \(words(answer)).
+      """)
   }
 
   /// Whether a value is wrong in a way that no duplicate explains: it is missing, or there is one too many.
@@ -44,7 +47,7 @@ struct Replicas {
   @Test("The same command twice in the log is executed once, and both get the result", .graded(1, "thesis §6.3"))
   func duplicates() {
     lab.inspect {
-      for isTogether in [true, false] {
+      for isTogether in noted([true, false]) {
         var replica = Replica<Store>()
         let log = [
           open(1), command(.append("a", [1]), 2, in: 1, 2), command(.append("a", [1]), 2, in: 1, 3),
@@ -103,14 +106,20 @@ struct Replicas {
         "A session was opened at 1 s, so that should be the time in the log. It is \(replica.sessions.time).")
       try require(
         replica.sessions.limits == Self.limits, .sessions,
-        "The limits should be those of the entry that opened the session; they are others.")
+        """
+        The limits should be \(Self.limits), as in the entry that opened the session; they are \
+        \(replica.sessions.limits).
+        """)
       let answers = replica.apply([
         open(3, later), command(.put("a", [1]), 2, in: 1, 4), command(.put("a", [1]), 2, in: 1, 5),
         command(.get("a"), 2, in: 2, 6, at: .seconds(4)),
       ])
       try require(
         replica.sessions.limits == later, .sessions,
-        "The limits should be those of the latest entry that opened a session; they are others.")
+        """
+        The limits should be \(later), as in the latest entry that opened a session; they are \
+        \(replica.sessions.limits).
+        """)
       try expect(answers, .resultNotKept, at: 3, .sessions)
       try expect(answers, .expired, at: 4, .sessions)
     }
@@ -124,7 +133,7 @@ struct Replicas {
         open(1), command(.put("short", bytes("1234567")), 2, in: 1, 2),
         command(.put("long", [UInt8](repeating: 7, count: 1000)), 3, in: 1, 3),
       ])
-      for session in stride(from: 10, to: 100, by: 3).map({ Index($0) }) {
+      for session in noted(stride(from: 10, to: 100, by: 3).map({ Index($0) })) {
         let key = session.number % 2 == 0 ? "short" : "long"
         _ = replica.apply([open(session), command(.get(key), 2, in: session, session.next)])
       }
@@ -151,12 +160,17 @@ struct Replicas {
         (time + number + [1] + lifetime + eight(0) + eight(6), "no session allowed"),
         (time + number + [1] + [UInt8](repeating: 255, count: 8) + eight(4) + eight(6), "a lifetime below zero"),
       ]
-      for (place, (bytes, story)) in foreign.enumerated() {
+      for (place, story) in noted(foreign.map { $0.story }.enumerated()) {
+        let bytes = foreign[place].bytes
         let entry = CommittedEntry(Entry(term: 1, .command(bytes)), at: Index(UInt64(place) + 3))
         let answers = replica.apply([entry])
         try require(
           answers == [nil] && replica.sessions == sessions && replica.machine == machine, .sessions,
-          "An entry with \(story) should change nothing, and have no answer. It does, or has \(words(answers[0])).")
+          """
+          An entry with \(story) should change nothing, and have no answer. The answer is \(words(answers[0])), the \
+          sessions \(replica.sessions == sessions ? "are the same" : "have changed"), and the store \
+          \(replica.machine == machine ? "is the same" : "has changed").
+          """)
       }
       let smallest = SessionLimits(lifetime: .zero, count: 1, resultSize: 0)
       try expect(replica.apply([open(20, smallest)]), .opened(20), at: 1, .sessions)
@@ -185,7 +199,10 @@ struct Replicas {
   }
 
   private func expect(_ found: [UInt8], _ expected: [UInt8], _ story: String) throws {
-    try require(found == expected, .serviceSnapshot, "\(story) should be the bytes \(expected). It is \(found).")
+    try require(
+      found == expected, .serviceSnapshot,
+      "\(story) should be the bytes \(expected). It is \(found).",
+      advice: "Compare the order and the sizes of the fields with the documented format.")
   }
 
   @Test("How many entries are applied at once makes no difference", .graded(1, "§2"))
@@ -206,12 +223,15 @@ struct Replicas {
       ]
       var whole = Replica<Store>()
       let expected = whole.apply(log)
-      for cut in 1..<log.count {
+      for cut in noted(1..<log.count) {
         var replica = Replica<Store>()
         let found = replica.apply(Array(log[..<cut])) + replica.apply(Array(log[cut...]))
         try require(
           replica == whole && found == expected, .sessions,
-          "The same entries, divided after index \(cut), should give the same state and answers. They do not.")
+          """
+          The same entries, divided after index \(cut), should give the same state and answers. The \
+          \(found == expected ? "states" : "answers") differ.
+          """)
       }
       try require(
         whole.applied == 14, .stateMachineSafety, "The last applied index should be 14; it is \(whole.applied).")
@@ -232,7 +252,8 @@ struct Replicas {
         """
         Two clients' commands are committed at once, and should be executed in one batch of 2. The batches have the \
         sizes \(replica.machine.batches).
-        """)
+        """,
+        advice: "Which commands can be passed to the state machine in one call?")
       // Each session keeps the result of its own command.
       let again = replica.apply((1...2).map { command(.get("a"), 2, in: Index($0), Index($0 + 4)) })
       for place in 1...2 { try expect(again, answers[place + 1], at: place, .exactlyOnce) }
@@ -257,8 +278,9 @@ struct Replicas {
       let found = restored.apply(after)
       for place in 1...after.count { try expect(found, expected[place - 1], at: place, .serviceSnapshot) }
       try require(
-        restored.serialized == whole.serialized, .serviceSnapshot, "Equal replicas should be serialized to equal bytes."
-      )
+        restored.serialized == whole.serialized, .serviceSnapshot,
+        "After the same entries a restored replica and the original should have equal bytes. They differ.",
+        advice: "Do the bytes depend on the order of a Dictionary or a Set?")
       try expect(found, done(.value([1])), at: 4, .exactlyOnce)
       _ = try replica(restoredFrom: whole)
     }
@@ -271,7 +293,11 @@ struct Replicas {
     try replica.restore(Snapshot(SnapshotMetadata(last: last, configuration: .none), data: other.serialized))
     try require(
       replica == other, .serviceSnapshot,
-      "A replica that was restored from a snapshot at index \(other.applied) should be equal to the other one.")
+      """
+      A replica that was restored from a snapshot at index \(other.applied) should equal the original. It has applied \
+      up to \(replica.applied), its sessions \(replica.sessions == other.sessions ? "are equal" : "differ"), and its \
+      store \(replica.machine == other.machine ? "is equal" : "differs").
+      """)
     return replica
   }
 
@@ -283,16 +309,21 @@ struct Replicas {
       let good = replica.serialized
       _ = replica.apply([open(3), command(.put("a", [2]), 3, in: 1, 4)])
       let before = replica
-      for data in [[], [1, 2, 3], Array(good.dropLast()), good + [9]] {
+      for data in noted([[], [1, 2, 3], Array(good.dropLast()), good + [9]]) {
         let snapshot = Snapshot(
           SnapshotMetadata(last: LogPosition(term: 1, index: 9), configuration: .none), data: data)
         let isRefused = (try? replica.restore(snapshot)) == nil
         try require(
           isRefused, .serviceSnapshot,
-          "\(data.count) bytes that are not a snapshot should be refused; they are restored.")
+          "\(data.count) bytes that are not a snapshot should be refused; they are restored.",
+          advice: "Is every error in reading the sessions and the state machine passed on?")
         try require(
           replica == before, .serviceSnapshot,
-          "\(data.count) bytes that are not a snapshot were refused, and should change nothing.")
+          """
+          \(data.count) bytes that are not a snapshot were refused, and should change nothing. The replica has \
+          changed.
+          """,
+          advice: "Is a part of the state replaced before the whole snapshot is read?")
       }
     }
   }

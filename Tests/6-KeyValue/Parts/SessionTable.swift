@@ -23,7 +23,7 @@ struct SessionTable {
   func time() {
     lab.inspect {
       var sessions = Sessions()
-      for (time, expected) in [(5, 5), (15, 15), (3, 15), (15, 15), (16, 16)] {
+      for (time, expected) in noted([(5, 5), (15, 15), (3, 15), (15, 15), (16, 16)]) {
         sessions.advance(to: .seconds(time))
         try require(
           sessions.time == .seconds(expected), .sessions,
@@ -36,16 +36,17 @@ struct SessionTable {
   func opening() {
     lab.inspect {
       var sessions = Sessions()
-      for (index, expected) in [(5, 1), (6, 2), (9, 3), (10, 3), (12, 3)] as [(Index, Int)] {
+      for (index, expected) in noted([(5, 1), (6, 2), (9, 3), (10, 3), (12, 3)] as [(Index, Int)]) {
         let opened = sessions.open(at: index, limits: limits)
         try require(
           opened == index, .sessions, "The entry at index \(index) should open session \(index), not \(opened).")
         try require(
           sessions.count == expected, .sessions,
-          "After session \(index) was opened there should be \(expected) sessions; there are \(sessions.count).")
+          "After session \(index) was opened the number of sessions should be \(expected); it is \(sessions.count).")
       }
       try require(
-        sessions.limits == limits, .sessions, "The limits should be those of the entries; they are others.")
+        sessions.limits == limits, .sessions,
+        "The limits should be \(limits), as in the entries; they are \(sessions.limits).")
     }
   }
 
@@ -54,7 +55,7 @@ struct SessionTable {
     lab.inspect {
       var sessions = Sessions()
       _ = sessions.open(at: 5, limits: limits)
-      for number in [1, 2, 7, .max] as [UInt64] {
+      for number in noted([1, 2, 7, .max] as [UInt64]) {
         try expect(sessions, .new, number, in: 5, "Before the first command")
       }
       try expect(sessions, .outdated, 0, in: 5, "Before the first command")
@@ -123,7 +124,7 @@ struct SessionTable {
   func limit() {
     lab.inspect {
       var sessions = Sessions()
-      for index in 1...3 as ClosedRange<UInt64> {
+      for index in noted(1...3 as ClosedRange<UInt64>) {
         sessions.advance(to: .seconds(Int(index)))
         _ = sessions.open(at: Index(index), limits: limits)
       }
@@ -135,7 +136,7 @@ struct SessionTable {
       try expect(sessions, .new, 2, in: 1, "Used at the present time", .sessions)
       _ = sessions.open(at: 5, limits: limits)
       try expect(sessions, .expired, 1, in: 1, "Used when session 3 was opened, and opened before it", .sessions)
-      for index in 6...12 as ClosedRange<Index> {
+      for index in noted(6...12 as ClosedRange<Index>) {
         _ = sessions.open(at: index, limits: limits)
         try expect(
           sessions, .expired, 1, in: Index(index.number - 3), "Opened first of three that are idle since 3 s", .sessions
@@ -148,13 +149,14 @@ struct SessionTable {
   func newLimits() {
     lab.inspect {
       var sessions = Sessions()
-      for index in 1...3 as ClosedRange<UInt64> {
+      for index in noted(1...3 as ClosedRange<UInt64>) {
         sessions.advance(to: .seconds(Int(index)))
         _ = sessions.open(at: Index(index), limits: limits)
       }
       _ = sessions.open(at: 4, limits: SessionLimits(lifetime: .seconds(1), count: 2, resultSize: 0))
       try require(
-        sessions.count == 2, .sessions, "From now on there should be at most 2 sessions; there are \(sessions.count).")
+        sessions.count == 2, .sessions,
+        "From now on 2 sessions are allowed, so their number should be 2; it is \(sessions.count).")
       try expect(sessions, .expired, 1, in: 2, "Idle since 2 s when two sessions became too many", .sessions)
       try expect(sessions, .new, 1, in: 3, "Idle since 3 s when two sessions became too many", .sessions)
       sessions.keep([1], of: 1, in: 4)

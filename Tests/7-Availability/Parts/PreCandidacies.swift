@@ -41,7 +41,7 @@ struct PreCandidacies {
         (4, at(2, 5), true), (4, at(2, 6), true), (4, at(3, 1), true), (9, at(2, 5), true), (4, at(2, 4), false),
         (4, at(1, 9), false), (3, at(2, 5), false), (3, at(3, 9), false), (2, at(2, 5), false),
       ]
-      for (term, last, expected) in cases {
+      for (term, last, expected) in noted(cases) {
         let question = PreVote(term: term, number: 1, last: last)
         try require(
           PreCandidacy.grants(question, in: 3, last: at(2, 5)) == expected, .preVote,
@@ -79,9 +79,8 @@ struct PreCandidacies {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5], learners: [6])
       var candidacy = preCandidate(follower, in: five)
-      for (voter, answer) in [(2, reply()), (2, reply()), (6, reply()), (3, reply(false))]
-        as [(ServerID, PreVote.Reply)]
-      {
+      let answers: [(ServerID, PreVote.Reply)] = [(2, reply()), (2, reply()), (6, reply()), (3, reply(false))]
+      for (voter, answer) in noted(answers) {
         candidacy.receive(answer, from: voter, follower)
       }
       try expect(
@@ -91,7 +90,7 @@ struct PreCandidacies {
       try expect(candidacy, follower, in: five, succeeds: true, "Of {S1, …, S5}, S2 and S5 would vote for S1")
       let both = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
       var changing = preCandidate(follower, in: both)
-      for voter: ServerID in [2, 3] { changing.receive(reply(), from: voter, follower) }
+      for voter in noted([2, 3] as [ServerID]) { changing.receive(reply(), from: voter, follower) }
       try expect(
         changing, follower, in: both, succeeds: false, "Of {S1, S2, S3} and {S3, S4, S5}, S2 and S3 would vote for S1")
       try expect(
@@ -125,7 +124,7 @@ struct PreCandidacies {
       newer.observe(4)
       _ = voted.receiveRequestVote(RequestVote(term: 3, last: at(9, 9)), from: 3, last: at(3, 7))
       _ = led.follow(3, in: 3)
-      for (election, story) in [(newer, "adopted term 4"), (voted, "voted for S3"), (led, "followed S3")] {
+      for (election, story) in noted([(newer, "adopted term 4"), (voted, "voted for S3"), (led, "followed S3")]) {
         var (early, late) = (preCandidate(follower, in: three), preCandidate(follower, in: three))
         early.receive(reply(), from: 2, follower)
         try expect(early, election, in: three, succeeds: false, "S2 would vote for S1, which has \(story) since")
@@ -142,20 +141,26 @@ struct PreCandidacies {
       let cases: [(Term, LogPosition, Bool)] = [
         (3, at(3, 6), true), (3, at(2, 9), true), (3, at(3, 7), false), (3, at(3, 8), false), (2, at(1, 1), false),
       ]
-      for (term, last, expected) in cases {
+      for (term, last, expected) in noted(cases) {
         var candidacy = PreCandidacy()
         candidacy.observe(RequestVote(term: term, last: last), follower, last: at(3, 7))
         try require(
           candidacy.isContested(follower) == expected, .preVote,
           """
           S1 is in term 3, and its log ends at 3.7. A candidate of term \(term) whose log ends at \(last) requests its \
-          vote. Expected: S1 \(expected ? "need not" : "has to") ask before its next election.
-          """)
+          vote. Expected: S1 \(expected ? "need not" : "has to") ask before its next election. `isContested` says the \
+          opposite.
+          """,
+          advice: "Which RequestVote makes the question needless: of which term, and with which log?")
         var next = follower
         next.start(in: three)
         try require(
           !candidacy.isContested(next), .preVote,
-          "S1 has started an election since it received the RequestVote. Expected: it asks before the next one.")
+          """
+          S1 has started an election since it received the RequestVote. Expected: it asks before the next one. \
+          `isContested` is true.
+          """,
+          advice: "For which term does a refused candidate make the question needless?")
       }
     }
   }

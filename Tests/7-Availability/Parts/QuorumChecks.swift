@@ -34,8 +34,8 @@ struct QuorumChecks {
         (both, [2, 3], false), (both, [4, 5], false), (both, [3, 5], true), (both, [2, 4, 5], true),
         (outside, [2], false), (outside, [2, 3], true), (Configuration(voters: [1]), [], true),
       ]
-      for (configuration, active, expected) in cases {
-        try expect(period(active), configuration, expected, "\(active) have replied")
+      for (configuration, active, expected) in noted(cases) {
+        try expect(period(active), configuration, expected, "It has replies of \(active)")
       }
     }
   }
@@ -48,16 +48,25 @@ struct QuorumChecks {
       _ = check.endPeriod(of: 1, in: three)
       try require(
         check.active.isEmpty && check.recentlyActive == [2], .quorumCheck,
-        "S2 replied in the last period. Expected: it is active recently, and not in this period. It is not so.")
+        """
+        S2 replied in the last period. Expected: it is active recently, and not in this period. Active recently: \
+        \(check.recentlyActive); in this period: \(check.active).
+        """)
       try expect(check, three, false, "S2 replied in the last period, and no server in this one")
       check.receivedReply(from: 3)
       try require(
         check.recentlyActive == [2, 3], .quorumCheck,
-        "S2 replied in the last period, and S3 in this one. Active recently are \(check.recentlyActive).")
+        """
+        S2 replied in the last period, and S3 in this one. Expected as recently active: {S2, S3}. Got: \
+        \(check.recentlyActive).
+        """)
       _ = check.endPeriod(of: 1, in: three)
       try require(
         check.recentlyActive == [3], .quorumCheck,
-        "S2 replied two periods ago, and S3 in the last one. Active recently are \(check.recentlyActive).")
+        """
+        S2 replied two periods ago, and S3 in the last one. Expected as recently active: {S3}. Got: \
+        \(check.recentlyActive).
+        """)
     }
   }
 }

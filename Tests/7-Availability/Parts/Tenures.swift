@@ -28,7 +28,7 @@ struct Tenures {
   func replies() {
     lab.inspect {
       let log = log(three)
-      for term: Term in [1, 2, 3] {
+      for term in noted([1, 2, 3] as [Term]) {
         var (tenure, effects) = (tenure(log), Effects())
         tenure.receivedReply(of: term, from: 2, log, into: &effects)
         let expected: ServerSet = term == 2 ? [2] : []
@@ -47,11 +47,12 @@ struct Tenures {
     lab.inspect {
       var log = log(three)
       let history = ConfigurationHistory(.none, log)
-      for (term, follower, end, expected) in [
+      let cases: [(Term, ServerID, Index, Bool)] = [
         (2, 3, 2, true), (2, 3, 1, false), (2, 2, 2, false), (3, 3, 2, false),
-      ] as [(Term, ServerID, Index, Bool)] {
+      ]
+      for (term, follower, end, expected) in noted(cases) {
         var (tenure, effects, requests) = (tenure(log, transferTo: 3), Effects(), Effects())
-        for id: ServerID in [2, 3] {
+        for id in noted([2, 3] as [ServerID]) {
           let reply = AppendEntries.Reply(term: 2, outcome: .matched(through: end))
           tenure.leadership.sendHeartbeats(history, log, into: &effects)
           tenure.leadership.receive(reply, from: id, &log, history, nil, into: &effects)
@@ -77,7 +78,7 @@ struct Tenures {
         (nil, 2, nil), (nil, 1, .tooMuchUncommitted), (3, 2, .leadershipTransfer(to: 3)),
         (3, 1, .leadershipTransfer(to: 3)),
       ]
-      for (target, committed, expected) in cases {
+      for (target, committed, expected) in noted(cases) {
         let found = tenure(log(three, committed: committed), transferTo: target)
           .postponement(of: entry, AvailabilitySettings(uncommittedBytes: 40))
         try require(
@@ -100,11 +101,15 @@ struct Tenures {
         (three, 2, 3, 3, .anotherTransfer(to: 3)), (both, 2, nil, 2, .membershipChange),
         (three, 0, nil, 2, .membershipChange), (both, 2, nil, 1, .membershipChange),
       ]
-      for (configuration, committed, current, target, expected) in cases {
+      for (configuration, committed, current, target, expected) in noted(cases) {
         let log = log(configuration, committed: committed)
         try expect(
           tenure(log, transferTo: current).refusal(ofTransferTo: target, ConfigurationHistory(.none, log), log),
-          expected, "S1 leads \(configuration), committed up to \(committed), and is asked to hand over to \(target)")
+          expected,
+          """
+          S1 leads \(configuration), committed up to \(committed), and is asked to hand over to \(target)\
+          \(current.map { " during a transfer to \($0)" } ?? "")
+          """)
       }
       let log = log(three)
       let history = ConfigurationHistory(.none, log)
@@ -121,7 +126,8 @@ struct Tenures {
   ) throws {
     try require(
       found == expected, .leadershipTransfer,
-      "\(story). Expected: \(expected?.description ?? "accepted"). The answer: \(found?.description ?? "accepted").")
+      "\(story). Expected: \(expected?.description ?? "accepted"). The answer: \(found?.description ?? "accepted").",
+      advice: "Which reasons to refuse a transfer apply at this moment, and which of them comes first?")
   }
 
   @Test("A change is refused during a transfer, and if its learners make no sense", .graded(2, "Thesis §3.10, §4.2.1"))
@@ -134,16 +140,17 @@ struct Tenures {
         (2, nil, .setLearners([3, 7]), nil), (2, nil, .setLearners([1, 2, 3]), .noVoterLeft),
         (2, nil, .replace(with: [1, 2, 3]), .unchanged),
       ]
-      for (committed, target, change, expected) in cases {
+      for (committed, target, change, expected) in noted(cases) {
         let log = log(three, committed: committed)
         let found = tenure(log, transferTo: target).refusal(of: change, ConfigurationHistory(.none, log), log)
         try require(
-          found == expected, .learners,
+          found == expected, target == nil ? .learners : .leadershipTransfer,
           """
           S1 leads \(three), committed up to \(committed)\(target.map { ", and hands over to \($0)" } ?? ""). It is \
           asked to \(change). Expected: \(expected?.description ?? "accepted"). The answer: \
           \(found?.description ?? "accepted").
-          """)
+          """,
+          advice: "Which reasons to refuse a change apply at this moment, and which of them comes first?")
       }
     }
   }
@@ -155,7 +162,7 @@ struct Tenures {
         ([], voters([1, 2, 3])), ([7, 8], voters([1, 2, 3], learners: [7, 8])),
         ([3, 7], Configuration(groups: [[1, 2, 3], [1, 2]], learners: [3, 7])),
       ]
-      for (learners, expected) in cases {
+      for (learners, expected) in noted(cases) {
         let found = three.changingLearners(to: learners)
         try require(
           found == expected, .learners,

@@ -23,12 +23,13 @@ struct TransferParts {
   @Test("The target is asked when it holds the leader's whole log", .graded(2, "Thesis §3.10"))
   func readiness() {
     lab.inspect {
-      for (target, expected) in [(2, false), (3, true), (4, true), (5, false), (6, false)] {
+      for (target, expected) in noted([(2, false), (3, true), (4, true), (5, false), (6, false)]) {
         try require(
           LeadershipTransfer(to: ServerID(target)).isReady(followers, log) == expected, .leadershipTransfer,
           """
           The leader's log ends at 5. S2 holds 3 entries, S3 and S4 hold 5, S5 holds none, and S6 is unknown. \
-          Expected: S\(target) may \(expected ? "" : "not ")be asked to start an election.
+          Expected: S\(target) may \(expected ? "" : "not ")be asked to start an election. `isReady` says the \
+          opposite.
           """)
       }
     }
@@ -40,14 +41,15 @@ struct TransferParts {
       let cases: [(ServerSet, ServerID?)] = [
         ([2, 3, 4, 5], 3), ([2, 4, 5], 4), ([2, 5], 2), ([5], 5), ([6], nil), ([], nil),
       ]
-      for (candidates, expected) in cases {
+      for (candidates, expected) in noted(cases) {
         let found = LeadershipTransfer.successor(among: candidates, followers)
         try require(
           found == expected, .leadershipTransfer,
           """
           S2 holds 3 entries, S3 and S4 hold 5, S5 holds none, and S6 is unknown. Expected of \(candidates): \
           \(expected.map { "\($0)" } ?? "none"). It is \(found.map { "\($0)" } ?? "none").
-          """)
+          """,
+          advice: "Which servers can be the successor, and which of them holds the most of the log?")
       }
     }
   }
@@ -66,7 +68,8 @@ struct TransferParts {
       ]
       try require(
         effects.list == expected, .leadershipTransfer,
-        "An election starts because the leader asks for it. Expected effects: \(expected). They are \(effects.list).")
+        "An election starts because the leader asks for it. Expected effects: \(expected). They are \(effects.list).",
+        advice: "Which effects of the election change in a transfer, and which stay as they are?")
     }
   }
 }

@@ -21,7 +21,7 @@ struct UncommittedSizes {
   @Test("The count follows the log, whatever happens to it", .graded(1, "etcd-io/raft, uncommittedSize"))
   func drift() {
     lab.inspect {
-      for seed in 1...20 as ClosedRange<UInt64> {
+      for seed in noted(1...20 as ClosedRange<UInt64>) {
         var random = Random(seed: seed)
         var (log, effects) = (Log(entries([1, 1, 2, 2]), commitIndex: 1), Effects())
         var size = UncommittedSize(log)
@@ -46,14 +46,15 @@ struct UncommittedSizes {
   func admission() {
     lab.inspect {
       var (log, effects) = (Log([Entry(term: 1, .noop)]), Effects())
-      for (isOpen, bytes, expected) in [(true, 91, true), (true, 92, false), (false, 1000, true)] {
+      for (isOpen, bytes, expected) in noted([(true, 91, true), (true, 92, false), (false, 1000, true)]) {
         if !isOpen { log.commit(through: 1, into: &effects) }
         try require(
           UncommittedSize(log).admits(bytes, limit: 100) == expected, .flowControl,
           """
           \(isOpen ? 9 : 0) bytes are not committed, the limit is 100, and a command has \(bytes). Expected: \
-          \(expected ? "admitted" : "postponed").
-          """)
+          \(expected ? "admitted" : "postponed"). It is \(expected ? "postponed" : "admitted").
+          """,
+          advice: "Does the command itself count, and what if everything is committed?")
       }
     }
   }

@@ -17,11 +17,11 @@ struct ForwardedParts {
   func ready() {
     lab.inspect {
       var reads = ForwardedReads()
-      for number in [1, 2, 3] as [UInt64] { reads.add(read(number)) }
-      for (number, index) in [(1, 5), (1, 6), (2, 7), (9, 1)] as [(UInt64, Index)] {
+      for number in noted([1, 2, 3] as [UInt64]) { reads.add(read(number)) }
+      for (number, index) in noted([(1, 5), (1, 6), (2, 7), (9, 1)] as [(UInt64, Index)]) {
         reads.receive(reply(number, index))
       }
-      for (applied, expected) in [(4, []), (5, [1]), (6, []), (9, [2])] as [(Index, [UInt64])] {
+      for (applied, expected) in noted([(4, []), (5, [1]), (6, []), (9, [2])] as [(Index, [UInt64])]) {
         let found = reads.takeReady(applied: applied).map(\.id.number)
         try require(
           found == expected, .followerReads,
@@ -30,7 +30,9 @@ struct ForwardedParts {
           log is applied up to \(applied). Expected: the reads \(expected) can be answered now. It says \(found).
           """)
       }
-      try require(reads.count == 1, .followerReads, "Two of three reads were answered. \(reads.count) are left.")
+      try require(
+        reads.count == 1, .followerReads,
+        "Two of three reads were answered. Expected: 1 is left. Left: \(reads.count).")
       let rest = reads.removeAll().map(\.id.number)
       try require(
         rest == [3] && reads.count == 0, .followerReads,
@@ -43,7 +45,7 @@ struct ForwardedParts {
   func replies() {
     lab.inspect {
       var reads = ForwardedReads()
-      for number in [1, 2, 2] as [UInt64] { reads.add(read(number)) }
+      for number in noted([1, 2, 2] as [UInt64]) { reads.add(read(number)) }
       reads.receive(reply(1, 5))
       var effects = Effects()
       reads.ask(3, in: 4, into: &effects)

@@ -66,7 +66,7 @@ struct LeaseParts {
     "A lease begins with the replies of a quorum, and ends with its timer", .graded(2, "Thesis §6.4.1"))
   func life() {
     lab.inspect {
-      for drift in [0, 10, 50] {
+      for drift in noted([0, 10, 50]) {
         let settings = Settings(reads: ReadSettings(way: .lease, clockDrift: drift))
         var lease = LeaderLease(settings)
         try expect(lease, false, "No lease has begun")

@@ -37,14 +37,19 @@ struct Rounds {
     lab.inspect {
       var rounds = ReadRounds(by: 1, in: 2)
       try require(!rounds.begin(), .readIndex, "No read waits. Expected: no round begins. One does.")
-      for number in [1, 2, 1] as [UInt64] { rounds.add(read(number)) }
-      try require(rounds.count == 2, .readIndex, "Two reads arrived, one of them twice. There are \(rounds.count).")
+      for number in noted([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
+      try require(
+        rounds.count == 2, .readIndex,
+        "Two reads arrived, one of them twice. Expected: 2 are kept. Kept: \(rounds.count).")
       try require(rounds.begin(), .readIndex, "Two reads wait. Expected: a round begins. None does.")
       rounds.add(read(3))
       try require(!rounds.begin(), .readIndex, "A round is under way. Expected: the next one waits. It begins.")
       try require(
         rounds.reads == [read(1), read(2), read(3)], .readIndex,
-        "Two reads are in a round, and one waits. Expected: all three are kept, in their order. They are not.")
+        """
+        Two reads are in a round, and one waits. Expected: the reads [1, 2, 3] are kept. Kept: \
+        \(rounds.reads.map(\.id.number)).
+        """)
     }
   }
 
@@ -91,17 +96,18 @@ struct Rounds {
         (Configuration(voters: [1]), [], true), (Configuration(voters: [1, 2, 3, 4]), [2], false),
         (Configuration(voters: [2, 3, 4]), [2], false), (Configuration(voters: [1, 2, 3], learners: [7]), [7], false),
       ]
-      for (configuration, voters, expected) in cases {
+      for (configuration, voters, expected) in noted(cases) {
         var rounds = try underWay()
         rounds.add(read(2))
         let round = try round(of: rounds)
-        for voter in voters { rounds.receive(reply(round), from: voter) }
+        for voter in noted(voters) { rounds.receive(reply(round), from: voter) }
         let found = rounds.end(in: configuration)
         try require(
           found == (expected ? [read(1)] : []), .readIndex,
           """
-          S1 leads \(configuration). One read is in the round, and one waits. \(voters) have replied. Expected: the \
-          round \(expected ? "ends, with its read" : "goes on"). It ends with \(found.count) reads.
+          S1 leads \(configuration). Read 1 is in the round, and read 2 waits. Replies came from \(voters). Expected: \
+          the round \(expected ? "ends, with the reads [1]" : "goes on, and returns no read"). It returns \
+          \(found.map(\.id.number)).
           """)
         try require(
           rounds.begin() == expected, .readIndex,
@@ -124,9 +130,10 @@ struct Rounds {
         rounds.end(in: three).isEmpty, .readIndex,
         "S2 replied in the first round, and the second begins. Expected: it begins without replies. It ends at once.")
       let second = try round(of: rounds)
-      for (late, story) in [
+      let cases: [(ConfirmLeadership.Reply, String)] = [
         (reply(first), "in the first round"), (reply(second, of: 3), "in term 3"), (reply(second, of: 1), "in term 1"),
-      ] {
+      ]
+      for (late, story) in noted(cases) {
         rounds.receive(late, from: 3)
         try require(
           rounds.end(in: three).isEmpty, .readIndex,
@@ -140,7 +147,7 @@ struct Rounds {
   func ownEntry() {
     lab.inspect {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
-      for (commitIndex, expected) in [(0, false), (7, false), (8, true), (9, true)] as [(Index, Bool)] {
+      for (commitIndex, expected) in noted([(0, false), (7, false), (8, true), (9, true)] as [(Index, Bool)]) {
         try require(
           reads.knowsCommitted(commitIndex) == expected, .readIndex,
           """

@@ -43,7 +43,7 @@ struct PostMortemTests {
   func tellsOfDirectCalls() {
     var postMortem = PostMortem(result: dead(nil), lesson: 2, source: .labs, again: .died(trace: []))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
-    postMortem.testCall = "let received = request(&log)"
+    postMortem.testCall.lines = ["let received = request(&log)"]
     postMortem.printed = ["here"]
     #expect(
       postMortem.text == """
@@ -57,6 +57,24 @@ struct PostMortemTests {
         Your code printed:
           here
         """)
+  }
+
+  @Test("a call is shown whole, with the declarations of its names and the values of its loops")
+  func tellsArguments() {
+    let text = """
+        func stores() {
+          for (terms, _, index) in noted(cases) {
+            var log = Log(terms)
+            let other = 1
+            for zeros in noted([0, 9]) {
+              log.store(
+                zeros, after: index)
+      """
+    let cases = ["T\t2\t([1, 2], 7, 3)\t[1, 2]\t7\t3", "T\t5\t9", "T\t-1\t9", "cut sho"]
+    let call = TestCall(at: 6, in: text, cases: cases) { _ in text }
+    #expect(call.lines == ["var log = Log(terms)", "…", "log.store(", "  zeros, after: index)"])
+    #expect(call.values == ["terms = [1, 2]", "index = 3", "zeros = 9"])
+    #expect(TestCall(at: 0, in: text, cases: []) { _ in nil } == TestCall())
   }
 
   @Test("of a run the event is told, and not how the test made it happen")

@@ -19,6 +19,17 @@ struct ReportTests {
     Failure(property: "Election Safety", section: "§5.2", holes: holes, headline: headline, report: "REPORT")
   }
 
+  @Test("what the code printed in a test that passes stands under that test's name, unless many have printed")
+  func showsPrintouts() {
+    func text(of count: Int) -> String {
+      var results = (1...count).map { result("A/t\($0)") }
+      for place in results.indices { results[place].printed = "one\ntwo" }
+      return Report(grade: Grade(lesson: lesson, source: .labs, results: results), terminal: plain).text
+    }
+    #expect(text(of: 1).contains("In A/t1 your code printed:\n  one\n  two"))
+    #expect(text(of: 4).contains("in 4 tests that pass. To read it, add `--only A/t1`."))
+  }
+
   @Test("all results, the other failures in a line each, and the one about the first hole in full")
   func showsFirstFailure() {
     var good = result("A/good")

@@ -1,0 +1,66 @@
+import Console
+
+/// The statement by which a test has called the student's code, and what the names in it stood for.
+struct TestCall: Equatable {
+  /// The lines of the statement, after those that declare its names.
+  var lines: [String] = []
+  /// What the variables of the test's loops were, as in `index = 3`.
+  var values: [String] = []
+
+  var text: String {
+    func block(_ lines: [String]) -> String { lines.map { "  \($0)" }.joined(separator: "\n") }
+    return block(lines) + (values.isEmpty ? "" : "\n\nwith\n\n\(block(values))")
+  }
+}
+
+extension TestCall {
+  private static let longestValue = 240
+
+  /// The call in a line of a text, counted from 1.
+  ///
+  /// - Parameters:
+  ///   - cases: what the suite has noted of its loops (`Noted`).
+  ///   - read: the text of a file that these name.
+  init(at line: Int, in text: String, cases: [String], read: (String) -> String?) {
+    let all = text.lines.map(String.init)
+    guard all.indices.contains(line - 1) else {
+      self.init()
+      return
+    }
+    let statement = Self.statement(in: all[(line - 1)...])
+    let names = Set(statement.flatMap(Self.names))
+    let function = (all[..<(line - 1)].lastIndex { $0.hasPrefix("  func ") } ?? line - 1)..<(line - 1)
+    let declarations = names.compactMap { name in
+      function.last { [["let", name], ["var", name]].contains(Array(Self.names(in: all[$0]).prefix(2))) }
+    }
+    self.init(
+      lines: declarations.sorted().flatMap { Self.statement(in: all[$0...]) + ["…"] } + statement,
+      values: cases.flatMap { Self.values(of: $0, read) })
+  }
+
+  /// The first line, and those that close its brackets.
+  private static func statement(in lines: ArraySlice<String>) -> [String] {
+    var (statement, depth) = ([String](), 0)
+    for line in lines.prefix(4) {
+      statement.append((statement.isEmpty ? "" : "  ") + line.trimmed)
+      depth += line.count { "([".contains($0) } - line.count { ")]".contains($0) }
+      if depth <= 0 { break }
+    }
+    return statement
+  }
+
+  private static func names(in code: String) -> [String] {
+    code.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init)
+  }
+
+  /// The variables of a loop. The suite knows their values, and the line of the loop has their names.
+  private static func values(of note: String, _ read: (String) -> String?) -> [String] {
+    let fields = note.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+    guard fields.count >= 3, let line = Int(fields[1]), line > 0,
+      let pattern = read(fields[0])?.lines.dropFirst(line - 1).first?.firstMatch(of: /for (.+?)(?::.*)? in noted/)?.1
+    else { return [] }
+    let (names, parts) = (names(in: String(pattern)), fields.dropFirst(3))
+    let pairs = names.count == parts.count ? Array(zip(names, parts)) : [(String(pattern), fields[2])]
+    return pairs.filter { $0.0 != "_" }.map { "\($0) = \($1.shortened(to: longestValue))" }
+  }
+}

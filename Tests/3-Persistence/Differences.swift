@@ -1,0 +1,32 @@
+import Checkers
+import Vocabulary
+
+/// Requires that two states are equal, and names the first field in which they are not.
+func expectState(
+  _ found: PersistentState, toBe expected: PersistentState, _ story: String, else property: Property = .recovery
+) throws {
+  try require(found == expected, property, "\(story): \(difference(of: found, from: expected)).")
+}
+
+private func difference(of found: PersistentState, from expected: PersistentState) -> String {
+  func vote(_ state: PersistentState) -> String { state.vote.map { "a vote for \($0)" } ?? "no vote" }
+  func snapshot(_ state: PersistentState) -> String {
+    state.snapshot.map { "a snapshot through \($0.last) with \($0.metadata.configuration)" } ?? "no snapshot"
+  }
+  if found.term != expected.term { return "expected term \(expected.term), got \(found.term)" }
+  if found.vote != expected.vote { return "expected \(vote(expected)), got \(vote(found))" }
+  if found.snapshot?.metadata != expected.snapshot?.metadata {
+    return "expected \(snapshot(expected)), got \(snapshot(found))"
+  }
+  if found.snapshot != expected.snapshot { return "expected the snapshot's bytes as they were saved, got others" }
+  return difference(of: found.entries, from: expected.entries)
+}
+
+/// How two logs differ: by their terms, or else by the first entry with another content.
+func difference(of found: [Entry], from expected: [Entry]) -> String {
+  let (terms, expectedTerms) = (found.map(\.term), expected.map(\.term))
+  guard terms == expectedTerms, let place = found.indices.first(where: { found[$0] != expected[$0] }) else {
+    return "expected a log of the terms \(expectedTerms), got \(terms)"
+  }
+  return "expected \(expected[place].content) as entry \(place + 1) of the log, got \(found[place].content)"
+}
