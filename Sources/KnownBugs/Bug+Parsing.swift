@@ -49,13 +49,13 @@ extension Bug {
     }
 
     private mutating func readField(_ line: String) throws {
-      if let match = line.wholeMatch(of: /(property|file|why|inside): *(.*)/) {
+      if let match = line.wholeMatch(of: /(property|file|why|inside|test): *(.*)/) {
         lastField = String(match.1)
         fields[lastField] = String(match.2)
       } else if lastField == "why" || lastField == "inside" {
         fields[lastField, default: ""] += " " + line.trimmed
       } else if !line.isEmpty {
-        throw Problem.failed("\"\(line)\" is none of property:, file:, why:, inside: and ---- find")
+        throw Problem.failed("\"\(line)\" is none of property:, file:, why:, inside:, test: and ---- find")
       }
     }
 
@@ -90,7 +90,7 @@ extension Bug {
       let equivalence = why.flatMap { $0.wholeMatch(of: /equivalent: *(.*)/) }.map { String($0.1) }
       return Bug(
         id: title.0, name: title.1, properties: properties, why: why, inside: fields["inside"],
-        equivalence: equivalence, edits: edits)
+        equivalence: equivalence, test: fields["test"], edits: edits)
     }
   }
 }

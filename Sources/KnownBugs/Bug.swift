@@ -27,6 +27,8 @@ package struct Bug: Equatable, Sendable {
   package var inside: String?
   /// The reason why it cannot be told from correct code, if so.
   package var equivalence: String?
+  /// The test that catches it, where tests name no rules: in the real cluster.
+  package var test: String?
   package let edits: [Edit]
 
   /// Whether this is the rule that it breaks first of all. What stands in brackets is a remark.

@@ -9,11 +9,13 @@ Program(name: "lab").run { words, terminal in
   let isGood =
     switch words.first {
     case "cut": try CutCommand(parsing: rest).run(in: context)
+    case "steps": try StepsCommand(parsing: rest).run(in: context)
     case "handout": try HandoutCommand(parsing: rest).run(in: context)
+    case "bugs" where rest.first == "cluster": try ClusterBugsCommand(parsing: rest.dropFirst()).run(in: context)
     case "bugs": try BugsRequest(parsing: rest).run(in: context)
     case "mutate": try MutateRequest(parsing: rest).run(in: context)
     case "hunt": try HuntCommand(parsing: rest).run(in: context)
-    default: throw Problem.usage("the commands of this program are cut, handout, bugs, mutate, hunt")
+    default: throw Problem.usage("the commands of this program are cut, steps, handout, bugs, mutate, hunt")
     }
   return ExitCode(isGood: isGood)
 }

@@ -11,10 +11,10 @@ package struct Cutter {
     package let message: String
   }
 
-  /// The student's text of one file.
-  package static func cut(_ text: String) -> String {
+  /// The student's text of one file, in which these holes are filled.
+  package static func cut(_ text: String, filling filled: [String] = []) -> String {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-    let marks = Marks(in: text).marks
+    let marks = Marks(in: text).marks.filter { !filled.contains($0.hole) }
     for mark in marks.reversed() {
       lines.replaceSubrange(mark.lines, with: [mark.indentation + call(of: mark)])
     }

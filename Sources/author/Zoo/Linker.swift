@@ -12,8 +12,10 @@ struct Linker: Sendable {
   init(of plan: CompilePlan, in folder: URL) throws {
     let log = folder.appending(path: "linker.txt")
     let options = ["-use-ld=lld", "-Xlinker", "--strip-debug", "-v"]
+    // The program of the build itself stays as it is.
+    let output = ["-o", folder.appending(path: "linked").path]
     let driver = Child(
-      program: URL(filePath: plan.linkCommand[0]), arguments: options + plan.linkCommand.dropFirst(),
+      program: URL(filePath: plan.linkCommand[0]), arguments: options + plan.linkCommand.dropFirst() + output,
       output: .file(log))
     // On a busy machine the driver passes the linker no libraries now and then, once in some hundred times.
     for _ in 1...3 where try driver.run() == .exited(0) {

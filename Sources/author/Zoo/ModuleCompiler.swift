@@ -13,6 +13,8 @@ struct ModuleCompiler {
   let package: URL
   /// The folder that everything is written to.
   let folder: URL
+  /// Whether texts may come with warnings, as a student's files may.
+  var allowsWarnings = false
   /// The command that compiles a file alone, and what other files see of it without any edit, by the file's path.
   private var commands: [String: [String]] = [:]
   private var interfaces: [String: Data] = [:]
@@ -177,6 +179,7 @@ extension ModuleCompiler {
   }
 
   private func run(_ command: [String]) throws {
+    let command = command.filter { !allowsWarnings || $0 != "-warnings-as-errors" }
     let log = folder.appending(path: "compiler.txt")
     // What the compiler's processes leave for each other is in a folder that no other process cleans up.
     let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": temporaries.path]) { $1 }

@@ -34,6 +34,7 @@ struct Commands {
   /// The commands of instructors, of readers of recorded histories, and of the authors of the course.
   private static let forInstructors: [Entry] = [
     .tool(.handout), .tool(.grade), .tool(.bugs), .tool(.mutate), .tool(.history), .tool(.bench), .tool(.cut),
+    .tool(.steps),
   ]
 
   private let checkout: Checkout?

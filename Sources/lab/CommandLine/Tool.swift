@@ -45,6 +45,7 @@ struct Tool: Equatable, Sendable {
   static let mutate = author(
     "mutate", example: "mutate 1", purpose: "which mechanical edits of lesson 1 does its suite miss?")
   static let cut = author("cut", example: "cut", purpose: "generate Labs/ from Sources/")
+  static let steps = author("steps", example: "steps 1", purpose: "does each hole of lesson 1 make a test pass?")
 
   static let hunt = author(
     "hunt", example: "hunt 1", purpose: "find the bug that was put into the solution of lesson 1",

@@ -1,0 +1,58 @@
+import Console
+import Course
+import KnownBugs
+
+/// `lab steps`: fills the holes of a lab one after the other, as a student does. Each must make a test pass.
+struct StepsCommand {
+  static let name = "steps"
+
+  let lessons: [Lesson]
+
+  func run(in context: Context) throws -> Bool {
+    let interrupts = Interrupts.hold()
+    defer { interrupts.release() }
+    for lesson in lessons { try context.require(lesson, from: .reference) }
+    let steps = try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
+      try lessons.flatMap { try play($0, in: context) }
+    }
+    let good = steps.count(where: \.isGood)
+    try context.terminal.say("\n\(good) of \(counted(steps.count, "hole")) can be tested without a later one")
+    return good == steps.count
+  }
+
+  private func play(_ lesson: Lesson, in context: Context) throws -> [LabStep] {
+    let (checkout, terminal) = (context.checkout, context.terminal)
+    terminal.note("Building the package for lesson \(lesson.number) …")
+    let players = try ZooBase(Zoo(lesson: lesson, checkout: checkout)).players(BugsRequest.processors, terminal)
+    let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
+    let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
+    let holes = sources.values.flatMap { Marks(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
+    let queue = WorkQueue<Int, [TestResult]>(Array(0...holes.count)) { count, _ in
+      terminal.progress("\(count) of \(holes.count) holes are filled")
+    }
+    let results = try queue.run(with: players) { player, count in
+      player.compiler.allowsWarnings = true
+      let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count))) }
+      switch try player.play(texts.filter { $0.value != sources[$0.key] }, on: .allScripts, until: { _ in true }) {
+      case .played(let results): return results
+      case .doesNotCompile(let output):
+        throw Problem.failed("with \(counted(count, "hole")) filled the lab does not compile:\n\(output.summary)")
+      }
+    }
+    terminal.endProgress()
+    let handout = try checkout.text(of: lesson.handout)
+    let steps = holes.enumerated().map { place, hole in
+      LabStep(filling: hole, from: results[place], to: results[place + 1], in: handout)
+    }
+    try terminal.say(steps.map(\.text).joined(separator: "\n"))
+    return steps
+  }
+}
+
+extension StepsCommand {
+  init(parsing words: ArraySlice<String>) throws {
+    let arguments = try Arguments(words, of: Self.name)
+    try arguments.refuseOperands(after: 1)
+    lessons = try arguments.operands.first.map { [try Lesson.named($0)] } ?? Lesson.all
+  }
+}

@@ -1,0 +1,78 @@
+import Console
+import Course
+import Foundation
+import KnownBugs
+
+/// `lab bugs cluster`: does each known bug of the real cluster fail the test that it names?
+struct ClusterBugsCommand {
+  /// The bugs that are named; all if none is.
+  let only: [String]
+
+  init(parsing words: ArraySlice<String>) throws { only = try Arguments(words, of: BugsRequest.name).operands }
+
+  func run(in context: Context) throws -> Bool {
+    let (checkout, terminal) = (context.checkout, context.terminal)
+    let bugs = try chosen(from: try ClusterBug.all(in: checkout))
+    let interrupts = Interrupts.hold()
+    defer { interrupts.release() }
+    let folder = try checkout.makeFolder(".build/lab/zoo/cluster")
+    let caught = try FolderLock.hold(folder, on: terminal) {
+      terminal.note("Building the tests …")
+      var tests = try PackageTests(of: checkout.root, in: folder)
+      try tests.edit([:])
+      if let failing = try Set(bugs.map(\.test)).sorted().first(where: { try !tests.passes($0) }) {
+        throw Problem.failed("\(failing) fails without any bug, or there is no such test")
+      }
+      return try bugs.count { known in
+        try tests.edit(known.texts)
+        let isCaught = try !tests.passes(known.test)
+        let id = terminal.paint(known.bug.id.padded(to: 4), isCaught ? .green : .red)
+        try terminal.say("\(id)  \(known.bug.name)\n      \(isCaught ? "caught" : "NOT caught") by \(known.test)")
+        return isCaught
+      }
+    }
+    try terminal.say("\n\(caught) of \(counted(bugs.count, "bug")) caught")
+    return caught == bugs.count
+  }
+
+  private func chosen(from all: [ClusterBug]) throws -> [ClusterBug] {
+    let names = all.map(\.bug.id)
+    guard !names.isEmpty else { throw Problem.usage("there are no bugs in \(ClusterBug.folder)") }
+    if let id = only.first(where: { !names.contains($0) }) {
+      throw Problem.usage("there is no bug \"\(id)\" of the cluster; there are \(names.joined(separator: ", "))")
+    }
+    return all.filter { only.isEmpty || only.contains($0.bug.id) }
+  }
+}
+
+/// The program of `swift test`, linked anew with edited files. The files of the package stay as they are.
+private struct PackageTests {
+  private var compiler: ModuleCompiler
+  private let linker: Linker
+
+  private var program: URL { compiler.folder.appending(path: "tests") }
+
+  init(of package: URL, in folder: URL) throws {
+    let environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("RAFTLABS_") }
+    let options = ["--build-tests", "--package-path", package.path]
+    if let output = try Toolchain.find().build(options, environment, log: folder, of: package) {
+      throw Problem.failed("the tests do not compile:\n\(output.summary)")
+    }
+    let plan = try CompilePlan(of: package.appending(path: ".build"))
+    compiler = ModuleCompiler(plan: plan, package: package.resolvingSymlinksInPath(), folder: folder)
+    linker = try Linker(of: plan, in: folder)
+  }
+
+  mutating func edit(_ texts: [String: String]) throws {
+    switch try compiler.compile(texts) {
+    case .compiled(let objects): try linker.link(objects, to: program)
+    case .broken(let output): throw Problem.failed("a bug does not compile:\n\(output.summary)")
+    }
+  }
+
+  func passes(_ test: String) throws -> Bool {
+    let arguments = ["--testing-library", "swift-testing", "--filter", "\\.\(test)\\("]
+    let output = compiler.folder.appending(path: "output.txt")
+    return try Child(program: program, arguments: arguments, output: .file(output)).run() == .exited(0)
+  }
+}

@@ -1,0 +1,25 @@
+import Testing
+
+@testable import Course
+@testable import author
+
+@Suite("What filling a hole gains")
+struct LabStepTests {
+  private func step(from before: Set<String>, to after: Set<String>) -> LabStep {
+    func results(_ passing: Set<String>) -> [TestResult] {
+      ["a", "b", "c"].map { name in
+        let death = passing.contains(name) ? nil : Death(kind: .trapped, words: "")
+        return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", death: death)
+      }
+    }
+    let handout = "| 2.10 | `Log` | `Logs/c` |\r\n| 2.1 | `Log` | `Logs/a`, `b` |\r\n"
+    return LabStep(filling: "2.1", from: results(before), to: results(after), in: handout)
+  }
+
+  @Test("a hole has to make a test pass, and those that the handout names for it")
+  func verdicts() {
+    #expect(step(from: [], to: ["a", "b"]).isGood)
+    #expect(!step(from: ["a", "b"], to: ["a", "b"]).isGood)
+    #expect(step(from: [], to: ["a"]).text == "2.1   Logs/a\n      Logs/b fails, although the handout names it here")
+  }
+}

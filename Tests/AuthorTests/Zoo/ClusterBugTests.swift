@@ -1,0 +1,19 @@
+import Course
+import Foundation
+import KnownBugs
+import Testing
+
+@Suite("The known bugs of the real cluster")
+struct ClusterBugTests {
+  @Test("each fits the sources, and names a test that exists")
+  func fit() throws {
+    let checkout = Checkout(root: URL(filePath: #filePath).appending(path: "../../../..").standardized)
+    let (bugs, files) = (try ClusterBug.all(in: checkout), checkout.files(below: "Tests"))
+    #expect(!bugs.isEmpty)
+    for known in bugs {
+      let names = known.test.split(separator: "/")
+      let texts = try files.filter { $0.hasSuffix("/\(names[0]).swift") }.map { try checkout.text(of: $0) }
+      #expect(texts.contains { $0.contains("func \(names[1])(") }, "\(known.bug.id)")
+    }
+  }
+}
