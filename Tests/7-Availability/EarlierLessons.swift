@@ -26,7 +26,9 @@ struct EarlierLessons {
       let heartbeat = AppendEntries(term: 1, previous: at(1, 2), commitIndex: .zero)
       _ = server.receive(.appendEntries(heartbeat), from: 2)
       var asked = server
-      _ = asked.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2)
+      for case .send(.preVote, _) in asked.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2) {
+        throw Violation(.leadershipTransfer, "S3 receives a TimeoutNow. Expected: an election at once. Got: a PreVote.")
+      }
       let asks = server.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
         asks && asked.status.term > 1, .candidacy,

@@ -91,6 +91,7 @@ struct LostQuorums {
       try cluster.elect(1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       _ = try cluster.converse(1, with: 2)
+      cluster.dropAll()
       try cluster.compact(1)
       try cluster.fire(.heartbeat, of: 1)
       _ = try cluster.converse(1, with: 3)

@@ -78,12 +78,26 @@ struct NetworkTests {
     try run(process) { !isOpen(silent) }
     #expect(isOpen(new))
   }
+
+  @Test("after bytes that are no frame the connection is closed: where the next frame begins is unknown")
+  func nonsense() throws {
+    let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+    let process = try TestProcess(1, at: [1: place], clock)
+    let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
+    connection.send(PeerFrame.framed([99]))
+    try run(process) {
+      connection.flush()
+      connection.receive(limit: 1)
+      return !connection.isOpen
+    }
+    #expect(process.notes.count == 1)
+  }
 }
 
 /// The connections of a process, without its servers.
 private final class TestProcess {
   private(set) var notes: [String] = []
-  private var network: NodeNetwork
+  private let network: NodeNetwork
   private var names: ClientNames
   private let clock: TestClock
 

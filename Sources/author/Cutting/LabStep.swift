@@ -25,7 +25,7 @@ struct LabStep {
   }
 
   /// The tests in the last column of the hole's row. One without a suite belongs to that of the test before it.
-  private static func tests(for hole: String, in handout: String) -> [String] {
+  static func tests(for hole: String, in handout: String) -> [String] {
     let cell = handout.lines.first { $0.hasPrefix("| \(hole) |") }?.split(separator: "|").last ?? ""
     var suite: Substring = ""
     return cell.matches(of: /`(?:(\w+)\/)?(\w+)`/).map { name in

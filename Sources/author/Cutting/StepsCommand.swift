@@ -27,20 +27,22 @@ struct StepsCommand {
     let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
     let holes = sources.values.flatMap { Marks(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
+    let handout = try checkout.text(of: lesson.handout)
+    let promised = holes.flatMap { LabStep.tests(for: $0, in: handout) }
     let queue = WorkQueue<Int, [TestResult]>(Array(0...holes.count)) { count, _ in
       terminal.progress("\(count) of \(holes.count) holes are filled")
     }
     let results = try queue.run(with: players) { player, count in
       player.compiler.allowsWarnings = true
       let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count))) }
-      switch try player.play(texts.filter { $0.value != sources[$0.key] }, on: .allScripts, until: { _ in true }) {
+      let changed = texts.filter { $0.value != sources[$0.key] }
+      switch try player.play(changed, on: .allScripts, likely: promised, until: { _ in true }) {
       case .played(let results): return results
       case .doesNotCompile(let output):
         throw Problem.failed("with \(counted(count, "hole")) filled the lab does not compile:\n\(output.summary)")
       }
     }
     terminal.endProgress()
-    let handout = try checkout.text(of: lesson.handout)
     let steps = holes.enumerated().map { place, hole in
       LabStep(filling: hole, from: results[place], to: results[place + 1], in: handout)
     }

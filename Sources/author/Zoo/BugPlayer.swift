@@ -50,7 +50,7 @@ struct BugPlayer: Sendable {
     let runner = SuiteRunner(build: build, terminal: .silent, program: program)
     var results: [TestResult] = []
     // A process starts in no time, so the tests that take long are left for an edit that the others do not notice.
-    let certain = tests.keys.filter { tests[$0] != .random }
+    let certain = tests.keys.filter { tests[$0] != .random || likely.contains($0) }
     for group in extent == .allScripts ? [certain, nil] : [likely, quickTests, nil] {
       var choice = SuiteRunner.Choice(isEnough: isLast)
       choice.skipped = results.map(\.test)

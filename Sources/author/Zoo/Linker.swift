@@ -20,7 +20,7 @@ struct Linker: Sendable {
     // On a busy machine the driver passes the linker no libraries now and then, once in some hundred times.
     for _ in 1...3 where try driver.run() == .exited(0) {
       let lines = try String(contentsOf: log, encoding: .utf8).lines
-      guard let words = lines.last(where: { $0.hasPrefix(" \"") })?.shellWords,
+      guard let words = Self.command(in: lines),
         let first = words.firstIndex(where: plan.objects.contains),
         let last = words.lastIndex(where: plan.objects.contains)
       else { break }
@@ -40,8 +40,16 @@ struct Linker: Sendable {
     guard try linker.run() == .exited(0) else { throw Self.failure(log) }
   }
 
+  /// The driver's last command. The words of a long one are in a file, and the driver prints them below it.
+  private static func command(in lines: [Substring]) -> [String]? {
+    guard let place = lines.lastIndex(where: { $0.hasPrefix(" \"") }) else { return nil }
+    let inFile = lines[place...].first { $0.hasPrefix("\"") }?.shellWords
+    return lines[place].shellWords.flatMap { $0.hasPrefix("@") ? inFile ?? [$0] : [$0] }
+  }
+
   private static func failure(_ log: URL) -> Problem {
     let output = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
-    return .environment("the tests cannot be linked:\n\(output.lines.suffix(20).joined(separator: "\n"))")
+    let end = output.lines.suffix(20).map { String($0).shortened(to: 400) }
+    return .environment("the tests cannot be linked:\n\(end.joined(separator: "\n"))")
   }
 }
