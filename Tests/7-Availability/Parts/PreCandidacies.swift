@@ -165,7 +165,7 @@ struct PreCandidacies {
         candidacy.ask(follower, last: at(3, 7), in: three, into: &effects)
         try require(
           !candidacy.isContested(follower), .preVote,
-          "S1 has asked since it received the RequestVote. Expected: it asks the next time, too. `isContested` is true.",
+          "S1 has asked since it received the RequestVote. Expected: it asks next time, too. `isContested` is true.",
           advice: "The candidate may have won meanwhile. What does a question do with what was noted of it?")
       }
     }
