@@ -209,7 +209,8 @@ extension RunPlayer: Playable {
     let verdict = broken.map { [Line(), Line($0.property.name, .bad)] + lines($0.explanation.wrapped) } ?? []
     let bottom = verdict + keys(at: pace)
     let room = max(1, size.lines - top.count - bottom.count)
-    let chart = lines(cluster.trace?.chart(last: room, columns: size.columns) ?? "")
+    // The player writes an arrow in two characters.
+    let chart = lines(cluster.trace?.chart(last: room, columns: size.columns - 2) ?? "")
     let events = chart.prefix(1) + chart.dropFirst().suffix(room - 1)
     let all = top + events + Array(repeating: Line(), count: room - events.count) + bottom
     return all.suffix(size.lines).map { $0.cut(to: size.columns) }
