@@ -62,7 +62,7 @@ extension CheckedCluster where Server: Service {
   ) throws {
     let answer = try answer(to: command, number: number, in: session, of: leader)
     try require(
-      answer == expected, property,
+      answer == expected, answer == .expired && property == .exactlyOnce ? .sessions : property,
       """
       \(leader) should answer number \(number) of session \(session), \(command), with \(words(expected)). Its answer \
       is \(words(answer)).
