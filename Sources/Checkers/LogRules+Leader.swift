@@ -22,7 +22,7 @@ extension LogRules {
       try checkFollower(follower, of: leader, after)
     }
     noteOthers(after.followers, at: leader)
-    try checkCommitment(by: leader, after, before: step.before?.commitIndex ?? .zero)
+    try checkCommitment(by: leader, after, before: step.before)
   }
 
   /// Checks that what a leader sends is what it holds.
@@ -100,9 +100,9 @@ extension LogRules {
   }
 
   /// Rule 7.
-  private func checkCommitment(by id: ServerID, _ view: ServerView, before: Index) throws(Violation) {
+  private func checkCommitment(by id: ServerID, _ view: ServerView, before: ServerView?) throws(Violation) {
     let log = logs[id.number - 1]
-    if view.commitIndex > before {
+    if view.commitIndex > before?.commitIndex ?? .zero {
       let position = LogPosition(term: log[Int(view.commitIndex.number) - 1].term, index: view.commitIndex)
       try require(
         position.term == view.term, .leaderCompleteness,
@@ -110,18 +110,12 @@ extension LogRules {
         \(id), leader of term \(view.term), commits up to \(position), which is of an earlier term: even if a majority \
         holds it, a server without it can still be elected.
         """)
-      let configuration = view.configuration ?? configuration
-      let holders = configuration.voters.reduce(into: ServerSet()) {
-        if logs[$1.number - 1].holds(position) { $0.insert($1) }
-      }
-      for group in configuration.groups {
-        let (count, needed) = (group.intersection(holders).count, group.count / 2 + 1)
-        try require(
-          count >= needed, .leaderCompleteness,
-          """
-          \(id) commits \(position). Expected: \(needed) of \(group) hold it. \(count) do: \
-          \(group.intersection(holders)).
-          """)
+      // A leader may commit, and then append another configuration in the same step.
+      let former = before.flatMap { $0.last.index >= position.index ? $0.configuration : nil }
+      if former.map({ lackOfQuorum(for: position, in: $0) != nil }) ?? true,
+        let lack = lackOfQuorum(for: position, in: view.configuration ?? configuration)
+      {
+        throw Violation(.leaderCompleteness, "\(id) commits \(position). \(lack)")
       }
     }
     let decided = decidedIndex(id, view)
@@ -131,6 +125,16 @@ extension LogRules {
       By matchIndex a majority holds \(id)'s log up to \(decided), an entry of its own term. Expected: \(id)'s commit \
       index is \(decided). It is \(view.commitIndex).
       """)
+  }
+
+  /// In words, the first group of which no majority holds an entry. Nil if a quorum holds it.
+  private func lackOfQuorum(for position: LogPosition, in configuration: Configuration) -> String? {
+    for group in configuration.groups {
+      let holders = group.reduce(into: ServerSet()) { if logs[$1.number - 1].holds(position) { $0.insert($1) } }
+      let needed = group.count / 2 + 1
+      if holders.count < needed { return "Expected: \(needed) of \(group) hold it. It is in the logs of \(holders)." }
+    }
+    return nil
   }
 
   /// Up to where a leader knows a majority of every group to hold its log.

@@ -51,7 +51,7 @@ extension Property {
     meaning: """
       A server that leads, or received a message of its leader within the minimum election timeout, ignores \
       RequestVote: it does not vote, and does not adopt the term. So does a server without a configuration and without \
-      an entry. From lesson 7 on it ignores PreVote, too, but not the candidate of a leadership transfer.
+      an entry. If it knows PreVote, it ignores that too, but not the candidate of a leadership transfer.
       """,
     advice: "When does stickiness begin, and when does it end? Which messages may change the state meanwhile?")
 

@@ -13,6 +13,8 @@ struct LogRuleTests {
   private struct Play {
     private var rules = LogRules(Configuration(voters: [1, 2, 3]), servers: 3)
     private var views: [ServerID: ServerView] = [:]
+    /// The configuration of servers in the next steps. If it has an index, it is the last entry of their logs.
+    var membership: MembershipStatus?
 
     /// A server becomes what it is said to be: its log has entries of these terms, the last of them under another name.
     mutating func step(
@@ -22,10 +24,13 @@ struct LogRuleTests {
     ) throws {
       var log = terms.enumerated().map { Entry(term: $1, .command(Array("\($1).\($0 + 1)".utf8))) }
       if let name, let last = log.popLast() { log.append(Entry(term: last.term, .command(Array(name.utf8)))) }
+      if let membership, membership.index > 0, let last = log.popLast() {
+        log.append(Entry(term: last.term, .configuration(membership.configuration)))
+      }
       let after = ServerView(
         Status(
           term: term, vote: nil, role: leads ? .leader : .follower(of: nil), last: log.lastPosition,
-          commitIndex: committed, followers: followers))
+          commitIndex: committed, followers: followers), membership: membership)
       let step = Step(
         time: .start, server: id, event: event, before: event == .boot ? nil : views[id], after: after,
         effects: effects)
@@ -146,6 +151,22 @@ struct LogRuleTests {
       try play.step(2, .timer(.election), [1], committed: 0)
     }
     #expect(backwards == .commitIndex)
+  }
+
+  @Test("a leader may commit by one configuration, and append the next one in the same step")
+  func commitsBeforeAChange() {
+    func commit(isHeldByS2: Bool) -> Property? {
+      guilt { play in
+        if isHeldByS2 { try play.step(2, append([1]), [1]) }
+        play.membership = MembershipStatus(configuration: Configuration(voters: [1, 2, 3]), index: 0, isSticky: true)
+        try play.step(1, leads: true, [1])
+        let joint = Configuration(groups: [[1, 2, 3], [1, 3]])
+        play.membership = MembershipStatus(configuration: joint, index: 2, isSticky: true)
+        try play.step(1, leads: true, [1, 1], committed: 1, [play.apply(1, 1)])
+      }
+    }
+    #expect(commit(isHeldByS2: true) == nil)
+    #expect(commit(isHeldByS2: false) == .leaderCompleteness)
   }
 
   @Test("an entry that is applied twice, too early, or not at all")
