@@ -152,6 +152,7 @@ public struct Lab<Server: RaftServer>: Sendable {
       lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, failingSeeds: failing,
       seedsPlayed: count, holes: Holes.reached)
     Holes.forget()
+    FailureFiles.keep(Orders.current.trace, of: test)
     Ledger.current.write(.failed(failure), of: test)
     Issue.record("\(failure.report)", sourceLocation: location)
   }
@@ -161,7 +162,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     guard let folder = Orders.current.pages, !TestedCode.isRemote,
       (try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)) != nil
     else { return nil }
-    return "\(folder)/\(lesson)-\(test.replacing("/", with: "-"))-\(run.servers)-\(run.seed).jsonl"
+    let name = "\(lesson)-\(test.replacing("/", with: "-"))-\(run.servers)-\(run.seed)"
+    return "\(folder)/\(name)\(FailureFiles.suffix(for: test)).jsonl"
   }
 }
 

@@ -61,13 +61,19 @@ struct ReplayCommand: Command {
   }
 
   private func play(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
-    let trace = try runner.emptyTrace()
+    var trace = try runner.emptyTrace()
     let round = try runner.play(SuiteRunner.Choice(only: test, run: run, trace: trace))
     runner.terminal.endProgress()
-    guard let result = round.results.first else {
+    guard var result = round.results.first else {
       throw Problem.environment("the suite ended before its first test; its last output:\n\(round.lastWords)")
     }
     try refuseNoRun(result, wanted: run)
+    // Other runs may have followed the one that failed. The suite keeps the trace of each failure, under its number.
+    if result.death == nil, let failure = result.shownFailure, let number = result.failures.firstIndex(of: failure) {
+      if run == nil, let failed = failure.run { return try play(failed, with: runner) }
+      trace.appendPathExtension("\(number)")
+      result.lastRun = failure.run
+    }
     let title = "Lesson \(lesson.number), \(test): \(result.title)"
     return (
       Replay(lesson: lesson, result: result, trace: try Trace.lines(of: trace), printed: Trace.printed(during: trace)),

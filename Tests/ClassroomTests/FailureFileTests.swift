@@ -1,0 +1,24 @@
+import Foundation
+import Testing
+
+@testable import LabSuite
+
+@Suite("What the failures of a test leave")
+struct FailureFileTests {
+  @Test("a later scenario replaces neither the trace nor the page of one that has failed")
+  func laterScenarios() throws {
+    let test = UUID().uuidString
+    let folder = FileManager.default.temporaryDirectory.appending(path: test)
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: folder) }
+    let trace = folder.appending(path: "trace")
+    for (scenario, suffix) in [("first", ""), ("second", "-2")] {
+      #expect(FailureFiles.suffix(for: test) == suffix)
+      try Data(scenario.utf8).write(to: trace)
+      FailureFiles.keep(trace.path, of: test)
+    }
+    try Data("passes".utf8).write(to: trace)
+    let kept = try (0...1).map { try String(contentsOfFile: "\(trace.path).\($0)", encoding: .utf8) }
+    #expect(kept == ["first", "second"])
+  }
+}
