@@ -85,11 +85,14 @@ struct NetworkTests {
     let process = try TestProcess(1, at: [1: place], clock)
     let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
     connection.send(PeerFrame.framed([99]))
-    try run(process) {
+    // The process's clock stands still: in the end it closes any connection without a greeting.
+    let end = Moment.now + .seconds(30)
+    while connection.isOpen, .now < end {
       connection.flush()
+      process.turn()
       connection.receive(limit: 1)
-      return !connection.isOpen
     }
+    #expect(!connection.isOpen)
     #expect(process.notes.count == 1)
   }
 }
