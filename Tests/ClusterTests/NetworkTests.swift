@@ -66,7 +66,7 @@ struct NetworkTests {
     }
     func isOpen(_ connection: Connection) -> Bool {
       connection.flush()
-      connection.receive(limit: 1)
+      connection.receive(limit: 1 << 10)
       return connection.isOpen
     }
     let (silent, old) = (try connect(greeting: false), try connect(greeting: true))
@@ -77,6 +77,53 @@ struct NetworkTests {
     clock.advance(by: .seconds(10))
     try run(process) { !isOpen(silent) }
     #expect(isOpen(new))
+  }
+
+  private static let request = PeerFrame.message(.requestVote(RequestVote(term: 1, last: .origin)))
+  private static let reply = PeerFrame.message(.requestVoteReply(RequestVote.Reply(term: 1, granted: true)))
+
+  @Test("a reply comes back on the connection of its request")
+  func replies() throws {
+    let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
+    let first = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
+    // S2 cannot connect to S1.
+    let second = try TestProcess(2, at: [1: places[2], 2: places[1]], clock)
+    try run(first, second) { first.connected == [2] }
+    first.network.send(Self.request, to: 2)
+    try run(first, second) { second.received == [Self.request] }
+    second.network.send(Self.reply, to: 1)
+    try run(first, second) { first.received == [Self.reply] }
+  }
+
+  private static func greeting(of sender: ServerID = 2, in cluster: String = "test", folder: UInt64 = 2) -> PeerFrame {
+    .greeting(Greeting(cluster: cluster, sender: sender, receiver: 1, address: "x:1", incarnation: folder))
+  }
+
+  @Test(
+    "a reply counts only if its connection leads to the same server as before, with the same disk",
+    arguments: [
+      (greeting(folder: 9), "S2 has another folder"), (greeting(in: "other"), "the cluster other"),
+      (greeting(of: 3), "a greeting of S2"), (reply, "a greeting of S2"),
+    ])
+  func otherEnds(first: PeerFrame, reason: String) throws {
+    let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
+    let listener = try Socket.listening(at: places[1])
+    let process = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
+    func answer(after first: PeerFrame, until condition: () -> Bool) throws {
+      var connection: Connection?
+      try run(process) {
+        if let socket = listener.accepted() {
+          connection = Connection(socket)
+          connection?.send(first.bytes + Self.reply.bytes)
+        }
+        connection?.flush()
+        return condition()
+      }
+    }
+    try answer(after: Self.greeting()) { process.received.count == 1 }
+    try answer(after: first) { process.received.count > 1 || !process.notes.isEmpty }
+    #expect(process.received == [Self.reply])
+    #expect(process.notes.last?.contains(reason) == true)
   }
 
   @Test("after bytes that are no frame the connection is closed: where the next frame begins is unknown")
@@ -100,7 +147,8 @@ struct NetworkTests {
 /// The connections of a process, without its servers.
 private final class TestProcess {
   private(set) var notes: [String] = []
-  private let network: NodeNetwork
+  private(set) var received: [PeerFrame] = []
+  let network: NodeNetwork
   private var names: ClientNames
   private let clock: TestClock
 
@@ -121,6 +169,6 @@ private final class TestProcess {
     var sockets = WatchedSockets()
     network.watch(&sockets)
     sockets.wait(until: .now + .milliseconds(1))
-    _ = network.receive(sockets, naming: &names) { notes.append($0) }
+    received += network.receive(sockets, naming: &names) { notes.append($0) }.map(\.0)
   }
 }

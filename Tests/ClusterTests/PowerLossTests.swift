@@ -218,6 +218,7 @@ private final class OtherServer {
       let server = try SingleServer(on: system, plan)
       let address = try #require(plan.addresses[1])
       let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
+      connections.append(connection)
       connection.send(
         PeerFrame.greeting(Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", incarnation: 2)).bytes)
       for (number, message) in Self.messages.enumerated() {

@@ -56,9 +56,9 @@ struct ProtocolTests {
     // Other bytes are another version: then `Greeting.currentVersion` has to change, too.
     var checksum = Checksum()
     for frame in Self.frames { checksum.add(frame.bytes[...]) }
-    #expect(checksum.value == 2_135_386_078)
+    #expect(checksum.value == 2_756_126_612)
     let greeting: [UInt8] =
-      [0, 7, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0xC3, 0xBC, 1, 64, 10, 0, 0, 0] + "[::1]:7101".utf8
+      [0, 8, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0xC3, 0xBC, 1, 64, 10, 0, 0, 0] + "[::1]:7101".utf8
       + [7, 0, 0, 0, 0, 0, 0, 0]
     #expect(Self.frames[0].encoded == greeting)
   }
@@ -67,7 +67,7 @@ struct ProtocolTests {
   func otherVersions(kind: UInt8) {
     let contents = [kind, 99, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3]
     let failure = #expect(throws: Undecodable.self) { try PeerFrame.first(in: PeerFrame.framed(contents)[...]) }
-    #expect(failure.map { "\($0)" }?.contains("it speaks version 99, and this process 7") == true)
+    #expect(failure.map { "\($0)" }?.contains("it speaks version 99, and this process 8") == true)
   }
 
   @Test("a frame that says it is longer than any is refused before it has arrived")

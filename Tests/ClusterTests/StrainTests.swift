@@ -30,7 +30,7 @@ struct StrainTests {
     let (start, before) = (Moment.now, link.forwarded)
     try cluster.start(3)
     try cluster.run(until: { link.forwarded > before + count * size * 2 / 3 }, "two thirds of the snapshot")
-    link.cut()
+    link.requests = .cut
     link.heal()
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
     try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 has the snapshot")

@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import raft
 
-@Suite("What the clients of a trial write down")
+@Suite("The clients and links of a trial")
 struct TrialTests {
   @Test("a call that no server has received is in no history; one whose server ends is", arguments: [false, true])
   func lostCalls(isReceived: Bool) throws {
@@ -27,5 +27,36 @@ struct TrialTests {
     let isExplained =
       if case .linearizable = LinearizabilityChecker(KeyValueModel()).check(history) { true } else { false }
     #expect(client.isIdle && isExplained == isReceived)
+  }
+
+  @Test("a link that is cut in one direction lets bytes through in the other", arguments: [false, true])
+  func oneWay(areRepliesCut: Bool) throws {
+    let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
+    let link = try TrialLink(to: Address(host: "127.0.0.1", port: listener.port))
+    func run<Value>(until value: () -> Value?) throws -> Value {
+      let end = Moment.now + .seconds(60)
+      while .now < end {
+        var sockets = WatchedSockets()
+        link.watch(&sockets)
+        sockets.wait(atMost: .milliseconds(1))
+        link.advance(sockets)
+        if let value = value() { return value }
+      }
+      throw ClusterFailure("not within a minute")
+    }
+    let place = try Address(host: "127.0.0.1", port: link.port).resolved()
+    let near = Connection(try #require(Socket.connecting(to: place)))
+    let far = Connection(try run { listener.accepted() })
+    if areRepliesCut { link.replies = .cut } else { link.requests = .cut }
+    let (reached, cutOff) = areRepliesCut ? (far, near) : (near, far)
+    _ = try run {
+      for end in [near, far] {
+        end.send([1])
+        end.flush()
+        end.receive(limit: 100)
+      }
+      return reached.input.dropFirst(10).first
+    }
+    #expect(cutOff.input.isEmpty)
   }
 }

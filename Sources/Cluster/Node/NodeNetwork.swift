@@ -2,6 +2,9 @@ import Bytes
 import Vocabulary
 
 /// The connections of a process with the others of its cluster, and with programs that are its clients.
+///
+/// A request travels on a connection that its sender has made, and the reply comes back on the same one. So TCP needs
+/// no packets of its own to acknowledge them.
 final class NodeNetwork {
   /// A connection that another process has made, and which that is, once it has said so.
   private struct Arrival {
@@ -21,8 +24,6 @@ final class NodeNetwork {
       case .client: "a client"
       }
     }
-
-    func isServer(_ id: ServerID) -> Bool { if case .server(id) = self { true } else { false } }
   }
 
   private let plan: NodePlan
@@ -35,6 +36,8 @@ final class NodeNetwork {
   private let listener: Socket
   private var peers: [ServerID: Peer] = [:]
   private var arrivals: [Arrival] = []
+  /// Those of these connections whose senders are known.
+  private var servers: [ServerID: Connection] = [:]
   private var clients: [ClientID: Connection] = [:]
   /// The servers whose hosts the system does not know.
   private var unknownHosts: ServerSet = []
@@ -43,7 +46,7 @@ final class NodeNetwork {
 
   /// How many connections of others there are at most, and how long one may take to say whose it is.
   private static let mostArrivals = Socket.limit / 4, longestSilence = Duration.seconds(10)
-  /// As long as a client does not take so many bytes of responses, nothing more is read from it.
+  /// As long as a process does not take so many bytes of replies, nothing more is read from it.
   private static let largestBacklog = 1 << 22
 
   /// Listens for the other processes.
@@ -101,7 +104,9 @@ final class NodeNetwork {
     }
   }
 
-  func send(_ frame: PeerFrame, to id: ServerID) { peers[id]?.send(frame) }
+  func send(_ frame: PeerFrame, to id: ServerID) {
+    if frame.isReply, let connection = servers[id] { frame.send(on: connection) } else { peers[id]?.send(frame) }
+  }
 
   /// Sends a response, if the client is a program that is connected to this process. Returns whether it is.
   func respond(_ response: Response, to client: ClientID) -> Bool {
@@ -111,7 +116,7 @@ final class NodeNetwork {
 
   func flush() {
     for peer in peers.values where peer.hasBacklog { peer.flush(at: plan.now()) }
-    for connection in clients.values { connection.flush() }
+    for arrival in arrivals { arrival.connection.flush() }
   }
 
   // MARK: What arrives
@@ -121,18 +126,12 @@ final class NodeNetwork {
     _ sockets: WatchedSockets, naming names: inout ClientNames, log: (String) -> Void
   ) -> [(PeerFrame, ServerID)] {
     let now = plan.now()
-    // Another server sends nothing on these connections. What arrives all the same is dropped.
-    for (id, peer) in peers {
-      do throws(Undecodable) { _ = try peer.receive(sockets, at: now) } catch {
-        refuse("its connection to \(id)", error, log)
-      }
-    }
+    var frames = replies(sockets, at: now, log)
     if sockets.isReadable(listener) {
       while arrivals.count < Self.mostArrivals, let socket = listener.accepted() {
         arrivals.append(Arrival(connection: Connection(socket), begin: now))
       }
     }
-    var frames: [(PeerFrame, ServerID)] = []
     var introduced: [ServerAddress] = []
     for place in arrivals.indices where sockets.isReadable(arrivals[place].connection.socket) {
       arrivals[place].connection.receive(limit: 2 * PeerFrame.longest)
@@ -143,13 +142,39 @@ final class NodeNetwork {
         arrivals[place].connection.close()
       }
     }
-    arrivals.removeAll { arrival in
-      let isSilent = if case nil = arrival.sender { now - arrival.begin > Self.longestSilence } else { false }
-      return isSilent || !arrival.connection.isOpen
-    }
-    for (name, connection) in clients where !connection.isOpen { clients[name] = nil }
+    forgetConnections(at: now)
     for server in introduced { meet(server, log) }
     return frames
+  }
+
+  /// What has come back on the connections that this process has made.
+  private func replies(_ sockets: WatchedSockets, at now: Moment, _ log: (String) -> Void) -> [(PeerFrame, ServerID)] {
+    var replies: [(PeerFrame, ServerID)] = []
+    for (id, peer) in peers {
+      do throws(Undecodable) {
+        let frames = try peer.receive(sockets, at: now) { first throws(Undecodable) in
+          guard case .greeting(let greeting) = first, greeting.sender == id else {
+            throw Undecodable("it does not begin with a greeting of \(id)")
+          }
+          try admit(greeting)
+        }
+        for frame in frames where frame.isReply { replies.append((frame, id)) }
+      } catch {
+        refuse("its connection to \(id)", error, log)
+      }
+    }
+    return replies
+  }
+
+  /// Forgets the connections of others that are closed, or have not said in time whose they are.
+  private func forgetConnections(at now: Moment) {
+    func isOver(_ arrival: Arrival) -> Bool {
+      !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Self.longestSilence)
+    }
+    guard arrivals.contains(where: isOver) else { return }
+    arrivals.removeAll(where: isOver)
+    servers = servers.filter { $0.value.isOpen }
+    clients = clients.filter { $0.value.isOpen }
   }
 
   private func refuse(_ connection: String, _ error: Undecodable, _ log: (String) -> Void) {
@@ -177,12 +202,13 @@ final class NodeNetwork {
     while let frame = try PeerFrame.take(from: connection) {
       switch (frame, arrivals[place].sender) {
       case (.greeting(let greeting), nil):
-        try check(greeting)
+        try admit(greeting)
         let sender = greeting.sender
-        others[sender] = greeting.incarnation
         // It has made a new connection, so the old one is of no use, even if nothing here says that it is broken.
-        for old in arrivals where old.sender?.isServer(sender) == true { old.connection.close() }
-        arrivals[place].sender = .server(sender)
+        servers[sender]?.close()
+        (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
+        connection.socket.breakAfterSilence(of: Peer.longestSilence)
+        connection.send(self.greeting(for: sender).bytes)
         // A server knows best where it listens, unless a person has said how to reach it from here.
         if plan.addresses[sender] == nil { introduced.append(ServerAddress(sender, at: greeting.address)) }
       case (.addresses(let servers), .server):
@@ -208,8 +234,9 @@ final class NodeNetwork {
     guard cluster == plan.cluster else { throw Undecodable("it belongs to the cluster \(cluster)") }
   }
 
-  /// Refuses a server of another cluster, one at another address, and one that has lost its disk.
-  private func check(_ greeting: Greeting) throws(Undecodable) {
+  /// Notes which folder a server has. Refuses a server of another cluster, one at another address, and one that has
+  /// lost its disk.
+  private func admit(_ greeting: Greeting) throws(Undecodable) {
     try check(greeting.cluster)
     let sender = greeting.sender
     guard greeting.receiver == plan.id else { throw Undecodable("it looks for \(greeting.receiver) at this address") }
@@ -218,5 +245,6 @@ final class NodeNetwork {
         "\(sender) has another folder than before, so it has lost its votes: remove \(sender), and add a server with a "
           + "number that was never used")
     }
+    others[sender] = greeting.incarnation
   }
 }

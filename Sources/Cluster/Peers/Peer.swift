@@ -2,8 +2,8 @@ import Bytes
 
 /// A server to which this process connects, and connects again when the connection breaks.
 ///
-/// Each server connects to every other one, and only sends on the connections that it has made. A client is sent the
-/// responses on its own connection. What cannot be sent is lost: servers and clients repeat their messages.
+/// Each server connects to every other one, and so does a client. They send their requests on that connection, and the
+/// replies come back on it. What cannot be sent is lost: servers and clients repeat their messages.
 ///
 /// A network can fail without a word: what is sent gets lost, and TCP repeats it ever more rarely. So a connection on
 /// which the other side takes nothing for some seconds is given up, and so is an attempt that takes longer than a
@@ -26,6 +26,8 @@ final class Peer {
   private var connection: Connection?
   /// Whether the other side has accepted the connection.
   private(set) var isConnected = false
+  /// Whether a frame has arrived on it.
+  private var hasAnswered = false
   /// When the next attempt to connect is made.
   private(set) var nextAttempt: Moment
   /// The pause before that, which grows with each connection that fails, or that breaks soon.
@@ -33,11 +35,11 @@ final class Peer {
   private var latestAttempt: Moment
 
   private static let shortestPause = Duration.milliseconds(20), longestPause = Duration.seconds(1)
-  private static let longestAttempt = Duration.seconds(1), longestSilence = Duration.seconds(3)
+  private static let longestAttempt = Duration.seconds(1)
+  /// How long the other side may take nothing of what is sent.
+  static let longestSilence = Duration.seconds(3)
   /// How often the process looks whether the host is found.
   private static let lookupCheck = Duration.milliseconds(10)
-  /// From this many unsent bytes on, further frames are lost.
-  private static let largestBacklog = 1 << 26
 
   init(at address: Address, _ greeting: PeerFrame, from now: Moment) {
     self.address = address
@@ -83,11 +85,12 @@ final class Peer {
     return .begun
   }
 
-  /// Handles what has happened to the connection, and returns what has arrived.
+  /// Handles what has happened to the connection, and returns what has arrived. The first frame of a connection says
+  /// who is at its other end, and `admit` can refuse that.
   ///
   /// - Throws: what is wrong with the bytes that have arrived. The connection is closed then.
   func receive(
-    _ sockets: WatchedSockets, at now: Moment
+    _ sockets: WatchedSockets, at now: Moment, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in }
   ) throws(Undecodable) -> [PeerFrame] {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
     if connection != nil, !isConnected, now - latestAttempt >= Self.longestAttempt { fail(at: now) }
@@ -96,7 +99,11 @@ final class Peer {
     defer { if !connection.isOpen { fail(at: now) } }
     var frames: [PeerFrame] = []
     do throws(Undecodable) {
-      while let frame = try PeerFrame.take(from: connection) { frames.append(frame) }
+      while let frame = try PeerFrame.take(from: connection) {
+        if !hasAnswered { try admit(frame) }
+        hasAnswered = true
+        frames.append(frame)
+      }
     } catch {
       connection.close()
       throw error
@@ -116,8 +123,7 @@ final class Peer {
 
   /// Sends a frame, if there is a connection. While the other side has not accepted it yet, the frame waits.
   func send(_ frame: PeerFrame) {
-    guard let connection, connection.backlog < Self.largestBacklog else { return }
-    connection.send(frame.bytes)
+    if let connection { frame.send(on: connection) }
   }
 
   /// Sends what waits.
@@ -130,7 +136,7 @@ final class Peer {
   /// Notes that the other side closed the connection.
   private func fail(at now: Moment) {
     connection = nil
-    isConnected = false
+    (isConnected, hasAnswered) = (false, false)
     if now - latestAttempt > Self.longestPause { pause = Self.shortestPause }
     nextAttempt = now + pause
     pause = min(pause * 2, Self.longestPause)

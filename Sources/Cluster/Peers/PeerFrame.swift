@@ -5,7 +5,7 @@ import Wire
 
 /// What one process of a cluster sends to another.
 package enum PeerFrame: Hashable, Sendable {
-  /// The first frame of a server's connection: who sends, to whom, and in which cluster.
+  /// The first frame in each direction between two servers: who sends, to whom, and in which cluster.
   case greeting(Greeting)
   /// The first frame of a client's connection. The server replies with the addresses that it knows.
   case clientGreeting(ClientGreeting)
@@ -20,13 +20,35 @@ package enum PeerFrame: Hashable, Sendable {
   case order([String], in: GroupID = 0, from: ClientID)
   /// The outcome of an order, for an administrator who is connected to the receiver.
   case outcome(OrderOutcome, to: ClientID)
+
+  /// Whether it answers what the receiver has asked.
+  var isReply: Bool {
+    switch self {
+    case .message(let message, _): message.isReply
+    case .response, .outcome: true
+    case .greeting, .clientGreeting, .addresses, .request, .order: false
+    }
+  }
+}
+
+extension Message {
+  fileprivate var isReply: Bool {
+    switch self {
+    case .requestVoteReply, .appendEntriesReply, .installSnapshotReply, .preVoteReply, .confirmLeadershipReply,
+      .readIndexReply:
+      true
+    case .requestVote, .appendEntries, .installSnapshot, .preVote, .confirmLeadership, .readIndex, .timeoutNow,
+      .requestVoteInTransfer:
+      false
+    }
+  }
 }
 
 /// Who sends, to whom, and in which cluster.
 package struct Greeting: Hashable, Sendable {
   /// The version of the frames, and of the commands in them. Processes of different versions do not understand each
   /// other. So every greeting begins with it, and nothing else is read if it is another one.
-  package static let currentVersion: UInt64 = 7
+  package static let currentVersion: UInt64 = 8
 
   let cluster: String
   let sender: ServerID
@@ -70,6 +92,8 @@ extension PeerFrame {
   /// The longest frame that is accepted, in bytes.
   static let longest = 1 << 26
   private static let headerLength = 12
+  /// From this many unsent bytes on, further frames are lost.
+  private static let largestBacklog = 1 << 26
 
   /// The frame's bytes.
   package var bytes: [UInt8] { Self.framed(encoded) }
@@ -101,6 +125,11 @@ extension PeerFrame {
     let contents = bytes.dropFirst(headerLength).prefix(Int(length))
     guard checksum(of: contents) == expected else { throw Undecodable("a frame is not what was sent") }
     return (try PeerFrame(decoding: contents), count)
+  }
+
+  /// Sends the frame, unless too much waits on the connection already.
+  func send(on connection: Connection) {
+    if connection.backlog < Self.largestBacklog { connection.send(bytes) }
   }
 
   /// Takes the next frame that has arrived completely, or returns nil.

@@ -98,10 +98,15 @@ final class TrialCluster {
     case .pause:
       servers[first].pause()
       paused.append(servers[first])
-    case .isolate: for other in victims { for link in [links[first][other], links[other][first]] { link?.cut() } }
-    case .cutOneWay: links[first][victims[victims.count - 1]]?.cut()
-    case .delay: for link in links[first] { link?.delay = .milliseconds(Int.random(in: 20...400)) }
-    case .flap: for link in links[first] { link?.isFlapping = true }
+    case .isolate:
+      for other in victims {
+        set(.cut, from: first, to: other)
+        set(.cut, from: other, to: first)
+      }
+    case .cutOneWay: set(.cut, from: first, to: victims[victims.count - 1])
+    case .delay: for other in victims { set(.delayed(.milliseconds(Int.random(in: 20...400))), from: first, to: other) }
+    case .flap:
+      for other in victims { for link in [links[first][other], links[other][first]] { link?.isFlapping = true } }
     case .slowDisk: orders.add("SET sync_delay \(Int.random(in: 10...200))", to: [redisPorts[first]])
     case .fullDisk:
       try disks?.fill(first)
@@ -110,6 +115,12 @@ final class TrialCluster {
     case .transfer: orders.add("TRANSFER", to: redisPorts)
     case .removal: orders.add("REMOVE \(first + 1)", to: redisPorts)
     }
+  }
+
+  /// Decides what happens to all that one server sends to another, whichever of them has made the connection.
+  private func set(_ passage: TrialLink.Passage, from sender: Int, to receiver: Int) {
+    links[sender][receiver]?.requests = passage
+    links[receiver][sender]?.replies = passage
   }
 
   /// Kills a server, unless another fault of this round has killed it.

@@ -1,28 +1,51 @@
 import Cluster
 
-/// The way from one server to another, which can be cut and slowed down: the one connects to this process, and this
-/// process to the other.
+/// The connections of one server to another, which can be cut and slowed down: the one connects to this process, and
+/// this process to the other.
 final class TrialLink {
+  /// What happens to the bytes that go one way.
+  enum Passage: Equatable {
+    case open
+    /// Everything is under way for so long.
+    case delayed(Duration)
+    /// Nothing gets through.
+    case cut
+  }
+
   let port: UInt16
-  /// Whether nothing gets through.
-  private(set) var isCut = false
+  /// The way from the server that connects, and the way back to it.
+  var requests = Passage.open
+  var replies = Passage.open
   /// Whether its connections break again and again.
   var isFlapping = false
-  /// How many bytes got through.
+  /// How many bytes of requests got through.
   private(set) var forwarded = 0
-  /// How long everything is under way.
-  var delay = Duration.zero
   private let listener: Socket
   private let target: SocketAddress
-  private var ways: [Way] = []
+  private var ways: [(requests: Stream, replies: Stream)] = []
 
-  /// A connection: its two halves, and what is between them.
-  private struct Way {
-    let near: Connection
-    let far: Connection
+  /// One direction of a connection, and what is under way in it.
+  private struct Stream {
+    let source: Connection
+    let sink: Connection
     var held: [(due: Moment, bytes: [UInt8])] = []
 
-    var isOpen: Bool { near.isOpen && far.isOpen }
+    /// Reads what has arrived, and sends what is due. Returns how many bytes it has sent.
+    @discardableResult
+    mutating func forward(through passage: Passage, _ sockets: WatchedSockets) -> Int {
+      if sockets.isReadable(source.socket) {
+        source.receive(limit: 1 << 20)
+        let delay = if case .delayed(let delay) = passage { delay } else { Duration.zero }
+        held.append((.now + delay, Array(source.input)))
+        source.remove(source.input.count)
+      }
+      guard passage != .cut else { return 0 }
+      var bytes: [UInt8] = []
+      while let first = held.first, first.due <= .now { bytes += held.removeFirst().bytes }
+      sink.send(bytes)
+      sink.flush()
+      return bytes.count
+    }
   }
 
   init(to address: Address) throws(ClusterFailure) {
@@ -31,46 +54,30 @@ final class TrialLink {
     target = try address.resolved()
   }
 
-  func cut() { isCut = true }
-
-  /// Lets everything through again. What was under way is lost, and with it the connections.
+  /// Lets everything through again. After a cut what was under way is lost, and with it the connections.
   func heal() {
-    if isCut { ways = [] }
-    (isCut, isFlapping, delay) = (false, false, .zero)
+    if requests == .cut || replies == .cut { ways = [] }
+    (requests, replies, isFlapping) = (.open, .open, false)
   }
 
   func watch(_ sockets: inout WatchedSockets) {
     sockets.add(listener)
     for way in ways {
-      sockets.add(way.near.socket)
-      sockets.add(way.far.socket, toWrite: way.far.backlog > 0)
+      for end in [way.requests.sink, way.replies.sink] { sockets.add(end.socket, toWrite: end.backlog > 0) }
     }
   }
 
   func advance(_ sockets: WatchedSockets) {
     while let socket = sockets.isReadable(listener) ? listener.accepted() : nil {
-      guard !isCut, let other = Socket.connecting(to: target) else { continue }
-      ways.append(Way(near: Connection(socket), far: Connection(other)))
+      guard requests != .cut, let other = Socket.connecting(to: target) else { continue }
+      let (near, far) = (Connection(socket), Connection(other))
+      ways.append((Stream(source: near, sink: far), Stream(source: far, sink: near)))
     }
     if isFlapping, Int.random(in: 0..<20) == 0 { ways = [] }
-    for place in ways.indices { forward(&ways[place], sockets) }
-    ways.removeAll { !$0.isOpen }
-  }
-
-  private func forward(_ way: inout Way, _ sockets: WatchedSockets) {
-    if sockets.isReadable(way.near.socket) {
-      way.near.receive(limit: 1 << 20)
-      way.held.append((.now + delay, Array(way.near.input)))
-      way.near.remove(way.near.input.count)
+    for place in ways.indices {
+      forwarded += ways[place].requests.forward(through: requests, sockets)
+      ways[place].replies.forward(through: replies, sockets)
     }
-    // The other side sends nothing, but it may close the connection.
-    if sockets.isReadable(way.far.socket) { way.far.receive(limit: 1) }
-    guard !isCut else { return }
-    while let first = way.held.first, first.due <= .now {
-      way.far.send(first.bytes)
-      forwarded += first.bytes.count
-      way.held.removeFirst()
-    }
-    way.far.flush()
+    ways.removeAll { !$0.requests.source.isOpen || !$0.replies.source.isOpen }
   }
 }
