@@ -25,7 +25,7 @@ public struct Replica<Machine: StateMachine>: Hashable, Sendable {
   /// New commands are collected in a batch, which the state machine executes at once. How the entries are divided into
   /// calls of this method differs between servers, so it makes no difference to state and answers.
   public mutating func apply(_ entries: [CommittedEntry]) -> [Response.Answer?] {
-    var answers = [Response.Answer?](repeating: nil, count: entries.count)
+    var answers: [Response.Answer?] = entries.map { _ in nil }
     var batch: [BatchedCommand] = []
     for (place, entry) in entries.enumerated() {
       assert(entry.index > applied, "the entry at \(entry.index) is applied again, or after a later one")

@@ -28,11 +28,13 @@ struct DiskTests {
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: NodePlan.settings, from: DiskImage())
     let hosted = HostedServer(of: 0, server, effects)
-    #expect(hosted.takeEffects().ahead.isEmpty, "the term is not on the disk yet")
+    var ahead: [ServerID] = []
+    _ = hosted.takeEffects { ahead.append($1) }
+    #expect(ahead.isEmpty, "the term is not on the disk yet")
     hosted.synced()
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
     hosted.handleRequests()
-    let (ahead, rest) = hosted.takeEffects()
+    let rest = hosted.takeEffects { ahead.append($1) }.rest
     #expect(ahead.count == 1)
     let others = rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
     #expect(others.count == 1, "the second request says that the first entry is committed")

@@ -24,7 +24,7 @@ struct HostedServerTests {
   }
 
   private func settle(_ hosted: inout Hosted) {
-    _ = hosted.takeEffects()
+    _ = hosted.takeEffects { _, _ in }
     hosted.synced()
   }
 
@@ -82,8 +82,9 @@ struct HostedServerTests {
       .write(.bytes([1], of: "journal", at: 0)), .sync, .send(request, to: 2),
       .arm(.firstLease, .seconds(1) ... .seconds(1)), .send(request, to: 3),
     ])
-    let (ahead, rest) = leader.takeEffects()
-    #expect(ahead.map(\.to) == [2])
+    var ahead: [ServerID] = []
+    let rest = leader.takeEffects { ahead.append($1) }.rest
+    #expect(ahead == [2])
     #expect(rest.last == .send(request, to: 3))
   }
 }

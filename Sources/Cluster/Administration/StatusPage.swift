@@ -31,6 +31,7 @@ struct StatusPage {
         connections.append(Connection(socket))
       }
     }
+    guard !connections.isEmpty else { return }
     for connection in connections {
       if sockets.isReadable(connection.socket) { connection.receiveRequests(limit: Self.longestRequest) }
       answer(connection, status)

@@ -1,9 +1,8 @@
 /// A connection, with the bytes that have arrived and were not read yet, and those that are still to be sent.
 package final class Connection {
   package let socket: Socket
-  /// The bytes that have arrived.
-  package private(set) var input: ArraySlice<UInt8> = []
-  private var output: ArraySlice<UInt8> = []
+  private var arrived = ByteQueue()
+  private var output = ByteQueue()
   /// Whether the connection still works, as far as is known.
   package private(set) var isOpen = true
   /// Whether the other side sends nothing more.
@@ -20,6 +19,9 @@ package final class Connection {
     self.socket = socket
   }
 
+  /// The bytes that have arrived.
+  package var input: ArraySlice<UInt8> { arrived.bytes }
+
   /// How many bytes are still to be sent.
   package var backlog: Int { output.count }
 
@@ -32,10 +34,10 @@ package final class Connection {
   /// Reads what has arrived, as long as no more than `limit` bytes wait. At its end the connection stays open: the
   /// other side may have sent its last request, and wait for the reply.
   func receiveRequests(limit: Int) {
-    while isOpen, input.count < limit {
+    while isOpen, arrived.count < limit {
       switch part.withUnsafeMutableBytes({ socket.read(into: $0) }) {
       case .bytes(let count):
-        input += part.prefix(count)
+        arrived.append(part[..<count])
         guard count == part.count else { return }
         if count < Self.longestPart { part += part }
       case .end:
@@ -47,26 +49,26 @@ package final class Connection {
   }
 
   /// Removes bytes that were read.
-  package func remove(_ count: Int) { input = input.dropFirst(count) }
+  package func remove(_ count: Int) { arrived.removeFirst(count) }
 
   /// Sends bytes, now or when the other side takes them.
   package func send(_ bytes: [UInt8]) {
     guard isOpen else { return }
-    output += bytes
+    output.append(bytes)
   }
 
   /// Sends as much as the system takes.
   package func flush() {
-    while isOpen, !output.isEmpty {
-      guard let count = socket.write(output) else { return close() }
+    while isOpen, backlog > 0 {
+      guard let count = socket.write(output.bytes) else { return close() }
       guard count > 0 else { return }
-      output = output.dropFirst(count)
+      output.removeFirst(count)
     }
   }
 
   /// Gives the connection up.
   package func close() {
     isOpen = false
-    output = []
+    output = ByteQueue()
   }
 }

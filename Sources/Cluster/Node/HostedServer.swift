@@ -50,7 +50,9 @@ final class HostedServer<Server: ProcessServer> {
   }
 
   func handleMessages() {
-    for (message, sender) in messages.takeAll() {
+    guard !messages.isEmpty else { return }
+    defer { messages.removeAll(keepingCapacity: true) }
+    for (message, sender) in messages {
       if case .installSnapshot(let chunk) = message, chunk.isLast {
         // The leader repeats it. So while another thread is busy, it may be lost.
         if longEvent == nil { arrivedSnapshot = (chunk, sender) }
@@ -61,13 +63,18 @@ final class HostedServer<Server: ProcessServer> {
   }
 
   func handleRequests() {
-    for (request, client) in requests.takeAll() { effects.add(server.receive(request, from: client)) }
+    guard !requests.isEmpty else { return }
+    defer { requests.removeAll(keepingCapacity: true) }
+    for (request, client) in requests { effects.add(server.receive(request, from: client)) }
   }
 
   // MARK: Snapshots
 
   /// Whether another thread does something for the server.
   var hasLongEvent: Bool { longEvent != nil }
+
+  /// Whether something waits for that thread.
+  var needsLongEvent: Bool { isSnapshotDue || arrivedSnapshot != nil }
 
   /// What another thread does with a snapshot, in braft's words.
   var snapshotStatus: String {
@@ -150,7 +157,7 @@ final class HostedServer<Server: ProcessServer> {
 
   // MARK: Effects
 
-  /// Takes the effects that wait, apart from the entries that may travel while they are performed.
+  /// Takes the effects that wait. Entries that may travel while these are performed are sent at once.
   ///
   /// A leader sends its entries while it writes them to its own disk (thesis §10.2.1). A follower's copy counts without
   /// the leader's, and the leader handles the reply after its sync. What such a request says of the leader has to be on
@@ -159,29 +166,29 @@ final class HostedServer<Server: ProcessServer> {
   ///
   /// A request that follows the start of a timer waits. The timer may be that of a lease, which must begin before the
   /// followers receive the request: otherwise it ends after what they have promised (lesson 8).
-  func takeEffects() -> (ahead: [(Message, to: ServerID)], rest: [Effect]) {
-    let all = effects.effects
+  func takeEffects(sendingAhead send: (Message, _ to: ServerID) -> Void) -> GroupEffects {
+    var taken = GroupEffects(group: group, write: effects.sharedWrite, rest: effects.others)
     effects = GroupCommit()
-    hasWritten = hasWritten || all.contains { if case .write = $0 { true } else { false } }
-    guard case .write? = all.first, let durable else { return ([], all) }
-    let firstTimer = all.firstIndex { if case .arm = $0 { true } else { false } } ?? all.endIndex
-    var (ahead, rest): ([(Message, to: ServerID)], [Effect]) = ([], [])
-    rest.reserveCapacity(all.count)
-    for effect in all[..<firstTimer] {
-      if case .send(.appendEntries(let request), let receiver) = effect, request.term == durable.term,
-        request.commitIndex <= durable.last.index
+    hasWritten = hasWritten || taken.write != nil || taken.rest.contains { if case .write = $0 { true } else { false } }
+    guard taken.write != nil, let durable, durable.isLeader else { return taken }
+    var rest: [Effect] = []
+    var hasStartedTimer = false
+    for effect in taken.rest {
+      if case .arm = effect { hasStartedTimer = true }
+      if !hasStartedTimer, case .send(.appendEntries(let request), let receiver) = effect,
+        request.term == durable.term, request.commitIndex <= durable.last.index
       {
-        ahead.append((.appendEntries(request), to: receiver))
+        send(.appendEntries(request), receiver)
       } else {
         rest.append(effect)
       }
     }
-    rest += all[firstTimer...]
-    return (ahead, rest)
+    taken.rest = rest
+    return taken
   }
 
   /// Notes that everything up to now is on the disk.
-  func synced() { durable = server.status }
+  func synced() { durable = server.statusWithoutCopy() }
 
   /// The server's role, if it has begun or ceased to lead since the last call.
   func takeChangeOfRole() -> Status? {
@@ -191,13 +198,19 @@ final class HostedServer<Server: ProcessServer> {
   }
 }
 
+/// What a process has to perform for the server of a group.
+struct GroupEffects {
+  let group: GroupID
+  /// What is written first. It shares a sync with the writes of other groups.
+  let write: DiskWrite?
+  /// What follows that sync.
+  var rest: [Effect]
+}
+
 /// The number of a group, from 0 on. A Redis client selects it as its database.
 package typealias GroupID = Int
 
-extension Array {
-  /// Removes all elements, and returns them.
-  fileprivate mutating func takeAll() -> [Element] {
-    defer { self = [] }
-    return self
-  }
+extension ProcessServer {
+  /// The status. To read a property of an object Swift first copies it, here a whole server, but not to change it.
+  fileprivate mutating func statusWithoutCopy() -> Status { status }
 }

@@ -179,7 +179,7 @@ public final class Node<Server: ProcessServer> {
       for hosted in servers { hosted.handleRequests() }
       try performEffects()
     } while clients.haveWork || servers.contains { !$0.effects.isEmpty }
-    for hosted in servers { hosted.beginLongEvent(on: disk, by: snapshots) }
+    for hosted in servers where hosted.needsLongEvent { hosted.beginLongEvent(on: disk, by: snapshots) }
     for (chunk, group, receiver) in snapshotPace.takeDue(at: plan.now(), bytesPerSecond: running.snapshotRate) {
       network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
     }
@@ -207,20 +207,18 @@ public final class Node<Server: ProcessServer> {
 
   /// Performs the effects of the latest events. The writes of all groups share a sync.
   private func performEffects() throws(ClusterFailure) {
-    var rests: [(group: GroupID, effects: ArraySlice<Effect>)] = []
+    var all: [GroupEffects] = []
     for hosted in servers where !hosted.effects.isEmpty {
-      let (ahead, rest) = hosted.takeEffects()
-      for (message, receiver) in ahead { network.send(.message(message, in: hosted.group), to: receiver) }
-      rests.append((hosted.group, rest[...]))
+      all.append(hosted.takeEffects { network.send(.message($0, in: hosted.group), to: $1) })
     }
-    guard !rests.isEmpty else { return }
+    guard !all.isEmpty else { return }
     network.flush()
     try stoppingAtFailure { () throws(DiskFailure) in
-      try writeTogether(&rests)
-      for (group, effects) in rests { for effect in effects { try perform(effect, of: group) } }
+      try writeTogether(all)
+      for effects in all { for effect in effects.rest { try perform(effect, of: effects.group) } }
     }
     network.flush()
-    for (group, _) in rests { servers[group].synced() }
+    for effects in all { servers[effects.group].synced() }
   }
 
   /// Continues with what another thread has done for the servers.
@@ -233,17 +231,8 @@ public final class Node<Server: ProcessServer> {
   }
 
   /// Makes the writes with which effects begin, and one sync for all of them.
-  private func writeTogether(
-    _ rests: inout [(group: GroupID, effects: ArraySlice<Effect>)]
-  ) throws(DiskFailure) {
-    var round: [(write: DiskWrite, of: GroupID)] = []
-    for place in rests.indices {
-      guard rests[place].effects.count >= 2, case .write(let write) = rests[place].effects[0], case .bytes = write,
-        case .sync = rests[place].effects[1]
-      else { continue }
-      round.append((write, of: rests[place].group))
-      rests[place].effects.removeFirst(2)
-    }
+  private func writeTogether(_ all: [GroupEffects]) throws(DiskFailure) {
+    let round = all.compactMap { effects in effects.write.map { (write: $0, of: effects.group) } }
     guard !round.isEmpty else { return }
     try shared.write(round, on: &disk)
     try sync()

@@ -111,6 +111,7 @@ final class RedisClients {
 
   /// Handles the timeouts of calls and of orders.
   func fireTimers(at now: Moment) {
+    guard let deadline, deadline <= now else { return }
     for group in reads.indices { end(reads[group].fireTimers(at: now) + writes[group].fireTimers(at: now)) }
     for (name, order) in openOrders where order.end <= now {
       end(.unknown("there is no outcome yet, and the order may still be carried out; ask for RAFT STATUS"), for: name)

@@ -105,6 +105,7 @@ struct Batch {
   }
 
   static func append(_ item: [UInt8], to bytes: inout [UInt8]) {
+    if bytes.isEmpty { bytes.reserveCapacity(4 + item.count) }
     bytes.append(number: UInt32(item.count))
     bytes += item
   }

@@ -39,7 +39,8 @@ final class StoreCaller {
   /// What the call that is under way consists of.
   private var work: [StoreWork] = []
   private var requests: [StoreRequest] = []
-  private let sessionLifetime: Duration
+  /// How long it may be idle: half of the lifetime of its session.
+  private let longestRest: Duration
   /// How often the retry timer runs out before a call is given up, or nil if no call is.
   private let patience: Int?
   /// How often it has in this call.
@@ -55,7 +56,7 @@ final class StoreCaller {
     var settings = settings
     settings.attempts = nil
     client = Client(of: servers, settings)
-    sessionLifetime = settings.sessions.lifetime
+    longestRest = settings.sessions.lifetime / 2
   }
 
   /// Whether no call is under way.
@@ -63,7 +64,7 @@ final class StoreCaller {
 
   /// Whether another caller has to take its place: it has given a call up, to which a response may still come, or its
   /// session may have ended because it was idle for long.
-  var isSpent: Bool { isFree && (hasGivenUp || (.now - lastUse) * 2 > sessionLifetime) }
+  var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > longestRest) }
 
   /// Calls the service.
   func call(for work: [StoreWork]) {

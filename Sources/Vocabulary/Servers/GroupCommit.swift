@@ -14,7 +14,8 @@ public struct GroupCommit: Hashable, Sendable {
   }
 
   private var write: Write?
-  private var others: [Effect] = []
+  /// The effects that follow the shared write and its sync.
+  package private(set) var others: [Effect] = []
   /// Whether another event can share the write. It cannot after one that changes the disk in another way.
   private var isOpen = true
 
@@ -34,10 +35,13 @@ public struct GroupCommit: Hashable, Sendable {
     }
   }
 
+  /// The write that the events share, if there is one.
+  package var sharedWrite: DiskWrite? { write.map { .bytes($0.bytes, of: $0.file, at: $0.offset) } }
+
   /// The effects of all events, as the host performs them.
   public var effects: [Effect] {
-    guard let write else { return others }
-    return [.write(.bytes(write.bytes, of: write.file, at: write.offset)), .sync] + others
+    guard let sharedWrite else { return others }
+    return [.write(sharedWrite), .sync] + others
   }
 
   /// The write of an event that begins with one, syncs it, and changes the disk in no other way.
