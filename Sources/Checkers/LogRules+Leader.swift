@@ -132,7 +132,9 @@ extension LogRules {
     for group in configuration.groups {
       let holders = group.reduce(into: ServerSet()) { if logs[$1.number - 1].holds(position) { $0.insert($1) } }
       let needed = group.count / 2 + 1
-      if holders.count < needed { return "Expected: \(needed) of \(group) hold it. It is in the logs of \(holders)." }
+      if holders.count < needed {
+        return "Expected: \(needed) of \(group) hold it. Of these, it is in the logs of \(holders)."
+      }
     }
     return nil
   }
