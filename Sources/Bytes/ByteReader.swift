@@ -3,40 +3,44 @@
 /// No length that the bytes claim is trusted: what is not there is an error, and no more memory is used than they take.
 @usableFromInline
 package struct ByteReader {
-  @usableFromInline var rest: ArraySlice<UInt8>
+  @usableFromInline let all: ArraySlice<UInt8>
+  /// So many of them were read.
+  @usableFromInline var offset = 0
 
   package init(_ bytes: ArraySlice<UInt8>) {
-    rest = bytes
+    all = bytes
   }
 
-  package var isAtEnd: Bool { rest.isEmpty }
+  package var isAtEnd: Bool { offset == all.count }
 
-  package mutating func byte() throws(Undecodable) -> UInt8 {
-    guard let byte = rest.popFirst() else { throw Undecodable("it ends too early") }
-    return byte
-  }
+  package mutating func byte() throws(Undecodable) -> UInt8 { try number() }
 
   @inlinable
   package mutating func number<Number: FixedWidthInteger & BitwiseCopyable>() throws(Undecodable) -> Number {
-    let count = Number.bitWidth / 8
-    guard count <= rest.count else { throw Undecodable("it ends too early") }
-    defer { rest.removeFirst(count) }
-    return Number(littleEndian: rest.withUnsafeBytes { $0.loadUnaligned(as: Number.self) })
+    let start = try advance(by: Number.bitWidth / 8)
+    return Number(littleEndian: all.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: start, as: Number.self) })
   }
 
   package mutating func bytes(_ count: Int) throws(Undecodable) -> [UInt8] { Array(try slice(count)) }
 
   /// The next bytes, where they are.
   package mutating func slice(_ count: Int) throws(Undecodable) -> ArraySlice<UInt8> {
-    guard count <= rest.count else { throw Undecodable("it ends too early") }
-    defer { rest.removeFirst(count) }
-    return rest.prefix(count)
+    let start = all.startIndex + (try advance(by: count))
+    return all[start..<start + count]
   }
 
   /// All bytes that are left.
   package mutating func remainder() -> [UInt8] {
-    defer { rest = [] }
-    return Array(rest)
+    defer { offset = all.count }
+    return Array(all.dropFirst(offset))
+  }
+
+  /// Goes past so many bytes, and returns the offset of the first.
+  @inlinable
+  mutating func advance(by count: Int) throws(Undecodable) -> Int {
+    guard count <= all.count - offset else { throw Undecodable("it ends too early") }
+    defer { offset += count }
+    return offset
   }
 }
 

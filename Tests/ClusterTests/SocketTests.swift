@@ -15,4 +15,25 @@ struct SocketTests {
     socket = nil
     _ = try Socket.listening(at: address)
   }
+
+  @Test("bytes leave a connection's queue in their order, in whatever parts they come and go", arguments: 1...9)
+  func queue(taken: Int) {
+    var queue = ByteQueue()
+    var left: [UInt8] = []
+    for first in stride(from: 0 as UInt8, to: 252, by: 7) {
+      queue.append(first..<first + 7)
+      while queue.count >= taken {
+        left += queue.bytes.prefix(taken)
+        queue.removeFirst(taken)
+      }
+    }
+    #expect(left + queue.bytes == Array(0..<252))
+  }
+
+  @Test("a deadline can be any time away")
+  func distantDeadlines() {
+    let now = Moment.now
+    #expect(now + .seconds(Int64.max) > now + .seconds(1_000_000_000))
+    #expect((now + .microseconds(1_500_001)) - now == .microseconds(1_500_001))
+  }
 }

@@ -1,21 +1,36 @@
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Musl)
+  import Musl
+#else
+  import Glibc
+#endif
+
 /// A moment on the clock that never goes back, and that goes on while the machine sleeps.
 ///
-/// It stands for `ContinuousClock.Instant`, whose size the compiler does not know. Every value that holds one of those
-/// is laid out and copied by the runtime, and a process looks at all its deadlines in each round.
+/// It stands for `ContinuousClock.Instant`, and reads the same clock. To copy or compare one of those takes a call of
+/// the runtime, and a process looks at all its deadlines in each round.
 package struct Moment: Comparable, Sendable {
-  private let sinceOrigin: Duration
-
-  private static let origin = ContinuousClock.now
+  /// Since the machine has started.
+  private let nanoseconds: Int64
 
   /// What the clock reads.
-  package static var now: Moment { Moment(sinceOrigin: origin.duration(to: .now)) }
+  package static var now: Moment {
+    var time = timespec()
+    #if canImport(Darwin)
+      clock_gettime(CLOCK_MONOTONIC_RAW, &time)
+    #else
+      clock_gettime(CLOCK_BOOTTIME, &time)
+    #endif
+    return Moment(nanoseconds: Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec))
+  }
 
-  package func duration(to other: Moment) -> Duration { other.sinceOrigin - sinceOrigin }
+  package func duration(to other: Moment) -> Duration { .nanoseconds(other.nanoseconds - nanoseconds) }
 
-  package static func < (one: Moment, other: Moment) -> Bool { one.sinceOrigin < other.sinceOrigin }
+  package static func < (one: Moment, other: Moment) -> Bool { one.nanoseconds < other.nanoseconds }
 
   package static func + (moment: Moment, duration: Duration) -> Moment {
-    Moment(sinceOrigin: moment.sinceOrigin + duration)
+    Moment(nanoseconds: moment.nanoseconds + duration.nanoseconds)
   }
 
   package static func - (later: Moment, earlier: Moment) -> Duration { earlier.duration(to: later) }
@@ -27,6 +42,10 @@ func earlier(_ one: Moment?, _ other: Moment?) -> Moment? {
 }
 
 extension Duration {
-  /// Whole nanoseconds.
-  var nanoseconds: Int64 { components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000 }
+  /// Whole nanoseconds, of about a century at most: so many can be added to a moment.
+  var nanoseconds: Int64 {
+    let (seconds, attoseconds) = components
+    let century: Int64 = 100 * 365 * 24 * 3600
+    return max(-century, min(seconds, century)) * 1_000_000_000 + attoseconds / 1_000_000_000
+  }
 }

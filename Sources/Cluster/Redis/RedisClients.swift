@@ -36,7 +36,7 @@ final class RedisClients {
 
   /// When something has to be done although nothing arrives.
   var deadline: Moment? {
-    let calls = zip(reads, writes).reduce(nil) { earlier($0, earlier($1.0.deadline, $1.1.deadline)) }
+    let calls = reads.indices.reduce(nil) { earlier($0, earlier(reads[$1].deadline, writes[$1].deadline)) }
     return openOrders.values.reduce(calls) { earlier($0, $1.end) }
   }
 
