@@ -21,7 +21,10 @@ package struct ByteReader {
     return Number(littleEndian: all.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: start, as: Number.self) })
   }
 
-  package mutating func bytes(_ count: Int) throws(Undecodable) -> [UInt8] { Array(try slice(count)) }
+  package mutating func bytes(_ count: Int) throws(Undecodable) -> [UInt8] {
+    let start = try advance(by: count)
+    return all.withUnsafeBufferPointer { Array($0[start..<start + count]) }
+  }
 
   /// The next bytes, where they are.
   package mutating func slice(_ count: Int) throws(Undecodable) -> ArraySlice<UInt8> {
@@ -32,7 +35,7 @@ package struct ByteReader {
   /// All bytes that are left.
   package mutating func remainder() -> [UInt8] {
     defer { offset = all.count }
-    return Array(all.dropFirst(offset))
+    return Array(copying: all.dropFirst(offset))
   }
 
   /// Goes past so many bytes, and returns the offset of the first.
@@ -45,10 +48,20 @@ package struct ByteReader {
 }
 
 extension [UInt8] {
+  /// A copy of some bytes. `Array(bytes)` first asks the runtime whether the two can share their memory.
+  @inlinable
+  package init(copying bytes: ArraySlice<UInt8>) { self = bytes.withUnsafeBufferPointer { Array($0) } }
+
   /// Adds a number, the lowest byte first.
   @inlinable
   package mutating func append(number: some FixedWidthInteger) {
     Swift.withUnsafeBytes(of: number.littleEndian) { append(contentsOf: $0.assumingMemoryBound(to: UInt8.self)) }
+  }
+
+  /// Writes a number over four bytes, the lowest first.
+  package mutating func replace(number: UInt32, at place: Int) {
+    precondition(place >= 0 && place <= count - 4)
+    withUnsafeMutableBytes { $0.storeBytes(of: number.littleEndian, toByteOffset: place, as: UInt32.self) }
   }
 }
 

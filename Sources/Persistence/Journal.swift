@@ -92,9 +92,3 @@ public struct Journal: Hashable, Sendable {
 
   private static func marked(_ checksum: Checksum) -> UInt32 { checksum.value | 0xC000_0000 }
 }
-
-extension [UInt8] {
-  fileprivate mutating func replace(number: UInt32, at place: Int) {
-    withUnsafeMutableBytes { $0.storeBytes(of: number.littleEndian, toByteOffset: place, as: UInt32.self) }
-  }
-}

@@ -21,7 +21,7 @@ struct SocketTests {
     var queue = ByteQueue()
     var left: [UInt8] = []
     for first in stride(from: 0 as UInt8, to: 252, by: 7) {
-      queue.append(first..<first + 7)
+      queue.append { $0 += first..<first + 7 }
       while queue.count >= taken {
         left += queue.bytes.prefix(taken)
         queue.removeFirst(taken)

@@ -23,7 +23,7 @@ struct StoreTests {
       caller.call(for: [StoreWork(commands: [.get("a")], client: 9)])
       var (outcomes, waits): ([(ClientID, StoreOutcome)], [Duration]) = ([], [])
       while outcomes.isEmpty {
-        while let sent = caller.takeRequests().first {
+        while let sent = caller.takeRequest() {
           let response = Response(to: sent.request.number, .redirected(to: nil), members: servers, asOf: .zero)
           outcomes += caller.receive(response, from: sent.to)
         }
@@ -34,7 +34,7 @@ struct StoreTests {
       #expect(waits.reduce(.zero, +) > NodePlan.settings.election.timeout.upperBound * 2, "\(count) servers")
       // A session that is opened late must not have the command executed after all.
       let late = Response(to: 1, .opened(7), members: servers, asOf: .zero)
-      #expect(caller.receive(late, from: 1).isEmpty && caller.takeRequests().isEmpty && caller.isSpent)
+      #expect(caller.receive(late, from: 1).isEmpty && caller.takeRequest() == nil && caller.isSpent)
     }
   }
 
@@ -48,13 +48,16 @@ struct StoreTests {
     func get() throws -> ClientID {
       calls.add(StoreWork(commands: [.get("a")], client: 9))
       var caller: ClientID?
-      while let request = calls.takeRequests(naming: &names).first {
+      var requests: [StoreRequest] = []
+      calls.takeRequests(into: &requests, naming: &names)
+      while let request = requests.popLast() {
         caller = request.from
         let isOpening = request.request.call == .open
         let result = Batch([StoreResult.value(nil).bytes]).bytes
         let response = Response(
           to: request.request.number, isOpening ? .opened(7) : .done(result), members: [1], asOf: .zero)
         _ = calls.receive(response, from: 1, to: request.from)
+        calls.takeRequests(into: &requests, naming: &names)
       }
       return try #require(caller)
     }

@@ -75,7 +75,7 @@ public final class StoreClient {
   /// Sends what is to be sent, waits for something to happen, and handles it. Returns the outcome of the call, if there
   /// is one now.
   private func turn() -> StoreOutcome? {
-    for (request, group, id, client) in caller.takeRequests() {
+    while let (request, group, id, client) = caller.takeRequest() {
       unsent = (.request(request, in: group, from: client), to: id)
     }
     for server in servers.values { server.connect(at: .now) }

@@ -10,10 +10,11 @@ struct ByteQueue {
   var bytes: ArraySlice<UInt8> { storage[start...] }
   var count: Int { storage.count - start }
 
-  mutating func append(_ bytes: some Collection<UInt8>) {
+  /// Has a function add bytes at the end.
+  mutating func append(_ add: (inout [UInt8]) -> Void) {
     // Fewer bytes are moved than were removed, so a long queue costs no more for each byte than a short one.
-    if start > count { (storage, start) = (Array(self.bytes), 0) }
-    storage += bytes
+    if start > count { (storage, start) = (Array(bytes), 0) }
+    add(&storage)
   }
 
   mutating func removeFirst(_ count: Int) {

@@ -37,7 +37,7 @@ package final class Connection {
     while isOpen, arrived.count < limit {
       switch part.withUnsafeMutableBytes({ socket.read(into: $0) }) {
       case .bytes(let count):
-        arrived.append(part[..<count])
+        arrived.append { $0 += part[..<count] }
         guard count == part.count else { return }
         if count < Self.longestPart { part += part }
       case .end:
@@ -52,9 +52,11 @@ package final class Connection {
   package func remove(_ count: Int) { arrived.removeFirst(count) }
 
   /// Sends bytes, now or when the other side takes them.
-  package func send(_ bytes: [UInt8]) {
-    guard isOpen else { return }
-    output.append(bytes)
+  package func send(_ bytes: [UInt8]) { send { $0 += bytes } }
+
+  /// Sends the bytes that a function adds to those that wait.
+  func send(_ add: (inout [UInt8]) -> Void) {
+    if isOpen { output.append(add) }
   }
 
   /// Sends as much as the system takes.

@@ -44,6 +44,8 @@ func earlier(_ one: Moment?, _ other: Moment?) -> Moment? {
 extension Duration {
   /// Whole nanoseconds, of about a century at most: so many can be added to a moment.
   var nanoseconds: Int64 {
+    // Almost all durations are some seconds at most. They need no division of 128 bits.
+    if let attoseconds = Int64(exactly: attoseconds) { return attoseconds / 1_000_000_000 }
     let (seconds, attoseconds) = components
     let century: Int64 = 100 * 365 * 24 * 3600
     return max(-century, min(seconds, century)) * 1_000_000_000 + attoseconds / 1_000_000_000

@@ -96,17 +96,27 @@ extension PeerFrame {
   private static let largestBacklog = 1 << 26
 
   /// The frame's bytes.
-  package var bytes: [UInt8] { Self.framed(encoded) }
+  package var bytes: [UInt8] {
+    var bytes: [UInt8] = []
+    Self.frame(into: &bytes, encode)
+    return bytes
+  }
 
   /// What a frame holds, after its length and its checksum.
   package static func framed(_ contents: [UInt8]) -> [UInt8] {
     var bytes: [UInt8] = []
-    bytes.reserveCapacity(headerLength + contents.count)
-    bytes.append(number: UInt32(contents.count))
-    bytes.append(number: checksum(of: contents[...]))
-    bytes.append(number: checksum(of: bytes[...]))
-    bytes += contents
+    frame(into: &bytes) { $0 += contents }
     return bytes
+  }
+
+  /// Adds a frame. The header is filled in last, so that the contents are written where they stay.
+  private static func frame(into bytes: inout [UInt8], _ addContents: (inout [UInt8]) -> Void) {
+    let (header, contents) = (bytes.count, bytes.count + headerLength)
+    bytes += repeatElement(0, count: headerLength)
+    addContents(&bytes)
+    bytes.replace(number: UInt32(bytes.count - contents), at: header)
+    bytes.replace(number: checksum(of: bytes[contents...]), at: header + 4)
+    bytes.replace(number: checksum(of: bytes[header..<header + 8]), at: header + 8)
   }
 
   /// The first frame of these bytes, and how many of them it takes. Nil, if it has not arrived completely.
@@ -129,7 +139,7 @@ extension PeerFrame {
 
   /// Sends the frame, unless too much waits on the connection already.
   func send(on connection: Connection) {
-    if connection.backlog < Self.largestBacklog { connection.send(bytes) }
+    if connection.backlog < Self.largestBacklog { connection.send { Self.frame(into: &$0, encode) } }
   }
 
   /// Takes the next frame that has arrived completely, or returns nil.

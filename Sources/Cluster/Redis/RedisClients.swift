@@ -56,7 +56,8 @@ final class RedisClients {
   func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
-      requests += reads[group].takeRequests(naming: &names) + writes[group].takeRequests(naming: &names)
+      reads[group].takeRequests(into: &requests, naming: &names)
+      writes[group].takeRequests(into: &requests, naming: &names)
     }
     return requests
   }

@@ -9,12 +9,18 @@ import Vocabulary
 final class RedisSession {
   /// What follows from the results of the commands that the store executes now.
   private enum Pending {
-    /// They are the replies to some commands: how many results each takes, and what it makes of them.
-    case replies([(count: Int, reply: ([StoreResult]) -> RedisReply)])
+    /// They are the replies to some commands.
+    case replies([PendingReply])
     /// The single result says how to go on.
     case step((StoreResult) -> RedisTask)
     /// An order of an administrator is under way.
     case order
+  }
+
+  /// How many results a command takes, and what it makes of them.
+  private struct PendingReply {
+    let count: Int
+    let reply: ([StoreResult]) -> RedisReply
   }
 
   let connection: Connection
@@ -160,21 +166,21 @@ final class RedisSession {
   /// Begins a command, together with those that have arrived after it and need a single step, too.
   private func beginAll(after first: [CountingStore.Command], _ reply: @escaping ([StoreResult]) -> RedisReply) {
     var commands = first
-    var replies = [(count: first.count, reply: reply)]
+    var replies = [PendingReply(count: first.count, reply: reply)]
     while replies.count < Self.longestBatch, commands.count < Self.mostParts, let more = takeCommand() {
       guard case .task(.last(let others, let reply)) = more else {
         next = more
         break
       }
       commands += others
-      replies.append((others.count, reply))
+      replies.append(PendingReply(count: others.count, reply: reply))
     }
     call(commands, .replies(replies))
   }
 
   private func begin(_ task: RedisTask) {
     switch task {
-    case .last(let commands, let reply): call(commands, .replies([(commands.count, reply)]))
+    case .last(let commands, let reply): call(commands, .replies([PendingReply(count: commands.count, reply: reply)]))
     case .next(let command, let step): call([command], .step(step))
     }
   }
@@ -200,10 +206,10 @@ final class RedisSession {
     case .step(let step): if case let result?? = results.first { begin(step(result)) } else { reply(missing) }
     case .replies(let replies):
       var rest = results
-      for (count, reply) in replies {
-        let own = rest.prefix(count).compactMap(\.self)
-        self.reply(own.count == count ? reply(own) : missing)
-        rest = rest.dropFirst(count)
+      for pending in replies {
+        let own = rest.prefix(pending.count).compactMap(\.self)
+        reply(own.count == pending.count ? pending.reply(own) : missing)
+        rest = rest.dropFirst(pending.count)
       }
     }
   }

@@ -10,6 +10,8 @@ struct DividedStore: Hashable, Sendable {
   private var parts = Array(repeating: Store(), count: count)
 
   private static let count = 1024
+  /// The first byte of a get.
+  private static let get = StoreCommand.get("").bytes[0]
 
   init() {}
 
@@ -23,22 +25,27 @@ struct DividedStore: Hashable, Sendable {
 
   /// Executes a command, if the bytes are one.
   mutating func apply(_ command: [UInt8]) -> [UInt8] {
-    guard let command = try? StoreCommand(command) else { return StoreResult.notUnderstood.bytes }
-    return execute(command).bytes
+    guard let place = Self.place(for: command), let command = try? StoreCommand(command) else {
+      return StoreResult.notUnderstood.bytes
+    }
+    return parts[place].execute(command).bytes
   }
 
   /// The result of a get.
   func read(_ command: [UInt8]) -> [UInt8]? {
-    var reader = ByteReader(command[...])
-    // A command is a byte for its kind, and then the key after its length.
-    guard (try? reader.byte()) != nil, let length: UInt32 = try? reader.number(),
-      let key = try? reader.slice(Int(length))
-    else { return nil }
-    return parts[Self.place(of: key)].read(command)
+    guard command.first == Self.get, let place = Self.place(for: command) else { return nil }
+    return parts[place].read(command)
   }
 
   /// Why a command is refused, or nil.
   func validationError(for command: [UInt8]) -> String? { parts[0].validationError(for: command) }
+
+  /// In which part a command's key is. A command is a byte for its kind, and then the key after its length.
+  private static func place(for command: [UInt8]) -> Int? {
+    var reader = ByteReader(command.dropFirst())
+    guard let length: UInt32 = try? reader.number(), let key = try? reader.slice(Int(length)) else { return nil }
+    return place(of: key)
+  }
 
   /// In which part a key is: the same on every server (FNV-1a).
   private static func place(of key: some Sequence<UInt8>) -> Int {

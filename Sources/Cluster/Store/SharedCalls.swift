@@ -34,9 +34,9 @@ final class SharedCalls {
   var canBegin: Bool { !waiting.isEmpty && (callers.count < Self.mostCalls || callers.contains { $0.isFree }) }
 
   /// Begins the calls that can begin now, and takes the requests that are to be sent.
-  func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
+  func takeRequests(into requests: inout [StoreRequest], naming names: inout ClientNames) {
     while !waiting.isEmpty, let caller = freeCaller(&names) { caller.call(for: takeWork()) }
-    return callers.flatMap { $0.takeRequests() }
+    for caller in callers { while let request = caller.takeRequest() { requests.append(request) } }
   }
 
   private func freeCaller(_ names: inout ClientNames) -> StoreCaller? {

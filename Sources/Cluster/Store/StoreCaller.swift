@@ -76,11 +76,8 @@ final class StoreCaller {
     _ = perform(effects)
   }
 
-  /// Takes the requests that are to be sent.
-  func takeRequests() -> [StoreRequest] {
-    defer { requests = [] }
-    return requests
-  }
+  /// Takes the next request that is to be sent.
+  func takeRequest() -> StoreRequest? { requests.isEmpty ? nil : requests.removeFirst() }
 
   /// Handles a server's response. Returns what came of the work, if the call has ended.
   func receive(_ response: Response, from server: ServerID) -> [(ClientID, StoreOutcome)] {

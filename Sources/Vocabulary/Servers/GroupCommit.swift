@@ -26,13 +26,13 @@ public struct GroupCommit: Hashable, Sendable {
   public var isEmpty: Bool { if case nil = write { others.isEmpty } else { false } }
 
   /// Adds the effects of the next event.
-  public mutating func add(_ effects: [Effect]) {
+  public mutating func add(_ effects: consuming [Effect]) {
     if isOpen, let next = Self.write(in: effects), share(next) {
-      others += effects[2...]
+      effects.removeFirst(2)
     } else {
       isOpen = isOpen && !effects.contains { $0.isForDisk }
-      others += effects
     }
+    if others.isEmpty { others = effects } else { others += effects }
   }
 
   /// The write that the events share, if there is one.
