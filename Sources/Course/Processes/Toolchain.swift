@@ -29,6 +29,12 @@ package struct Toolchain: Sendable {
     return program
   }
 
+  /// Whether a program can contain Swift's runtime, as the toolchains of swift.org allow on Linux.
+  package var hasStaticRuntime: Bool {
+    let root = swift.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
+    return FileManager.default.fileExists(atPath: root.appending(path: "lib/swift_static/linux").path)
+  }
+
   /// The file for what the compiler says about a build in a folder.
   package static func log(in folder: URL) -> URL { folder.appending(path: "build.txt") }
 

@@ -118,10 +118,13 @@ extension Tool {
   private func build(with lineup: Lineup?, in context: Context) throws -> URL? {
     let scratch = try scratch(for: context.checkout, isMine: lineup?.own.isEmpty == false)
     let mode = isOptimized ? "release" : "debug"
-    let options = ["-c", mode, "--package-path", context.checkout.root.path, "--scratch-path", scratch.path]
+    let toolchain = try Toolchain.find()
+    // A server spends much of its time in calls of the runtime, which take longer if they go to a shared library.
+    let runtime = isOptimized && toolchain.hasStaticRuntime ? ["--static-swift-stdlib"] : []
+    let options = ["-c", mode, "--package-path", context.checkout.root.path, "--scratch-path", scratch.path] + runtime
     return try FolderLock.hold(scratch, on: context.terminal) {
       context.terminal.note("Building \(target) … (a minute or two the first time)")
-      let broken = try Toolchain.find().build(
+      let broken = try toolchain.build(
         ["--product", target] + options, environment(for: lineup), log: scratch, of: context.checkout.root)
       if let broken { try context.terminal.say(broken.summary) }
       return broken == nil ? scratch.appending(path: "\(mode)/\(target)") : nil
