@@ -236,6 +236,7 @@ struct ClusterTests {
   func restart() throws {
     let cluster = try TestCluster(of: 3)
     #expect(try cluster.reply(to: "SET a 1", of: cluster.connect(to: 2)) == "+OK")
+    try cluster.run(until: { cluster.nodes.values.allSatisfy { $0.server.status.commitIndex > .zero } }, "a commit")
     #expect(try cluster.reply(to: "RAFT SNAPSHOT", of: cluster.connect(to: 2)) == "OK")
     for id in cluster.servers { cluster.kill(id) }
     for id in cluster.servers { try cluster.start(id) }

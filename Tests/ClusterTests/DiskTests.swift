@@ -1,6 +1,5 @@
 import FileDisk
 import Foundation
-import Synchronization
 import Testing
 import Vocabulary
 
@@ -47,7 +46,11 @@ struct DiskTests {
     let client = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
     disks[2].fill()
-    let failure = try #require(throws: ClusterFailure.self) { try cluster.reply(to: "SET a 2", of: client) }
+    let failure = try #require(throws: ClusterFailure.self) {
+      // The other two may commit the command before S3 receives it.
+      _ = try cluster.reply(to: "SET a 2", of: client)
+      try cluster.run(until: { false }, "S3 stops")
+    }
     #expect(failure.description.contains("the server stops: cannot write to") && "\(failure)".contains("Make room"))
     cluster.kill(3)
     #expect(try cluster.reply(to: "SET a 3", of: cluster.connect(to: 2)) == "+OK")
@@ -108,34 +111,5 @@ struct DiskTests {
     _ = try cluster.reply(to: "*x", of: cluster.connect(to: 1))
     try cluster.run(until: { cluster.nodes[1]?.clients.count == 0 }, "the Redis client's connection is closed")
     #expect(cluster.nodes[1]?.status.text.contains("refused_connections:3\r\n") == true)
-  }
-}
-
-/// The system's disk, which is watched: whether everything that was written is synced. It can be full.
-private final class WatchedDisk: Sendable {
-  private let dirty = Atomic(false)
-  private let full = Atomic(false)
-  private let count = Atomic(0)
-
-  var isDirty: Bool { dirty.load(ordering: .relaxed) }
-  var syncs: Int { count.load(ordering: .relaxed) }
-  func fill() { full.store(true, ordering: .relaxed) }
-  func makeRoom() { full.store(false, ordering: .relaxed) }
-
-  var calls: SystemCalls {
-    var calls = SystemCalls.posix
-    calls.write = { [self] file, bytes, offset throws(SystemError) in
-      guard !full.load(ordering: .relaxed) else { throw SystemError(ENOSPC) }
-      dirty.store(true, ordering: .relaxed)
-      return try SystemCalls.posix.write(file, bytes, offset)
-    }
-    calls.sync = { [self] file throws(SystemError) in
-      try SystemCalls.posix.sync(file)
-      dirty.store(false, ordering: .relaxed)
-      count.add(1, ordering: .relaxed)
-    }
-    // Elsewhere `sync` is all there is.
-    calls.syncDevice = nil
-    return calls
   }
 }

@@ -169,6 +169,6 @@ private final class TestProcess {
     var sockets = WatchedSockets()
     network.watch(&sockets)
     sockets.wait(until: .now + .milliseconds(1))
-    received += network.receive(sockets, naming: &names) { notes.append($0) }.map(\.0)
+    network.receive(sockets, naming: &names, log: { notes.append($0) }, deliver: { frame, _ in received.append(frame) })
   }
 }

@@ -21,7 +21,7 @@ struct PeerTests {
         var sockets = WatchedSockets()
         sockets.add(connection.socket, toWrite: true)
         sockets.wait(until: .now + .seconds(10))
-        _ = try peer.receive(sockets, at: now)
+        try peer.receive(sockets, at: now, deliver: { _ in })
       }
       pauses.append(peer.nextAttempt - now)
       now = peer.nextAttempt
@@ -35,11 +35,31 @@ struct PeerTests {
     let now = Moment.now
     let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: now)
     #expect(peer.connect(at: now) == .begun)
-    _ = try peer.receive(WatchedSockets(), at: now + .milliseconds(999))
+    try peer.receive(WatchedSockets(), at: now + .milliseconds(999), deliver: { _ in })
     #expect(peer.watched != nil && peer.deadline == now + .seconds(1))
-    _ = try peer.receive(WatchedSockets(), at: now + .seconds(1))
+    try peer.receive(WatchedSockets(), at: now + .seconds(1), deliver: { _ in })
     #expect(peer.watched == nil)
     #expect(peer.connect(at: peer.nextAttempt) == .begun)
+  }
+
+  @Test("frames wait until the deadline of the first one, or until a frame follows that cannot wait")
+  func waitingFrames() throws {
+    let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
+    let now = Moment.now
+    let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: now)
+    peer.connect(at: now)
+    var sockets = WatchedSockets()
+    sockets.add(try #require(peer.watched).connection.socket, toWrite: true)
+    sockets.wait(until: .now + .seconds(60))
+    try peer.receive(sockets, at: now, deliver: { _ in })
+    for milliseconds in [5, 9] { peer.send(greeting, by: now + .milliseconds(milliseconds)) }
+    peer.flush(at: now + .milliseconds(4))
+    #expect(peer.hasBacklog && peer.deadline == now + .milliseconds(5))
+    #expect(peer.watched?.wantsToWrite == false, "the process would not rest until the deadline")
+    peer.send(greeting)
+    peer.send(greeting, by: now + .milliseconds(9))
+    peer.flush(at: now + .milliseconds(4))
+    #expect(!peer.hasBacklog && peer.deadline == nil)
   }
 
   #if os(Linux)

@@ -146,7 +146,8 @@ struct StrainTests {
       ("SET sync_delay 10001", "-ERR sync_delay is from 0 to 10000"),
       ("SET sync_delay \(Int.max)", "-ERR sync_delay is from 0 to 10000"),
       ("SET most_clients \(Int.max)", "-ERR most_clients is from 1 to"),
-      ("SET heartbeat_interval 5", "-ERR only snapshot_rate, most_clients and sync_delay can be changed"),
+      ("SET spare_delay 0", "OK"), ("SET spare_delay 11", "-ERR spare_delay is from 0 to 10,"),
+      ("SET heartbeat_interval 5", "-ERR only snapshot_rate, most_clients, spare_delay and sync_delay can be changed"),
     ] { #expect(try cluster.reply(to: "RAFT \(order)", of: client).hasPrefix(reply)) }
     let status = try #require(cluster.nodes[1]?.status)
     #expect(status.settingsText.contains("snapshot_rate:1000 "))

@@ -7,6 +7,8 @@ struct RunningSettings {
   private(set) var snapshotRate = 1 << 26
   /// How many Redis clients can be connected. Further ones wait until others go.
   private(set) var mostClients = Self.mostSockets
+  /// How long entries for a spare follower wait for further ones. With zero all followers receive them at once.
+  private(set) var spareDelay = Duration.milliseconds(5)
   /// How much longer each sync takes: to see what a slow disk does to a cluster.
   private(set) var syncDelay = Duration.zero
 
@@ -26,13 +28,17 @@ struct RunningSettings {
     case "most_clients":
       try check(1...Self.mostSockets)
       mostClients = value
+    case "spare_delay":
+      // Far below any election timeout: what a heartbeat carries may be such entries.
+      try check(0...10)
+      spareDelay = .milliseconds(value)
     case "sync_delay":
       // A server that waits for longer does nothing else, not even take the order that ends the wait.
       try check(0...10_000)
       syncDelay = .milliseconds(value)
     default:
       throw ClusterFailure(
-        "only snapshot_rate, most_clients and sync_delay can be changed while a server runs, not \(name)")
+        "only snapshot_rate, most_clients, spare_delay and sync_delay can be changed while a server runs, not \(name)")
     }
   }
 
@@ -43,6 +49,9 @@ struct RunningSettings {
     return [
       .number("snapshot_rate", "Bytes of snapshots that leave in a second at most; can be changed", snapshotRate),
       .number("most_clients", "Redis clients that can be connected; can be changed", mostClients),
+      .number(
+        "spare_delay", "Milliseconds that entries wait for a follower that the quorum does not need; can be changed",
+        milliseconds(spareDelay)),
       .number(
         "sync_delay", "Milliseconds that each sync takes longer, to try a slow disk; can be changed",
         milliseconds(syncDelay)),

@@ -101,9 +101,9 @@ public final class StoreClient {
 
   /// What a server has sent. A server that is not among those that are known is remembered.
   private func responses(of id: ServerID, _ sockets: WatchedSockets) -> [Response] {
-    guard let frames = try? servers[id]?.receive(sockets, at: .now) else { return [] }
+    guard let server = servers[id] else { return [] }
     var responses: [Response] = []
-    for frame in frames {
+    try? server.receive(sockets, at: .now) { frame in
       switch frame {
       case .response(let response, _): responses.append(response)
       case .addresses(let addresses):

@@ -29,6 +29,8 @@ final class HostedServer<Server: ProcessServer> {
   /// How the server was when its latest effects had been performed: this term and this log are on the disk.
   private var durable: Status?
   private var role: Role?
+  /// The followers without which the server has a quorum, if it leads.
+  private(set) var spares = SpareFollowers()
 
   /// A server that has started, with these effects.
   init(of group: GroupID, _ server: Server, _ effects: [Effect]) {
@@ -45,6 +47,7 @@ final class HostedServer<Server: ProcessServer> {
     let due = timers.filter { $0.value <= now }.sorted { ($0.value, $0.key.name) < ($1.value, $1.key.name) }
     for (timer, _) in due where timers[timer].map({ $0 <= now }) ?? false {
       timers[timer] = nil
+      if timer == .heartbeat, let durable { spares.reconsider(after: durable.last.index) }
       effects.add(server.timerFired(timer))
     }
   }
@@ -190,6 +193,11 @@ final class HostedServer<Server: ProcessServer> {
   /// Notes that everything up to now is on the disk.
   func synced() { durable = server.statusWithoutCopy() }
 
+  /// Chooses the spare followers anew, by what the leader knew of their logs at the last sync.
+  func chooseSpares(of leader: ServerID) {
+    if let durable { spares.choose(of: leader, durable, in: server.configurationWithoutCopy()) }
+  }
+
   /// The server's role, if it has begun or ceased to lead since the last call.
   func takeChangeOfRole() -> Status? {
     guard let status = durable, status.role != role else { return nil }
@@ -213,4 +221,7 @@ package typealias GroupID = Int
 extension ProcessServer {
   /// The status. To read a property of an object Swift first copies it, here a whole server, but not to change it.
   fileprivate mutating func statusWithoutCopy() -> Status { status }
+
+  /// The configuration, likewise.
+  fileprivate mutating func configurationWithoutCopy() -> Configuration { configuration }
 }

@@ -121,11 +121,10 @@ public final class Node<Server: ProcessServer> {
 
   private func receiveFromServers() throws(ClusterFailure) {
     let known = network.others
-    let frames = network.receive(sockets, naming: &names, log: log)
-    if network.others != known {
-      try stoppingAtFailure { () throws(DiskFailure) in try FolderOwner.remember(network.others, on: &disk) }
-    }
-    for (frame, sender) in frames { take(frame, from: sender) }
+    network.receive(sockets, naming: &names, log: log, deliver: take)
+    // No effect of these frames is performed before the folders of their senders are noted on the disk.
+    guard network.others != known else { return }
+    try stoppingAtFailure { () throws(DiskFailure) in try FolderOwner.remember(network.others, on: &disk) }
   }
 
   /// Does something with the disk. If that fails, the process must not go on.
@@ -209,7 +208,7 @@ public final class Node<Server: ProcessServer> {
   private func performEffects() throws(ClusterFailure) {
     var all: [GroupEffects] = []
     for hosted in servers where !hosted.effects.isEmpty {
-      all.append(hosted.takeEffects { network.send(.message($0, in: hosted.group), to: $1) })
+      all.append(hosted.takeEffects { send($0, of: hosted.group, to: $1) })
     }
     guard !all.isEmpty else { return }
     network.flush()
@@ -218,7 +217,10 @@ public final class Node<Server: ProcessServer> {
       for effects in all { for effect in effects.rest { try perform(effect, of: effects.group) } }
     }
     network.flush()
-    for effects in all { servers[effects.group].synced() }
+    for effects in all {
+      servers[effects.group].synced()
+      servers[effects.group].chooseSpares(of: plan.id)
+    }
   }
 
   /// Continues with what another thread has done for the servers.
@@ -250,7 +252,7 @@ public final class Node<Server: ProcessServer> {
       try disk.perform(write.inFiles(of: group))
     case .sync: try sync()
     case .send(.installSnapshot(let chunk), let receiver): snapshotPace.add(chunk, of: group, to: receiver)
-    case .send(let message, let receiver): network.send(.message(message, in: group), to: receiver)
+    case .send(let message, let receiver): send(message, of: group, to: receiver)
     case .respond(let response, let client): respond(response, to: client)
     case .arm(let timer, let range): servers[group].timers[timer] = plan.now() + chance.duration(in: range)
     case .disarm(let timer): servers[group].timers[timer] = nil
@@ -259,6 +261,14 @@ public final class Node<Server: ProcessServer> {
     case .reportTransfer(let outcome): transferEnded(outcome, in: group)
     // The state machine is part of the server.
     case .apply, .restore: break
+    }
+  }
+
+  private func send(_ message: Message, of group: GroupID, to receiver: ServerID) {
+    if servers[group].spares.canWait(message, to: receiver) {
+      network.send(.message(message, in: group), to: receiver, within: running.spareDelay)
+    } else {
+      network.send(.message(message, in: group), to: receiver)
     }
   }
 

@@ -108,6 +108,11 @@ final class NodeNetwork {
     if frame.isReply, let connection = servers[id] { frame.send(on: connection) } else { peers[id]?.send(frame) }
   }
 
+  /// Sends a request with the next one that cannot wait, or after a delay.
+  func send(_ request: PeerFrame, to id: ServerID, within delay: Duration) {
+    peers[id]?.send(request, by: plan.now() + delay)
+  }
+
   /// Sends a response, if the client is a program that is connected to this process. Returns whether it is.
   func respond(_ response: Response, to client: ClientID) -> Bool {
     clients[client]?.send(PeerFrame.response(response, to: client).bytes)
@@ -121,12 +126,13 @@ final class NodeNetwork {
 
   // MARK: What arrives
 
-  /// What has arrived, and from which server. A server that has lost its disk is not listened to.
-  func receive(
-    _ sockets: WatchedSockets, naming names: inout ClientNames, log: (String) -> Void
-  ) -> [(PeerFrame, ServerID)] {
+  /// Takes a frame that has arrived from a server.
+  typealias Delivery = (PeerFrame, _ from: ServerID) -> Void
+
+  /// Delivers what has arrived. A server that has lost its disk is not listened to.
+  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, log: (String) -> Void, deliver: Delivery) {
     let now = plan.now()
-    var frames = replies(sockets, at: now, log)
+    receiveReplies(sockets, at: now, log, deliver)
     if sockets.isReadable(listener) {
       while arrivals.count < Self.mostArrivals, let socket = listener.accepted() {
         arrivals.append(Arrival(connection: Connection(socket), begin: now))
@@ -136,7 +142,7 @@ final class NodeNetwork {
     for place in arrivals.indices where sockets.isReadable(arrivals[place].connection.socket) {
       arrivals[place].connection.receive(limit: 2 * PeerFrame.longest)
       do throws(Undecodable) {
-        try readFrames(at: place, into: &frames, &introduced, &names)
+        try readFrames(at: place, &introduced, &names, deliver)
       } catch {
         refuse("a connection of \(arrivals[place].sender?.name ?? "another process")", error, log)
         arrivals[place].connection.close()
@@ -144,26 +150,24 @@ final class NodeNetwork {
     }
     forgetConnections(at: now)
     for server in introduced { meet(server, log) }
-    return frames
   }
 
-  /// What has come back on the connections that this process has made.
-  private func replies(_ sockets: WatchedSockets, at now: Moment, _ log: (String) -> Void) -> [(PeerFrame, ServerID)] {
-    var replies: [(PeerFrame, ServerID)] = []
+  /// Delivers what has come back on the connections that this process has made.
+  private func receiveReplies(_ sockets: WatchedSockets, at now: Moment, _ log: (String) -> Void, _ deliver: Delivery) {
     for (id, peer) in peers {
       do throws(Undecodable) {
-        let frames = try peer.receive(sockets, at: now) { first throws(Undecodable) in
+        try peer.receive(sockets, at: now) { first throws(Undecodable) in
           guard case .greeting(let greeting) = first, greeting.sender == id else {
             throw Undecodable("it does not begin with a greeting of \(id)")
           }
           try admit(greeting)
+        } deliver: { frame in
+          if frame.isReply { deliver(frame, id) }
         }
-        for frame in frames where frame.isReply { replies.append((frame, id)) }
       } catch {
         refuse("its connection to \(id)", error, log)
       }
     }
-    return replies
   }
 
   /// Forgets the connections of others that are closed, or have not said in time whose they are.
@@ -195,8 +199,7 @@ final class NodeNetwork {
   }
 
   private func readFrames(
-    at place: Int, into frames: inout [(PeerFrame, ServerID)], _ introduced: inout [ServerAddress],
-    _ names: inout ClientNames
+    at place: Int, _ introduced: inout [ServerAddress], _ names: inout ClientNames, _ deliver: Delivery
   ) throws(Undecodable) {
     let connection = arrivals[place].connection
     while let frame = try PeerFrame.take(from: connection) {
@@ -222,8 +225,8 @@ final class NodeNetwork {
         (arrivals[place].sender, clients[name]) = (.client(name), connection)
         connection.send(introduction.bytes)
       case (.request(let request, let group, _), .client(let name)):
-        frames.append((.request(request, in: group, from: name), plan.id))
-      case (_, .server(let sender)): frames.append((frame, sender))
+        deliver(.request(request, in: group, from: name), plan.id)
+      case (_, .server(let sender)): deliver(frame, sender)
       case (_, .client): throw Undecodable("a client sends requests, and nothing else")
       case (_, nil): throw Undecodable("it does not begin with a greeting")
       }

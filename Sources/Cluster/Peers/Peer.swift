@@ -33,11 +33,15 @@ final class Peer {
   /// The pause before that, which grows with each connection that fails, or that breaks soon.
   private var pause = shortestPause
   private var latestAttempt: Moment
+  /// Until when the frames that are to be sent wait for further ones. Nil, if they leave with the next flush.
+  private var departure: Moment?
 
   private static let shortestPause = Duration.milliseconds(20), longestPause = Duration.seconds(1)
   private static let longestAttempt = Duration.seconds(1)
   /// How long the other side may take nothing of what is sent.
   static let longestSilence = Duration.seconds(3)
+  /// So many bytes wait for no others: they are worth a packet and a sync of their own.
+  private static let largestBundle = 1 << 16
   /// How often the process looks whether the host is found.
   private static let lookupCheck = Duration.milliseconds(10)
 
@@ -52,13 +56,13 @@ final class Peer {
 
   /// The connection to watch, if there is one, and whether it can be of use to write to it.
   var watched: (connection: Connection, wantsToWrite: Bool)? {
-    connection.map { ($0, !isConnected || hasBacklog) }
+    connection.map { ($0, !isConnected || (hasBacklog && departure == nil)) }
   }
 
   /// When something has to be done although nothing arrives.
   var deadline: Moment? {
     if connection == nil { return nextAttempt }
-    return isConnected ? nil : latestAttempt + Self.longestAttempt
+    return isConnected ? departure : latestAttempt + Self.longestAttempt
   }
 
   /// Connects, if it is time to, and returns what has become of that. Nil, if there is nothing new.
@@ -85,30 +89,29 @@ final class Peer {
     return .begun
   }
 
-  /// Handles what has happened to the connection, and returns what has arrived. The first frame of a connection says
+  /// Handles what has happened to the connection, and delivers what has arrived. The first frame of a connection says
   /// who is at its other end, and `admit` can refuse that.
   ///
   /// - Throws: what is wrong with the bytes that have arrived. The connection is closed then.
   func receive(
-    _ sockets: WatchedSockets, at now: Moment, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in }
-  ) throws(Undecodable) -> [PeerFrame] {
+    _ sockets: WatchedSockets, at now: Moment, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in },
+    deliver: (PeerFrame) -> Void
+  ) throws(Undecodable) {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
     if connection != nil, !isConnected, now - latestAttempt >= Self.longestAttempt { fail(at: now) }
-    guard let connection, sockets.isReadable(connection.socket) else { return [] }
+    guard let connection, sockets.isReadable(connection.socket) else { return }
     connection.receive(limit: 2 * PeerFrame.longest)
     defer { if !connection.isOpen { fail(at: now) } }
-    var frames: [PeerFrame] = []
     do throws(Undecodable) {
       while let frame = try PeerFrame.take(from: connection) {
         if !hasAnswered { try admit(frame) }
         hasAnswered = true
-        frames.append(frame)
+        deliver(frame)
       }
     } catch {
       connection.close()
       throw error
     }
-    return frames
   }
 
   /// Handles that the connection can be written to, or is broken.
@@ -122,13 +125,20 @@ final class Peer {
   }
 
   /// Sends a frame, if there is a connection. While the other side has not accepted it yet, the frame waits.
-  func send(_ frame: PeerFrame) {
-    if let connection { frame.send(on: connection) }
+  ///
+  /// With a deadline it waits for further frames, until then at most. Frames keep their order, so one that cannot wait
+  /// takes the earlier ones along.
+  func send(_ frame: PeerFrame, by deadline: Moment? = nil) {
+    guard let connection else { return }
+    if !hasBacklog { departure = deadline }
+    frame.send(on: connection)
+    if deadline == nil || connection.backlog >= Self.largestBundle { departure = nil }
   }
 
-  /// Sends what waits.
+  /// Sends what is due.
   func flush(at now: Moment) {
-    guard isConnected, let connection else { return }
+    guard isConnected, let connection, departure ?? now <= now else { return }
+    departure = nil
     connection.flush()
     if !connection.isOpen { fail(at: now) }
   }
@@ -136,7 +146,7 @@ final class Peer {
   /// Notes that the other side closed the connection.
   private func fail(at now: Moment) {
     connection = nil
-    (isConnected, hasAnswered) = (false, false)
+    (isConnected, hasAnswered, departure) = (false, false, nil)
     if now - latestAttempt > Self.longestPause { pause = Self.shortestPause }
     nextAttempt = now + pause
     pause = min(pause * 2, Self.longestPause)

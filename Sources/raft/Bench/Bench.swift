@@ -11,20 +11,28 @@ struct Bench {
 
   private let duration: Duration
   private let count: Int
+  /// The leader's setting `spare_delay`, or nil to leave it as it is.
+  private let spareDelay: Int?
   private static let turns = 15
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster bench", values: ["--seconds", "--servers"], help: "swift run lab help cluster")
+      words, of: "cluster bench", values: ["--seconds", "--servers", "--spare-delay"],
+      help: "swift run lab help cluster")
     try arguments.refuseOperands(after: 0)
     duration = .seconds(try arguments.number("--seconds", atLeast: 1, atMost: 3600) ?? 3)
     count = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? 3
+    spareDelay = try arguments.number("--spare-delay", atLeast: 0)
   }
 
   func run(on terminal: Terminal) throws {
     let cluster = try MeasuredCluster(of: count)
     defer { cluster.stop() }
     let leader = try cluster.leader()
+    if let spareDelay {
+      let outcome = try Administrator.carryOut(["set", "spare_delay", "\(spareDelay)"], atOneOf: [leader])
+      guard outcome.kind == .done else { throw Problem.usage(outcome.text) }
+    }
     try terminal.say(try latency(at: leader, in: cluster.folder, terminal) + "\n")
     for (clients, commands) in [(1, 1), (64, 1), (64, 16)] {
       for exchange in [BenchLoad.Exchange.set, .get] {
