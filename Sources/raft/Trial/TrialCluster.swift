@@ -41,10 +41,14 @@ final class TrialCluster {
   private var full: LocalServer?
   private var orders = TrialOrders()
 
+  /// Each process looks for its ports at another place, 27 for nine servers. A port is free until its server has
+  /// started, and while it is killed. If a second trial took it, the clients of both would write to one cluster.
+  private static let firstPort = UInt16(10_000 + ProcessInfo.processInfo.processIdentifier % 370 * 27)
+
   init(of count: Int, in folder: URL, on disks: TrialDisks?) throws {
     self.disks = disks
     do throws(ClusterFailure) {
-      let ports = try Address.freePorts(3 * count, from: 17_401)
+      let ports = try Address.freePorts(3 * count, from: Self.firstPort)
       redisPorts = Array(ports.prefix(count))
       let addresses = ports.dropFirst(count).prefix(count).map { Address(host: "127.0.0.1", port: $0) }
       var links: [[TrialLink?]] = []
