@@ -17,6 +17,9 @@ let openLessons = numbers(in: "RAFTLABS_OPEN") ?? []
 /// needs. Nil stands for the whole package.
 let suites = numbers(in: "RAFTLABS_SUITES")
 
+/// The targets that are built beside those suites: `RAFTLABS_ALSO=ClassroomTests,fuzz`.
+let also = Context.environment["RAFTLABS_ALSO"]?.components(separatedBy: ",") ?? []
+
 /// The lessons with which the demo and the quiz are built: `lab demo 1` needs no later lesson.
 let played = numbers(in: "RAFTLABS_PLAYED") ?? Array(lessons)
 
@@ -288,7 +291,8 @@ if let suites {
         ? target.name == "submission-\(number)" : target.path?.hasPrefix("Tests/\(number)-") ?? false
     }
   }
-  targets = here.filter { needed(by: wanted, of: here).contains($0.name) }
+  let names = needed(by: wanted + here.filter { also.contains($0.name) }, of: here)
+  targets = here.filter { names.contains($0.name) }
 }
 
 /// The names of targets, and of all that they stand on.

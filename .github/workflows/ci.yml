@@ -8,7 +8,7 @@ jobs:
   linux:
     runs-on: ubuntu-latest
     container: swift:6.2
-    timeout-minutes: 30
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       - run: .ci/run
