@@ -2,13 +2,18 @@ extension String {
   /// The lines of a text, which a line feed ends, or a carriage return and a line feed. One at the end of the text does
   /// not begin another line.
   package var lines: [Substring] {
-    var lines = split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
-    if lines.last?.isEmpty == true { lines.removeLast() }
-    return lines
+    var start = startIndex
+    var lines: [Substring] = []
+    for feed in byteRanges(of: "\n") {
+      let isPair = feed.lowerBound > start && utf8[utf8.index(before: feed.lowerBound)] == 0x0D
+      lines.append(self[start..<(isPair ? utf8.index(before: feed.lowerBound) : feed.lowerBound)])
+      start = feed.upperBound
+    }
+    return start == endIndex ? lines : lines + [self[start...]]
   }
 
   /// The text with a line feed at the end of each line, whatever ended it before.
-  package var withLineFeeds: String { utf8.contains(0x0D) ? replacing("\r\n", with: "\n") : self }
+  package var withLineFeeds: String { containsBytes("\r") ? replacing("\r\n", with: "\n") : self }
 
   /// The words of the text in lines of at most this many columns, the first after the beginning, the others below it. A
   /// word that is longer than a line stays whole, and so does a command between backticks: it can be copied.

@@ -49,9 +49,9 @@ extension Bug {
     }
 
     private mutating func readField(_ line: String) throws {
-      if let match = line.wholeMatch(of: /(property|file|why|inside|test): *(.*)/) {
-        lastField = String(match.1)
-        fields[lastField] = String(match.2)
+      if let name = ["property", "file", "why", "inside", "test"].first(where: { line.hasPrefix("\($0):") }) {
+        lastField = name
+        fields[name] = String(line.dropFirst(name.count + 1).drop { $0 == " " })
       } else if lastField == "why" || lastField == "inside" {
         fields[lastField, default: ""] += " " + line.trimmed
       } else if !line.isEmpty {
@@ -61,7 +61,9 @@ extension Bug {
 
     /// A line `file: …` after a replacement belongs to the next edit.
     private mutating func readReplacement(_ line: String) throws {
-      guard let match = line.wholeMatch(of: /file: *(\S+\.swift)/) else { return replacement.append(line) }
+      guard line.hasPrefix("file:"), let match = line.wholeMatch(of: /file: *(\S+\.swift)/) else {
+        return replacement.append(line)
+      }
       endEdit()
       fields["file"] = String(match.1)
       part = .head
@@ -87,7 +89,7 @@ extension Bug {
       let properties = (fields["property"] ?? "").split(separator: "/").map { $0.trimmed }.filter { !$0.isEmpty }
       guard !properties.isEmpty else { throw Problem.failed("there is no property: that the suite is to name") }
       let why = fields["why"].map { $0.trimmed }
-      let equivalence = why.flatMap { $0.wholeMatch(of: /equivalent: *(.*)/) }.map { String($0.1) }
+      let equivalence = why.flatMap { $0.hasPrefix("equivalent:") ? $0.dropFirst("equivalent:".count).trimmed : nil }
       return Bug(
         id: title.0, name: title.1, properties: properties, why: why, inside: fields["inside"],
         equivalence: equivalence, test: fields["test"], edits: edits)

@@ -26,11 +26,11 @@ extension Bug.Edit {
 
   /// The line in which the text is changed first, counted from 1.
   package func line(in text: String) -> Int? {
-    change(in: text).map { change in 1 + text.utf8[..<change].count { $0 == UInt8(ascii: "\n") } }
+    change(in: text).map { change in 1 + String(text[..<change]).byteRanges(of: "\n").count }
   }
 
   private func change(in text: String) -> String.Index? {
-    guard let range = text.firstRange(of: find) else { return nil }
+    guard let range = text.byteRanges(of: find).first else { return nil }
     let same = zip(find, replacement).prefix { $0 == $1 }.count
     return text.index(range.lowerBound, offsetBy: min(same, max(0, find.count - 1)))
   }

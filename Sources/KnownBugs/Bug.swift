@@ -48,7 +48,7 @@ package struct Bug: Equatable, Sendable {
 extension Bug.Edit {
   /// The text with this edit made; a problem if there is not exactly one place for it.
   package func applied(to text: String) throws -> String {
-    let places = text.ranges(of: find)
+    let places = text.byteRanges(of: find)
     guard places.count == 1 else {
       let line = find.lines.first.map { $0.trimmed } ?? ""
       throw Problem.failed("\"\(line)\" … occurs \(counted(places.count, "time")) in \(file); it must occur once")

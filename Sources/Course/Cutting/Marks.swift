@@ -77,9 +77,10 @@ extension Marks {
       "marks are `// hole 1.2: return VALUE` or `// hole 1.2`, and `// end of hole 1.2`"
 
     init?(_ line: some StringProtocol) {
+      // Few lines are marks, and this is much faster than matching them.
+      guard line.lowercased().containsBytes("hole ") else { return nil }
       let text = line.trimmed
-      // Most comments are none, and this takes less time than to match them.
-      guard text.hasPrefix("//"), text.lowercased().contains("hole ") else { return nil }
+      guard text.hasPrefix("//") else { return nil }
       if let hole = text.wholeMatch(of: /\/\/ end of hole (\d+\.\d+)/) {
         self = .ends(String(hole.1))
       } else if let hole = text.wholeMatch(of: /\/\/ hole (\d+\.\d+)/) {

@@ -13,7 +13,7 @@ package struct OpenHole: Equatable {
   /// The holes that are called in a text.
   package static func holes(in text: String, of file: String) -> [OpenHole] {
     text.lines.enumerated().flatMap { number, line -> [OpenHole] in
-      guard line.contains("hole("), !line.trimmed.hasPrefix("//") else { return [] }
+      guard line.containsBytes("hole("), !line.trimmed.hasPrefix("//") else { return [] }
       return line.matches(of: /\bhole\("(\d+\.\d+)"/).map {
         OpenHole(number: String($0.1), file: file, line: number + 1)
       }
@@ -40,6 +40,6 @@ extension Checkout {
   package func holeCount(of lesson: Lesson) throws -> Int? {
     let handout = "\(lesson.labFolder)/README.md"
     guard exists(handout) else { return nil }
-    return try text(of: handout).lines.count { $0.firstMatch(of: /^\| \d+\.\d+ \|/) != nil }
+    return try text(of: handout).lines.count { $0.hasPrefix("| ") && $0.prefixMatch(of: /\| \d+\.\d+ \|/) != nil }
   }
 }

@@ -20,10 +20,14 @@ package struct TestNames {
     var worth = 0
     var found: [Substring: [String]] = [:]
     var points: [String: Int] = [:]
+    // A regex is compiled once per value, and searching with one is slow. So they are made once, and few lines are tried.
+    let (type, trait, function) = (/(?:struct|extension) (\w+)/, /\.(graded|exercise)\((\d*)/, /\bfunc (\w+)/)
     for line in text.lines {
-      if let opened = line.firstMatch(of: /^(?:struct|extension) (\w+)/) { suite = String(opened.1) }
-      if let trait = line.firstMatch(of: /\.(graded|exercise)\((\d*)/) { (kind, worth) = (trait.1, Int(trait.2) ?? 0) }
-      guard let known = kind, let test = line.firstMatch(of: /\bfunc (\w+)/) else { continue }
+      if line.first?.isLetter == true, let opened = line.prefixMatch(of: type) { suite = String(opened.1) }
+      if line.containsBytes(".graded(") || line.containsBytes(".exercise("), let match = line.firstMatch(of: trait) {
+        (kind, worth) = (match.1, Int(match.2) ?? 0)
+      }
+      guard let known = kind, let test = line.firstMatch(of: function) else { continue }
       let name = "\(suite)/\(test.1)"
       found[known, default: []].append(name)
       points[name] = worth

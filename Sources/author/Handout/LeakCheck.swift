@@ -60,7 +60,14 @@ struct LeakCheck {
       places[quotations[start].code, default: []].compactMap { place -> Leak? in
         let lines = solutions[place.solution].lines
         guard start == 0 || place.line == 0 || quotations[start - 1].code != lines[place.line - 1] else { return nil }
-        let run = zip(quotations[start...], lines[place.line...]).prefix { $0.code == $1 }.map(\.1)
+        var count = 1
+        while start + count < quotations.count, place.line + count < lines.count,
+          quotations[start + count].code == lines[place.line + count]
+        {
+          count += 1
+        }
+        guard count > 1 || lines[place.line].count > Self.mostInLine else { return nil }
+        let run = Array(lines[place.line..<place.line + count])
         guard tells(run) else { return nil }
         return Leak(
           path: file.path, line: quotations[start].line, hole: solutions[place.solution].hole, quotation: run[0])
@@ -85,14 +92,30 @@ private struct Quotation {
   /// Whether it stands in a comment.
   let isRemark: Bool
 
+  /// The words that make a line a comment, a list item, a block quote or a table row.
+  private static let markers: Set = ["//", "///", "-", "*", ">", "|"]
+
+  /// Splits a text at line ends and backticks. It makes a single pass, because every file of a handout is checked.
   static func all(in text: String) -> [Quotation] {
-    text.lines.enumerated().flatMap { number, line in
-      line.split(separator: "`").compactMap { part -> Quotation? in
-        let words = part.split(whereSeparator: \.isWhitespace)
-        let code = words.drop { ["//", "///", "-", "*", ">", "|"].contains($0) }
-        guard !code.isEmpty else { return nil }
-        return Quotation(line: number + 1, code: code.joined(separator: " "), isRemark: words[0].hasPrefix("//"))
+    var quotations: [Quotation] = []
+    var (line, code, word) = (1, "", "")
+    var isRemark: Bool?
+    for scalar in (text + "\n").unicodeScalars {
+      let endsPart = scalar == "\n" || scalar == "`"
+      guard endsPart || scalar.properties.isWhitespace else {
+        word.unicodeScalars.append(scalar)
+        continue
       }
+      if !word.isEmpty {
+        if isRemark == nil { isRemark = word.hasPrefix("//") }
+        if !code.isEmpty { code += " " + word } else if !markers.contains(word) { code = word }
+        word = ""
+      }
+      guard endsPart else { continue }
+      if !code.isEmpty { quotations.append(Quotation(line: line, code: code, isRemark: isRemark == true)) }
+      (code, isRemark) = ("", nil)
+      if scalar == "\n" { line += 1 }
     }
+    return quotations
   }
 }

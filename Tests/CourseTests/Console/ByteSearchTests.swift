@@ -1,0 +1,19 @@
+import Console
+import Testing
+
+@Suite("Searching by bytes")
+struct ByteSearchTests {
+  @Test(
+    "it finds what a search by characters finds",
+    arguments: [("", "a"), ("ab", "abc"), ("aaaaa", "aa"), ("aab§ab", "ab"), ("†\u{0}§†", "†"), ("abc", "abc")])
+  func ranges(text: String, wanted: String) {
+    #expect(text.byteRanges(of: wanted) == text.ranges(of: wanted))
+  }
+
+  @Test(
+    "lines end at a line feed, with or without a carriage return",
+    arguments: [("", []), ("\n", [""]), ("§\r\n\r\nb", ["§", "", "b"]), ("a\rb\n\u{301}c\n", ["a\rb", "\u{301}c"])])
+  func lines(text: String, expected: [String]) {
+    #expect(text.lines.map(String.init) == expected)
+  }
+}
