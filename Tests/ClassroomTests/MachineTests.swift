@@ -122,7 +122,8 @@ struct MachineTests {
     var steps: [Step] = []
     while let step = cluster.step(until: .start + .milliseconds(50)) { steps.append(step) }
     #expect(steps.map(\.event) == [.timer(Timer("tea")), .timer(Timer("cake"))])
-    #expect(steps.map(\.time) == [.start + .milliseconds(45), .start + .milliseconds(45)])
+    let end = Instant.start + .milliseconds(45)
+    #expect(steps.map(\.time) == [end, end])
   }
 
   @Test("a crash after any number of effects performs just these", arguments: 0...5)

@@ -12,7 +12,9 @@ import Vocabulary
 struct StrainTests {
   @Test("a snapshot is sent below its rate, goes on after a broken connection, and delays no heartbeat")
   func snapshots() throws {
-    let cluster = try TestCluster(of: 3, linking: 3)
+    // Time advances with the servers' turns, so a busy machine cannot cause an election.
+    let clock = TestClock()
+    let cluster = try TestCluster(of: 3, linking: 3, clock: clock, tick: .milliseconds(2))
     let link = try #require(cluster.link)
     cluster.kill(3)
     let client = try cluster.connect(to: 1)
@@ -27,7 +29,7 @@ struct StrainTests {
       #expect(try cluster.reply(to: "RAFT SET snapshot_rate \(count * size)", of: administrator) == "OK")
     }
     let term = cluster.nodes[1]?.server.status.term
-    let (start, before) = (Moment.now, link.forwarded)
+    let (start, before) = (clock.now(), link.forwarded)
     try cluster.start(3)
     try cluster.run(until: { link.forwarded > before + count * size * 2 / 3 }, "two thirds of the snapshot")
     link.requests = .cut
@@ -35,7 +37,7 @@ struct StrainTests {
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
     try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 has the snapshot")
     // At the rate that was set all of it takes a second.
-    #expect(Moment.now - start > .milliseconds(800))
+    #expect(clock.now() - start > .milliseconds(800))
     #expect(link.forwarded - before < count * size * 4 / 3, "the transfer began anew")
     #expect(cluster.nodes[1]?.server.status.term == term)
   }
@@ -110,7 +112,7 @@ struct StrainTests {
     #expect(metrics.components(separatedBy: "# TYPE raft_term gauge\n").count == 2, "it is said once")
   }
 
-  @Test("a thousand clients that are idle delay no other client")
+  @Test("a server with a thousand idle clients serves a new client, and the idle ones afterwards")
   func idleClients() throws {
     let cluster = try TestCluster(of: 1)
     var idle: [RedisProbe] = []

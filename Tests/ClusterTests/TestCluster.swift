@@ -36,14 +36,17 @@ final class TestCluster {
   private let disks: [SystemCalls]
   /// Their clock, if it is not the system's.
   private let clock: TestClock?
+  /// How far that clock advances each time all servers have had a turn.
+  private let tick: Duration
 
   init(
     of count: Int, linking linked: ServerID? = nil, groups: Int = 1, on disks: [SystemCalls] = [],
-    clock: TestClock? = nil
+    clock: TestClock? = nil, tick: Duration = .zero
   ) throws {
     self.groups = groups
     self.disks = disks
     self.clock = clock
+    self.tick = tick
     servers = ServerSet((1...count).map { ServerID($0) })
     folder = FileManager.default.temporaryDirectory.appending(path: "cluster-\(UUID())")
     for id in servers { try findPorts(for: id) }
@@ -117,6 +120,7 @@ final class TestCluster {
     while try !condition() {
       guard Moment.now < end else { throw ClusterFailure("\(what): not within \(Self.longestWait)") }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
+      clock?.advance(by: tick)
       guard let link else { continue }
       var sockets = WatchedSockets()
       link.watch(&sockets)

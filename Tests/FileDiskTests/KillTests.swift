@@ -1,6 +1,7 @@
 import FileDisk
 import Foundation
 import Simulator
+import Synchronization
 import Testing
 import Vocabulary
 
@@ -14,17 +15,17 @@ struct KillTests {
     return [UInt8(length)] + (1..<length).map { _ in UInt8(random.below(256)) }
   }
 
-  /// Writes records, syncs each, and acknowledges it. After every tenth the file is written anew, under another name
+  /// Writes records, syncs each, and acknowledges it. After every third the file is written anew, under another name
   /// that takes its place.
-  static func write(in folder: String, acknowledging log: FileHandle) throws {
-    var disk = try FileDisk(folder: folder)
+  static func write(in folder: String, calls: SystemCalls, acknowledging log: FileHandle) throws {
+    var disk = try FileDisk(folder: folder, calls: calls)
     var all: [UInt8] = []
-    for number in 1...100_000 {
+    for number in 1...100 {
       let bytes = record(number)
       try disk.perform(.bytes(bytes, of: "records", at: all.count))
       try disk.sync()
       all += bytes
-      if number % 10 == 0 {
+      if number % 3 == 0 {
         try disk.perform(.bytes(all, of: "new", at: 0))
         try disk.sync()
         try disk.perform(.rename("new", to: "records"))
@@ -34,24 +35,46 @@ struct KillTests {
     }
   }
 
-  /// Kills one process, and says how many records it had acknowledged.
-  private func kill(_ seed: UInt64) async throws -> Int {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "raftlabs-\(UUID().uuidString)").path
+  /// The system's calls, except that the process is killed when it is about to make the one with this number.
+  static func calls(killedAt limit: Int) -> SystemCalls {
+    let made = Atomic(0)
+    let count: @Sendable () -> Void = { if made.add(1, ordering: .relaxed).newValue == limit { raise(SIGKILL) } }
+    var calls = SystemCalls.posix
+    calls.write = { file, bytes, offset throws(SystemError) in
+      count()
+      // Half of the bytes at a time, so that a record can be torn.
+      return try SystemCalls.posix.write(file, bytes.count > 100 ? bytes.prefix(bytes.count / 2) : bytes, offset)
+    }
+    calls.sync = { file throws(SystemError) in
+      count()
+      try SystemCalls.posix.sync(file)
+    }
+    calls.rename = { name, other, folder throws(SystemError) in
+      count()
+      try SystemCalls.posix.rename(name, other, folder)
+    }
+    return calls
+  }
+
+  /// The folder that a test process shares with its children. Swift 6.2's exit tests cannot capture values.
+  static func folder(of process: pid_t) -> String {
+    FileManager.default.temporaryDirectory.appending(path: "raftlabs-kill-\(process)").path
+  }
+
+  /// Kills one process at a system call, and returns how many records it had acknowledged.
+  private func kill(atCall limit: Int) async throws -> Int {
+    let folder = Self.folder(of: getpid())
     defer { try? FileManager.default.removeItem(atPath: folder) }
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
     let log = folder + "/acknowledged"
-    _ = FileManager.default.createFile(atPath: log, contents: nil)
+    try Data().write(to: URL(filePath: log))
+    try Data("\(limit)".utf8).write(to: URL(filePath: folder + "/limit"))
 
-    await #expect(processExitsWith: .signal(SIGKILL)) { [seed, folder = folder as String, log = log as String] in
-      let acknowledged = try #require(FileHandle(forWritingAtPath: log))
-      Thread.detachNewThread {
-        // The moment of the end: after this many steps.
-        var random = Random(seed: seed)
-        var sum: UInt64 = 0
-        for _ in 0..<random.below(1_000_000) { sum &+= random.next() }
-        raise(sum == 1 ? SIGTERM : SIGKILL)
-      }
-      try KillTests.write(in: folder + "/disk", acknowledging: acknowledged)
+    await #expect(processExitsWith: .signal(SIGKILL)) {
+      let folder = KillTests.folder(of: getppid())
+      let limit = try #require(Int(try String(contentsOfFile: folder + "/limit", encoding: .utf8)))
+      let log = try #require(FileHandle(forWritingAtPath: folder + "/acknowledged"))
+      try KillTests.write(in: folder + "/disk", calls: KillTests.calls(killedAt: limit), acknowledging: log)
     }
 
     let count = try Data(contentsOf: URL(filePath: log)).count
@@ -66,8 +89,12 @@ struct KillTests {
 
   @Test("all acknowledged records are there, whenever the process is killed")
   func killed() async throws {
-    var acknowledged = 0
-    for seed in 1...30 as ClosedRange<UInt64> { acknowledged += try await kill(seed) }
-    #expect(acknowledged > 100, "the processes were killed before they had written anything to speak of")
+    // Each call in turn, until the record after the first rewrite is acknowledged.
+    var limit = 1
+    while try await kill(atCall: limit) < 4 {
+      limit += 1
+      try #require(limit < 100, "the writer makes no progress")
+    }
+    #expect(limit > 12, "four records and a rewrite take more calls than that")
   }
 }

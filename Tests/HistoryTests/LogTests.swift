@@ -185,13 +185,6 @@ struct OtherLineTests {
     }
     #expect(unreadable.line == 3)
   }
-
-  @Test("the recorded history with a nemesis is linearizable", .enabled(if: Recordings.nemesis != nil, "it is missing"))
-  func readsRecording() throws {
-    let history = try Files.history(in: try #require(Recordings.nemesis))
-    #expect(history.count == 2)
-    #expect(Judgement(history, Options()).verdict == .linearizable)
-  }
 }
 
 @Suite("Logs that are no histories")

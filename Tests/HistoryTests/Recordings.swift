@@ -1,28 +1,16 @@
 import Foundation
 
-/// Histories recorded from real systems, with their verdicts. They are no part of the project: where they exist, they
-/// lie beside it.
+/// Histories recorded from real systems, such as Porcupine's test data. They are not part of the project:
+/// `RAFTLABS_HISTORIES` names their folder, in which each line of `verdicts.txt` has a relative path and a verdict.
 enum Recordings {
-  private static let shared = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent().appending(path: "shared")
-  static let folder = shared.appending(path: "histories")
+  static let folder = ProcessInfo.processInfo.environment["RAFTLABS_HISTORIES"]
 
-  /// The path of a history with lines of a nemesis.
-  static let nemesis: String? = {
-    let path = shared.appending(path: "reports/histories/nemesis.log").path
-    return FileManager.default.fileExists(atPath: path) ? path : nil
-  }()
-
-  static var areThere: Bool { !verdicts.isEmpty }
-
-  /// Files and verdicts.
-  static let verdicts: [(file: String, verdict: String)] = {
-    let text = try? String(contentsOf: folder.appending(path: "verdicts.txt"), encoding: .utf8)
-    return (text ?? "").split(separator: "\n").compactMap { line in
-      let words = line.split(separator: " ").map(String.init)
-      return words.count == 2 ? (folder.appending(path: words[0]).path, words[1]) : nil
+  static func verdicts(in folder: String) throws -> [(file: String, verdict: String)] {
+    try String(contentsOfFile: "\(folder)/verdicts.txt", encoding: .utf8).split(whereSeparator: \.isNewline).map {
+      let words = $0.split(separator: " ")
+      return ("\(folder)/\(words.first ?? "")", words.dropFirst().joined(separator: " "))
     }
-  }()
+  }
 }
 
 /// A folder with these files for as long as the body runs.

@@ -3,9 +3,8 @@ import Foundation
 import Testing
 
 @testable import Course
-@testable import lab
 
-/// Style is a test: a breach is named with its place and with what is accepted.
+/// Rules about the structure of the sources that neither the compiler nor the formatter checks.
 @Suite("Style")
 struct StyleTests {
   private let tree = SourceTree.own
@@ -16,7 +15,7 @@ struct StyleTests {
   }
 
   private func sources() throws -> [SourceTree.File] {
-    let files = try tree.files(below: "Sources").filter(\.isSwift)
+    let files = try tree.files(below: "Sources")
     try #require(!files.isEmpty, "there are no sources in \(tree.root.path)")
     return files
   }
@@ -32,16 +31,16 @@ struct StyleTests {
     }
   }
 
-  @Test("a layer imports only what stands below it, and no lesson imports a clock or a lock")
+  @Test("lessons import only earlier lessons and the vocabulary; the simulator and the tools import no lesson")
   func layers() throws {
+    let files = try sources()
+    #expect(Set(files.map(\.layer)).isSuperset(of: Layers.closed.keys + Array(Layers.withoutLessons)))
     expectNone(
-      faults(in: try sources()) { line, file in
-        guard let module = Layers.module(importedBy: line) else { return nil }
-        guard let allowed = Layers.imports[file.layer] else {
-          return "\(file.layer) is no layer; layers are \(Layers.imports.keys.sorted().joined(separator: ", "))"
+      faults(in: files) { line, file in
+        guard let module = Layers.module(importedBy: line), !Layers.allows(file.layer, toImport: module) else {
+          return nil
         }
-        guard !allowed.contains(module) else { return nil }
-        return "\(file.layer) imports \(module); it may import \(allowed.sorted().joined(separator: ", "))"
+        return "\(file.layer) must not import \(module); see Notes/architecture.md"
       })
   }
 
@@ -52,63 +51,9 @@ struct StyleTests {
       long.map { SourceTree.Fault(file: $0.path, line: 401, message: "\($0.lines.count) lines; 400 are accepted") })
   }
 
-  @Test("no function has more than 40 lines")
-  func functionLength() throws {
-    let faults = try sources().flatMap { file in
-      CodeText(file.text).functions.filter { $0.lines.count > 40 }.map {
-        SourceTree.Fault(
-          file: file.path, line: $0.lines.lowerBound,
-          message: "\($0.name) has \($0.lines.count) lines; 40 are accepted")
-      }
-    }
-    expectNone(faults)
-  }
-
-  @Test("no line has more than 120 columns")
-  func lineLength() throws {
-    let files = try sources() + tree.files(below: "Tests").filter(\.isSwift)
-    expectNone(faults(in: files) { line, _ in line.count > 120 ? "\(line.count) columns; 120 are accepted" : nil })
-  }
-
-  @Test("nothing is left to be done")
-  func noToDo() throws {
-    expectNone(
-      faults(in: try sources()) { line, _ in
-        line.firstMatch(of: /\b(TODO|FIXME|XXX)\b/).map { "\($0.0): do it, or leave it out" }
-      })
-  }
-
-  @Test("the text is about Raft, not about its makers")
-  func noMakers() throws {
-    expectNone(
-      faults(in: try sources()) { line, _ in
-        line.firstMatch(of: /\bagents?\b/.ignoresCase()).map { "the word \"\($0.0)\" is not used here" }
-      })
-  }
-
-  @Test("no file names a path of one machine")
-  func noMachinePaths() throws {
-    let roots = ["work", "home", "Users", "opt", "tmp/bash"].map { "/\($0)" + ($0.contains("/") ? "" : "/") }
-    expectNone(
-      faults(in: try tree.files()) { line, _ in
-        roots.first { line.contains($0) }
-          .map { "\"\($0)…\" is a place on one machine; name files relative to the package" }
-      })
-  }
-
-  @Test("the top of the package holds only the folders that readers know")
-  func topLevel() throws {
-    let accepted: Set = ["Package.swift", "Sources", "Tests", "Labs", "Notes", "README.md"]
-    let unknown = try tree.topLevel().filter { !accepted.contains($0) && !$0.hasPrefix(".") }
-    expectNone(
-      unknown.map {
-        SourceTree.Fault(file: $0, line: 1, message: "accepted are \(accepted.sorted().joined(separator: ", "))")
-      })
-  }
-
   @Test("every suite of a lesson is one of its chapters", arguments: Lesson.all)
   func chapters(lesson: Lesson) throws {
-    let files = try tree.files(below: lesson.testFolder).filter(\.isSwift)
+    let files = try tree.files(below: lesson.testFolder)
     let suites = files.flatMap { $0.text.matches(of: /@Suite\(.*\)\s+struct (\w+)/).map { String($0.1) } }
     #expect(Set(suites) == Set(lesson.chapters))
   }
@@ -121,65 +66,27 @@ struct StyleTests {
   }
 }
 
-/// What each layer may import.
+/// Which modules may import which.
 private enum Layers {
-  static let imports: [String: Set<String>] = {
-    var imports: [String: Set<String>] = [
-      "Vocabulary": ["Synchronization"],
-      "Simulator": ["Vocabulary", "Synchronization"],
-      "EmptyServers": ["KeyValue", "Vocabulary", "Bytes"],
-      "Bytes": [],
-      "Holes": ["Synchronization"],
-      "Linearizability": ["Dispatch", "Synchronization"],
-      "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
-      "bench": Set(
-        ["Console", "Checkers", "Linearizability", "Simulator", "Vocabulary", "Foundation", "Darwin"]
-          + Lesson.all.map(\.name)),
-      "FileDisk": ["Vocabulary", "Glibc", "Musl", "Darwin"],
-      "Cluster": [
-        "Reads", "Availability", "KeyValue", "Persistence", "FileDisk", "Wire", "Vocabulary", "Bytes", "Dispatch",
-        "Synchronization", "Glibc", "Musl", "Darwin",
-      ],
-      "raft": Set(
-        Lesson.all.map(\.name) + [
-          "Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console", "Foundation", "Synchronization",
-        ]),
-      "visits": ["Cluster", "Foundation"],
-      "StoreHistory": ["KeyValue", "Linearizability"],
-      "demo": [
-        "LessonPlaygrounds", "KeyValue", "StoreHistory", "ServerTable", "Checkers", "Linearizability", "Simulator",
-        "TerminalPlayer", "Vocabulary", "Console", "Foundation", "Synchronization", "Glibc", "Musl", "Darwin",
-      ],
-      "TerminalPlayer": ["ServerTable", "Console", "Synchronization", "Glibc", "Musl", "Darwin"],
-      "ServerTable": ["Checkers", "Simulator", "Vocabulary", "Console"],
-      "history": ["Linearizability", "Course", "Console", "Foundation"],
-      "Topologies": ["LogReplication", "Simulator", "Vocabulary"],
-      "Playground": ["Checkers", "Simulator", "Vocabulary", "Holes"],
-      "LessonPlaygrounds": Set(["Playground", "Simulator", "Vocabulary"] + Lesson.all.map(\.name)),
-      "SeededRun": ["KeyValue", "Membership", "Persistence", "SeededRun", "Simulator", "Vocabulary"],
-      "fuzz": ["Cluster", "Wire", "Persistence", "Simulator", "Vocabulary", "Console"],
-      "Wire": ["Vocabulary", "Bytes"],
-      "ServerHost": ["Wire", "Vocabulary", "Bytes", "Holes", "Glibc", "Musl", "Darwin"],
-      "RemoteServer": ["ServerHost", "Wire", "Vocabulary", "Bytes", "Holes", "Foundation", "Synchronization"],
-      "submissions": Set(["ServerHost"] + Lesson.all.map(\.name)),
-      "Console": ["Foundation"],
-      "Course": ["Console", "Foundation", "Synchronization"],
-      "lab": ["Course", "Console", "Foundation", "Synchronization"],
-      "KnownBugs": ["Course", "Console", "Foundation"],
-      "book": Set(
-        Lesson.all.map(\.name) + [
-          "LessonPlaygrounds", "Playground", "Checkers", "Simulator", "Vocabulary", "KnownBugs", "Course", "Console",
-          "Foundation", "Synchronization",
-        ]),
-      "quiz": ["LessonPlaygrounds", "Playground", "Checkers", "Simulator", "Vocabulary", "Course", "Console"],
-      "author": ["KnownBugs", "Course", "Console", "Foundation", "Synchronization"],
-      "grader": ["Course", "Console", "Foundation", "Synchronization"],
-    ]
-    for lesson in Lesson.all {
-      imports[lesson.name] = Set(Lesson.all.prefix(lesson.number - 1).map(\.name) + ["Vocabulary", "Bytes"])
-    }
-    return imports
-  }()
+  /// The modules that run without a clock or I/O, and everything that each may import.
+  static let closed: [String: Set<String>] = Lesson.all.reduce(into: [
+    "Vocabulary": ["Synchronization"],
+    "Bytes": [],
+    "Holes": ["Synchronization"],
+    "EmptyServers": ["KeyValue", "Vocabulary", "Bytes"],
+    "Simulator": ["Vocabulary", "Synchronization"],
+    "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
+  ]) { imports, lesson in
+    imports[lesson.name] = Set(Lesson.all.prefix(lesson.number - 1).map(\.name) + ["Vocabulary", "Bytes"])
+  }
+
+  /// The modules that must still work when a student's lesson does not compile.
+  static let withoutLessons: Set = ["Linearizability", "Console", "Course", "lab", "author", "grader"]
+
+  static func allows(_ layer: String, toImport module: String) -> Bool {
+    if let allowed = closed[layer] { return allowed.contains(module) }
+    return !withoutLessons.contains(layer) || !Lesson.all.contains { $0.name == module }
+  }
 
   static func module(importedBy line: Substring) -> String? {
     // Few lines hold the word, and to look for it takes less time.

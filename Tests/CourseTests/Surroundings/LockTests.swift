@@ -15,15 +15,16 @@ struct LockTests {
       let folder = try checkout.makeFolder(".build/lab")
       let printed = Printed()
       let first = try #require(try FolderLock(folder))
-      let isReleased = Atomic(false)
-      Thread.detachNewThread {
-        usleep(300_000)
-        isReleased.store(true, ordering: .sequentiallyConsistent)
-        first.release()
+      let isReleased = Mutex(false)
+      // The note is the only sign that the second command is waiting.
+      let terminal = Terminal { text, _ in
+        printed.terminal.note(text.trimmed)
+        isReleased.withLock { isReleased in
+          if !isReleased { first.release() }
+          isReleased = true
+        }
       }
-      let isSecond = try FolderLock.hold(folder, on: printed.terminal) {
-        isReleased.load(ordering: .sequentiallyConsistent)
-      }
+      let isSecond = try FolderLock.hold(folder, on: terminal) { isReleased.withLock { $0 } }
       #expect(isSecond)
       #expect(printed.notes.lines.count == 1 && printed.notes.hasPrefix("Another `lab` works in \(folder.path);"))
       #expect(try FolderLock(folder) != nil, "the lock is released at the end")

@@ -5,11 +5,12 @@ import Testing
 
 @Suite("Output that cannot be written")
 struct OutputTests {
-  @Test("a full disk is a problem, and its exit code is that of any failed write")
+  @Test(
+    "a full disk is a problem, and its exit code is that of any failed write",
+    .enabled(if: FileManager.default.fileExists(atPath: "/dev/full"), "this system has no /dev/full"))
   func fullDisk() throws {
-    // A device that is always full; other systems have none.
     let full = open("/dev/full", O_WRONLY)
-    guard full >= 0 else { return }
+    try #require(full >= 0)
     defer { close(full) }
     let terminal = Terminal { text, stream in if stream == .results { try Output.write(text, to: full) } }
     let problem = try #require(throws: Problem.self) { try terminal.say("a result") }

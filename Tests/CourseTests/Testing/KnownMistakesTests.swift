@@ -75,7 +75,6 @@ struct KnownMistakesTests {
   func files(lesson: Lesson, origin: KnownMistakes.Origin) throws {
     #expect(KnownMistakes(parsing: known.text).text == known.text)
     let file = KnownMistakes.file(of: lesson, from: origin)
-    guard Checkout.own.exists(file) else { return }
     let mistakes = KnownMistakes(parsing: try Checkout.own.text(of: file))
     #expect(mistakes.text == (try Checkout.own.text(of: file)))
     let names = Set(mistakes.mistakes.map(\.place.file))

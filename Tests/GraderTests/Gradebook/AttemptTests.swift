@@ -39,6 +39,8 @@ struct AttemptTests {
     let all = Array(0..<17)
     let parts = try (1...count).map { try Shard("\($0)/\(count)").part(of: all) }
     #expect(parts.flatMap(\.self).sorted() == all)
-    #expect((parts.map(\.count).max() ?? 0) - (parts.map(\.count).min() ?? 0) <= 1)
+    let sizes = parts.map(\.count).sorted()
+    let spread = sizes[count - 1] - sizes[0]
+    #expect(spread <= 1)
   }
 }

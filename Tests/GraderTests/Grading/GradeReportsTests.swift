@@ -18,12 +18,10 @@ struct GradeReportsTests {
       let grades = Array(SampleGrades.all.prefix(3))
       for grade in grades { try reports.write(grade) }
       try reports.writeOverview(Gradebook(grades))
-      #expect(
-        files(in: folder) == ["grades.csv", "index.html", "submissions"]
-          + ["alice", "bob", "carol"].flatMap { name in
-            ["submissions/\(name)"]
-              + ["grade.json", "index.html", "junit.xml", "results.json"].map { "submissions/\(name)/\($0)" }
-          })
+      let own: [String] = ["", "/grade.json", "/index.html", "/junit.xml", "/results.json"]
+      var expected = ["grades.csv", "index.html", "submissions"]
+      for name in ["alice", "bob", "carol"] { expected += own.map { "submissions/\(name)\($0)" } }
+      #expect(files(in: folder) == expected)
       #expect(reports.readGrades() == grades)
       #expect(try folder.bytes(of: "grades.csv") == Array(GradeTable(book: Gradebook(grades)).csv.utf8))
     }
