@@ -40,19 +40,27 @@ func isHere(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(
 /// process. Nil for everybody else.
 let grading = Context.environment["RAFTLABS_GRADING"]
 
-/// Servers are generic, and so is what wraps them. The programs that `lab` builds for speed, and the grader's, have
-/// versions of them for each type, also across modules: reads are half as fast again. Other tests would only take
-/// longer to build. These check exclusive access to memory while they run, so the programs need not.
+/// Warnings are errors only in the project's own CI: a newer compiler must not stop a student or a dependent package.
+let strict: [SwiftSetting] = Context.environment["RAFTLABS_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
+
+/// The programs that `lab` builds for speed, and the grader's, specialize the generic servers across modules, which
+/// makes reads 1.5 times as fast. They skip the run-time exclusivity checks, which the tests perform.
 let specialized: [SwiftSetting] =
   Context.environment["RAFTLABS_PROGRAM"] == nil && grading == nil
   ? []
   : [.unsafeFlags(["-cross-module-optimization", "-enforce-exclusivity=unchecked"], .when(configuration: .release))]
 
-let reference: [SwiftSetting] = [.swiftLanguageMode(.v6), .treatAllWarnings(as: .error)] + specialized
+/// Debug flags must not depend on the command: all commands share `.build`, and other flags would recompile a module.
+let reference: [SwiftSetting] =
+  [.swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug))] + strict
+  + specialized
 
-/// What the suites run is optimized in debug builds too, except a student's own files: so they take seconds. Assertions
-/// still hold.
-let optimized = reference + [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+/// The code that every simulated event passes through is optimized in debug builds too, with assertions. That makes it
+/// four times as slow to compile, so nothing else is. A debugger cannot show the variables of optimized code anyway.
+let optimized =
+  reference + [
+    .unsafeFlags(["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"], .when(configuration: .debug))
+  ]
 
 /// A layer of Raft. A student's own files may come with warnings, the reference may not. Where there is no reference,
 /// as in what students are handed out, the files are the student's.
@@ -67,7 +75,7 @@ func lesson(_ number: Int, _ name: String, on dependencies: [Target.Dependency])
 func program(_ name: String, on dependencies: [Target.Dependency], with texts: [String] = []) -> Target {
   .executableTarget(
     name: name, dependencies: dependencies, resources: (["help.txt"] + texts).map { .embedInCode($0) },
-    swiftSettings: reference + played.map { .define("LESSON_\($0)") })
+    swiftSettings: reference + (["demo", "quiz"].contains(name) ? played.map { .define("LESSON_\($0)") } : []))
 }
 
 /// The process that holds the servers of a submission while the grader plays the tests of a lesson.
@@ -119,7 +127,7 @@ let surroundings: [Target] = [
   .target(name: "StoreHistory", dependencies: ["KeyValue", "Linearizability"], swiftSettings: reference),
   .target(name: "FileDisk", dependencies: ["Vocabulary"], swiftSettings: reference),
 
-  .target(name: "Topologies", dependencies: ["LogReplication", "Simulator", "Vocabulary"], swiftSettings: optimized),
+  .target(name: "Topologies", dependencies: ["LogReplication", "Simulator", "Vocabulary"], swiftSettings: reference),
   .target(
     name: "Playground", dependencies: ["Checkers", "Simulator", "Vocabulary", "Holes"], swiftSettings: reference),
   .target(
@@ -146,7 +154,7 @@ let surroundings: [Target] = [
   .target(name: "ServerHost", dependencies: ["Wire", "Vocabulary", "Bytes", "Holes"], swiftSettings: optimized),
   .target(
     name: "RemoteServer", dependencies: ["ServerHost", "Wire", "Vocabulary", "Bytes", "Holes"],
-    swiftSettings: optimized),
+    swiftSettings: reference),
   submission(1, on: ["LeaderElection"]),
   submission(2, on: ["LogReplication"]),
   submission(3, on: ["Persistence", "LogReplication"]),
@@ -157,7 +165,7 @@ let surroundings: [Target] = [
   submission(8, on: ["Reads", "Availability", "KeyValue", "Persistence"]),
 
   .target(name: "Console", swiftSettings: reference),
-  .target(name: "Course", dependencies: ["Console"], swiftSettings: optimized),
+  .target(name: "Course", dependencies: ["Console"], swiftSettings: reference),
   .executableTarget(name: "lab", dependencies: ["Course", "Console"], swiftSettings: reference),
   program("grader", on: ["Course", "Console"]),
   .target(name: "KnownBugs", dependencies: ["Course", "Console"], swiftSettings: reference),
@@ -197,7 +205,7 @@ let surroundings: [Target] = [
     name: "LabSuite",
     dependencies: ["Playground", "TerminalPlayer", "ServerTable", "Checkers", "Simulator", "Vocabulary", "Holes"]
       + (grading == "judge" ? ["RemoteServer"] : []), path: "Tests/LabSuite",
-    swiftSettings: optimized + (grading == "judge" ? [.define("JUDGE")] : [])),
+    swiftSettings: reference + (grading == "judge" ? [.define("JUDGE")] : [])),
   labSuite(1, "LeaderElection"),
   labSuite(2, "LogReplication"),
   labSuite(3, "Persistence"),
@@ -224,7 +232,7 @@ let surroundings: [Target] = [
     name: "RemoteServerTests",
     dependencies: [
       "RemoteServer", "ServerHost", "submission-1", "strange-submission", "LeaderElection", "LogReplication",
-      "Persistence", "Checkers", "Simulator", "Vocabulary",
+      "Persistence", "Checkers", "Simulator", "Vocabulary", "CourseTestSupport",
     ],
     swiftSettings: reference),
   .testTarget(
@@ -241,7 +249,7 @@ let surroundings: [Target] = [
     dependencies: [
       "Cluster", "raft", "HostConformance", "SimulatedSystem", "Reads", "Availability", "KeyValue", "Membership",
       "Snapshots", "Persistence", "LogReplication", "LeaderElection", "FileDisk", "Simulator", "Vocabulary", "Bytes",
-      "Linearizability", "Console",
+      "Linearizability", "Console", "CourseTestSupport",
     ], exclude: ["full-disk", "redis"], swiftSettings: reference),
   .target(
     name: "CourseTestSupport", dependencies: ["Course", "Console"], path: "Tests/CourseTestSupport",
@@ -308,8 +316,24 @@ func needed(by some: [Target], of all: [Target]) -> Set<String> {
   return names
 }
 
+let built = Set(targets.map(\.name))
+
+/// A library of these modules, if this checkout has all of them.
+func library(_ name: String, of modules: [String]) -> [Product] {
+  built.isSuperset(of: modules) ? [.library(name: name, targets: modules)] : []
+}
+
+let libraries = [
+  library("RaftLessons", of: ["Vocabulary", "Bytes"] + layers.prefix(lessons.count).map(\.name)),
+  library("RaftSimulation", of: ["Vocabulary", "Simulator", "Checkers"]),
+  library("Linearizability", of: ["Linearizability"]),
+  library("RaftCluster", of: ["Vocabulary", "Cluster", "FileDisk"]),
+]
+let executables: [Product] = ["lab", "raft", "history"].filter(built.contains)
+  .map { .executable(name: $0, targets: [$0]) }
+
 let package = Package(
   name: "RaftLabs",
   platforms: [.macOS(.v15)],
-  products: suites == nil ? [.executable(name: "lab", targets: ["lab"])] : [],
+  products: executables + libraries.joined(),
   targets: targets)

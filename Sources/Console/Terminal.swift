@@ -32,6 +32,9 @@ package struct Terminal: Sendable {
     self.sink = sink
   }
 
+  /// A terminal that discards everything, for work that runs alongside the work that reports its progress.
+  package static let silent = Terminal { _, _ in }
+
   /// The terminal, file or pipe that the program was started with.
   package static func current() -> Terminal {
     let environment = ProcessInfo.processInfo.environment

@@ -11,13 +11,19 @@ package struct Checkout: Sendable {
   package static func around(_ folder: URL) throws -> Checkout {
     var candidate = folder.standardizedFileURL
     while true {
-      let manifest = try? String(contentsOf: candidate.appending(path: "Package.swift"), encoding: .utf8)
-      if let manifest, manifest.contains("name: \"RaftLabs\"") { return Checkout(root: candidate) }
+      if Checkout(root: candidate).isCourse { return Checkout(root: candidate) }
       let parent = candidate.deletingLastPathComponent().standardizedFileURL
       guard parent.path.count < candidate.path.count else { break }
       candidate = parent
     }
-    throw Problem.environment("no RaftLabs package here or above; change to the folder that holds its Package.swift")
+    throw Problem.environment(
+      "no RaftLabs package here or above; change to the folder that holds its Package.swift, or create one with"
+        + " `lab init DIR --from SOURCE`")
+  }
+
+  /// Whether its `Package.swift` declares the package RaftLabs, and does not just depend on it.
+  package var isCourse: Bool {
+    (try? text(of: "Package.swift"))?.replacing(".package(name:", with: "").contains("name: \"RaftLabs\"") ?? false
   }
 
   package func url(_ path: String) -> URL { root.appending(path: path) }

@@ -14,12 +14,7 @@ package struct Git {
 
   /// The output of a git command; nil if it fails.
   package func text(answering question: [String]) throws -> String? {
-    let output = FileManager.default.temporaryDirectory.appending(path: "git-\(UUID().uuidString).txt")
-    defer { try? FileManager.default.removeItem(at: output) }
-    let git = Child(
-      program: program, arguments: ["-C", checkout.root.path] + question, output: .result(output))
-    guard try git.run() == .exited(0) else { return nil }
-    return try String(contentsOf: output, encoding: .utf8).withLineFeeds
+    try Child.output(of: program, ["-C", checkout.root.path] + question)
   }
 
   /// The parts of its output, each of which a null byte ends; nil if it fails.

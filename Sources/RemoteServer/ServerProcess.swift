@@ -224,7 +224,13 @@ package final class ServerProcess: Sendable {
 
 /// The memory that a process holds, in MiB; zero where that is unknown.
 private func residentMebibytes(of process: pid_t) -> Int {
-  guard let data = FileManager.default.contents(atPath: "/proc/\(process)/statm") else { return 0 }
-  let pages = String(decoding: data, as: UTF8.self).split(separator: " ").dropFirst().first.flatMap { Int($0) }
-  return ((pages ?? 0) * Int(getpagesize())) >> 20
+  #if canImport(Darwin)
+    var info = proc_taskinfo()
+    let size = Int32(MemoryLayout<proc_taskinfo>.size)
+    return proc_pidinfo(process, PROC_PIDTASKINFO, 0, &info, size) == size ? Int(info.pti_resident_size >> 20) : 0
+  #else
+    guard let data = FileManager.default.contents(atPath: "/proc/\(process)/statm") else { return 0 }
+    let pages = String(decoding: data, as: UTF8.self).split(separator: " ").dropFirst().first.flatMap { Int($0) }
+    return ((pages ?? 0) * Int(getpagesize())) >> 20
+  #endif
 }

@@ -9,6 +9,7 @@ struct APIReference {
 
   let modules: [String]
   let checkout: Checkout
+  let terminal: Terminal
 
   /// Writes it into a folder of the site. The package is built for it.
   func write(into site: Checkout) throws {
@@ -18,8 +19,8 @@ struct APIReference {
     let words = try run(
       "swift",
       [
-        "package", "--package-path", checkout.root.path, "dump-symbol-graph", "--skip-synthesized-members",
-        "--minimum-access-level", "public",
+        "package", "--package-path", checkout.root.path, "--build-system", BuildFolder.System.native.rawValue,
+        "dump-symbol-graph", "--skip-synthesized-members", "--minimum-access-level", "public",
       ], in: work)
     guard let found = words.firstMatch(of: /Files written to (.+)/) else { throw Problem.environment(words.lastLines) }
     let graphs = URL(fileURLWithPath: String(found.1), isDirectory: true)
@@ -38,11 +39,10 @@ struct APIReference {
 
   /// Runs a program of the toolchain, and returns what it says.
   private func run(_ name: String, _ arguments: [String], in folder: URL) throws -> String {
-    guard let program = Toolchain.onPath(name) else {
-      throw Problem.environment("there is no `\(name)` on the PATH; it comes with Swift")
-    }
+    let program = try Toolchain.find().program(name)
     let log = folder.appending(path: "\(name).txt")
-    let ending = try Child(program: program, arguments: arguments, output: .file(log)).run()
+    var progress = BuildProgress(log: log, on: terminal)
+    let ending = try progress.follow(Child(program: program, arguments: arguments, output: .file(log)))
     let words = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
     guard ending == .exited(0) else { throw Problem.environment("\(name) failed:\n\(words.lastLines)") }
     return words

@@ -19,8 +19,8 @@ Program(name: "lab", help: help).run { words, terminal in
   let count = pages.count { $0.name.hasSuffix(".html") }
   try terminal.say("\(count) pages. Open the first in a browser: \(folder)/index.html")
   if arguments.has("--reference") {
-    terminal.note("Making the API reference … (a few minutes the first time)")
-    try APIReference(modules: book.modules, checkout: context.checkout).write(into: site)
+    terminal.note("Making the API reference …")
+    try APIReference(modules: book.modules, checkout: context.checkout, terminal: terminal).write(into: site)
     try terminal.say(
       """
       The API reference needs a web server, such as `python3 -m http.server -d \(folder)`. Then it is at

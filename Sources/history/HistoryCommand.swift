@@ -65,7 +65,7 @@ struct HistoryCommand {
   private mutating func add(_ problem: Problem) {
     tally.problems += 1
     verdicts.problems.append(problem.message)
-    terminal.note("lab: \(problem.message)")
+    terminal.note("\(CommandName.history.prefix): \(problem.message)")
   }
 
   /// Prints a line for a person.

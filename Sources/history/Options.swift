@@ -21,9 +21,9 @@ extension Options {
   init(parsing words: [String]) throws {
     let arguments = try Arguments(
       words, of: "history", flags: ["--whole", "--timeline"],
-      values: ["--page", "--seconds", "--mebibytes", "--format"])
+      values: ["--page", "--seconds", "--mebibytes", "--format"], help: CommandName.history.helpCommand)
     guard !arguments.operands.isEmpty else {
-      throw Problem.usage("history needs a file or a folder, as in `swift run lab history etcd.log`")
+      throw Problem.usage("history needs a file or a folder, as in `\(CommandName.history.command) etcd.log`")
     }
     paths = arguments.operands
     whole = arguments.has("--whole")

@@ -11,5 +11,8 @@ Program(name: "lab").run { words, terminal in
     return ExitCode(isGood: true)
   case .command(let command): return ExitCode(isGood: try command.run(in: context.get()))
   case .tool(let tool, let words): return try tool.run(words, in: context.get())
+  case .initialize(let command):
+    try command.run(on: terminal)
+    return ExitCode(isGood: true)
   }
 }

@@ -18,7 +18,7 @@ struct Administration {
   init(_ words: [String]) throws {
     let arguments = try Arguments(
       words, of: "cluster \(words[0])", flags: ["--force"], values: ["--at", "--group"],
-      help: "swift run lab help cluster")
+      help: CommandName.raft.helpCommand)
     self.words = arguments.operands
     isForced = arguments.has("--force")
     group = try arguments.number("--group", atLeast: 0) ?? 0

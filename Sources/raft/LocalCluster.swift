@@ -15,7 +15,7 @@ struct LocalCluster {
   init(_ words: [String]) throws {
     let arguments = try Arguments(
       words, of: "cluster", values: ["--servers", "--groups", "--data", "--kill-every", "--lesson"],
-      help: "swift run lab help cluster")
+      help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     wanted = try arguments.number("--servers", atLeast: 1, atMost: Self.mostServers)
     groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1

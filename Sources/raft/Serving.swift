@@ -21,7 +21,7 @@ struct Serving {
     let arguments = try Arguments(
       words, of: "cluster serve", flags: ["--end-with-parent", "--join"],
       values: ["--id", "--servers", "--data", "--redis", "--status", "--cluster", "--groups", "--lesson"],
-      help: "swift run lab help cluster")
+      help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     endsWithParent = arguments.has("--end-with-parent")
     guard let number: Int = try arguments.number("--id", atLeast: 1, atMost: 64) else {

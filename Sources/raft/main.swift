@@ -1,10 +1,10 @@
 import Cluster
 import Console
 
-// `lab cluster`: servers in processes of their own, on real disks and sockets.
+// `raft`, or `lab cluster`: servers in processes of their own, on real disks and sockets.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
-Program(name: "lab", help: help).run { words, terminal in
+CommandName.raft.program(help: help).run { words, terminal in
   do {
     return ExitCode(isGood: try run(words, on: terminal))
   } catch let failure as ClusterFailure {

@@ -1,4 +1,5 @@
 import Bytes
+import CourseTestSupport
 import FileDisk
 import Foundation
 import Persistence
@@ -18,7 +19,7 @@ struct PowerLossTests {
     plan.groups = 2
     var (call, hasFailed) = (0, true)
     while hasFailed {
-      call += 1
+      call += TestSize.choose(quick: 7, full: 1)
       let system = SimulatedSystem(.call(call, code: EIO), longestPart: 64)
       let counts = try count(on: system, plan)
       hasFailed = system.callsMade.count >= call

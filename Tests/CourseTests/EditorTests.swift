@@ -59,7 +59,11 @@ struct EditorTests {
   }
 
   #if os(Linux)
-    @Test("the debugger runs the program that `lab test` builds")
+    @Test(
+      "the debugger runs the program that `lab test` builds",
+      .enabled("the launch configuration is for the native build system") {
+        try BuildFolder.System.selected() == .native
+      })
     func debugs() throws {
       try withCheckout(of: []) { student in
         let program = try #require(try SuiteBuild(of: student, lesson: Lesson.all[0], source: .labs).testProgram)

@@ -88,7 +88,7 @@ struct CommandTests {
       #expect(histories.map { $0["verdict"] as? String } == ["linearizable", "not-linearizable"])
       #expect(histories.map { $0["file"] as? String } == ["\(folder)/good", "\(folder)/bad"])
       #expect(histories[0]["violation"] == nil && histories[1]["violation"] is String)
-      #expect((document["problems"] as? [String])?.map { "lab: \($0)" } == result.problems)
+      #expect((document["problems"] as? [String])?.map { "history: \($0)" } == result.problems)
     }
     #expect(run(["a", "--format", "xml"]).code == 64)
   }

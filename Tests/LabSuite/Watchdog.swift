@@ -8,7 +8,8 @@ import Synchronization
 final class Watchdog: Sendable {
   static let shared = Watchdog()
 
-  private struct Watch {
+  /// It is `Sendable` because `thread`, which is a pointer on macOS, is only passed to `pthread_kill`.
+  private struct Watch: @unchecked Sendable {
     let test: String
     let end: ContinuousClock.Instant
     /// The thread that plays the test.
@@ -59,9 +60,8 @@ final class Watchdog: Sendable {
   private func stop(_ watch: Watch, _ death: Ledger.Death, _ why: String) -> Never {
     Ledger.current.write(.stopped(death, why: why), of: watch.test)
     if Orders.current.trace != nil, death != .exited {
-      // A thread that traps makes Swift print its calls.
-      pthread_kill(watch.thread, SIGILL)
-      sleep(30)
+      // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
+      if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }
     }
     let advice = "To see the event that was being handled: swift run lab test, or lab replay."
     FileHandle.standardError.write(Data("\(watch.test): the run \(why). \(advice)\n".utf8))

@@ -1,4 +1,5 @@
 import Checkers
+import CourseTestSupport
 import Foundation
 import LeaderElection
 import LogReplication
@@ -14,9 +15,7 @@ import Vocabulary
 @Suite("Servers in another process", .serialized)
 struct RemoteServerTests {
   /// A program beside the one that runs these tests.
-  private static func program(_ name: String) -> String {
-    URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: name).path
-  }
+  private static func program(_ name: String) -> String { builtProgram(name).path }
 
   /// Plays two seconds with three servers of a submission, in which one of them crashes and restarts.
   private func play<Server: RaftServer>(

@@ -7,8 +7,11 @@ struct Browser {
   private let program: URL
 
   /// The browser that is installed here, or nil.
-  static let installed = ["chromium", "chromium-browser", "google-chrome"].lazy
-    .compactMap { Toolchain.onPath($0) }.first.map { Browser(program: $0) }
+  static let installed: Browser? = {
+    let commands = ["chromium", "chromium-browser", "google-chrome"].compactMap(Toolchain.onPath)
+    let macApps = ["Chromium", "Google Chrome"].map { URL(filePath: "/Applications/\($0).app/Contents/MacOS/\($0)") }
+    return (commands + macApps).first { FileManager.default.isExecutableFile(atPath: $0.path) }.map(Browser.init)
+  }()
 
   /// Opens a page with some steps at its end, and returns what they say: `passed`, or what went wrong.
   func play(_ steps: String, in page: URL, link: String = "") throws -> String {

@@ -64,6 +64,16 @@ package struct Child {
     }
   }
 
+  /// Runs a program and returns its standard output; nil if it fails.
+  package static func output(of program: URL, _ arguments: [String]) throws -> String? {
+    let file = FileManager.default.temporaryDirectory.appending(path: "output-\(UUID().uuidString).txt")
+    defer { try? FileManager.default.removeItem(at: file) }
+    guard try Child(program: program, arguments: arguments, output: .result(file)).run() == .exited(0) else {
+      return nil
+    }
+    return try String(contentsOf: file, encoding: .utf8).withLineFeeds
+  }
+
   /// How a process ended, or nil while it runs.
   package static func ending(of process: pid_t) -> Ending? {
     var status: Int32 = 0

@@ -74,7 +74,7 @@ package struct SuiteRunner {
 
   package let build: SuiteBuild
   package let terminal: Terminal
-  /// The program that holds the tests, if a build of the package did not make it.
+  /// The executable of the tests; nil where `swift test` has to run them.
   private let program: URL?
   /// Makes the sandbox of a round, if the code under test is not trusted.
   private let makeSandbox: (() throws -> any TestSandbox)?
@@ -84,7 +84,7 @@ package struct SuiteRunner {
   ) {
     self.build = build
     self.terminal = terminal
-    self.program = program
+    self.program = program ?? build.testProgram
     self.makeSandbox = makeSandbox
   }
 
@@ -143,12 +143,7 @@ package struct SuiteRunner {
     var environment = environment(choice, ledger: build.scratch.appending(path: "ledger.jsonl"))
     environment["RAFTLABS_LEDGER"] = nil
     environment["RAFTLABS_PLAYER"] = isFailing ? "failing" : "any"
-    let program = program ?? build.testProgram
-    let options = program == nil ? ["test", "--skip-build"] + build.options : ["--testing-library", "swift-testing"]
-    let child = Child(
-      program: program ?? build.toolchain.swift, arguments: options + tests(choice, skipping: []),
-      environment: environment, output: .conversation)
-    return try child.run()
+    return try build.interactiveTests(tests(choice, skipping: []), environment: environment).run()
   }
 
   private func watch(

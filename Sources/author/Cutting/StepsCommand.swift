@@ -23,7 +23,8 @@ struct StepsCommand {
   private func play(_ lesson: Lesson, in context: Context) throws -> [LabStep] {
     let (checkout, terminal) = (context.checkout, context.terminal)
     terminal.note("Building the package for lesson \(lesson.number) …")
-    let players = try ZooBase(Zoo(lesson: lesson, checkout: checkout)).players(BugsRequest.processors, terminal)
+    let base = try ZooBase(Zoo(lesson: lesson, checkout: checkout), on: terminal)
+    let players = try base.players(BugsRequest.processors, terminal)
     let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
     let holes = sources.values.flatMap { Marks(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)

@@ -1,4 +1,5 @@
 import Console
+import Course
 
 /// What a Git host does with every push to a student's repository.
 enum ClassroomWorkflow {
@@ -17,7 +18,7 @@ enum ClassroomWorkflow {
     jobs:
       points:
         runs-on: ubuntu-latest
-        container: swift:6.2
+        container: swift:\#(Toolchain.pinnedVersion)
         timeout-minutes: 60
         steps:
           - uses: actions/checkout@v4

@@ -27,7 +27,9 @@ struct HandoutReadme {
     swift run lab demo   a cluster and its clients, played in the terminal
     ```
 
-    That is all the set-up there is, on Linux or macOS with Swift 6.2 or later. The package depends on nothing.
+    You need Swift \(Toolchain.minimumVersion) or later; the package has no dependencies. The course is tested on Linux
+    with Swift \(Toolchain.pinnedVersion). macOS is untested: it needs macOS 15 or later, and either the full Xcode 26.4
+    or later or a toolchain from swiftly. `lab play` needs the toolchain from swiftly.
 
     Here you learn the Raft consensus algorithm by building it, one layer at a time. You fill the holes in `Labs/` until
     the tests of a lesson pass; each test is a story from the paper, played in a simulated network.

@@ -18,6 +18,7 @@ struct HandoutUpdate: Encodable {
     // Where a lab's folder is there, a file that is missing was removed by a student.
     let new = handout.files.filter { file in
       !repository.exists(file.path) && !former.contains { file.path.hasPrefix($0.labFolder + "/") }
+        && !Self.extendsModule(file.path, of: repository)
     }
     for file in new { try repository.write(file.text, to: file.path) }
     let package = try repository.text(of: Handout.package)
@@ -26,6 +27,14 @@ struct HandoutUpdate: Encodable {
     folder = repository.root.path
     added = new.map(\.path)
     lessons = Lesson.all.filter { repository.holds($0) && !former.contains($0) }.map(\.number)
+  }
+
+  /// Whether a file belongs to a module that the repository already has. If the repository comes from an earlier
+  /// release, a new file would not compile with the module's other files.
+  private static func extendsModule(_ path: String, of repository: Checkout) -> Bool {
+    let folders = path.split(separator: "/").prefix(2)
+    guard path.hasSuffix(".swift"), folders.first != "Labs", folders.last != "EmptyServers" else { return false }
+    return repository.isFolder(folders.joined(separator: "/"))
   }
 
   /// The words for a person.

@@ -55,9 +55,9 @@ struct HuntCommand: Equatable {
 
   /// Runs the suite on the bug, and returns the failure that points most closely at it.
   private func play(_ hunt: Hunt, in context: Context) throws -> String {
-    context.terminal.note("Building lesson \(lesson.number) with a mistake in it … (minutes the first time)")
+    context.terminal.note("Building lesson \(lesson.number) with a mistake in it …")
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
-    var player = try ZooBase(zoo).players(1, context.terminal)[0]
+    var player = try ZooBase(zoo, on: context.terminal).players(1, context.terminal)[0]
     let texts = try zoo.edited(hunt.bug)
     guard case .played(let results) = try player.play(texts, on: .allScripts, until: { _ in true }),
       let focus = results.closest

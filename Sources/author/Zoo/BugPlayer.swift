@@ -75,13 +75,8 @@ struct BugPlayer: Sendable {
     let originals = try texts.map { (path: $0.key, text: try package.text(of: $0.key)) }
     defer { for (path, text) in originals { try? package.bring(text, to: path) } }
     for (path, text) in texts { try package.bring(text, to: path) }
-    if let output = try base.build.build() { return .doesNotCompile(output) }
+    if let output = try base.build.build(on: .silent) { return .doesNotCompile(output) }
     let runner = SuiteRunner(build: base.build, terminal: .silent)
     return .played(lesson.inOrder(try runner.run(SuiteRunner.Choice(isEnough: isEnough)).results))
   }
-}
-
-extension Terminal {
-  /// A terminal for workers, of which several are at work at a time: none shows how far it is.
-  fileprivate static let silent = Terminal(colours: false, showsProgress: false)
 }

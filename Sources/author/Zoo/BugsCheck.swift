@@ -27,7 +27,7 @@ struct BugsCheck {
     guard let last = request.lessons.max(by: { $0.number < $1.number }) else { return true }
     terminal.note("Building lesson \(last.number), and those before it …")
     // It has the modules of all lessons that it builds on.
-    let base = try ZooBase(Zoo(lesson: last, checkout: context.checkout))
+    let base = try ZooBase(Zoo(lesson: last, checkout: context.checkout), on: terminal)
     var documents: [Document] = []
     for lesson in request.lessons {
       let document = try check(lesson, against: base)

@@ -55,7 +55,7 @@ struct BugsCommand {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try ZooBase(zoo)
+    let base = try ZooBase(zoo, on: terminal)
     let players = try base.players(request.jobs, terminal)
     let catchers = Catchers(of: "bugs", in: lesson, of: context.checkout)
     let openForm = try context.checkout.openFormTests(of: lesson)

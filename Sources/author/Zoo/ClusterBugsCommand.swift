@@ -18,7 +18,7 @@ struct ClusterBugsCommand {
     let folder = try checkout.makeFolder(".build/lab/zoo/cluster")
     let caught = try FolderLock.hold(folder, on: terminal) {
       terminal.note("Building the tests …")
-      var tests = try PackageTests(of: checkout.root, in: folder)
+      var tests = try PackageTests(of: checkout.root, in: folder, on: terminal)
       try tests.edit([:])
       if let failing = try Set(bugs.map(\.test)).sorted().first(where: { try !tests.passes($0) }) {
         throw Problem.failed("\(failing) fails without any bug, or there is no such test")
@@ -52,13 +52,13 @@ private struct PackageTests {
 
   private var program: URL { compiler.folder.appending(path: "tests") }
 
-  init(of package: URL, in folder: URL) throws {
-    let environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("RAFTLABS_") }
-    let options = ["--build-tests", "--package-path", package.path]
-    if let output = try Toolchain.find().build(options, environment, log: folder, of: package) {
+  init(of package: URL, in folder: URL, on terminal: Terminal) throws {
+    let build = try PackageBuild(
+      of: package, in: BuildFolder(package.appending(path: ".build")), environment: PackageBuild.inheritedEnvironment)
+    if let output = try build.run(["--build-tests"], on: terminal) {
       throw Problem.failed("the tests do not compile:\n\(output.summary)")
     }
-    let plan = try CompilePlan(of: package.appending(path: ".build"))
+    let plan = try CompilePlan(parsing: try build.folder.plan())
     compiler = ModuleCompiler(plan: plan, package: package.resolvingSymlinksInPath(), folder: folder)
     linker = try Linker(of: plan, in: folder)
   }

@@ -1,4 +1,5 @@
 import Console
+import Course
 import Foundation
 
 /// How a package is compiled and linked: the commands that SwiftPM writes down for its own build.
@@ -17,12 +18,11 @@ struct CompilePlan: Sendable {
     let imports: Set<String>
 
     /// Whether an object is made from this module's files.
-    func owns(_ object: String) -> Bool { object.contains("/\(name).build/") }
+    func owns(_ object: String) -> Bool { BuildFolder.path(ofObject: object, in: name) != nil }
 
     /// Whether an object is made from this file of the module.
     func compiles(_ source: String, to object: String) -> Bool {
-      guard let folder = object.firstRange(of: "/\(name).build/") else { return false }
-      return source.hasSuffix("/\(object[folder.upperBound...].dropLast(2))")
+      BuildFolder.path(ofObject: object, in: name).map { source.hasSuffix("/\($0.dropLast(2))") } ?? false
     }
   }
 
@@ -35,15 +35,6 @@ struct CompilePlan: Sendable {
 
   init(modules: [Module], linkCommand: [String] = [], objects: [String] = []) {
     (self.modules, self.linkCommand, self.objects) = (modules, linkCommand, objects)
-  }
-
-  /// Reads the plan that the last build of a scratch folder followed.
-  init(of scratch: URL) throws {
-    let file = scratch.appending(path: "debug.yaml")
-    guard let text = try? String(contentsOf: file, encoding: .utf8) else {
-      throw Problem.environment("there is no build plan \(file.path); build the package first")
-    }
-    try self.init(parsing: text)
   }
 
   /// Reads the text of a plan.

@@ -12,15 +12,15 @@ struct ZooBase: Sendable {
   private let package: URL
 
   /// Brings the copy up to date, and builds it.
-  init(_ zoo: Zoo) throws {
+  init(_ zoo: Zoo, on terminal: Terminal) throws {
     checkout = zoo.checkout
     package = try zoo.copy().root.resolvingSymlinksInPath()
     build = try SuiteBuild(
       ofCopy: package, lesson: zoo.lesson, scratch: try checkout.makeFolder(".build/lab/zoo/build"))
-    if let output = try build.build() {
+    if let output = try build.build(on: terminal) {
       throw Problem.failed("the solution does not compile:\n\(output.summary)")
     }
-    plan = try CompilePlan(of: build.scratch)
+    plan = try CompilePlan(parsing: try build.folder.plan())
   }
 
   /// A compiler with a folder of its own, so that several can work at a time.

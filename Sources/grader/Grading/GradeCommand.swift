@@ -56,8 +56,6 @@ struct GradeCommand {
   private func grade(
     _ batch: Batch, at checkouts: [GradingCheckout], _ keeper: BookKeeper, _ reports: GradeReports
   ) throws {
-    terminal.note(
-      "Preparing: the course is built once, and its own solutions are tested on the seeds of this grading …")
     let examiner = Examiner(plan: checkouts[0].plan, references: try prepare(checkouts))
     do {
       try batch.grade(at: checkouts, examiner)
@@ -90,7 +88,12 @@ struct GradeCommand {
     // The judge and the servers of a submission take turns: together they use one processor.
     let machine = ProcessInfo.processInfo
     let room = max(1, Int(machine.physicalMemory >> 20) / Limits.enoughMebibytes)
-    let count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
+    var count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
+    if count > 1, try judge.build(of: plan.lessons[0]).testProgram == nil {
+      // `swift test` locks the judge's build folder, and a job that waits for the lock would time out.
+      terminal.note("On this system the tests run through `swift test`, so submissions are graded one at a time.")
+      count = 1
+    }
     return try (1...count).map {
       try GradingCheckout(number: $0, of: count, course: course, judge: judge, plan: plan, in: context.checkout)
     }
@@ -98,11 +101,15 @@ struct GradeCommand {
 
   /// Builds what all submissions share, and finds out which tests there are.
   private func prepare(_ checkouts: [GradingCheckout]) throws -> [Lesson: ReferenceResults] {
-    for lesson in checkouts[0].plan.lessons { try checkouts[0].judge.prepare(lesson) }
+    let plan = checkouts[0].plan
+    terminal.note("Building the tests …")
+    try checkouts[0].judge.prepare(plan.lessons, on: terminal)
     let results = Mutex<[Lesson: ReferenceResults]>([:])
-    try Parallel.forEach(checkouts) { checkout in
-      for exam in checkout.plan.exams {
-        try checkout.prepare(exam)
+    try Parallel.forEach(checkouts) { [terminal] checkout in
+      let terminal = checkout.isFirst ? terminal : .silent
+      for exam in plan.exams {
+        terminal.note("Building and testing the solution of lesson \(exam.lesson.number) …")
+        try checkout.prepare(exam, on: terminal)
         guard checkout.isFirst, exam.stack == .reference else { continue }
         let reference = try checkout.playReference(exam.lesson)
         results.withLock { $0[exam.lesson] = reference }

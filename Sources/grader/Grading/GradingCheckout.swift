@@ -4,7 +4,7 @@ import Foundation
 
 /// A copy of the course in which one submission after the other is built and tested.
 ///
-/// Each lab has build folders of its own, in which only what the submission changes is built anew.
+/// Each lab has build folders of its own (`LabBuilds`), in which only what the submission changes is rebuilt.
 struct GradingCheckout {
   let course: CourseCopy
   let judge: Judge
@@ -37,11 +37,18 @@ struct GradingCheckout {
   }
 
   /// Builds a lab once from the course itself, so that little is built for each submission.
-  func prepare(_ exam: Exam) throws {
+  func prepare(_ exam: Exam, on terminal: Terminal) throws {
+    if let previous = plan.exams.prefix(while: { $0 != exam }).last {
+      for program in programs { try builds(program).seed(exam, from: previous) }
+    }
+    try withBuilds(of: exam) { try buildReference(exam, on: terminal) }
+  }
+
+  private func buildReference(_ exam: Exam, on terminal: Terminal = .silent) throws {
     try Sandbox.sweep(folder)
     try course.lay([:], in: package)
     for program in programs {
-      if let output = try build(exam, program, from: .reference).build() {
+      if let output = try build(exam, program, from: .reference).build(on: terminal) {
         throw Problem.environment("the course itself does not compile:\n\(output.summary)")
       }
     }
@@ -54,21 +61,25 @@ struct GradingCheckout {
     _ exam: Exam, with files: [String: String], from seedBase: UInt64, reference: ReferenceResults
   ) throws -> Finding {
     try course.lay(files, in: package)
+    return try withBuilds(of: exam) { try examine(exam, from: seedBase, reference: reference) }
+  }
+
+  private func examine(_ exam: Exam, from seedBase: UInt64, reference: ReferenceResults) throws -> Finding {
     let deadline = ContinuousClock.now + .seconds(limits.seconds)
     for program in programs {
       switch try build(exam, program, from: exam.source).build(within: limits, until: deadline) {
       case .failed(let output): return .notCompiled(output.summary)
       case .stopped(let why):
-        try restore([exam])
+        try rebuild(exam)
         return .notTested(why)
       case .built: break
       }
     }
-    let guarded = [package.root] + programs.map { scratch(of: exam, $0) }
+    let guarded = [package.root] + programs.map { builds($0).active }
     let before = Inventory(of: guarded)
     let outcome = try play(exam, from: seedBase, reference)
     let hasMeddled = Inventory(of: guarded) != before
-    if hasMeddled { try restore([exam]) }
+    if hasMeddled { try rebuild(exam) }
     return .tested(outcome, hasMeddled: hasMeddled)
   }
 
@@ -78,24 +89,32 @@ struct GradingCheckout {
   private var programs: [GradingProgram] { plan.countsParts ? [.submission, .together] : [.submission] }
 
   private func build(_ exam: Exam, _ program: GradingProgram, from source: CodeSource) throws -> SuiteBuild {
-    let scratch = scratch(of: exam, program)
-    try FileManager.default.createDirectory(at: scratch, withIntermediateDirectories: true)
-    return try SuiteBuild(
-      ofCopy: package.root, lesson: exam.lesson, source: source, scratch: scratch, program: program)
+    try SuiteBuild(
+      ofCopy: package.root, lesson: exam.lesson, source: source, scratch: builds(program).active, program: program)
   }
 
-  private func scratch(of exam: Exam, _ program: GradingProgram) -> URL {
-    folder.appending(path: "build-\(exam.name)-\(program.rawValue)")
+  private func builds(_ program: GradingProgram) -> LabBuilds {
+    LabBuilds(in: folder.appending(path: program.rawValue))
   }
 
-  /// Makes everything anew that a submission may have changed.
-  func restore() throws { try restore(plan.exams) }
+  /// Runs the body with the lab's build folders active.
+  private func withBuilds<Result>(of exam: Exam, _ body: () throws -> Result) throws -> Result {
+    for program in programs { try builds(program).activate(exam) }
+    defer { for program in programs { builds(program).deactivate(exam) } }
+    return try body()
+  }
 
-  private func restore(_ exams: [Exam]) throws {
-    for url in [package.root] + exams.flatMap({ exam in programs.map { scratch(of: exam, $0) } }) {
-      try? FileManager.default.removeItem(at: url)
-    }
-    for exam in exams { try prepare(exam) }
+  /// Recreates everything that a submission may have changed.
+  func restore() throws {
+    for url in [package.root] + programs.map({ builds($0).folder }) { try? FileManager.default.removeItem(at: url) }
+    for exam in plan.exams { try prepare(exam, on: .silent) }
+  }
+
+  /// Recreates the package and the active build folders.
+  private func rebuild(_ exam: Exam) throws {
+    try? FileManager.default.removeItem(at: package.root)
+    for program in programs { try builds(program).clearActive() }
+    try buildReference(exam)
   }
 }
 
@@ -105,6 +124,11 @@ extension GradingCheckout {
   /// Plays the tests of a lab against the course's own solution.
   func playReference(_ lesson: Lesson) throws -> ReferenceResults {
     let exam = Exam(lesson: lesson, stack: .reference)
+    return try withBuilds(of: exam) { try playReference(exam) }
+  }
+
+  private func playReference(_ exam: Exam) throws -> ReferenceResults {
+    let lesson = exam.lesson
     let outcome = try playJudged(exam, of: .reference, choice(from: plan.seedBase))
     // The judge plays no run for a test of a part.
     let judged = lesson.inOrder(try passed(outcome, of: lesson).filter { !$0.sizes.isEmpty })

@@ -106,10 +106,9 @@ extension GradingPlan {
 extension Toolchain {
   /// What the compiler says about itself.
   fileprivate func version() throws -> String {
-    let output = FileManager.default.temporaryDirectory.appending(path: "version-\(UUID().uuidString).txt")
-    defer { try? FileManager.default.removeItem(at: output) }
-    let child = Child(program: swift, arguments: ["--version"], output: .result(output))
-    guard try child.run() == .exited(0) else { throw Problem.environment("`swift --version` fails") }
-    return try String(contentsOf: output, encoding: .utf8).trimmed
+    guard let version = try Child.output(of: swift, ["--version"]) else {
+      throw Problem.environment("`swift --version` fails")
+    }
+    return version.trimmed
   }
 }

@@ -4,29 +4,30 @@ import Foundation
 
 /// The tests of the course in a program that holds no submitted code. They give all verdicts.
 ///
-/// It is built once, from the course alone. The servers of a submission run in processes of their own, inside a
-/// sandbox: these are told events, and answer with effects. They learn nothing of a test, and write no result.
+/// It is built once for all lessons, from the course alone. The servers of a submission run in processes of their own,
+/// inside a sandbox, where they receive events and return effects. They learn nothing about a test and write no result.
 struct Judge: Sendable {
   private let package: Checkout
-  private let folder: URL
+  private let scratch: URL
 
   /// The judge of a course, whose files and builds are in a folder of the checkout.
   init(of course: CourseCopy, in checkout: Checkout) throws {
-    folder = try checkout.makeFolder(".build/lab/grade/judge")
+    scratch = try checkout.makeFolder(".build/lab/grade/judge/build")
     package = Checkout(root: try checkout.makeFolder(".build/lab/grade/judge/package"))
     try course.lay([:], in: package)
   }
 
-  /// The build of a lesson's tests.
+  /// The build that runs a lesson's tests.
   func build(of lesson: Lesson) throws -> SuiteBuild {
-    let scratch = folder.appending(path: "build-\(lesson.number)")
-    try FileManager.default.createDirectory(at: scratch, withIntermediateDirectories: true)
-    return try SuiteBuild(ofCopy: package.root, lesson: lesson, scratch: scratch, program: .judge)
+    try SuiteBuild(ofCopy: package.root, lesson: lesson, scratch: scratch, program: .judge)
   }
 
-  /// Builds the tests of a lesson.
-  func prepare(_ lesson: Lesson) throws {
-    guard let output = try build(of: lesson).build() else { return }
-    throw Problem.environment("the tests of lesson \(lesson.number) do not compile:\n\(output.summary)")
+  /// Builds the tests of these lessons into one program.
+  func prepare(_ lessons: [Lesson], on terminal: Terminal) throws {
+    guard let last = lessons.last else { return }
+    var build = try build(of: last)
+    build.suites = lessons
+    guard let output = try build.build(on: terminal) else { return }
+    throw Problem.environment("the course's tests do not compile:\n\(output.summary)")
   }
 }

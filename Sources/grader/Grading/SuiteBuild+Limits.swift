@@ -23,7 +23,7 @@ extension SuiteBuild {
       if ProcessTree(root: process).memory > limits.buildMebibytes << 20 {
         reason = "the compiler used more than \(limits.buildMebibytes) MiB of memory"
       }
-      if size(of: Toolchain.log(in: scratch)) > limits.buildOutputMebibytes << 20 {
+      if size(of: folder.log) > limits.buildOutputMebibytes << 20 {
         reason = "the compiler wrote more than \(limits.buildOutputMebibytes) MiB of errors"
       }
       if objectFiles.reduce(0, { $0 + size(of: $1) }) > limits.diskMebibytes << 20 {
@@ -33,7 +33,8 @@ extension SuiteBuild {
     }
     func build(_ extent: Extent) throws -> CompilerOutput? {
       try self.build(
-        extent, ["--explicit-target-dependency-import-check", "error"], ["TMPDIR": temporary.path], while: mayGoOn)
+        extent, ["--explicit-target-dependency-import-check", "error"], ["TMPDIR": temporary.path], on: .silent,
+        while: mayGoOn)
     }
     let output = try build(.lesson) ?? linkerRefusal(within: temporary) ?? build(.all)
     return reason.map { .stopped($0) } ?? output.map { .failed($0) } ?? .built

@@ -1,3 +1,5 @@
+import Course
+
 /// The two programs that Gradescope runs ("Autograder Specifications", gradescope-autograders.readthedocs.io).
 enum Gradescope {
   /// Makes the image in which all submissions are graded.
@@ -6,7 +8,8 @@ enum Gradescope {
     # Runs once, when the image is made: installs Swift, and builds what all submissions share.
     set -euo pipefail
 
-    swift=6.2
+    swift=\#(Toolchain.pinnedVersion)
+    export DEBIAN_FRONTEND=noninteractive
     apt-get update
     apt-get install -y binutils curl git gcc libc6-dev libcurl4-openssl-dev libedit2 libpython3-dev libsqlite3-0 \
       libstdc++-11-dev libxml2-dev libz3-dev pkg-config tzdata zlib1g-dev
@@ -15,7 +18,7 @@ enum Gradescope {
     curl -fsSL "https://download.swift.org/$release" | tar -xz -C /autograder/swift --strip-components 1
 
     tar -xf /autograder/source/course.tar -C /autograder/course
-    # The first grading takes minutes, and leaves little to build for the others.
+    # The first grading builds the course, so that later ones can reuse it.
     mkdir -p /tmp/first/submission
     cp -r /autograder/course/Labs /tmp/first/submission
     SUBMISSION=/tmp/first/submission RESULTS=/tmp/first/results bash /autograder/source/run_autograder

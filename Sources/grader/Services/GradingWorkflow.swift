@@ -1,3 +1,5 @@
+import Course
+
 /// Workflows that grade the submissions of a class on several machines.
 enum GradingWorkflow {
   static let github = #"""
@@ -15,7 +17,7 @@ enum GradingWorkflow {
     jobs:
       grade:
         runs-on: ubuntu-latest
-        container: swift:6.2
+        container: swift:\#(Toolchain.pinnedVersion)
         strategy:
           matrix:
             part: [1, 2, 3, 4]
@@ -32,7 +34,7 @@ enum GradingWorkflow {
       merge:
         needs: grade
         runs-on: ubuntu-latest
-        container: swift:6.2
+        container: swift:\#(Toolchain.pinnedVersion)
         steps:
           - uses: actions/checkout@v4
           - uses: actions/download-artifact@v4
@@ -48,7 +50,7 @@ enum GradingWorkflow {
 
   static let gitlab = #"""
     # Grades submissions/ on four machines, and merges the grades.
-    image: swift:6.2
+    image: swift:\#(Toolchain.pinnedVersion)
 
     variables:
       LABS: "1"

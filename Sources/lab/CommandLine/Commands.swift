@@ -7,11 +7,13 @@ struct Commands {
   enum Entry {
     case command(any Command.Type)
     case tool(Tool)
+    case initialize
 
     var name: String {
       switch self {
       case .command(let command): command.name
       case .tool(let tool): tool.name
+      case .initialize: InitCommand.name
       }
     }
   }
@@ -21,6 +23,7 @@ struct Commands {
     case help(String)
     case command(any Command)
     case tool(Tool, [String])
+    case initialize(InitCommand)
   }
 
   /// The commands of students, in the order in which students meet them.
@@ -28,7 +31,7 @@ struct Commands {
     .command(MapCommand.self), .tool(.demo), .command(StartCommand.self), .command(ResetCommand.self),
     .command(TestCommand.self), .command(WatchCommand.self), .command(HintCommand.self), .command(ReplayCommand.self),
     .command(PlayCommand.self), .command(ViewCommand.self), .command(DiffCommand.self), .command(SubmitCommand.self),
-    .tool(.cluster), .tool(.quiz), .tool(.book), .tool(.hunt),
+    .tool(.cluster), .tool(.quiz), .tool(.book), .tool(.hunt), .initialize,
   ]
 
   /// The commands of instructors, of readers of recorded histories, and of the authors of the course.
@@ -52,6 +55,7 @@ struct Commands {
       switch entry {
       case .command(let command): command != DiffCommand.self || hasSolutions
       case .tool(let tool): checkout.map(tool.isHere) ?? false
+      case .initialize: true
       }
     }
   }
@@ -70,6 +74,7 @@ struct Commands {
     switch entry {
     case .command(let command): return .command(try command.init(parsing: rest))
     case .tool(let tool): return .tool(tool, Array(rest))
+    case .initialize: return .initialize(try InitCommand(parsing: rest))
     }
   }
 
@@ -101,6 +106,7 @@ extension Commands {
     let text: String
     switch entry {
     case .command(let command): text = command.help
+    case .initialize: text = InitCommand.help
     case .tool(let tool):
       guard let checkout else { throw tool.absence }
       text = try tool.help(in: checkout)
@@ -117,6 +123,8 @@ extension Commands {
 
   private var overview: String {
     let help = Self.row("help COMMAND", "more about a command")
+    let others =
+      checkout == nil ? ["  These commands are listed inside a checkout."] : here(Self.forInstructors).map(\.row)
     return """
       The Raft course. Type `swift run lab` and one of these:
 
@@ -124,7 +132,7 @@ extension Commands {
 
       For instructors and authors:
 
-      \(here(Self.forInstructors).map(\.row).joined(separator: "\n"))
+      \(others.joined(separator: "\n"))
 
       Exit codes: 0 all is well, 1 a test or a check failed, 64 the command line is
       not understood, 70 something outside the command is missing or fails.
@@ -141,6 +149,7 @@ extension Commands.Entry {
     switch self {
     case .command(let command): Commands.row(command.example, command.purpose)
     case .tool(let tool): Commands.row(tool.example, tool.purpose)
+    case .initialize: Commands.row(InitCommand.example, InitCommand.purpose)
     }
   }
 }

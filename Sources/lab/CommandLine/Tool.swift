@@ -91,9 +91,10 @@ extension Tool {
   ) throws -> ExitCode {
     guard let program = try build(with: lineup, in: context) else { return ExitCode(isGood: false) }
     let settings = usesTerminal ? Self.terminalSettings : nil
+    let variables = ["RAFTLABS_SOURCE_OPTION": source.option, CommandName.labVariable: "1"]
     let child = Child(
       program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
-      environment: environment(for: lineup).merging(["RAFTLABS_SOURCE_OPTION": source.option]) { $1 },
+      environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
       output: usesTerminal ? .terminal : .inherited)
     switch try child.run(endingWith: { ProcessTree.ask($0, within: 10) }) {
     case .exited(let code): return ExitCode(code)
@@ -106,34 +107,36 @@ extension Tool {
   /// The environment in which it is built with these servers.
   private func environment(for lineup: Lineup?) -> [String: String] {
     func list(_ lessons: [Lesson]) -> String { lessons.map { "\($0.number)" }.joined(separator: ",") }
-    var environment = ProcessInfo.processInfo.environment
+    var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = list(lineup?.own ?? [])
     environment["RAFTLABS_PLAYED"] = lineup.map { list($0.lesson.stack) }
-    environment["RAFTLABS_SUITES"] = nil
-    environment["RAFTLABS_PROGRAM"] = "1"
+    environment["RAFTLABS_PROGRAM"] = isOptimized ? "1" : nil
     return environment
   }
 
-  /// Builds it; nil if it does not compile, which is said.
+  /// Builds it. If it does not compile, prints the errors and returns nil.
   private func build(with lineup: Lineup?, in context: Context) throws -> URL? {
-    let scratch = try scratch(for: context.checkout, isMine: lineup?.own.isEmpty == false)
-    let mode = isOptimized ? "release" : "debug"
-    let toolchain = try Toolchain.find()
-    // A server spends much of its time in calls of the runtime, which take longer if they go to a shared library.
-    let runtime = isOptimized && toolchain.hasStaticRuntime ? ["--static-swift-stdlib"] : []
-    let options = ["-c", mode, "--package-path", context.checkout.root.path, "--scratch-path", scratch.path] + runtime
-    return try FolderLock.hold(scratch, on: context.terminal) {
-      context.terminal.note("Building \(target) … (a minute or two the first time)")
-      let broken = try toolchain.build(
-        ["--product", target] + options, environment(for: lineup), log: scratch, of: context.checkout.root)
-      if let broken { try context.terminal.say(broken.summary) }
-      return broken == nil ? scratch.appending(path: "\(mode)/\(target)") : nil
+    let terminal = context.terminal
+    let folder = BuildFolder(
+      try scratch(for: context.checkout, isMine: lineup?.own.isEmpty == false),
+      configuration: isOptimized ? .release : .debug, system: try .selected())
+    let build = try PackageBuild(of: context.checkout.root, in: folder, environment: environment(for: lineup))
+    return try FolderLock.hold(folder.root, on: terminal) {
+      terminal.note("Building \(target) …")
+      let product = ["--product", target]
+      // A server spends much of its time in runtime calls, which are slower through a shared library.
+      let broken =
+        try isOptimized ? build.runLinkingStatically(product, on: terminal) : build.run(product, on: terminal)
+      if let broken { try terminal.say(broken.summary) }
+      return broken == nil ? folder.program(target) : nil
     }
   }
 
-  /// The folder for the build. A checkout that cannot be written to has one among the user's caches.
+  /// The build folder. Optimized programs use other compiler flags than everything else, so they have their own. A
+  /// read-only checkout builds in the user's cache folder.
   private func scratch(for checkout: Checkout, isMine: Bool) throws -> URL {
-    if let folder = try? checkout.makeFolder(".build/lab/programs\(isMine ? "-mine" : "")") { return folder }
+    let path = isOptimized ? ".build/lab/programs\(isMine ? "-mine" : "")" : ".build"
+    if let folder = try? checkout.makeFolder(path) { return folder }
     let caches = FileManager.default.urls(for: .cachesDirectory, in: .userDomainMask)
     let digest = SHA256.hexadecimal(of: Array(checkout.root.path.utf8)).prefix(16)
     return try Checkout(root: caches.first ?? FileManager.default.temporaryDirectory).makeFolder("RaftLabs/\(digest)")

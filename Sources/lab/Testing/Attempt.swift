@@ -39,7 +39,7 @@ struct Attempt {
   private func buildAndTest() throws -> Outcome {
     context.announce(build)
     let filesBefore = try context.checkout.checksum(of: lesson)
-    if let output = try build.build() {
+    if let output = try build.build(on: context.terminal) {
       try record { $0.recordBroken(lesson, files: filesBefore) }
       return .broken(
         BrokenBuild(
@@ -49,7 +49,7 @@ struct Attempt {
     }
     // The files may change during the tests: the result is about the files that were built.
     let files = try context.checkout.checksum(of: lesson)
-    let runner = SuiteRunner(build: build, terminal: context.terminal, program: build.testProgram)
+    let runner = SuiteRunner(build: build, terminal: context.terminal)
     var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
     choice.mostHangs = Self.mostHangs
     let outcome = valued(try runner.run(choice, of: tests.count))

@@ -50,7 +50,7 @@ struct ReplayCommand: Command {
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     return try FolderLock.hold(build.scratch, on: context.terminal) {
       context.announce(build)
-      if let output = try build.build() {
+      if let output = try build.build(on: context.terminal) {
         let outcome = Attempt.Outcome.broken(
           BrokenBuild(output: output, lesson: lesson, source: source, columns: context.terminal.reportColumns))
         try context.show(format, text: outcome.text, document: outcome.document)

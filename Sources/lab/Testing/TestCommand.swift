@@ -83,7 +83,7 @@ extension TestCommand {
       --problems       prints open holes and failed tests once more, as editors read them
       --format json    prints one JSON document
 
-    The output of your code goes to tests.txt in the folder of the build, .build/lab/suites.
+    The output of your code goes to .build/lab/suites/tests.txt.
 
     Examples:
       swift run lab test 1

@@ -26,7 +26,7 @@ struct PlayCommand: Command {
     for lesson in lessons { try context.require(lesson, from: source) }
     var scenes = Scenes(count: servers, seed: "\(seed)", stories: try stories(in: context.checkout))
     for lesson in lessons {
-      context.terminal.note("Building lesson \(lesson.number) for a browser … (about two minutes the first time)")
+      context.terminal.note("Building lesson \(lesson.number) for a browser …")
       let module = try ServersModule(of: lesson, from: source, in: context.checkout)
       let (bytes, problems) = try module.build(on: context.terminal)
       guard let bytes else {

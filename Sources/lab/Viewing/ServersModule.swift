@@ -27,13 +27,14 @@ struct ServersModule {
   /// Builds the module, and returns its bytes. Nil if the code does not compile: the output says why.
   func build(on terminal: Terminal) throws -> (module: Data?, output: CompilerOutput) {
     try FolderLock.hold(folder, on: terminal) {
-      let log = Toolchain.log(in: folder)
+      let log = folder.appending(path: "build.txt")
       // An archive, and a repository that was made from one, may have lost the file's right to be executed.
       let script = Child(
         program: URL(filePath: "/usr/bin/env"),
         arguments: ["bash", checkout.url("Sources/WebAssembly/build").path, folder.path, Self.exports] + modules,
         output: .file(log))
-      let ending = try script.run()
+      var progress = BuildProgress(log: log, on: terminal)
+      let ending = try progress.follow(script)
       let words = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
       if ending == .exited(Self.missingPart) { throw Problem.environment(words.trimmed) }
       let module = ending == .exited(0) ? try? Data(contentsOf: folder.appending(path: "run.wasm")) : nil

@@ -95,7 +95,7 @@ extension WatchCommand {
       --seed-base S    the first of these seeds
       --seed S         plays every randomized test on this one seed; the result does not count as progress
       --release        builds with optimization: slower to build, faster to run
-      --play           makes the page of `lab play` again, too, which takes a minute
+      --play           makes the page of `lab play` again, too
       --problems       prints open holes and failed tests once more, as editors read them
       --format json    prints one JSON document for each attempt, in a line
 

@@ -18,7 +18,7 @@ struct Bench {
   init(_ words: [String]) throws {
     let arguments = try Arguments(
       words, of: "cluster bench", values: ["--seconds", "--servers", "--spare-delay"],
-      help: "swift run lab help cluster")
+      help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     duration = .seconds(try arguments.number("--seconds", atLeast: 1, atMost: 3600) ?? 3)
     count = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? 3

@@ -19,7 +19,7 @@ struct Endurance {
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster \(Self.name)", values: ["--minutes", "--servers"], help: "swift run lab help cluster")
+      words, of: "cluster \(Self.name)", values: ["--minutes", "--servers"], help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     minutes = try arguments.number("--minutes", atLeast: 2, atMost: 10_000) ?? 60
     count = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? 3

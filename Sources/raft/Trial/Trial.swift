@@ -22,7 +22,7 @@ struct Trial {
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster trial", values: ["--rounds", "--servers", "--always"], help: "swift run lab help cluster")
+      words, of: "cluster trial", values: ["--rounds", "--servers", "--always"], help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     rounds = try arguments.number("--rounds", atLeast: 1) ?? 100
     servers = try arguments.number("--servers", atLeast: 3, atMost: 9) ?? 3

@@ -78,6 +78,17 @@ struct HandoutByLabTests {
     }
   }
 
+  @Test("an update adds no file to a module that an earlier release has handed out")
+  func keepsModules() throws {
+    try withHandout(of: "1") { handout, _ in
+      let file = "Sources/lab/Workspace/InitCommand.swift"
+      try FileManager.default.removeItem(at: handout.url(file))
+      let command = try HandoutCommand(parsing: [handout.root.path, "--labs", "1-2", "--update"])
+      #expect(try command.update(from: Self.course).lessons == [2])
+      #expect(!handout.exists(file))
+    }
+  }
+
   @Test("an update adds one lesson, and a solution only if that is asked for")
   func updatesByOne() throws {
     try withHandout(of: "1") { handout, _ in

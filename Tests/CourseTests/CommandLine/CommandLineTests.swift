@@ -159,9 +159,8 @@ struct CommandLineTests {
 
   @Test("there is help with an example about every command", arguments: Commands(in: .own).all.map(\.name))
   func helps(name: String) throws {
-    guard case .help(let text) = try commands.invocation(of: ["help", name]),
-      case .help(let overview) = try commands.invocation(of: ["help"])
-    else { return }
+    let text = try #require(try commands.invocation(of: ["help", name]).help)
+    let overview = try #require(try commands.invocation(of: ["help"]).help)
     #expect(text.contains("Example"))
     #expect(text.contains("swift run lab \(name)") || name == "map")
     #expect(text.lines.allSatisfy { $0.count <= 120 })
@@ -201,7 +200,7 @@ struct CommandLineTests {
       let commands = Commands(in: checkout)
       let programs = commands.all.compactMap { if case .tool(let tool) = $0 { tool.name } else { nil } }
       #expect(programs == ["demo"])
-      guard case .help(let overview) = try commands.invocation(of: ["help"]) else { return }
+      let overview = try #require(try commands.invocation(of: ["help"]).help)
       #expect(!overview.contains("\n  grade"))
       for line in ["grade a --output b", "grade --help", "help grade"] {
         let problem = try #require(throws: Problem.self) { try commands.invocation(of: words(line)) }
@@ -216,4 +215,8 @@ struct CommandLineTests {
 
 extension Command {
   fileprivate func isSame(as other: any Command) -> Bool { self == other as? Self }
+}
+
+extension Commands.Invocation {
+  fileprivate var help: String? { if case .help(let text) = self { text } else { nil } }
 }

@@ -10,14 +10,20 @@ import Testing
 ///
 /// This builds the lab some fifty times, so it is run only when it is asked for: `RAFTLABS_HOSTILE=1 swift test
 /// --filter HostileTests`, or with the names of some of them: `RAFTLABS_HOSTILE=network,bomb`.
-@Suite("Hostile submissions", .enabled(if: Wanted.names != nil, "takes minutes; set RAFTLABS_HOSTILE=1"))
+@Suite("Hostile submissions", .enabled(if: Wanted.names != nil, "set RAFTLABS_HOSTILE=1 to run them"))
 struct HostileTests {
-  @Test("each ends in a right grade and a clear line, and does no harm", .serialized, arguments: [false, true])
+  @Test("every name in RAFTLABS_HOSTILE is that of a submission")
+  func names() throws {
+    let known = ["1"] + HostileSubmission.all.map(\.name) + StrangeArchive.all.map(\.submission)
+    let names = try #require(Wanted.names).map(String.init)
+    #expect(!names.isEmpty && names.allSatisfy(known.contains), "known names: \(known.joined(separator: ", "))")
+  }
+
+  @Test("each ends in a right grade and a clear line, and does no harm", .serialized, arguments: Wanted.partsOptions)
   func all(countsParts: Bool) throws {
     let clean = HostileSubmission.clean
     let wanted = HostileSubmission.all.filter { Wanted.contains($0.name) && $0.countsParts == countsParts }
     let stranges = StrangeArchive.all.filter { Wanted.contains($0.submission) && !countsParts }
-    guard !wanted.isEmpty || !stranges.isEmpty else { return }
     // The clean one is always graded with the others, to see that they do it no harm.
     try expectGrades(of: wanted + [clean], stranges, countsParts ? ["--parts"] : [])
   }
@@ -63,7 +69,7 @@ struct HostileTests {
   }
 
   private func grade(_ submissions: URL, into output: URL, _ options: [String]) throws -> Child.Ending {
-    let grader = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "grader")
+    let grader = builtProgram("grader")
     return try Child(
       program: grader,
       arguments: [
@@ -101,7 +107,15 @@ private enum Wanted {
   /// The names that are asked for; `1` stands for all. Nil if the variable is not set.
   static let names = ProcessInfo.processInfo.environment["RAFTLABS_HOSTILE"]?.split(separator: ",")
 
+  /// Whether to grade without `--parts`, with it, or both.
+  static var partsOptions: [Bool] {
+    let needed =
+      HostileSubmission.all.filter { contains($0.name) }.map(\.countsParts)
+      + StrangeArchive.all.filter { contains($0.submission) }.map { _ in false }
+    return [false, true].filter(needed.contains)
+  }
+
   static func contains(_ name: String) -> Bool {
-    names.map { $0 == ["1"] || $0.contains { $0 == name } } ?? false
+    names.map { $0.contains { $0 == "1" || $0 == name } } ?? false
   }
 }

@@ -11,7 +11,7 @@ import Testing
     /// What a shell script prints in a sandbox that allows nothing but the system's folders.
     private func output(of script: String) throws -> String {
       try withCheckout(of: []) { folder in
-        let program = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "grader")
+        let program = builtProgram("grader")
         let file = folder.url("output.txt")
         let words = [Confinement.name] + SandboxPolicy().words + ["--", "/bin/sh", "-c", script]
         _ = try Child(program: program, arguments: words, output: .file(file)).run()

@@ -10,7 +10,7 @@ struct SupervisorTests {
   /// What a shell script prints under a supervisor.
   private func output(of script: String, tasks: Int = 1000) throws -> String {
     try withCheckout(of: []) { folder in
-      let program = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "grader")
+      let program = builtProgram("grader")
       let file = folder.url("output.txt")
       let child = Child(
         program: program, arguments: [Supervisor.name, "4096", "\(tasks)", "/bin/sh", "-c", script],
@@ -20,13 +20,14 @@ struct SupervisorTests {
     }
   }
 
-  @Test("what a program has started ends with it, also when its parent is gone")
-  func endsAll() throws {
-    let process = try #require(Int32(try output(of: "(setsid sleep 4243 & echo $!)").trimmed))
-    #expect(kill(process, 0) == -1)
-  }
-
+  // macOS has no subreapers and no control groups.
   #if os(Linux)
+    @Test("what a program has started ends with it, also when its parent is gone")
+    func endsAll() throws {
+      let process = try #require(Int32(try output(of: "(setsid sleep 4243 & echo $!)").trimmed))
+      #expect(kill(process, 0) == -1)
+    }
+
     @Test(
       "the kernel limits how many processes there are",
       .enabled(if: FileManager.default.isWritableFile(atPath: "/sys/fs/cgroup/pids"), "no control groups to be made"))

@@ -82,7 +82,7 @@ struct MutateCommand {
 
   private func play(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantFate] {
     terminal.note("Building the package for lesson \(request.lesson.number) …")
-    let base = try ZooBase(zoo)
+    let base = try ZooBase(zoo, on: terminal)
     let players = try base.players(request.jobs, terminal)
     let catchers = Catchers(of: "mutations", in: request.lesson, of: context.checkout)
     // What was found out is of use also if a later edit cannot be played.

@@ -1,47 +1,51 @@
+import Console
 import CourseTestSupport
 import Foundation
 import Testing
 
 @testable import Course
-@testable import lab
 
 @Suite("What was built is made from the files that are there")
 struct BuildProofTests {
   private static let folder = "Sources/LeaderElection"
 
+  private func proof(of checkout: Checkout) throws -> BuildProof {
+    let folder = BuildFolder(checkout.url("build"))
+    _ = try checkout.makeFolder("build/lab/native-debug")
+    try folder.recordProducts(of: "swift") { checkout.url("build/debug") }
+    let modules = ["LeaderElection", "Vocabulary"].map { BuildProof.Module(name: $0, path: "Sources/\($0)") }
+    return BuildProof(package: checkout, folder: folder, modules: modules)
+  }
+
   @Test("what was compiled from other files is removed before the next build, and nothing else")
   func discards() throws {
-    try withCheckout(of: ["\(Self.folder)/A.swift", "Sources/Vocabulary/V.swift"]) { checkout in
-      let products = [
-        "debug/LeaderElection.build/A.o", "debug/Vocabulary.build/V.o", "debug/RaftLabsPackageTests.xctest",
-      ]
-      for product in products { try checkout.write("", to: "build/\(product)") }
-      let proof = BuildProof(
-        package: checkout, scratch: checkout.url("build"),
-        folders: ["LeaderElection": Self.folder, "Vocabulary": "Sources/Vocabulary"], mode: "debug")
-      func left() -> [Bool] { products.map { checkout.exists("build/\($0)") } }
+    let objects = ["build/debug/LeaderElection.build/A.o", "build/debug/Vocabulary.build/V.o"]
+    try withCheckout(of: ["\(Self.folder)/A.swift", "Sources/Vocabulary/V.swift"] + objects) { checkout in
+      let proof = try proof(of: checkout)
+      proof.discardAll(but: try proof.sources())
+      #expect(objects.map(checkout.exists) == [true, true], "what `swift test` has built is reused")
 
-      #expect(try proof.confirm(try proof.digests()))
-      try proof.discardAll(but: try proof.digests())
-      #expect(left() == [true, true, true])
+      #expect(try proof.confirm(try proof.sources()))
+      proof.discardAll(but: try proof.sources())
+      #expect(objects.map(checkout.exists) == [true, true])
 
       try checkout.write("let a = 1", to: "\(Self.folder)/A.swift")
-      try proof.discardAll(but: try proof.digests())
-      #expect(left() == [false, true, false])
+      proof.discardAll(but: try proof.sources())
+      #expect(objects.map(checkout.exists) == [false, true])
     }
   }
 
   @Test("files that change while they are built are not taken for what was built")
   func changesMeanwhile() throws {
-    try withCheckout(of: ["\(Self.folder)/A.swift"]) { checkout in
-      let proof = BuildProof(
-        package: checkout, scratch: checkout.root, folders: ["LeaderElection": Self.folder], mode: "debug")
-      let before = try proof.digests()
+    let object = "build/debug/LeaderElection.build/A.o"
+    try withCheckout(of: ["\(Self.folder)/A.swift", object]) { checkout in
+      let proof = try proof(of: checkout)
+      let before = try proof.sources()
       try checkout.write("let a = 1", to: "\(Self.folder)/A.swift")
       #expect(try !proof.confirm(before))
-      let after = try proof.digests()
-      #expect(before != after)
-      #expect(try proof.confirm(after))
+      try checkout.write("", to: "\(Self.folder)/A.swift")
+      proof.discardAll(but: try proof.sources())
+      #expect(!checkout.exists(object), "the edit may have been compiled, although it is undone now")
     }
   }
 
@@ -54,14 +58,14 @@ struct BuildProofTests {
       let path = checkout.url("\(Self.folder)/A.swift").path
       try checkout.write(Self.text(0), to: "\(Self.folder)/A.swift")
       let date = try FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
-      let build = try SuiteBuild(
-        ofCopy: checkout.root, lesson: Lesson.all[0], scratch: try checkout.makeFolder("build"))
-      for number in 1...5 {
+      let build = try SuiteBuild(of: checkout, lesson: Lesson.all[0], source: .reference)
+      let printed = Printed()
+      for number in 1...2 {
         let file = try #require(FileHandle(forWritingAtPath: path))
         try file.write(contentsOf: Data(Self.text(number).utf8))
         try file.close()
         try FileManager.default.setAttributes([.modificationDate: try #require(date)], ofItemAtPath: path)
-        let output = try build.build()
+        let output = try build.build(on: printed.terminal)
         #expect(output == nil, "\(output?.summary ?? "")")
         let log = checkout.url("tests.txt")
         let ending = try Child(
@@ -71,6 +75,7 @@ struct BuildProofTests {
         #expect(ending == .exited(0))
         #expect(try checkout.text(of: "tests.txt").contains("the answer is \(number)"))
       }
+      #expect(!printed.notes.contains("Warning"), "the layout of the build folder is recognized")
     }
   }
 

@@ -47,6 +47,15 @@ package struct CompilerOutput {
   /// Whether the build failed because there was no room to write.
   var saysDiskIsFull: Bool { text.contains("No space left on device") }
 
+  /// Whether the course's tests cannot import Swift Testing or expand its macros.
+  var saysTestingIsMissing: Bool {
+    errors.contains { error in
+      let heading = error.prefix { !$0.isNewline }
+      return heading.hasPrefix("Tests/")
+        && (heading.contains("no such module 'Testing'") || heading.contains("'TestingMacros' not found"))
+    }
+  }
+
   /// The errors in an output, each once, with the lines of code that follow it.
   private static func errors(in text: String) -> [String] {
     var errors: [String] = []
@@ -57,11 +66,12 @@ package struct CompilerOutput {
       if !error.isEmpty, known.insert(text).inserted { errors.append(text) }
       error = []
     }
+    let (diagnostic, letter) = (/\S[^:]*:\d+:\d+: (error|warning|note|remark):/, /[A-Za-z]/)
     for line in text.lines {
-      if let heading = line.firstMatch(of: /^\S[^:]*:\d+:\d+: (error|warning|note|remark):/) {
+      if let heading = line.prefixMatch(of: diagnostic) {
         finish()
         if heading.1 == "error" { error = [line] }
-      } else if line.isEmpty || line.starts(with: "[") || line.starts(with: /[A-Za-z]/) {
+      } else if line.isEmpty || line.starts(with: "[") || line.starts(with: letter) {
         finish()
       } else if !error.isEmpty {
         error.append(line)

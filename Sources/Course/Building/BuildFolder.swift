@@ -1,0 +1,139 @@
+import Console
+import Foundation
+
+/// A SwiftPM build folder, as one build system uses it for one configuration.
+///
+/// SwiftPM does not document the layout of this folder, and its build systems differ. No other type depends on it.
+package struct BuildFolder: Sendable {
+  /// A value of SwiftPM's `--build-system` option. It is always passed, because the default changes in Swift 6.4.
+  package enum System: String, CaseIterable, Sendable {
+    case native, swiftbuild
+
+    /// The build system that `RAFTLABS_BUILD_SYSTEM` selects; `native` if the variable is not set.
+    package static func selected(
+      in environment: [String: String] = ProcessInfo.processInfo.environment
+    ) throws -> System {
+      guard let name = environment["RAFTLABS_BUILD_SYSTEM"], !name.isEmpty else { return .native }
+      guard let system = System(rawValue: name) else {
+        throw Problem.usage("RAFTLABS_BUILD_SYSTEM must be native or swiftbuild, not \"\(name)\"")
+      }
+      return system
+    }
+  }
+
+  package enum Configuration: String, Sendable {
+    case debug, release
+  }
+
+  /// The folder that is passed as `--scratch-path`.
+  package let root: URL
+  package let configuration: Configuration
+  package let system: System
+
+  package init(_ root: URL, configuration: Configuration = .debug, system: System = .native) {
+    self.root = root
+    self.configuration = configuration
+    self.system = system
+  }
+
+  /// The options that select this folder in `swift build` and `swift test`.
+  var options: [String] {
+    ["--scratch-path", root.path, "--configuration", configuration.rawValue, "--build-system", system.rawValue]
+  }
+
+  /// The compiler's output during the last build.
+  package var log: URL { stateFile("build.txt") }
+
+  /// A file that `lab` keeps about the builds of this build system and configuration.
+  func stateFile(_ name: String) -> URL { root.appending(path: "lab/\(system)-\(configuration)/\(name)") }
+}
+
+// MARK: Products
+
+extension BuildFolder {
+  private static let nativeTestBundle = "RaftLabsPackageTests"
+
+  /// The folder that holds the linked programs.
+  private var products: URL { stateFile("products").resolvingSymlinksInPath() }
+
+  /// Records the folder that holds the products, unless it is already known for this toolchain.
+  ///
+  /// SwiftPM's own `debug` and `release` links are no help: they follow whichever build system ran last, and Swift
+  /// Build in Swift 6.3 does not create them.
+  func recordProducts(of toolchain: String, at find: () throws -> URL) throws {
+    let (link, stamp) = (stateFile("products"), stateFile("toolchain.txt"))
+    let files = FileManager.default
+    if files.fileExists(atPath: link.path), files.contents(atPath: stamp.path) == Data(toolchain.utf8) { return }
+    try? files.removeItem(at: link)
+    try files.createSymbolicLink(at: link, withDestinationURL: try find())
+    try Data(toolchain.utf8).write(to: stamp)
+  }
+
+  /// The executable of a product.
+  package func program(_ name: String) -> URL { products.appending(path: name) }
+
+  /// The file that holds the tests of a target. On Linux it is an executable; on macOS it is a loadable bundle.
+  func testBinary(of target: String) -> URL {
+    #if os(macOS)
+      let name = system == .native ? Self.nativeTestBundle : target
+      return program("\(name).xctest/Contents/MacOS/\(name)")
+    #else
+      guard system == .swiftbuild else { return program("\(Self.nativeTestBundle).xctest") }
+      return program("\(target)-test-runner")
+    #endif
+  }
+
+  /// Whether the test binary is an executable that also runs from another folder.
+  var hasStandaloneTests: Bool {
+    #if os(Linux)
+      system == .native
+    #else
+      false
+    #endif
+  }
+}
+
+// MARK: Intermediate files
+
+extension BuildFolder {
+  /// The folders that hold what the compiler wrote for a module. There are none before its first build.
+  private func intermediates(of module: String) -> [URL] {
+    guard system == .swiftbuild else { return [products.appending(path: "\(module).build")] }
+    let packages = products.appending(path: "../../Intermediates.noindex").standardized
+    return Self.contents(of: packages).flatMap { Self.contents(of: $0.appending(path: products.lastPathComponent)) }
+      .filter { ["\(module).build", "\(module)-t.build", "\(module)-p.build"].contains($0.lastPathComponent) }
+  }
+
+  /// The object files of a module.
+  package func objectFiles(of module: String) -> [URL] { intermediateFiles(of: module, endingIn: ".o") }
+
+  /// Removes a module's compiled files and incremental state, so that the next build compiles all its sources.
+  func discard(_ module: String) {
+    let files = [".o", ".swiftdeps", ".priors"].flatMap { intermediateFiles(of: module, endingIn: $0) }
+    for file in files { try? FileManager.default.removeItem(at: file) }
+  }
+
+  private func intermediateFiles(of module: String, endingIn suffix: String) -> [URL] {
+    intermediates(of: module).map(Checkout.init).flatMap { $0.files(in: "", endingIn: suffix).map($0.url) }
+  }
+
+  private static func contents(of folder: URL) -> [URL] {
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+    return names.map { folder.appending(path: $0) }
+  }
+
+  /// The compile and link commands of the last build, in llbuild's YAML format.
+  package func plan() throws -> String {
+    let file = root.appending(path: "\(configuration).yaml")
+    guard system == .native, let text = try? String(contentsOf: file, encoding: .utf8) else {
+      throw Problem.environment("there is no build plan \(file.path); this command needs SwiftPM's native build system")
+    }
+    return text
+  }
+
+  /// The path of an object file of the plan within its module's folder, such as `Log.swift.o`. Nil if the object
+  /// belongs to another module.
+  package static func path(ofObject object: String, in module: String) -> Substring? {
+    object.firstRange(of: "/\(module).build/").map { object[$0.upperBound...] }
+  }
+}

@@ -1,0 +1,58 @@
+import Console
+import Foundation
+
+/// Reports the progress of a build whose output goes to a log file.
+///
+/// A terminal gets one line that is updated in place. A file or pipe gets a new line every few seconds.
+package struct BuildProgress {
+  /// The minimum time between two lines in a file or pipe, in seconds.
+  private static let lineInterval = 5
+  /// How much of the end of the log is searched for the current step, in bytes.
+  private static let tailSize: UInt64 = 4096
+
+  private let log: URL
+  private let terminal: Terminal
+  private let start: ContinuousClock.Instant
+  private var step = "Planning the build"
+  private var shown = (step: "", seconds: 0)
+
+  package init(log: URL, on terminal: Terminal, start: ContinuousClock.Instant = .now) {
+    self.log = log
+    self.terminal = terminal
+    self.start = start
+  }
+
+  /// Runs a child that writes to the log, and reports its progress until it ends.
+  package mutating func follow(_ child: Child, while mayGoOn: (pid_t) -> Bool = { _ in true }) throws -> Child.Ending {
+    defer { terminal.endProgress() }
+    return try child.run(while: { process in
+      update()
+      return mayGoOn(process)
+    })
+  }
+
+  /// Shows the current step and the elapsed time, if it is time to.
+  mutating func update(at now: ContinuousClock.Instant = .now) {
+    let seconds = Int((now - start).components.seconds)
+    guard seconds - shown.seconds >= (terminal.showsProgress ? 1 : Self.lineInterval) else { return }
+    step = lastStep() ?? step
+    guard terminal.showsProgress || step != shown.step else { return }
+    shown = (step, seconds)
+    let line = "  \(seconds) s  \(step)"
+    if terminal.showsProgress { terminal.progress(line) } else { terminal.note(line) }
+  }
+
+  /// The last line of the log that names a step, such as `[12/40] Compiling Simulator World.swift`.
+  private func lastStep() -> String? {
+    guard let file = try? FileHandle(forReadingFrom: log) else { return nil }
+    defer { try? file.close() }
+    let size = (try? file.seekToEnd()) ?? 0
+    try? file.seek(toOffset: size - min(size, Self.tailSize))
+    let tail = String(decoding: (try? file.readToEnd()) ?? Data(), as: UTF8.self)
+    for line in tail.split(whereSeparator: \.isNewline).reversed() {
+      if line.hasPrefix("["), line.dropFirst().first?.isNumber == true { return String(line).inOneLine }
+      if line.hasPrefix("Another instance of SwiftPM") { return "Waiting for another `swift` command to finish" }
+    }
+    return nil
+  }
+}

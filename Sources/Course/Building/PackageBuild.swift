@@ -1,0 +1,78 @@
+import Console
+import Foundation
+
+/// A package, the environment that its manifest reads, and the folder in which SwiftPM builds it.
+package struct PackageBuild: Sendable {
+  let package: URL
+  package let folder: BuildFolder
+  let environment: [String: String]
+  var toolchain: Toolchain
+
+  package init(of package: URL, in folder: BuildFolder, environment: [String: String]) throws {
+    self.package = package
+    self.folder = folder
+    self.environment = environment
+    toolchain = try Toolchain.find()
+  }
+
+  /// The environment of this process without the course's own variables, except those that apply to every build.
+  package static var inheritedEnvironment: [String: String] {
+    let kept = ["RAFTLABS_TIME_LIMIT", "RAFTLABS_STRICT"]
+    return ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("RAFTLABS_") || kept.contains($0.key) }
+  }
+
+  /// The options that `swift build` and `swift test` share.
+  var options: [String] { ["--package-path", package.path] + folder.options }
+
+  /// Runs `swift build`, and returns the compiler's output if it fails.
+  ///
+  /// - Throws: a `Problem`, if the build fails because of the machine and not because of the code.
+  package func run(
+    _ arguments: [String], on terminal: Terminal, while mayGoOn: (pid_t) -> Bool = { _ in true }
+  ) throws -> CompilerOutput? {
+    _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
+    let child = Child(
+      program: toolchain.swift, arguments: ["build"] + arguments + options, environment: environment,
+      output: .file(folder.log))
+    var progress = BuildProgress(log: folder.log, on: terminal)
+    guard try progress.follow(child, while: mayGoOn) != .exited(0) else {
+      try folder.recordProducts(of: toolchain.identity, at: findProducts)
+      return nil
+    }
+    let output = CompilerOutput((try? String(contentsOf: folder.log, encoding: .utf8)) ?? "", of: package.path)
+    // A student's code can contain these words, too.
+    guard !output.saysDiskIsFull || Platform.freeMebibytes(at: folder.root) > 64 else {
+      throw Problem.environment("the disk is full: there is no space for the build")
+    }
+    guard !output.saysTestingIsMissing else {
+      throw Problem.environment(
+        "this toolchain has no Swift Testing, which the tests need. On a Mac, the Command Line Tools are not enough:"
+          + " install Xcode 26.4 or later and select it with `xcode-select`, or install Swift with swiftly"
+          + " (https://www.swift.org/install)")
+    }
+    return output
+  }
+
+  private func findProducts() throws -> URL {
+    guard let path = try Child.output(of: toolchain.swift, ["build", "--show-bin-path"] + options) else {
+      throw Problem.environment("`swift build --show-bin-path` failed, so the built programs cannot be found")
+    }
+    return URL(filePath: path.trimmed)
+  }
+
+  /// Builds an executable with the Swift runtime linked in. If that fails, it links the runtime dynamically.
+  package func runLinkingStatically(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
+    // Switching between the two recompiles everything, so a toolchain that has failed once is not tried again.
+    let failure = folder.stateFile("static-link-failure.txt")
+    let identity = Data(toolchain.identity.utf8)
+    guard toolchain.hasStaticRuntime, FileManager.default.contents(atPath: failure.path) != identity else {
+      return try run(arguments, on: terminal)
+    }
+    guard let output = try run(arguments + ["--static-swift-stdlib"], on: terminal) else { return nil }
+    guard output.files.isEmpty else { return output }
+    terminal.note("The static Swift runtime could not be linked. Linking it dynamically instead …")
+    if let output = try run(arguments, on: terminal) { return output }
+    try identity.write(to: failure)
+    return nil
+  }
+}

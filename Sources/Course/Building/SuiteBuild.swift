@@ -1,0 +1,179 @@
+import Console
+import Foundation
+
+/// The programs of a grading.
+package enum GradingProgram: String, Sendable {
+  /// The tests, which give the verdicts. They are built from the course alone.
+  case judge
+  /// The servers of a submission, which receive events and return effects.
+  case submission
+  /// The tests and the submission together, for tests that call the submission's functions.
+  case together
+}
+
+/// A build of the package in which one lesson's suite runs.
+package struct SuiteBuild: Sendable {
+  package let lesson: Lesson
+  package let source: CodeSource
+  /// The lessons that are built from `Labs/`, lowest first.
+  package let own: [Lesson]
+  /// The package that is built: the checkout itself, or a copy.
+  package let package: URL
+  package let folder: BuildFolder
+  /// The folder for what the suite writes.
+  package let scratch: URL
+  package let toolchain: Toolchain
+  /// Which program of a grading is built, if it is one.
+  package let program: GradingProgram?
+  /// The lessons whose suites are linked into the test program.
+  package var suites: [Lesson]
+
+  /// A build of the checkout itself. It shares `.build` with `swift run` and `swift test`, so each module is compiled
+  /// once.
+  package init(of checkout: Checkout, lesson: Lesson, source: CodeSource, release: Bool = false) throws {
+    let folder = BuildFolder(
+      checkout.url(".build"), configuration: release ? .release : .debug, system: try .selected())
+    try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
+  }
+
+  /// A build of a copy of the package, or of a program of a grading in it. The grader and the zoo read object files and
+  /// the build plan, so they use the native build system.
+  package init(
+    ofCopy package: URL, lesson: Lesson, source: CodeSource = .reference, scratch: URL,
+    program: GradingProgram? = nil
+  ) throws {
+    // One judge runs the tests for all submissions, so it is worth its longer build.
+    let folder = BuildFolder(scratch, configuration: program == .judge ? .release : .debug, system: .native)
+    try self.init(Checkout(root: package), lesson, source, folder, scratch: scratch, program: program)
+  }
+
+  private init(
+    _ checkout: Checkout, _ lesson: Lesson, _ source: CodeSource, _ folder: BuildFolder, scratch: URL,
+    program: GradingProgram?
+  ) throws {
+    self.lesson = lesson
+    self.source = source
+    self.folder = folder
+    self.scratch = scratch
+    self.program = program
+    package = checkout.root
+    own = checkout.ownLessons(for: lesson, source)
+    suites = [lesson]
+    toolchain = try Toolchain.find()
+  }
+
+  /// Whether these are a student's servers, and the solution is here, too.
+  var canBeCompared: Bool { source.isOwn && Checkout(root: package).exists(lesson.sourceFolder) }
+
+  /// The environment of the build and its tests: which lessons come from `Labs/`, and which suites are built.
+  var environment: [String: String] {
+    var environment = PackageBuild.inheritedEnvironment
+    environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
+    environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
+    let form = Checkout(root: package).form(of: lesson, from: source)
+    environment["RAFTLABS_OPEN"] = form == .open ? "\(lesson.number)" : ""
+    environment["RAFTLABS_GRADING"] = program?.rawValue
+    // The manifest's flags do not reach the test entry point that SwiftPM generates, which would index Foundation.
+    environment["ADDITIONAL_SWIFT_DRIVER_FLAGS", default: ""] += " -index-ignore-system-modules"
+    return environment
+  }
+
+  /// The options that the build and its tests share.
+  package var options: [String] { ["--package-path", package.path] + folder.options }
+}
+
+// MARK: Building
+
+extension SuiteBuild {
+  /// How much is built.
+  package enum Extent {
+    /// The lesson and its dependencies are compiled, and nothing is linked.
+    case lesson
+    case all
+  }
+
+  /// Builds from the current sources, and returns the compiler's output if that fails.
+  package func build(
+    _ extent: Extent = .all, _ more: [String] = [], _ variables: [String: String] = [:], on terminal: Terminal,
+    while mayGoOn: (pid_t) -> Bool = { _ in true }
+  ) throws -> CompilerOutput? {
+    let build = try PackageBuild(of: package, in: folder, environment: environment.merging(variables) { $1 })
+    let proof = proof
+    return try FolderLock.hold(folder.root, on: terminal) {
+      for _ in 1...2 {
+        let sources = try proof.sources()
+        proof.discardAll(but: sources)
+        let output = try build.run(arguments(extent) + more, on: terminal, while: mayGoOn)
+        guard try proof.confirm(sources) else { continue }
+        if output == nil, extent == .all { try finish(on: terminal) }
+        return output
+      }
+      throw Problem.failed(
+        "files of lesson \(lesson.number) changed during the build; run the command again when you have saved them")
+    }
+  }
+
+  private func arguments(_ extent: Extent) -> [String] {
+    let all = program == .submission ? ["--product", lesson.submissionTarget] : ["--build-tests"]
+    // No editor or debugger reads the grader's programs.
+    let bare = program == .submission ? ["--disable-index-store"] : []
+    let stripped = program == .submission || program == .judge ? ["-debug-info-format", "none"] : []
+    return (extent == .lesson ? ["--target", lesson.name] : all) + bare + stripped
+  }
+
+  /// The proof for the code under test, which is what people edit between two builds.
+  private var proof: BuildProof {
+    let modules = lesson.stack.map {
+      BuildProof.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
+    }
+    return BuildProof(package: Checkout(root: package), folder: folder, modules: modules)
+  }
+
+  private func finish(on terminal: Terminal) throws {
+    if folder.objectFiles(of: lesson.name).isEmpty {
+      terminal.note(
+        "Warning: the layout of \(folder.root.path) is unknown, so `lab` cannot verify that your latest edit was"
+          + " compiled. If a result looks out of date, save the file again.")
+    }
+    guard isShared, let testProgram else { return }
+    // `swift test` links the solutions to the same path. A link of its own keeps this program from being replaced.
+    _ = try Checkout(root: testProgram.deletingLastPathComponent()).makeFolder(".")
+    try? FileManager.default.removeItem(at: testProgram)
+    let binary = folder.testBinary(of: lesson.testTarget)
+    if link(binary.path, testProgram.path) != 0 { try FileManager.default.copyItem(at: binary, to: testProgram) }
+  }
+
+  /// Whether other commands build in the same folder.
+  private var isShared: Bool { folder.root != scratch }
+}
+
+// MARK: Products
+
+extension SuiteBuild {
+  /// The object files of the lessons that are built from `Labs/`.
+  package var objectFiles: [URL] { own.flatMap { folder.objectFiles(of: $0.name) } }
+
+  /// The program that holds the servers of a submission.
+  package var submissionProgram: URL { folder.program(lesson.submissionTarget) }
+
+  /// The executable of the tests; nil where `swift test` has to run them.
+  package var testProgram: URL? {
+    guard folder.hasStandaloneTests else { return nil }
+    let binary = folder.testBinary(of: lesson.testTarget)
+    return isShared ? scratch.appending(path: "\(folder.configuration)/\(binary.lastPathComponent)") : binary
+  }
+
+  /// A process that runs tests on the terminal. It bypasses `swift test`, which would give them pipes.
+  func interactiveTests(_ arguments: [String], environment: [String: String]) throws -> Child {
+    let binary = testProgram ?? folder.testBinary(of: lesson.testTarget)
+    let arguments = ["--testing-library", "swift-testing"] + arguments
+    #if os(macOS)
+      let helper = try toolchain.testingHelper()
+      return Child(
+        program: helper.program, arguments: ["--test-bundle-path", binary.path] + arguments,
+        environment: environment.merging(helper.environment) { $1 }, output: .conversation)
+    #else
+      return Child(program: binary, arguments: arguments, environment: environment, output: .conversation)
+    #endif
+  }
+}

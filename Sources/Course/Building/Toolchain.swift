@@ -1,0 +1,80 @@
+import Console
+import Foundation
+
+/// The Swift toolchain that commands build and test with: the first on the PATH.
+package struct Toolchain: Sendable {
+  /// The version that the course is tested with. Containers, workflows and the Gradescope setup install it.
+  package static let pinnedVersion = "6.3.1"
+  /// The oldest supported version.
+  package static let minimumVersion = "6.3"
+
+  package let swift: URL
+
+  package static func find() throws -> Toolchain {
+    guard let swift = onPath("swift") else {
+      throw Problem.environment(
+        "there is no `swift` on the PATH; install Swift \(minimumVersion) or later from swift.org")
+    }
+    return Toolchain(swift: swift)
+  }
+
+  /// The first program of this name on the PATH.
+  package static func onPath(_ name: String) -> URL? {
+    let folders = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
+    return folders.lazy
+      .map { URL(fileURLWithPath: String($0), isDirectory: true).appending(path: name) }
+      .first { FileManager.default.isExecutableFile(atPath: $0.path) }
+  }
+
+  /// A program that comes with the compiler.
+  package func program(_ name: String) throws -> URL {
+    let places = [swift, swift.resolvingSymlinksInPath()].map { $0.deletingLastPathComponent().appending(path: name) }
+    let found = places.first { FileManager.default.isExecutableFile(atPath: $0.path) }
+    guard let program = found ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
+      throw Problem.environment("there is no `\(name)` beside \(swift.path); install the toolchain from swift.org")
+    }
+    return program
+  }
+
+  /// Whether a program can contain Swift's runtime, as the toolchains of swift.org allow on Linux.
+  var hasStaticRuntime: Bool {
+    let root = swift.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
+    return FileManager.default.fileExists(atPath: root.appending(path: "lib/swift_static/linux").path)
+  }
+
+  /// A text that changes when another toolchain is installed or selected.
+  var identity: String {
+    let path = swift.resolvingSymlinksInPath().path
+    let date = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate] as? Date
+    return "\(path) \(date?.timeIntervalSince1970 ?? 0)"
+  }
+}
+
+// MARK: Xcode
+
+extension Toolchain {
+  /// The program that loads a test bundle on macOS, and the search paths that `swift test` would give it.
+  func testingHelper() throws -> (program: URL, environment: [String: String]) {
+    let compiler = swift.path == "/usr/bin/swift" ? Self.xcrun("--find", "swift") ?? swift : swift
+    let root = compiler.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
+    let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
+    guard FileManager.default.isExecutableFile(atPath: helper.path) else {
+      throw Problem.environment("there is no \(helper.path), so the tests cannot be run on the terminal")
+    }
+    let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")
+    let frameworks = ["Developer/Library/Frameworks", "Developer/Library/PrivateFrameworks"]
+      .compactMap { platform?.appending(path: $0) }
+    let libraries = [root.appending(path: "lib/swift/macosx/testing"), platform?.appending(path: "Developer/usr/lib")]
+    let environment = [
+      "DYLD_FRAMEWORK_PATH": frameworks.map(\.path).joined(separator: ":"),
+      "DYLD_LIBRARY_PATH": libraries.compactMap { $0?.path }.joined(separator: ":"),
+    ]
+    return (helper, environment)
+  }
+
+  /// The path that `xcrun` prints; nil if it fails or is not installed.
+  private static func xcrun(_ arguments: String...) -> URL? {
+    guard let xcrun = onPath("xcrun"), let path = try? Child.output(of: xcrun, arguments) else { return nil }
+    return URL(filePath: path.trimmed)
+  }
+}

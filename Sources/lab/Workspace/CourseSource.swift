@@ -1,0 +1,124 @@
+import Console
+import Course
+import Foundation
+
+/// Where `lab init` gets the course from.
+struct CourseSource {
+  private enum Kind {
+    case repository, folder, zip, tar
+  }
+
+  /// Top-level entries that belong to the person who worked in a folder, and not to the course.
+  private static let personalFiles: Set = [".git", ".build", ".swiftpm", ".progress.json", ".replaced", ".hunt"]
+
+  /// The source as the user typed it.
+  private let name: String
+  /// A git URL, or an absolute path.
+  private let location: String
+  private let kind: Kind
+
+  init(_ name: String) throws {
+    self.name = name
+    let local = Checkout(root: URL(filePath: name).resolvingSymlinksInPath())
+    guard FileManager.default.fileExists(atPath: local.root.path) else {
+      // Git takes `scheme://host/path` and `host:path`.
+      guard name.prefix(while: { $0 != "/" }).contains(":") else {
+        throw Problem.usage("there is no file or folder \"\(name)\", and it is not a git URL")
+      }
+      (location, kind) = (name, .repository)
+      return
+    }
+    location = local.root.path
+    kind = try local.isFolder("") ? (Self.hasCommits(local) ? .repository : .folder) : Self.kind(ofArchive: name)
+  }
+
+  /// Whether a folder is the top of a git repository with at least one commit.
+  private static func hasCommits(_ folder: Checkout) throws -> Bool {
+    guard folder.exists(".git") || folder.exists("HEAD") && folder.isFolder("objects") else { return false }
+    guard let git = Git(of: folder) else { return false }
+    return try git.text(answering: ["rev-list", "--all", "--max-count=1"])?.isEmpty != true
+  }
+
+  private static func kind(ofArchive name: String) throws -> Kind {
+    if name.lowercased().hasSuffix(".zip") { return .zip }
+    if [".tar", ".tar.gz", ".tgz"].contains(where: name.lowercased().hasSuffix) { return .tar }
+    throw Problem.usage("\(name) is not a folder or an archive (.zip, .tar, .tar.gz or .tgz)")
+  }
+}
+
+// MARK: Fetching
+
+extension CourseSource {
+  /// Puts the course below an empty folder, and returns it.
+  func fetch(into staging: URL, on terminal: Terminal) throws -> Checkout {
+    let folder = try Checkout(root: staging).makeFolder("course")
+    let log = staging.appending(path: "log.txt")
+    switch kind {
+    case .repository: try clone(to: folder, log: log, on: terminal)
+    case .folder: try copy(to: folder)
+    case .zip: try run("unzip", ["-q", location, "-d", folder.path], log: log)
+    case .tar: try run("tar", ["-xf", location, "--no-same-owner", "-C", folder.path], log: log)
+    }
+    guard kind != .repository else { return try requireCourse(Checkout(root: folder)) }
+    let course = try requireCourse(unwrapped(folder))
+    for name in Self.personalFiles { try? FileManager.default.removeItem(at: course.url(name)) }
+    try commit(course, on: terminal)
+    return course
+  }
+
+  private func clone(to folder: URL, log: URL, on terminal: Terminal) throws {
+    terminal.note("Cloning \(name) …")
+    // On a terminal, git can ask for a password.
+    try run("git", ["clone", "--quiet", "--", location, folder.path], log: terminal.showsProgress ? nil : log)
+    guard location.hasPrefix("/"), let git = Git(of: Checkout(root: URL(filePath: location))),
+      try git.text(answering: ["--no-optional-locks", "status", "--porcelain"])?.isEmpty == false
+    else { return }
+    terminal.note("\(name) has uncommitted changes. The workspace holds its last commit, without them.")
+  }
+
+  private func copy(to folder: URL) throws {
+    let source = try requireCourse(unwrapped(URL(filePath: location)))
+    for name in try FileManager.default.contentsOfDirectory(atPath: source.root.path)
+    where !Self.personalFiles.contains(name) {
+      try FileManager.default.copyItem(at: source.url(name), to: folder.appending(path: name))
+    }
+  }
+
+  /// The folder itself, or the single folder in which an archive wraps its files.
+  private func unwrapped(_ folder: URL) throws -> Checkout {
+    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+      .filter { !$0.hasPrefix(".") && $0 != "__MACOSX" }
+    return Checkout(root: names.count == 1 ? folder.appending(path: names[0]) : folder)
+  }
+
+  private func requireCourse(_ checkout: Checkout) throws -> Checkout {
+    guard checkout.isCourse, checkout.isFolder("Labs") else {
+      throw Problem.usage("\(name) is not a RaftLabs course: expected its Package.swift and Labs/ at the top level")
+    }
+    return checkout
+  }
+
+  /// Records the original files. In a handout, git is the only place from which `lab reset` can restore them.
+  private func commit(_ course: Checkout, on terminal: Terminal) throws {
+    let settings = ["user.name=lab init", "user.email=lab@localhost", "commit.gpgsign=false"].flatMap { ["-c", $0] }
+    let commands = [["init"], ["add", "--all"], settings + ["commit", "--no-verify", "--message", "Add the course"]]
+    if let git = Git(of: course), try commands.allSatisfy({ try git.text(answering: $0) != nil }) { return }
+    terminal.note("Warning: git is missing or failed, so `lab reset` may be unable to restore the original files.")
+  }
+
+  /// Runs a system program. Without a log it uses the terminal.
+  private func run(_ name: String, _ arguments: [String], log: URL?) throws {
+    guard let program = Toolchain.onPath(name) else {
+      throw Problem.environment("reading \(self.name) needs `\(name)`, which is not on the PATH; install it")
+    }
+    var environment = ProcessInfo.processInfo.environment
+    if log != nil { environment["GIT_TERMINAL_PROMPT"] = "0" }
+    let child = Child(
+      program: program, arguments: arguments, environment: environment, output: log.map { .file($0) } ?? .terminal)
+    guard try child.run() != .exited(0) else { return }
+    let output = log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }.map {
+      ":\n\($0.trimmed.excerpt(of: 1000))"
+    }
+    throw Problem.environment("\(name) cannot read \(self.name)\(output ?? "")")
+  }
+}

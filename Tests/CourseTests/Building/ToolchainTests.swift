@@ -1,0 +1,77 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+
+@Suite("Other toolchains")
+struct ToolchainTests {
+  /// Runs the body with a build whose `swift` is this script. The script's calls are logged in `calls`.
+  private func withSwift(_ script: String, _ body: (PackageBuild, Checkout) throws -> Void) throws {
+    try withCheckout(of: ["lib/swift_static/linux/libswiftCore.a"]) { checkout in
+      // A file that this process has just written may still be open in a child, and then cannot be executed.
+      try checkout.write(
+        "#!/bin/sh\n[ \"$2\" != --show-bin-path ] || exec pwd\necho \"$*\" >>'\(checkout.url("calls").path)'\n\(script)\n",
+        to: "bin/script")
+      let install = try #require(Toolchain.onPath("install"))
+      try #require(try Child.output(of: install, ["bin/script", "bin/swift"].map { checkout.url($0).path }) != nil)
+      var build = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: [:])
+      build.toolchain = Toolchain(swift: checkout.url("bin/swift"))
+      try body(build, checkout)
+    }
+  }
+
+  private func staticLinks(in checkout: Checkout) throws -> [Bool] {
+    try checkout.text(of: "calls").lines.map { $0.contains("--static-swift-stdlib") }
+  }
+
+  @Test("a static link that fails falls back to a dynamic one, and is not tried again")
+  func fallsBack() throws {
+    try withSwift("case \"$*\" in *--static*) echo 'error: link command failed'; exit 1;; esac") { build, checkout in
+      let printed = Printed()
+      let outputs = try (1...2).map { _ in try build.runLinkingStatically([], on: printed.terminal) }
+      #expect(outputs.allSatisfy { $0 == nil })
+      #expect(try staticLinks(in: checkout) == [true, false, false])
+      #expect(printed.notes.contains("Linking it dynamically"))
+    }
+  }
+
+  @Test("a compile error is not taken for a failed static link")
+  func compileError() throws {
+    try withSwift("echo 'Labs/A.swift:1:1: error: expected expression'; exit 1") { build, checkout in
+      let output = try build.runLinkingStatically([], on: .silent)
+      #expect(output?.files == ["Labs/A.swift"])
+      #expect(try staticLinks(in: checkout) == [true])
+    }
+  }
+
+  @Test(
+    "a toolchain without Swift Testing gets installation advice",
+    arguments: ["no such module 'Testing'", "plugin for module 'TestingMacros' not found"])
+  func missingTesting(message: String) throws {
+    try withSwift("echo \"Tests/LabSuite/Lab.swift:6:8: error: \(message)\"; exit 1") { build, _ in
+      let problem = try #require(throws: Problem.self) { try build.run([], on: .silent) }
+      #expect(problem.kind == .environment && problem.message.contains("install Xcode"))
+    }
+  }
+
+  @Test("the build system is always named, and an unknown one is refused")
+  func buildSystem() throws {
+    try withSwift("") { build, checkout in
+      let output = try build.run([], on: .silent)
+      #expect(output == nil)
+      #expect(try checkout.text(of: "calls").contains("--build-system native"))
+    }
+    #expect(try BuildFolder.System.selected(in: [:]) == .native)
+    #expect(try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "swiftbuild"]) == .swiftbuild)
+    #expect(throws: Problem.self) { try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "xcode"]) }
+  }
+
+  @Test(
+    "containers use the pinned version", arguments: [".devcontainer/devcontainer.json", ".github/workflows/ci.yml"])
+  func pinned(file: String) throws {
+    let versions = try Checkout.own.text(of: file).matches(of: /swift:([\d.]+)/).map { String($0.1) }
+    #expect(Set(versions) == [Toolchain.pinnedVersion])
+  }
+}

@@ -1,0 +1,91 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Creating a workspace", .enabled(if: Toolchain.onPath("git") != nil, "git is not installed"))
+struct InitTests {
+  private static let lab = "Labs/1-LeaderElection/Election.swift"
+
+  /// Runs the body in a folder that holds a small handout, `my course`, in which a person has worked.
+  private func withCourse(_ body: (Checkout) throws -> Void) throws {
+    try withCheckout(of: ["my course/.build/a.o", "my course/.progress.json"]) { folder in
+      try folder.write("Package(name: \"RaftLabs\")", to: "my course/Package.swift")
+      try folder.write(".build/\n.progress.json\n", to: "my course/.gitignore")
+      try folder.write("original", to: "my course/\(Self.lab)")
+      try body(folder)
+    }
+  }
+
+  private func shell(_ script: String, in folder: Checkout) throws {
+    let output = try Child.output(of: URL(filePath: "/bin/sh"), ["-ec", "cd \"$0\"; \(script)", folder.root.path])
+    try #require(output != nil, "\(script)")
+  }
+
+  private static let commit = "cd 'my course'; git init; git add -A; git -c user.name=a -c user.email=a@b commit -m a"
+
+  @discardableResult
+  private func initialize(from source: String, in folder: Checkout) throws -> Printed {
+    let printed = Printed()
+    let source = source.replacing("$", with: folder.root.path)
+    try InitCommand(parsing: [folder.url("new/raft").path, "--from", source]).run(on: printed.terminal)
+    return printed
+  }
+
+  @Test(
+    "each kind of source gives a repository with the course, and without build products or progress",
+    arguments: [
+      ("true", "$/my course"), ("cd 'my course'; git init", "$/my course/"), (commit, "$/my course"),
+      (commit, "file://$/my course"), ("tar -czf c.tar.gz 'my course'", "$/c.tar.gz"),
+      ("tar -cf c.tar -C 'my course' .", "$/c.tar"), ("\(commit); git clone --bare . ../c.git", "$/c.git"),
+    ])
+  func creates(preparation: String, source: String) throws {
+    try withCourse { folder in
+      try shell(preparation, in: folder)
+      #expect(try initialize(from: source, in: folder).results.contains("lab test 1"))
+      let workspace = Checkout(root: folder.url("new/raft"))
+      #expect(try workspace.text(of: Self.lab) == "original")
+      #expect(try Git(of: workspace)?.text(answering: ["show", "HEAD:\(Self.lab)"]) == "original")
+      #expect(!workspace.exists(".build") && !workspace.exists(".progress.json"))
+      #expect(folder.exists("my course/.progress.json"))
+    }
+  }
+
+  @Test("uncommitted changes of a repository are left out, with a note")
+  func uncommitted() throws {
+    try withCourse { folder in
+      try shell("\(Self.commit); echo changed >\(Self.lab)", in: folder)
+      #expect(try initialize(from: "$/my course", in: folder).notes.contains("uncommitted changes"))
+      #expect(try folder.text(of: "new/raft/\(Self.lab)") == "original")
+    }
+  }
+
+  @Test(
+    "a source that cannot be used is named with the cause, and nothing is created",
+    arguments: [
+      ("true", "$/missing", "there is no file or folder"), ("true", "file://$/missing", "git cannot read"),
+      ("echo a >c.tar.gz", "$/c.tar.gz", "tar cannot read"), ("echo a >c.rar", "$/c.rar", "is not a folder or an"),
+      ("rm 'my course/Package.swift'", "$/my course", "is not a RaftLabs course"),
+    ])
+  func refusesSource(preparation: String, source: String, cause: String) throws {
+    try withCourse { folder in
+      try shell(preparation, in: folder)
+      let problem = try #require(throws: Problem.self) { try initialize(from: source, in: folder) }
+      #expect(problem.message.contains(cause))
+      #expect(!folder.exists("new"))
+    }
+  }
+
+  @Test("a folder that is not empty is left alone")
+  func refusesFolder() throws {
+    try withCourse { folder in
+      try folder.write("mine", to: "new/raft/.notes")
+      let problem = try #require(throws: Problem.self) { try initialize(from: "$/my course", in: folder) }
+      #expect(problem.message.contains("already exists"))
+      #expect(folder.files(below: "new") == ["new/raft/.notes"])
+    }
+  }
+}
