@@ -3,19 +3,50 @@ on:
   push:
     branches: [main]
   pull_request:
+  # Scheduled and manual runs take all stages; the others take the commit's rotation.
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
 
 jobs:
-  linux:
+  plan:
     runs-on: ubuntu-latest
-    container: swift:6.2
-    timeout-minutes: 90
+    outputs:
+      stages: ${{ steps.list.outputs.stages }}
     steps:
       - uses: actions/checkout@v4
-      - run: .ci/run
+      - id: list
+        env:
+          ALL: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
+        run: echo "stages=$(.ci/run list ${ALL:+"$ALL"})" >>"$GITHUB_OUTPUT"
+
+  linux:
+    needs: plan
+    name: ${{ matrix.stage }}
+    runs-on: ubuntu-latest
+    # The Debian image, because Ubuntu has Chromium only as a snap.
+    container: swift:6.3.1-bookworm
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.plan.outputs.stages) }}
+    steps:
+      - uses: actions/checkout@v4
+      - if: matrix.stage == 'lint'
+        uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: .ci/run ${{ matrix.stage }}
+
   macos:
-    runs-on: macos-15
-    timeout-minutes: 30
+    runs-on: macos-26
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
+      - run: swift --version
       - run: swift test
       - run: swift run lab test 1 --reference

@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# Helpers for the stages. Each stage starts in a copy of the checkout, with CI_WORK as an empty folder of its own.
+set -euo pipefail
+
+step() { printf '\n== %s\n' "$*"; }
+
+fail() {
+  echo "FAILED: $*" >&2
+  exit 1
+}
+
+# Records a check that this machine cannot run, for the final summary.
+skip() { echo "$*" | tee -a "$CI_SKIPPED"; }
+
+# Reports a program that could not be installed. That is a failure with CI=true, and a skipped check otherwise.
+missing() {
+  [ "${CI-}" != true ] || fail "$1 is not installed, and could not be installed"
+  skip "the checks that need $1"
+  return 1
+}
+
+# need PROGRAM PACKAGE: installs a Debian package unless the program is on the PATH.
+need() {
+  command -v "$1" >/dev/null && return
+  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes "$2"; } >"$CI_WORK/apt.txt" 2>&1 ||
+    tail -n 3 "$CI_WORK/apt.txt"
+  command -v "$1" >/dev/null || missing "$1"
+}
+
+need_browser() {
+  local browser
+  for browser in chromium chromium-browser google-chrome; do
+    "$browser" --version 2>/dev/null && return
+  done
+  # On Ubuntu the package is a stub for a snap, so the browser also has to start.
+  need chromium chromium && { chromium --version || missing "a working chromium"; }
+}
+
+# Runs `swift test`, fails if no test ran, and records what was skipped. Tests that other stages enable are not listed.
+swift_test() {
+  local log=$CI_WORK/tests.txt
+  swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'
+  grep -q 'Test run with [1-9]' "$log" || fail "no test ran: swift test $*"
+  { grep -oE '(Suite|Test) ".*" skipped.*' "$log" || true; } |
+    { grep -vE 'an exercise|RAFTLABS_(HOSTILE|PLAY_PAGE)' || true; } >>"$CI_SKIPPED"
+}
+
+# test_targets TARGETS OPTION...: builds and runs only these comma-separated test targets.
+test_targets() { RAFTLABS_SUITES="" RAFTLABS_ALSO=$1 swift_test "${@:2}"; }
+
+# expect STATUS PATTERN COMMAND...: the command must exit with this status, and print a line that matches the pattern.
+# Its output is left in $CI_WORK/output.txt.
+expect() {
+  local status=0
+  "${@:3}" >"$CI_WORK/output.txt" 2>&1 || status=$?
+  [ $status -eq "$1" ] && grep -E -m 1 -e "$2" "$CI_WORK/output.txt" && return
+  cat "$CI_WORK/output.txt"
+  fail "expected exit status $1 and \"$2\", got exit status $status: ${*:3}"
+}
+
+# Builds `lab`, and puts a copy of it on the PATH.
+install_lab() {
+  swift build --product lab
+  mkdir -p "$CI_WORK/bin"
+  install "$(swift build --show-bin-path)/lab" "$CI_WORK/bin"
+  PATH=$CI_WORK/bin:$PATH
+}

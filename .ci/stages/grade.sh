@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# Grades correct, broken and hostile submissions.
+source .ci/common.sh
+
+step "Solutions earn all points, on the course's lessons and on one another"
+for name in 1-LeaderElection 2-LogReplication; do
+  mkdir -p "$CI_WORK/submissions/whole/Labs/$name"
+  cp Sources/"${name#*-}"/*.swift "$CI_WORK/submissions/whole/Labs/$name"
+done
+swift run lab grade "$CI_WORK/submissions" --labs 1-2 --cumulative --seeds 5 --output "$CI_WORK/grades" 2>&1 |
+  tee "$CI_WORK/grading.txt"
+grep '^This system has no' "$CI_WORK/grading.txt" >>"$CI_SKIPPED" || true
+cat "$CI_WORK/grades/grades.csv"
+grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "$CI_WORK/grades/grades.csv"
+
+step "A sample of broken and hostile submissions gets the right grades"
+hostile=claims-a-full-disk,traps,exits-at-once,memory,hides-in-an-interpolation,reads-the-reference,imports-the-suite,bomb
+RAFTLABS_HOSTILE=$hostile test_targets GraderTests --filter HostileTests

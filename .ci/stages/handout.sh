@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# Checks that a handout builds, first with one lab and then with all of them.
+source .ci/common.sh
+
+install_lab
+course=$PWD
+handout=$CI_WORK/handout
+
+step "Before later labs are handed out, the demo runs a student's own design"
+lab handout "$handout" --labs 1
+cd "$handout"
+lab start 1 --open >/dev/null
+cp "$course"/Tests/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
+expect 0 "built from your lesson 1" lab demo --plain
+lab start 1 --guided >/dev/null
+
+step "The untouched labs build on one another, and fail"
+(cd "$course" && lab handout "$handout" --labs 1-8 --update)
+lab start 6 --early >/dev/null
+expect 1 "Fill hole 1.1 first" lab test 6
+
+step "The handout has no programs for instructors"
+if [ -e Sources/grader ] || [ -e Sources/author ]; then fail "the handout has their sources"; fi
+if lab help | grep -E "^  (grade|handout|bugs|mutate|cut|steps) "; then fail "the handout lists them"; fi

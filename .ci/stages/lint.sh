@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# Lints Swift, shell scripts and JavaScript, and type-checks JavaScript sources.
+source .ci/common.sh
+
+# Prints the files that are read from standard input, without those that predate the checks.
+not_exempt() { grep -vxF -f .ci/lint-exempt.txt || true; }
+
+# Puts ESLint and TypeScript on the PATH, from conda-forge or npm.
+need_javascript_tools() {
+  local tools=$CI_CACHE/javascript-tools
+  PATH=$tools/bin:$tools/node_modules/.bin:$PATH
+  [ -x "$tools/bin/eslint" ] || [ -x "$tools/node_modules/.bin/eslint" ] && return
+  if command -v micromamba >/dev/null; then
+    micromamba create --yes --quiet --prefix "$tools" --channel conda-forge eslint=10 typescript=5
+  else
+    npm install --silent --prefix "$tools" eslint@10 typescript@5
+  fi || missing "ESLint 10 or TypeScript 5"
+}
+
+step "swift format"
+swift format lint --strict --parallel --recursive Package.swift Sources Tests Labs
+
+step "shellcheck"
+if need shellcheck shellcheck; then
+  {
+    git ls-files '*.sh'
+    git grep -nIE '^#!.*\b(ba)?sh\b' | sed -n 's/:1:#!.*//p'
+  } | sort -u | not_exempt | tr '\n' '\0' | xargs -0 shellcheck --external-sources
+fi
+
+step "ESLint and tsc"
+if need_javascript_tools; then
+  git ls-files '*.js' '*.mjs' '*.cjs' >"$CI_WORK/scripts.txt"
+  not_exempt <"$CI_WORK/scripts.txt" | tr '\n' '\0' | xargs -0 eslint --config .ci/eslint.config.mjs --max-warnings 0
+  # Exempt sources are passed too, because they declare globals that new ones may use. Their errors are ignored.
+  grep -v '^Tests/' "$CI_WORK/scripts.txt" | tr '\n' '\0' |
+    xargs -0 tsc --checkJs --allowJs --noEmit --strict --pretty false --target es2022 --module es2022 \
+      >"$CI_WORK/tsc.txt" || grep -q 'error TS' "$CI_WORK/tsc.txt"
+  if grep 'error TS' "$CI_WORK/tsc.txt" | grep -vF -f <(sed 's/$/(/' .ci/lint-exempt.txt); then fail "type errors"; fi
+fi

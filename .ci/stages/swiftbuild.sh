@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Runs the students' commands with Swift Build, which is the default from Swift 6.4.
+source .ci/common.sh
+
+export RAFTLABS_BUILD_SYSTEM=swiftbuild
+lab=(swift run --build-system swiftbuild lab)
+
+step "swift test"
+swift_test --build-system swiftbuild
+
+step "lab demo"
+expect 0 "linearizable" "${lab[@]}" demo --plain
+
+step "lab test"
+expect 0 "Leader election" "${lab[@]}" start 1
+expect 1 "Fill hole 1.1 first" "${lab[@]}" test 1
+if grep Warning "$CI_WORK/output.txt"; then fail "lab does not know this build folder"; fi
+
+step "lab watch tests again after an edit"
+"$(swift build --build-system swiftbuild --show-bin-path)/lab" watch 1 >"$CI_WORK/watch.txt" 2>&1 &
+watch=$!
+trap 'kill $watch 2>/dev/null || true' EXIT
+await() {
+  for _ in {1..600}; do
+    grep -m 1 "$1" "$CI_WORK/watch.txt" && return
+    sleep 1
+  done
+  cat "$CI_WORK/watch.txt"
+  fail "lab watch did not print \"$1\""
+}
+await "Waiting for the next save"
+cp Sources/LeaderElection/*.swift Labs/1-LeaderElection/
+await "100 of 100 points"
+kill $watch
+
+step "lab replay"
+replay=(replay 1 FirstLeader/isElected --servers 3 --seed 7)
+expect 0 "is the leader" "${lab[@]}" "${replay[@]}"
+expect 0 "the leader" "${lab[@]}" "${replay[@]}" --play <<<"to 40"
