@@ -8,7 +8,8 @@ not_exempt() { grep -vxF -f .ci/lint-exempt.txt || true; }
 # Puts ESLint and TypeScript on the PATH, from conda-forge or npm.
 need_javascript_tools() {
   local tools=$CI_CACHE/javascript-tools
-  PATH=$tools/bin:$tools/node_modules/.bin:$PATH
+  # The launchers from conda-forge find their files through CONDA_PREFIX.
+  export PATH=$tools/bin:$tools/node_modules/.bin:$PATH CONDA_PREFIX=$tools
   [ -x "$tools/bin/eslint" ] || [ -x "$tools/node_modules/.bin/eslint" ] && return
   if command -v micromamba >/dev/null; then
     micromamba create --yes --quiet --prefix "$tools" --channel conda-forge eslint=10 typescript=5

@@ -92,7 +92,9 @@ extension Handout {
       "author", "book", "bench", "fuzz", "visits",
     ]
     /// Notes about these programs and for them, and the picture in the course's README.
-    private static let notes: Set = ["architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "play.png", "runs"]
+    private static let notes: Set = [
+      "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "play.png", "runs",
+    ]
     /// What builds the course, and the README, in whose places a handout has its own.
     private static let replaced: Set = [".ci", ".github", "README.md"]
 

@@ -94,7 +94,8 @@ final class Batch: Sendable {
       (kept.attempt, kept.visibility) = (place.attempt, options.visibility)
       return note(kept, number, isNew: false)
     }
-    var grade = try examiner.grade(submission, at: place, in: checkout)
+    // Several submissions report their progress with one line each.
+    var grade = try examiner.grade(submission, at: place, in: checkout, on: places.count == 1 ? terminal : .silent)
     grade.visibility = options.visibility
     try reports.write(grade)
     note(grade, number, isNew: true)

@@ -1,3 +1,4 @@
+import Console
 import Course
 
 /// Grades one submission in a checkout for gradings.
@@ -8,12 +9,15 @@ struct Examiner: Sendable {
 
   /// Grades all labs of the plan.
   func grade(
-    _ submission: Submission, at place: SubmissionList.Place, in checkout: GradingCheckout
+    _ submission: Submission, at place: SubmissionList.Place, in checkout: GradingCheckout, on terminal: Terminal
   ) throws -> SubmissionGrade {
     let seedBase = plan.seedBase(for: place.attempt)
+    let labs = try plan.exams.map { exam in
+      terminal.note("Grading \(exam.title) …")
+      return try grade(exam, of: submission, from: seedBase, at: checkout)
+    }
     return SubmissionGrade(
-      submission: place.name, digest: try plan.digest(of: submission),
-      labs: try plan.exams.map { try grade($0, of: submission, from: seedBase, at: checkout) },
+      submission: place.name, digest: try plan.digest(of: submission), labs: labs,
       remarks: place.remarks + submission.remarks, attempt: place.attempt)
   }
 

@@ -108,7 +108,7 @@ struct GradeCommand {
     try Parallel.forEach(checkouts) { [terminal] checkout in
       let terminal = checkout.isFirst ? terminal : .silent
       for exam in plan.exams {
-        terminal.note("Building and testing the solution of lesson \(exam.lesson.number) …")
+        terminal.note("Preparing \(exam.title) with the course's solution …")
         try checkout.prepare(exam, on: terminal)
         guard checkout.isFirst, exam.stack == .reference else { continue }
         let reference = try checkout.playReference(exam.lesson)

@@ -50,6 +50,9 @@ struct Exam: Hashable {
   /// A short name, for a folder.
   var name: String { "\(lesson.number)-\(stack.rawValue)" }
 
+  /// A name for progress messages.
+  var title: String { "lab \(lesson.number)\(stack == .own ? " (cumulative)" : "")" }
+
   var source: CodeSource { stack == .own ? .ownStack : .labs }
 
   /// The lessons of which the submission's files are needed.

@@ -91,7 +91,8 @@ extension Tool {
   ) throws -> ExitCode {
     guard let program = try build(with: lineup, in: context) else { return ExitCode(isGood: false) }
     let settings = usesTerminal ? Self.terminalSettings : nil
-    let variables = ["RAFTLABS_SOURCE_OPTION": source.option, CommandName.labVariable: "1"]
+    let variables = environment(for: lineup)
+      .merging(["RAFTLABS_SOURCE_OPTION": source.option, CommandName.labVariable: "1"]) { $1 }
     let child = Child(
       program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
       environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },

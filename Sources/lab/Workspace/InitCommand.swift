@@ -74,10 +74,11 @@ extension InitCommand {
     SOURCE is the course, or an instructor's handout of it, in one of these forms:
 
       a git URL        is cloned
-      a folder         is cloned if it is a git repository; otherwise it is copied, without build products and progress
+      a folder         is cloned if it is a git repository, and copied otherwise
       an archive       is unpacked: .zip (needs unzip), .tar, .tar.gz or .tgz
 
-    A copy or an archive becomes a new git repository, from which `lab reset` restores the original files.
+    Build products and progress are left out. A copy or an archive becomes a new git repository, from which `lab reset`
+    restores the original files.
 
     Examples:
       lab init raft --from https://example.org/raft-course.git
