@@ -5,14 +5,14 @@ source .ci/common.sh
 export RAFTLABS_BUILD_SYSTEM=swiftbuild
 lab=(swift run --build-system swiftbuild lab)
 
-step "swift test"
-swift_test --build-system swiftbuild
+step "swift test, for one lesson; the stage swiftbuild-tests runs all tests"
+RAFTLABS_SUITES=1 swift_test --build-system swiftbuild
 
 step "lab demo"
 expect 0 "linearizable" "${lab[@]}" demo --plain
 
 step "lab test"
-expect 0 "Leader election" "${lab[@]}" start 1
+expect 0 "holes are open" "${lab[@]}" start 1
 expect 1 "Fill hole 1.1 first" "${lab[@]}" test 1
 if grep Warning "$CI_WORK/output.txt"; then fail "lab does not know this build folder"; fi
 

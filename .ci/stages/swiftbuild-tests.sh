@@ -1,0 +1,5 @@
+#!/usr/bin/env bash
+# Runs all tests with Swift Build, which is the default from Swift 6.4.
+source .ci/common.sh
+
+RAFTLABS_BUILD_SYSTEM=swiftbuild swift_test --build-system swiftbuild
