@@ -16,9 +16,9 @@ unset RAFTLABS_STRICT
 
 step "raft and history work without lab"
 expect 0 '^raft \[--servers' raft --help
-expect 0 '^history FILE' history --help
+expect 0 '^history FILE' env history --help
 printf 'INFO  jepsen.util - 0\t:%s\t:write\t1\n' invoke ok >history.log
-expect 0 'linearizable' history history.log
+expect 0 'linearizable' env history history.log
 
 step "An installed lab creates the same workspace from both sources, and gives a verdict in it"
 lab init from-git --from "$url"
