@@ -2,4 +2,5 @@
 # Runs all tests with Swift Build, which is the default from Swift 6.4.
 source .ci/common.sh
 
+need_browser || true
 RAFTLABS_BUILD_SYSTEM=swiftbuild swift_test --build-system swiftbuild
