@@ -15,6 +15,8 @@ struct Machine: Sendable {
   var unperformed: [Effect] = []
   /// Effects of events that will share a sync.
   var group = GroupCommit()
+  /// The server's status when all its effects had been performed. It is recorded only for `World.groupSchedule`.
+  var durable: Status?
   /// After how many more effects the server crashes, or nil.
   var effectsBeforeCrash: Int?
 

@@ -103,6 +103,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
       performed = count
       goDown(id)
     }
+    if world.groupSchedule != nil { world.recordDurable(servers[id.position]?.status, of: id) }
     let effects = performed == asked.count ? asked : Array(asked.prefix(performed))
     if Server.holdsStateMachine, effects.contains(where: { $0.asksForSnapshot }) { returnSnapshot(to: id) }
     return Step(

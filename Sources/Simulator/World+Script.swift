@@ -65,7 +65,14 @@ extension World {
       machines[id.position].unperformed = []
       machines[id.position].group = GroupCommit()
     }
-    return machines[id.position].unperformed + machines[id.position].group.effects
+    let (group, durable) = (machines[id.position].group, machines[id.position].durable)
+    return machines[id.position].unperformed + (groupSchedule?(group, durable) ?? group.effects)
+  }
+
+  /// Records a server's status as durable, unless some of its effects are still waiting.
+  @usableFromInline
+  mutating func recordDurable(_ status: Status?, of id: ServerID) {
+    if !isWaiting(id) { machines[id.position].durable = status }
   }
 
   /// Marks a server as running. One that holds its state machine itself needs none beside it.

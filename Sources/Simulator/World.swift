@@ -21,6 +21,9 @@ public struct World: Sendable {
   /// The effects of such events are performed together, as those of a resumption. The rules of a `CheckedCluster`
   /// compare the effects of a step with the event that caused them, so it plays without group commit.
   public var groupCommit = false
+  /// With `groupCommit`: orders a group's effects, given the server's status when all its earlier effects had been
+  /// performed. `GroupCommit.schedule(after:)` is the order of the real cluster. Nil performs the shared sync first.
+  public var groupSchedule: (@Sendable (GroupCommit, _ durable: Status?) -> [Effect])?
   /// All events so far, if a trace is kept.
   public var trace: Trace?
 

@@ -15,7 +15,7 @@ public struct GroupCommit: Hashable, Sendable {
 
   private var write: Write?
   /// The effects that follow the shared write and its sync.
-  package private(set) var others: [Effect] = []
+  private var others: [Effect] = []
   /// Whether another event can share the write. It cannot after one that changes the disk in another way.
   private var isOpen = true
 
@@ -36,12 +36,51 @@ public struct GroupCommit: Hashable, Sendable {
   }
 
   /// The write that the events share, if there is one.
-  package var sharedWrite: DiskWrite? { write.map { .bytes($0.bytes, of: $0.file, at: $0.offset) } }
+  private var sharedWrite: DiskWrite? { write.map { .bytes($0.bytes, of: $0.file, at: $0.offset) } }
 
   /// The effects of all events, as the host performs them.
   public var effects: [Effect] {
     guard let sharedWrite else { return others }
     return [.write(sharedWrite), .sync] + others
+  }
+
+  /// The order in which a host performs the effects if it lets a leader's entries leave before its own sync.
+  public struct Schedule: Hashable, Sendable {
+    /// The messages that leave first.
+    public var early: [Effect] = []
+    /// The shared write, which is synced next.
+    public var write: DiskWrite?
+    /// The effects that follow the sync.
+    public var rest: [Effect]
+
+    /// All effects, in order.
+    public var effects: [Effect] { early + (write.map { [.write($0), .sync] } ?? []) + rest }
+  }
+
+  /// Moves a leader's AppendEntries ahead of the shared write where that is safe (thesis §10.2.1), so that the leader
+  /// and its followers sync at the same time.
+  ///
+  /// A follower's copy of an entry counts without the leader's, and the leader handles the reply after its own sync.
+  /// But what the request says about the leader must be durable already: its term, and the entries that it calls
+  /// committed, which a leader without other voters commits alone. A request also stays behind any timer that is armed
+  /// before it, because a lease must begin before the followers receive its heartbeat (lesson 8).
+  ///
+  /// - Parameter durable: the server's status when the host last finished performing its effects; nil after a start.
+  public consuming func schedule(after durable: Status?) -> Schedule {
+    guard let sharedWrite, let durable, durable.isLeader else { return Schedule(write: sharedWrite, rest: others) }
+    var schedule = Schedule(write: sharedWrite, rest: [])
+    var hasArmedTimer = false
+    for effect in others {
+      if case .arm = effect { hasArmedTimer = true }
+      if !hasArmedTimer, case .send(.appendEntries(let request), _) = effect, request.term == durable.term,
+        request.commitIndex <= durable.last.index
+      {
+        schedule.early.append(effect)
+      } else {
+        schedule.rest.append(effect)
+      }
+    }
+    return schedule
   }
 
   /// The write of an event that begins with one, syncs it, and changes the disk in no other way.
