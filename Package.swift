@@ -118,6 +118,7 @@ let surroundings: [Target] = [
   .target(name: "Vocabulary", swiftSettings: optimized),
   .target(name: "Bytes", swiftSettings: optimized),
   .target(name: "Holes", swiftSettings: optimized),
+  .target(name: "Digest", swiftSettings: reference),
 
   .target(name: "Simulator", dependencies: ["Vocabulary"], swiftSettings: optimized),
   .target(name: "Linearizability", swiftSettings: optimized),
@@ -148,7 +149,7 @@ let surroundings: [Target] = [
   .target(
     name: "Cluster",
     dependencies: [
-      "Reads", "Availability", "KeyValue", "Persistence", "FileDisk", "Wire", "Vocabulary", "Bytes",
+      "Reads", "Availability", "KeyValue", "Persistence", "FileDisk", "Wire", "Digest", "Vocabulary", "Bytes",
     ],
     swiftSettings: reference),
   .target(name: "ServerHost", dependencies: ["Wire", "Vocabulary", "Bytes", "Holes"], swiftSettings: optimized),
@@ -166,8 +167,8 @@ let surroundings: [Target] = [
 
   .target(name: "Console", swiftSettings: reference),
   .target(name: "Course", dependencies: ["Console"], swiftSettings: reference),
-  .executableTarget(name: "lab", dependencies: ["Course", "Console"], swiftSettings: reference),
-  program("grader", on: ["Course", "Console"]),
+  .executableTarget(name: "lab", dependencies: ["Course", "Digest", "Console"], swiftSettings: reference),
+  program("grader", on: ["Course", "Digest", "Console"]),
   .target(name: "KnownBugs", dependencies: ["Course", "Console"], swiftSettings: reference),
   .executableTarget(
     name: "author", dependencies: ["KnownBugs", "Course", "Console"], exclude: ["Help"], swiftSettings: reference),
@@ -249,8 +250,8 @@ let surroundings: [Target] = [
     dependencies: [
       "Cluster", "raft", "HostConformance", "SimulatedSystem", "Reads", "Availability", "KeyValue", "Membership",
       "Snapshots", "Persistence", "LogReplication", "LeaderElection", "FileDisk", "Simulator", "Vocabulary", "Bytes",
-      "Linearizability", "Console", "CourseTestSupport",
-    ], exclude: ["full-disk", "redis"], swiftSettings: reference),
+      "Checkers", "Linearizability", "Digest", "Console", "CourseTestSupport",
+    ], exclude: ["full-disk", "redis", "redis_compatibility.py", "Fixtures"], swiftSettings: reference),
   .target(
     name: "CourseTestSupport", dependencies: ["Course", "Console"], path: "Tests/CourseTestSupport",
     swiftSettings: reference),
@@ -272,7 +273,7 @@ let surroundings: [Target] = [
     name: "AuthorTests", dependencies: ["author", "KnownBugs", "lab", "Course", "Console", "CourseTestSupport"],
     swiftSettings: reference),
   .testTarget(
-    name: "GraderTests", dependencies: ["grader", "Course", "Console", "CourseTestSupport"],
+    name: "GraderTests", dependencies: ["grader", "Course", "Digest", "Console", "CourseTestSupport"],
     swiftSettings: reference),
   .testTarget(
     name: "HistoryTests", dependencies: ["history", "Linearizability", "CourseTestSupport", "Console"],

@@ -1,4 +1,5 @@
 import Course
+import Digest
 import Foundation
 
 /// The part of the course that a submission is built with, in memory: code under test may reach files, but not this.

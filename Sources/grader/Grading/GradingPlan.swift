@@ -1,5 +1,6 @@
 import Console
 import Course
+import Digest
 import Foundation
 
 /// Everything that a grade depends on besides the submission. A file beside the grades keeps it, so that an interrupted

@@ -1,4 +1,5 @@
 import Course
+import Digest
 
 /// The name of a submission as the name of a folder, and as a part of a link.
 ///

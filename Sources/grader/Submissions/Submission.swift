@@ -1,5 +1,6 @@
 import Console
 import Course
+import Digest
 import Foundation
 
 /// A submission, a folder or an archive: the files in it that are graded. The remarks name everything else that is in

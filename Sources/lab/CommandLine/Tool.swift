@@ -1,5 +1,6 @@
 import Console
 import Course
+import Digest
 import Foundation
 
 /// A program of this package that `lab` builds and runs when it is asked for: most students never need it, or it is

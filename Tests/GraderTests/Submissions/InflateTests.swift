@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Course
+import Digest
 @testable import grader
 
 @Suite("Deflated data")

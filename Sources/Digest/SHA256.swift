@@ -1,20 +1,28 @@
-import Console
-
 /// The Secure Hash Algorithm with 256 bits (FIPS 180-4): no two inputs with the same digest are known.
 package struct SHA256 {
   private var state: [UInt32] = [
     0x6a09_e667, 0xbb67_ae85, 0x3c6e_f372, 0xa54f_f53a, 0x510e_527f, 0x9b05_688c, 0x1f83_d9ab, 0x5be0_cd19,
   ]
 
-  /// The digest of bytes, 64 digits in hexadecimal.
-  package static func hexadecimal(of bytes: [UInt8]) -> String {
+  /// The 32-byte digest of a message.
+  package static func digest(of bytes: [UInt8]) -> [UInt8] {
     var hash = SHA256()
     let message = padded(bytes)
     for block in stride(from: 0, to: message.count, by: 64) { hash.take(message[block..<block + 64]) }
-    return hash.state.map { word in
-      let digits = String(word, radix: 16)
-      return String(repeating: "0", count: 8 - digits.count) + digits
-    }.joined()
+    return hash.state.flatMap { word in withUnsafeBytes(of: word.bigEndian) { Array($0) } }
+  }
+
+  /// The digest as 64 hexadecimal digits.
+  package static func hexadecimal(of bytes: [UInt8]) -> String {
+    digest(of: bytes).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+  }
+
+  /// The HMAC of a message (RFC 2104).
+  package static func hmac(of message: [UInt8], key: [UInt8]) -> [UInt8] {
+    var key = key.count > 64 ? digest(of: key) : key
+    key += repeatElement(0, count: 64 - key.count)
+    let inner = digest(of: key.map { $0 ^ 0x36 } + message)
+    return digest(of: key.map { $0 ^ 0x5C } + inner)
   }
 
   /// The message, a one, zeros, and the message's length in bits: a whole number of blocks (§5.1.1).
