@@ -14,12 +14,14 @@ struct Administration {
   private let addresses: [Address]
   private let isForced: Bool
   private let group: Int
+  private let password: Password?
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster \(words[0])", flags: ["--force"], values: ["--at", "--group"],
+      words, of: "cluster \(words[0])", flags: ["--force"], values: ["--at", "--group", "--password-file"],
       help: CommandName.raft.helpCommand)
     self.words = arguments.operands
+    password = try arguments.password()
     isForced = arguments.has("--force")
     group = try arguments.number("--group", atLeast: 0) ?? 0
     do throws(ClusterFailure) {
@@ -31,7 +33,7 @@ struct Administration {
 
   func run(on terminal: Terminal) throws {
     if words[0] == "reset", !isForced { try askTwice(terminal) }
-    try Self.report(try Administrator.carryOut(words, in: group, atOneOf: addresses), on: terminal)
+    try Self.report(try Administrator.carryOut(words, in: group, atOneOf: addresses, password: password), on: terminal)
   }
 
   /// Prints what has become of an order. Each kind of outcome has an exit code of its own.
@@ -49,7 +51,7 @@ struct Administration {
     terminal.note(
       """
       This server and those you have named will be the cluster, whatever the others hold. Entries that only lost servers
-      held are gone, and a lost server that comes back can make a second cluster. Shut the others down for good first.
+      held are gone, and lost servers that come back can form a second cluster. Shut the others down for good first.
       """)
     for question in ["Are the other servers shut down for good? (yes)", "Reset the cluster? (yes)"] {
       terminal.note(question)

@@ -42,7 +42,8 @@ struct LiveStatus {
 
 extension LocalServer {
   fileprivate var line: String {
-    let status = try? Administrator(at: redisAddress, patience: LiveStatus.patience).status()
+    let status = try? Administrator(at: redisAddress, password: password?.secret, patience: LiveStatus.patience)
+      .status()
     return LiveStatus.line(of: number, status, disk: bytesOnDisk)
   }
 }

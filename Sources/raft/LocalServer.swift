@@ -16,10 +16,19 @@ final class LocalServer {
   var groups = 1
   /// The lesson of whose servers it runs one.
   var lesson = 8
+  /// Whether it waits to be added to a cluster.
+  var isJoining = false
+  var trustsFolder = false
+  /// Milliseconds that entries wait for a spare follower. Local servers share a disk, so this is on by default.
+  var spareDelay = defaultSpareDelay
+  /// The cluster's password, and the file that holds it.
+  var password: (secret: Password, file: String)?
   /// The file for what the server says; nil for this process's own output.
   var log: URL?
   private var process = Process()
   private var input = Pipe()
+
+  static let defaultSpareDelay = 5
 
   init(number: Int, redisPort: UInt16, address: String, statusPort: UInt16, servers: String, folder: URL) {
     self.number = number
@@ -65,8 +74,11 @@ final class LocalServer {
     process.arguments = [
       "serve", "--end-with-parent", "--id", "\(number)", "--servers", servers, "--data", folder.path, "--redis",
       "127.0.0.1:\(redisPort)", "--status", "127.0.0.1:\(statusPort)", "--groups", "\(groups)",
-      "--lesson", "\(lesson)",
+      "--lesson", "\(lesson)", "--spare-delay", "\(spareDelay)",
     ]
+    if isJoining { process.arguments? += ["--join"] }
+    if trustsFolder { process.arguments? += ["--trust-folder"] }
+    if let password { process.arguments? += ["--password-file", password.file] }
     process.standardInput = input
     if let log { process.standardError = try appending(to: log) }
     do { try process.run() } catch {

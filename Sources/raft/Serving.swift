@@ -19,8 +19,11 @@ struct Serving {
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster serve", flags: ["--end-with-parent", "--join"],
-      values: ["--id", "--servers", "--data", "--redis", "--status", "--cluster", "--groups", "--lesson"],
+      words, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
+      values: [
+        "--id", "--servers", "--data", "--redis", "--status", "--cluster", "--groups", "--lesson", "--password-file",
+        "--spare-delay",
+      ],
       help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     endsWithParent = arguments.has("--end-with-parent")
@@ -29,6 +32,8 @@ struct Serving {
     }
     let lesson = try arguments.number("--lesson", atLeast: 1, atMost: 8) ?? 8
     let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
+    let spareDelay: Int = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? 0
+    let password = try arguments.password()
     guard let list = arguments.text("--servers"), let folder = arguments.text("--data") else {
       throw Problem.usage("cluster serve needs --servers, as in 1=host:7101,2=host:7102, and --data, a folder")
     }
@@ -41,6 +46,9 @@ struct Serving {
       plan.isJoining = arguments.has("--join")
       plan.groups = groups
       plan.lesson = lesson
+      plan.password = password
+      plan.spareDelay = .milliseconds(spareDelay)
+      plan.trustsFolder = arguments.has("--trust-folder")
       if let text = arguments.text("--status") { plan.status = try Address(text) }
       self.plan = plan
     } catch {

@@ -40,6 +40,24 @@ struct ClusterTests {
       }, "the connection is closed")
   }
 
+  @Test("a transaction takes effect as a whole, unless a client of another server has written a watched key")
+  func transactions() throws {
+    let cluster = try TestCluster(of: 2)
+    let (client, other) = (try cluster.connect(to: 1), try cluster.connect(to: 2))
+    func transaction(_ commands: String..., replies count: Int) throws -> [String] {
+      for command in ["MULTI"] + commands { client.send(command) }
+      try cluster.run(until: { client.receive() == commands.count + count }, "the replies")
+      return Array(client.takeReplies().dropFirst(commands.count))
+    }
+    #expect(try transaction("INCR n", "DISCARD", replies: 1) == ["+OK"])
+    let replies = try transaction("INCR n", "INCRBY n x", "PING", "INCR n", "EXEC", replies: 5)
+    #expect(replies == ["*4", ":1", "-ERR value is not an integer or out of range", "+PONG", ":2"])
+    #expect(try cluster.reply(to: "WATCH n", of: client) == "+OK")
+    #expect(try cluster.reply(to: "SET n 2", of: other) == "+OK")
+    #expect(try transaction("INCR n", "EXEC", replies: 1) == ["*-1"])
+    #expect(try cluster.reply(to: "GET n", of: other) == "2")
+  }
+
   @Test("the longest value, and none, get through every server")
   func longValues() throws {
     let cluster = try TestCluster(of: 3)
@@ -89,13 +107,14 @@ struct ClusterTests {
     let client = try cluster.connect(to: 1)
     let value = String(repeating: "x", count: StoreCommand.longestValue)
     #expect(try cluster.reply(to: .array("SET", "a", value), of: client) == "+OK")
+    let tooLong = "-ERR the results together are too long: a reply has at most 16777216 bytes"
     // Together they would have twenty gigabytes.
     let command = "MGET" + String(repeating: " a", count: 20_000)
-    #expect(try cluster.reply(to: command, of: client) == "-ERR the results together are too long")
+    #expect(try cluster.reply(to: command, of: client) == tooLong)
     // Behind another command it becomes an entry of the log. What is executed in the same entry has its result.
     for command in ["SET b 1", command, "INCR b", "APPEND b 0", "DEL a b", "INCR b"] { client.send(command) }
     try cluster.run(until: { client.receive() == 6 }, "six replies")
-    #expect(client.takeReplies() == ["+OK", "-ERR the results together are too long", ":2", ":2", ":2", ":1"])
+    #expect(client.takeReplies() == ["+OK", tooLong, ":2", ":2", ":2", ":1"])
   }
 
   @Test("servers are killed again and again, and no increment that was acknowledged is lost or counted twice")

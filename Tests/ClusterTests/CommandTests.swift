@@ -33,11 +33,12 @@ struct CommandTests {
   @Test("a cluster goes on with all servers that its folder has files of")
   func keptServers() throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "kept-\(UUID())")
-    #expect(try LocalCluster.count(nil, in: folder) == 3)
+    #expect(try LocalFolders(in: folder).count(nil) == 3)
     try FileManager.default.createDirectory(at: folder.appending(path: "S5"), withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
-    #expect(try LocalCluster.count(nil, in: folder) == 5 && LocalCluster.count(7, in: folder) == 7)
-    let problem = #expect(throws: Problem.self) { try LocalCluster.count(4, in: folder) }
+    let folders = LocalFolders(in: folder)
+    #expect(try folders.count(nil) == 5 && folders.count(7) == 7)
+    let problem = #expect(throws: Problem.self) { try folders.count(4) }
     #expect(problem?.message.contains("has the files of 5 servers") == true)
   }
 

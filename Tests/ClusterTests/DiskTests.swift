@@ -27,15 +27,13 @@ struct DiskTests {
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: NodePlan.settings, from: DiskImage())
     let hosted = HostedServer(of: 0, server, effects)
-    var ahead: [ServerID] = []
-    _ = hosted.takeEffects { ahead.append($1) }
-    #expect(ahead.isEmpty, "the term is not on the disk yet")
+    #expect(hosted.takeEffects().early.isEmpty, "the term is not on the disk yet")
     hosted.synced()
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
     hosted.handleRequests()
-    let rest = hosted.takeEffects { ahead.append($1) }.rest
-    #expect(ahead.count == 1)
-    let others = rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
+    let schedule = hosted.takeEffects()
+    #expect(schedule.early.count == 1)
+    let others = schedule.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
     #expect(others.count == 1, "the second request says that the first entry is committed")
   }
 
@@ -71,18 +69,15 @@ struct DiskTests {
       try cluster.start(id)
     }
     try cluster.start(2)
-    try cluster.run(
-      until: { cluster.notes.contains { $0.contains("S2 has another folder than before") } }, "S2 is refused")
-    #expect(cluster.leader != 2)
+    #expect(try cluster.reasonToStop(of: 2).contains("knows it with another data folder"))
+    #expect(cluster.notes.contains { $0.contains("S2 has another folder than before") })
     let other = try cluster.connect(to: 3)
     #expect(try cluster.reply(to: "SET a 2", of: other) == "+OK")
     #expect(try cluster.reply(to: "RAFT REMOVE 2", of: other).hasPrefix("done"))
     // Also now: a member that was down meanwhile would not know that it was removed.
     try cluster.destroy(2)
-    let refusals = cluster.notes.count { $0.contains("S2 has another folder") }
     try cluster.join(2)
-    try cluster.run(
-      until: { cluster.notes.count { $0.contains("S2 has another folder") } > refusals }, "S2 is refused again")
+    #expect(try cluster.reasonToStop(of: 2).contains("an unused --id"))
     try cluster.join(4)
     try cluster.run(until: { cluster.nodes[cluster.leader ?? 1]?.network.knows(4) == true }, "S4 connects")
     #expect(try cluster.reply(to: "RAFT ADD 4", of: other) == "done, the voters are {S1, S3, S4}")
@@ -103,7 +98,7 @@ struct DiskTests {
       try cluster.run(
         until: {
           connection.flush()
-          connection.receive(limit: 1)
+          connection.receive(limit: 1 << 20)
           return !connection.isOpen
         }, "the connection is closed")
       #expect(cluster.notes.last?.contains(reason) == true)

@@ -24,7 +24,7 @@ struct HostedServerTests {
   }
 
   private func settle(_ hosted: inout Hosted) {
-    _ = hosted.takeEffects { _, _ in }
+    _ = hosted.takeEffects()
     hosted.synced()
   }
 
@@ -82,9 +82,8 @@ struct HostedServerTests {
       .write(.bytes([1], of: "journal", at: 0)), .sync, .send(request, to: 2),
       .arm(.firstLease, .seconds(1) ... .seconds(1)), .send(request, to: 3),
     ])
-    var ahead: [ServerID] = []
-    let rest = leader.takeEffects { ahead.append($1) }.rest
-    #expect(ahead == [2])
-    #expect(rest.last == .send(request, to: 3))
+    let schedule = leader.takeEffects()
+    #expect(schedule.early == [.send(request, to: 2)])
+    #expect(schedule.rest.last == .send(request, to: 3))
   }
 }

@@ -96,7 +96,8 @@ struct NetworkTests {
   }
 
   private static func greeting(of sender: ServerID = 2, in cluster: String = "test", folder: UInt64 = 2) -> PeerFrame {
-    .greeting(Greeting(cluster: cluster, sender: sender, receiver: 1, address: "x:1", incarnation: folder))
+    let identity = ClusterIdentity(founders: [9], folders: [9: 9, sender: folder], isEstablished: true)
+    return .greeting(Greeting(cluster: cluster, sender: sender, receiver: 1, address: "x:1", identity: identity))
   }
 
   @Test(
@@ -121,7 +122,7 @@ struct NetworkTests {
       }
     }
     try answer(after: Self.greeting()) { process.received.count == 1 }
-    try answer(after: first) { process.received.count > 1 || !process.notes.isEmpty }
+    try answer(after: first) { process.received.count > 1 || process.network.refusals > 0 }
     #expect(process.received == [Self.reply])
     #expect(process.notes.last?.contains(reason) == true)
   }
@@ -137,7 +138,7 @@ struct NetworkTests {
     while connection.isOpen, .now < end {
       connection.flush()
       process.turn()
-      connection.receive(limit: 1)
+      connection.receive(limit: 1 << 10)
     }
     #expect(!connection.isOpen)
     #expect(process.notes.count == 1)
@@ -146,7 +147,10 @@ struct NetworkTests {
 
 /// The connections of a process, without its servers.
 private final class TestProcess {
-  private(set) var notes: [String] = []
+  private final class Log { var lines: [String] = [] }
+
+  private let log = Log()
+  var notes: [String] { log.lines }
   private(set) var received: [PeerFrame] = []
   let network: NodeNetwork
   private var names: ClientNames
@@ -154,9 +158,10 @@ private final class TestProcess {
 
   init(_ id: ServerID, at addresses: [ServerID: Address], _ clock: TestClock) throws {
     var plan = try NodePlan(id, of: "test", at: addresses, redis: nil, folder: "")
-    plan.now = clock.now
+    (plan.now, plan.isJoining) = (clock.now, true)
     self.clock = clock
-    network = try NodeNetwork(plan, incarnation: UInt64(id.number), others: [:])
+    let registry = PeerRegistry(FolderRecord(for: plan, number: UInt64(id.number)), for: plan, logs: [])
+    network = try NodeNetwork(plan, registry) { [log] in log.lines.append($0) }
     names = ClientNames(at: id, startedAt: 0)
   }
 
@@ -164,11 +169,11 @@ private final class TestProcess {
   func knows(_ id: ServerID) -> Bool { network.knows(id) }
 
   func turn() {
-    network.connect(at: clock.now()) { notes.append($0) }
+    network.connect(at: clock.now())
     network.flush()
     var sockets = WatchedSockets()
     network.watch(&sockets)
     sockets.wait(until: .now + .milliseconds(1))
-    network.receive(sockets, naming: &names, log: { notes.append($0) }, deliver: { frame, _ in received.append(frame) })
+    network.receive(sockets, naming: &names, deliver: { frame, _ in received.append(frame) })
   }
 }

@@ -9,11 +9,33 @@ struct PeerTests {
   private let greeting = PeerFrame.greeting(
     Greeting(cluster: "test", sender: 1, receiver: 2, address: "x:1", incarnation: 1))
 
+  private func makePeer(at port: UInt16, from now: Moment) -> Peer {
+    Peer(2, at: Address(host: "127.0.0.1", port: port), password: nil, from: now) { [greeting] in greeting }
+  }
+
+  /// Connects a peer, and answers its greeting. Returns the other end, from which nothing is read.
+  private func answer(_ peer: Peer, at listener: Socket, _ now: Moment) throws -> Connection {
+    peer.connect(at: now)
+    var sockets = WatchedSockets()
+    sockets.add(listener)
+    sockets.wait(until: .now + .seconds(60))
+    let connection = Connection(try #require(listener.accepted()))
+    connection.send(greeting.bytes)
+    connection.flush()
+    while !peer.hasAnswered {
+      sockets = WatchedSockets()
+      sockets.add(try #require(peer.watched).connection.socket, toWrite: true)
+      sockets.wait(until: .now + .seconds(60))
+      try peer.receive(sockets, at: now, deliver: { _ in })
+    }
+    return connection
+  }
+
   @Test("the pauses between attempts to connect grow, up to a second")
   func pauses() throws {
     let port = try #require(try TestPorts.take(1).first)
     var now = Moment.now
-    let peer = Peer(at: Address(host: "127.0.0.1", port: port), greeting, from: now)
+    let peer = makePeer(at: port, from: now)
     var pauses: [Duration] = []
     while pauses.count < 8 {
       peer.connect(at: now)
@@ -33,7 +55,7 @@ struct PeerTests {
   func slowAttempts() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = Moment.now
-    let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: now)
+    let peer = makePeer(at: listener.port, from: now)
     #expect(peer.connect(at: now) == .begun)
     try peer.receive(WatchedSockets(), at: now + .milliseconds(999), deliver: { _ in })
     #expect(peer.watched != nil && peer.deadline == now + .seconds(1))
@@ -46,12 +68,9 @@ struct PeerTests {
   func waitingFrames() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = Moment.now
-    let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: now)
-    peer.connect(at: now)
-    var sockets = WatchedSockets()
-    sockets.add(try #require(peer.watched).connection.socket, toWrite: true)
-    sockets.wait(until: .now + .seconds(60))
-    try peer.receive(sockets, at: now, deliver: { _ in })
+    let peer = makePeer(at: listener.port, from: now)
+    let other = try answer(peer, at: listener, now)
+    defer { other.close() }
     for milliseconds in [5, 9] { peer.send(greeting, by: now + .milliseconds(milliseconds)) }
     peer.flush(at: now + .milliseconds(4))
     #expect(peer.hasBacklog && peer.deadline == now + .milliseconds(5))
@@ -99,13 +118,15 @@ struct PeerTests {
   @Test("what cannot be sent is lost, and does not fill the memory")
   func backlog() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    let peer = Peer(at: Address(host: "127.0.0.1", port: listener.port), greeting, from: .now)
-    peer.connect(at: .now)
+    let peer = makePeer(at: listener.port, from: .now)
+    let other = try answer(peer, at: listener, .now)
+    defer { other.close() }
     let message = Message.appendEntries(
       AppendEntries(
         term: 1, previous: .origin, entries: [Entry(term: 1, .command([UInt8](repeating: 1, count: 1 << 20)))],
         commitIndex: .zero))
     for _ in 1...100 { peer.send(.message(message)) }
-    #expect(try #require(peer.watched).connection.backlog < 66 << 20)
+    let backlog = try #require(peer.watched).connection.backlog
+    #expect(backlog > 1 << 20 && backlog < 66 << 20)
   }
 }

@@ -14,7 +14,8 @@ struct ProtocolTests {
     .request(Request(number: 7, .command([1, 2], in: 5), consistency: .linearizable), from: 99),
     .response(Response(to: 7, .done([3]), members: [1, 2], asOf: 4), to: 99),
     .order(["ADD", "4"], in: 99, from: 7), .outcome(.failed("no"), to: 7),
-    .clientGreeting(ClientGreeting(cluster: "ü")),
+    .clientGreeting(ClientGreeting(cluster: "ü")), .challenge([1, 2]), .proof([3]), .refusal("no"),
+    .identity(ClusterIdentity(founders: [1, 2], folders: [1: 5, 64: 6], isEstablished: true)),
     .addresses([ServerAddress(1, at: "host:1"), ServerAddress(64, at: "[::1]:7101")]),
   ]
 
@@ -56,18 +57,16 @@ struct ProtocolTests {
     // Other bytes are another version: then `Greeting.currentVersion` has to change, too.
     var checksum = Checksum()
     for frame in Self.frames { checksum.add(frame.bytes[...]) }
-    #expect(checksum.value == 2_756_126_612)
-    let greeting: [UInt8] =
-      [0, 8, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0xC3, 0xBC, 1, 64, 10, 0, 0, 0] + "[::1]:7101".utf8
-      + [7, 0, 0, 0, 0, 0, 0, 0]
-    #expect(Self.frames[0].encoded == greeting)
+    #expect(checksum.value == 729_010_764)
+    // Every version reads this much of a first frame.
+    for frame in [Self.frames[0], .challenge([])] { #expect(frame.encoded.starts(with: [0, 9, 0, 0, 0, 0, 0, 0, 0])) }
   }
 
   @Test("a process of another version is refused by its version, whatever follows", arguments: [0, 6] as [UInt8])
   func otherVersions(kind: UInt8) {
     let contents = [kind, 99, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3]
     let failure = #expect(throws: Undecodable.self) { try PeerFrame.first(in: PeerFrame.framed(contents)[...]) }
-    #expect(failure.map { "\($0)" }?.contains("it speaks version 99, and this process 8") == true)
+    #expect(failure.map { "\($0)" }?.contains("it speaks version 99, and this process \(kind == 0 ? 9 : 8)") == true)
   }
 
   @Test("a frame that says it is longer than any is refused before it has arrived")

@@ -11,7 +11,7 @@ struct SessionTests {
   func failures() throws {
     let pair = try SessionPair()
     #expect(try pair.reply(to: "SET a 1\r\nSET b 2\r\nGET a\r\n") == "")
-    #expect(pair.session.takeCommands().count == 3)
+    #expect(pair.commands.count == 3)
     pair.session.end(.unknown)
     let replies = try pair.reply(to: "").split(separator: "\r\n")
     #expect(replies.count == 3 && replies.allSatisfy { $0.hasPrefix("-UNKNOWN the outcome is not known") })
@@ -32,14 +32,38 @@ struct SessionTests {
       ("PING a b", "-ERR wrong number of arguments for 'ping' command"),
       ("ECHO", "-ERR wrong number of arguments for 'echo' command"),
       ("SELECT", "-ERR wrong number of arguments for 'select' command"),
-      ("SELECT 1", "-ERR DB index is out of range: the last group is 0"),
+      ("SELECT 2", "-ERR DB index is out of range: the last group is 1"),
       ("CLIENT SETNAME a", "+OK"), ("client setinfo LIB-NAME redis-py", "+OK"),
-      ("CLIENT TRACKING ON", "-ERR unknown command 'CLIENT'"), ("CLIENT REPLY OFF", "-ERR unknown command 'CLIENT'"),
-      ("COMMAND DOCS", "-ERR unknown command 'COMMAND'"), ("CONFIG SET save 1", "-ERR unknown command 'CONFIG'"),
-      (.array("A\r\n+OK"), "-ERR unknown command 'A  +OK'"),
+      ("CLIENT TRACKING ON", "-ERR unknown subcommand 'TRACKING'; COMMAND LIST shows the supported commands"),
+      ("CONFIG SET save 1", "-ERR unknown subcommand 'SET'; COMMAND LIST shows the supported commands"),
+      (.array("A\r\n+OK"), "-ERR unknown command 'A  +OK'; COMMAND LIST shows the supported commands"),
+      (#"ECHO "a \x41\n""#, "$4\r\na A\n"), (#"ECHO 'it\'s\n'"#, "$6\r\nit's\\n"),
+      (#"ECHO "a"b"#, "-ERR Protocol error: unbalanced quotes in request"),
+      ("*1\r\n:1", "-ERR Protocol error: expected '$', got ':'"),
     ])
   func refusals(command: String, reply: String) throws {
     #expect(try SessionPair().reply(to: command + "\r\n") == reply + "\r\n")
+  }
+
+  @Test(
+    "a transaction with a command that cannot be queued gives the store nothing",
+    arguments: [
+      "NOSUCH", "GET", "SET a 1 EX 5", "SELECT 1", "RAFT SNAPSHOT", "GET " + String(repeating: "k", count: 2000),
+    ])
+  func abortedTransactions(command: String) throws {
+    let pair = try SessionPair()
+    let replies = try pair.reply(to: "MULTI\r\nINCR a\r\n\(command)\r\nINCR b\r\nEXEC\r\n").split(separator: "\r\n")
+    #expect(replies.map { $0.prefix(4) } == ["+OK", "+QUE", "-ERR", "+QUE", "-EXE"])
+    #expect(pair.work.isEmpty)
+  }
+
+  @Test("a transaction that was sent behind a WATCH is not executed if the WATCH fails")
+  func failedWatch() throws {
+    let pair = try SessionPair()
+    #expect(try pair.reply(to: "WATCH a\r\nMULTI\r\nINCR a\r\nEXEC\r\n") == "")
+    pair.session.end(.refused("no leader"))
+    #expect(try pair.reply(to: "").hasPrefix("-ERR no leader\r\n+OK\r\n+QUEUED\r\n-EXECABORT"))
+    #expect(pair.commands.map(\.operation) == [.watch])
   }
 
   @Test("COMMAND says which commands there are, and where their keys stand")
@@ -56,7 +80,7 @@ struct SessionTests {
     let pair = try SessionPair()
     let reply = try pair.reply(to: "\(method) / HTTP/1.1\r\nHost: 127.0.0.1:6401\r\n\r\nDEL a\r\nRAFT REMOVE 1\r\n")
     #expect(reply.hasSuffix("-ERR Protocol error: this port is for Redis clients, not for HTTP\r\n"))
-    #expect(pair.session.takeCommands().isEmpty && pair.session.takeOrder() == nil && !pair.session.connection.isOpen)
+    #expect(pair.work.isEmpty && !pair.session.connection.isOpen)
   }
 
   @Test("an outcome that comes late is not taken for that of the next order")
@@ -74,12 +98,13 @@ struct SessionTests {
         clients.watch(&sockets, atMost: 1)
         sockets.wait(until: .now + .seconds(10))
         clients.receive(sockets, naming: &names, atMost: 1)
+        clients.serve()
         if let order = clients.takeOrders(naming: &names).first { return order.name }
       }
       throw ClusterFailure("the order does not arrive")
     }
     func reply() -> String {
-      clients.flush()
+      clients.serve()
       let end = Moment.now + .seconds(60)
       while client.receive() == 0, Moment.now < end {}
       return client.takeReply()
@@ -95,7 +120,9 @@ struct SessionTests {
 }
 
 /// A client's connection, and the session at its other end, without a cluster.
-private struct SessionPair {
+private final class SessionPair {
+  /// What the session has asked of its process.
+  private(set) var work: [RedisSession.Work] = []
   let session: RedisSession
   private let client: Connection
 
@@ -106,7 +133,12 @@ private struct SessionPair {
     var sockets = WatchedSockets()
     sockets.add(listener)
     sockets.wait(until: .now + .seconds(10))
-    session = RedisSession(Connection(try #require(listener.accepted())), groups: 1)
+    session = RedisSession(1, Connection(try #require(listener.accepted())), groups: 2, password: nil)
+  }
+
+  /// The commands that the session has given to the store.
+  var commands: [KeyCommand] {
+    work.flatMap { work -> [KeyCommand] in if case .store(let pipeline) = work { pipeline.commands } else { [] } }
   }
 
   /// What the server sends when it has received these bytes.
@@ -115,9 +147,9 @@ private struct SessionPair {
     client.flush()
     if !bytes.isEmpty {
       Self.wait(for: session.connection)
-      session.receive()
+      session.isReadable = true
     }
-    session.flush()
+    repeat { if let next = session.takeTurn() { work.append(next) } } while session.wantsTurn
     client.receive(limit: 1 << 20)
     defer { client.remove(client.input.count) }
     return Array(client.input)

@@ -32,7 +32,8 @@ struct SharedJournalTests {
     try append(3, at: 0, by: 0, 1)
     try append(2, at: 3, by: 1)
     #expect(try Array(disk.files().keys) == [SharedJournal.file])
-    #expect(try SharedJournal.recover(disk.files(), on: &disk).mapValues(\.count) == ["journal": 3, "1-journal": 5])
+    try SharedJournal.distribute(try SharedJournal.writes(in: disk.files(), of: "server"), on: &disk)
+    #expect(try disk.files().mapValues(\.count) == ["journal": 3, "1-journal": 5, "shared": 0])
   }
 
   @Test("the shared file does not grow without end")
@@ -46,7 +47,7 @@ struct SharedJournalTests {
   mutating func damage() throws {
     try append(3, at: 0, by: 0, 1)
     try disk.perform(.bytes([99], of: SharedJournal.file, at: 30))
-    let failure = #expect(throws: DiskFailure.self) { try SharedJournal.recover(disk.files(), on: &disk) }
+    let failure = #expect(throws: DiskFailure.self) { try SharedJournal.writes(in: disk.files(), of: "server") }
     #expect(failure?.description.contains("The file \"shared\" is damaged at byte 8") == true)
     #expect(try Array(disk.files().keys) == [SharedJournal.file])
   }

@@ -10,11 +10,15 @@ struct SpareFollowerTests {
   private let disks = (1...3).map { _ in WatchedDisk() }
   private let cluster: TestCluster
   private let leader: Node<TestCluster.Server>
-  private let delay = RunningSettings().spareDelay
+  private let delay = Duration.milliseconds(5)
 
   /// Elects a leader, which has just sent heartbeats and committed a command. All servers hold all entries.
   init() throws {
     let (clock, cluster) = (clock, try TestCluster(of: 3, on: disks.map(\.calls), clock: clock))
+    for node in cluster.nodes.values {
+      try #require(node.running.spareDelay == .zero, "the delay is off unless it is asked for")
+      try node.running.set("spare_delay", to: 5)
+    }
     try cluster.run(
       until: {
         clock.advance(by: .milliseconds(1))

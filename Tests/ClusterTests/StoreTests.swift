@@ -8,8 +8,8 @@ import Vocabulary
 struct StoreTests {
   @Test("a key is in the same part of the store in every process, so that one can read the snapshot of another")
   func parts() throws {
-    var store = DividedStore()
-    _ = store.execute(.put("a", [1]))
+    var store = KeySpace()
+    store.set(Array("a".utf8), to: [1])
     let parts = try Batch(decoding: store.serialized).items
     // The remainder of FNV-1a's hash of "a", 0xAF63DC4C8601EC8C.
     #expect(parts.indices.filter { !parts[$0].isEmpty } == [0x8C])
@@ -20,21 +20,21 @@ struct StoreTests {
     for count in [1, 3, 5, 9] {
       let servers = ServerSet((1...count).map { ServerID($0) })
       let caller = StoreCaller(1, of: 0, at: servers, NodePlan.settings.service)
-      caller.call(for: [StoreWork(commands: [.get("a")], client: 9)])
-      var (outcomes, waits): ([(ClientID, StoreOutcome)], [Duration]) = ([], [])
+      caller.call(StoreCommand.get("a").bytes)
+      var (outcomes, waits): ([CallOutcome], [Duration]) = ([], [])
       while outcomes.isEmpty {
         while let sent = caller.takeRequest() {
           let response = Response(to: sent.request.number, .redirected(to: nil), members: servers, asOf: .zero)
-          outcomes += caller.receive(response, from: sent.to)
+          if let outcome = caller.receive(response, from: sent.to) { outcomes.append(outcome) }
         }
         waits.append(caller.retry.map { $0 - .now } ?? .zero)
-        outcomes += caller.retryTimerFired()
+        if let outcome = caller.retryTimerFired() { outcomes.append(outcome) }
       }
-      guard case .refused(StoreFailure.noLeader) = outcomes[0].1 else { return #expect(Bool(false), "\(outcomes)") }
+      guard case .refused(StoreFailure.noLeader) = outcomes[0] else { return #expect(Bool(false), "\(outcomes)") }
       #expect(waits.reduce(.zero, +) > NodePlan.settings.election.timeout.upperBound * 2, "\(count) servers")
       // A session that is opened late must not have the command executed after all.
       let late = Response(to: 1, .opened(7), members: servers, asOf: .zero)
-      #expect(caller.receive(late, from: 1).isEmpty && caller.takeRequest() == nil && caller.isSpent)
+      #expect(caller.receive(late, from: 1) == nil && caller.takeRequest() == nil && caller.isSpent)
     }
   }
 
@@ -46,7 +46,7 @@ struct StoreTests {
     var names = ClientNames(at: 1, startedAt: 0)
     /// Has a get executed, and returns the caller's name.
     func get() throws -> ClientID {
-      calls.add(StoreWork(commands: [.get("a")], client: 9))
+      calls.add(StoreWork(pipeline: SharedCall.Pipeline(commands: [KeyCommand(.count)]), client: 9))
       var caller: ClientID?
       var requests: [StoreRequest] = []
       calls.takeRequests(into: &requests, naming: &names)

@@ -125,6 +125,51 @@ struct StrainTests {
     #expect(try cluster.reply(to: "GET n", of: idle[999]) == "100")
   }
 
+  @Test("a client that reads large values and takes no replies neither fails nor holds up another client")
+  func largeReads() throws {
+    let cluster = try TestCluster(of: 1)
+    let (heavy, light) = (try cluster.connect(to: 1), try cluster.connect(to: 1))
+    let value = String(repeating: "x", count: 1 << 20)
+    #expect(try cluster.reply(to: .array("MSET", "big", value, "small", "y"), of: light) == "+OK")
+    heavy.sendWithoutReading("GET big", times: 100)
+    for _ in 1...50 { #expect(try cluster.reply(to: "GET small", of: light) == "y") }
+    let backlog = try #require(cluster.nodes[1]).clients.backlog
+    #expect((4 << 20...6 << 20).contains(backlog), "reading stops at the limit, and no command is begun beyond it")
+  }
+
+  @Test("when stalled clients hold too much memory, some of them are closed, and no other client is")
+  func eviction() throws {
+    let clock = TestClock()
+    let cluster = try TestCluster(of: 1, clock: clock)
+    let light = try cluster.connect(to: 1)
+    #expect(try cluster.reply(to: .array("SET", "big", String(repeating: "x", count: 1 << 20)), of: light) == "+OK")
+    let stalled = try (1...8).map { _ in try cluster.connect(to: 1) }
+    for client in stalled { client.sendWithoutReading("MGET" + String(repeating: " big", count: 16), times: 2) }
+    let clients = try #require(cluster.nodes[1]).clients
+    try cluster.run(until: { clients.backlog > 80 << 20 }, "the replies are ready")
+    try cluster.run(
+      until: {
+        clock.advance(by: .milliseconds(200))
+        return clients.evictions > 0 && clients.backlog <= 64 << 20
+      }, "clients are closed")
+    #expect(try cluster.reply(to: "PING", of: light) == "+PONG" && clients.count > 1)
+    withExtendedLifetime(stalled) {}
+  }
+
+  @Test("a client that sends more than fits before it reads anything is closed, instead of waiting forever")
+  func blockedClient() throws {
+    let clock = TestClock()
+    let cluster = try TestCluster(of: 1, clock: clock)
+    let (client, clients) = (try cluster.connect(to: 1), try #require(cluster.nodes[1]).clients)
+    client.sendWithoutReading(.array("ECHO", String(repeating: "x", count: 1 << 20)), times: 40)
+    try cluster.run(
+      until: {
+        client.sendWithoutReading("", times: 0)
+        clock.advance(by: .seconds(1))
+        return clients.evictions == 1
+      }, "the client is closed")
+  }
+
   @Test("no more clients than the setting allows are connected; further ones wait")
   func mostClients() throws {
     let cluster = try TestCluster(of: 1)

@@ -31,6 +31,10 @@ final class TestCluster {
   private var linked: ServerID?
 
   private let groups: Int
+  /// Changes the options with which a server starts.
+  var options: (inout NodePlan) -> Void
+  /// The name with which a server starts.
+  var name = "test"
 
   /// The system calls of the servers' disks, if they are not the system's own.
   private let disks: [SystemCalls]
@@ -41,8 +45,10 @@ final class TestCluster {
 
   init(
     of count: Int, linking linked: ServerID? = nil, groups: Int = 1, on disks: [SystemCalls] = [],
-    clock: TestClock? = nil, tick: Duration = .zero
+    clock: TestClock? = nil, tick: Duration = .zero, starts: Bool = true,
+    options: @escaping (inout NodePlan) -> Void = { _ in }
   ) throws {
+    self.options = options
     self.groups = groups
     self.disks = disks
     self.clock = clock
@@ -54,7 +60,8 @@ final class TestCluster {
       self.linked = linked
       link = try TrialLink(to: address)
     }
-    for id in servers { try start(id) }
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    for id in servers where starts { try start(id) }
   }
 
   private func findPorts(for id: ServerID) throws {
@@ -64,21 +71,19 @@ final class TestCluster {
   }
 
   /// Starts a server that belongs to no cluster yet.
-  func join(_ id: ServerID) throws {
-    if addresses[id] == nil { try findPorts(for: id) }
-    var plan = try plan(id)
-    plan.isJoining = true
-    servers.insert(id)
-    nodes[id] = try makeNode(plan)
-  }
+  func join(_ id: ServerID) throws { try start(id) { $0.isJoining = true } }
+
+  /// The data folder of a server.
+  func folder(of id: ServerID) -> URL { folder.appending(path: "\(id)") }
 
   deinit { try? FileManager.default.removeItem(at: folder) }
 
-  func plan(_ id: ServerID) throws -> NodePlan {
-    var addresses = addresses
+  /// The options of a server that is told the addresses of all servers, or of some.
+  func plan(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodePlan {
+    var addresses = addresses.filter { named?.contains($0.key) ?? true }
     if let link, let linked, linked != id { addresses[linked] = Address(host: "127.0.0.1", port: link.port) }
     var plan = try NodePlan(
-      id, of: "test", at: addresses, redis: redisPorts[id].map { Address(host: "127.0.0.1", port: $0) },
+      id, of: name, at: addresses, redis: redisPorts[id].map { Address(host: "127.0.0.1", port: $0) },
       folder: folder.appending(path: "\(id)").path)
     plan.groups = groups
     if disks.count >= id.number { plan.calls = disks[id.number - 1] }
@@ -91,6 +96,7 @@ final class TestCluster {
         timeout: .seconds(2) ... .seconds(4), heartbeatInterval: .milliseconds(400))
     }
     plan.status = statusPorts[id].map { Address(host: "127.0.0.1", port: $0) }
+    options(&plan)
     return plan
   }
 
@@ -98,9 +104,37 @@ final class TestCluster {
     try Node(plan) { [weak self] in self?.notes.append($0) }
   }
 
-  func start(_ id: ServerID) throws {
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    nodes[id] = try makeNode(plan(id))
+  func start(_ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodePlan) -> Void = { _ in }) throws {
+    for server in (named ?? []).union([id]) where addresses[server] == nil { try findPorts(for: server) }
+    var plan = try plan(id, naming: named)
+    change(&plan)
+    servers.insert(id)
+    nodes[id] = try makeNode(plan)
+  }
+
+  /// Runs until a server stops by itself, and returns its reason.
+  func reasonToStop(of id: ServerID) throws -> String {
+    let failure = try #require(throws: ClusterFailure.self) { try run(until: { false }, "\(id) is still running") }
+    try #require(failure.description.hasPrefix("\(id) stops"), "\(failure)")
+    kill(id)
+    return failure.description
+  }
+
+  /// Runs until a server has logged a line with this text.
+  func awaitNote(_ text: String) throws { try run(until: { notes.contains { $0.contains(text) } }, text) }
+
+  /// The reply to a command on a new connection.
+  func ask(_ id: ServerID, _ command: String) throws -> String { try reply(to: command, of: connect(to: id)) }
+
+  /// Repeats an administrator's command while it cannot be carried out yet, and returns the first other reply.
+  func order(_ id: ServerID, _ command: String) throws -> String {
+    var answer = ""
+    try run(
+      until: {
+        answer = try ask(id, "RAFT \(command)")
+        return !answer.hasPrefix("-TRYAGAIN") && !answer.contains("has not connected")
+      }, command)
+    return answer
   }
 
   /// Ends a server as a killed process ends: without a word, and without what is not on its disk.
@@ -140,17 +174,21 @@ final class TestCluster {
 
   /// What a server shows by HTTP.
   func page(_ path: String, of id: ServerID) throws -> String {
+    try http("GET \(path) HTTP/1.1\r\nHost: x\r\n\r\n", to: id).components(separatedBy: "\r\n\r\n").dropFirst().joined()
+  }
+
+  /// The whole response to an HTTP request.
+  func http(_ request: String, to id: ServerID) throws -> String {
     let address = Address(host: "127.0.0.1", port: statusPorts[id] ?? 0)
     let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
-    connection.send(Array("GET \(path) HTTP/1.1\r\nHost: x\r\n\r\n".utf8))
+    connection.send(Array(request.utf8))
     try run(
       until: {
         connection.flush()
         connection.receive(limit: 1 << 20)
         return !connection.isOpen
-      }, path)
-    let text = String(decoding: connection.input, as: UTF8.self)
-    return text.components(separatedBy: "\r\n\r\n").dropFirst().joined()
+      }, request)
+    return String(decoding: connection.input, as: UTF8.self)
   }
 
   /// The reply to a command, as text.

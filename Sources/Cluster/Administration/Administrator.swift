@@ -2,6 +2,7 @@
 public struct Administrator {
   private let connection: Connection
   private let address: Address
+  private let password: Password?
   /// How long the administrator waits for a server to reply at all, and then for the outcome of an order.
   private let patience: (reply: Duration, outcome: Duration)
 
@@ -14,11 +15,20 @@ public struct Administrator {
   ///
   /// - Throws: `ClusterFailure`, if the address cannot be used.
   public init(at address: Address, patience: Duration = .seconds(90)) throws(ClusterFailure) {
-    try self.init(at: address, patience: (patience, patience))
+    try self.init(at: address, password: nil, patience: patience)
   }
 
-  private init(at address: Address, patience: (reply: Duration, outcome: Duration)) throws(ClusterFailure) {
-    (self.address, self.patience) = (address, patience)
+  /// Connects to a server that may have a password. Like any Redis client, this one sends the password in plain text.
+  ///
+  /// - Throws: `ClusterFailure`, if the address cannot be used.
+  public init(at address: Address, password: Password?, patience: Duration = .seconds(90)) throws(ClusterFailure) {
+    try self.init(at: address, password: password, patience: (patience, patience))
+  }
+
+  private init(
+    at address: Address, password: Password?, patience: (reply: Duration, outcome: Duration)
+  ) throws(ClusterFailure) {
+    (self.address, self.password, self.patience) = (address, password, patience)
     guard let socket = Socket.connecting(to: try address.resolved()) else {
       throw ClusterFailure("cannot make a socket for \(address)")
     }
@@ -34,15 +44,25 @@ public struct Administrator {
   public static func carryOut(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
   ) throws(ClusterFailure) -> OrderOutcome {
+    try carryOut(words, in: group, atOneOf: addresses, password: nil)
+  }
+
+  /// The same for a cluster that may have a password.
+  ///
+  /// - Throws: `ClusterFailure`, if no server replies. Then the order was not sent.
+  public static func carryOut(
+    _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
+  ) throws(ClusterFailure) -> OrderOutcome {
     guard Order(words)?.isForLeader == true else {
       guard let first = addresses.first else { throw ClusterFailure("no server is named") }
-      return try Administrator(at: first).carryOut(words, in: group)
+      return try Administrator(at: first, password: password).carryOut(words, in: group)
     }
     let end = Moment.now + longestElection
     while true {
       var latest: OrderOutcome?
       for address in addresses {
-        let administrator = try? Administrator(at: address, patience: (longestSilence, longestOrder))
+        let administrator = try? Administrator(
+          at: address, password: password, patience: (longestSilence, longestOrder))
         guard let outcome = try? administrator?.carryOut(words, in: group) else { continue }
         guard outcome.kind == .tooEarly else { return outcome }
         latest = outcome
@@ -59,11 +79,15 @@ public struct Administrator {
   ///
   /// - Throws: `ClusterFailure`, if the server does not reply. Then the order was not sent.
   public func carryOut(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> OrderOutcome {
-    guard let answer = reply(to: "SELECT \(group)", within: patience.reply) else {
-      throw ClusterFailure("no server replies at \(address)")
+    func request(_ words: [String]) -> RedisReply { .array(words.map(RedisReply.text)) }
+    let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
+    for preparation in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
+      guard let answer = reply(to: preparation, within: patience.reply) else {
+        throw ClusterFailure("no server replies at \(address)")
+      }
+      guard answer.kind == .done else { return answer }
     }
-    guard answer.kind == .done else { return answer }
-    return reply(to: "RAFT \(words.joined(separator: " "))", within: patience.outcome)
+    return reply(to: request(["RAFT"] + words), within: patience.outcome)
       ?? .unknown("the server at \(address) has not said what has become of the order")
   }
 
@@ -77,9 +101,9 @@ public struct Administrator {
   }
 
   /// The reply to a command. Nil, if there is none within some time, or the connection breaks.
-  private func reply(to command: String, within patience: Duration) -> OrderOutcome? {
+  private func reply(to command: RedisReply, within patience: Duration) -> OrderOutcome? {
     let end = Moment.now + patience
-    connection.send(Array("\(command)\r\n".utf8))
+    connection.send { command.encode(version: 2, into: &$0) }
     while Moment.now < end, connection.isOpen {
       connection.flush()
       var sockets = WatchedSockets()
@@ -96,15 +120,15 @@ public struct Administrator {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = String(decoding: connection.input[..<end], as: UTF8.self).filter { !$0.isNewline }
     let rest = connection.input[(end + 1)...]
+    if line.hasPrefix("-") || line.hasPrefix("+") { connection.remove(connection.input.count - rest.count) }
+    if line.hasPrefix("-NOAUTH") { return .failed("the server at \(address) requires a password (--password-file)") }
     if line.hasPrefix("-") {
       let kind = OrderOutcome.Kind(rawValue: String(line.dropFirst().prefix { $0 != " " }))
       return OrderOutcome(kind: kind ?? .failed, text: String(line.drop { $0 != " " }.dropFirst()))
     }
-    if line.hasPrefix("+") {
-      connection.remove(connection.input.count - rest.count)
-      return .done(String(line.dropFirst()))
-    }
-    guard let length = Int(line.dropFirst()), rest.count >= length + 2 else { return nil }
+    if line.hasPrefix("+") { return .done(String(line.dropFirst())) }
+    guard let length = Int(line.dropFirst()), length >= 0, rest.count - 2 >= length else { return nil }
+    defer { connection.remove(connection.input.count - rest.count + length + 2) }
     return .done(String(decoding: rest.prefix(length), as: UTF8.self).replacing("\r\n", with: "\n"))
   }
 }

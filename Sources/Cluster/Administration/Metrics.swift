@@ -43,6 +43,7 @@ struct Metrics {
 
 extension NodeStatus {
   fileprivate func labels(_ names: [String]) -> String {
-    fields.filter { names.contains($0.name) }.map { "\($0.name)=\"\($0.value.text)\"" }.joined(separator: ",")
+    fields.filter { names.contains($0.name) }.map { "\($0.name)=\"\($0.value.text.labelEscaped)\"" }.joined(
+      separator: ",")
   }
 }

@@ -26,11 +26,19 @@ extension Node {
       case .accepted: servers[group].waiting.transfer = client
       case .refused(let reason): report(.failed("\(reason)"), to: client)
       }
-    case .reset(let voters):
-      let (answer, effects) = servers[group].server.resetPeers(to: voters)
-      servers[group].effects.add(effects)
-      report(answer == .accepted ? .done() : .failed("\(answer)"), to: client)
+    case .reset(let voters): report(reset(group, to: voters), to: client)
     }
+  }
+
+  private func reset(_ group: GroupID, to voters: ServerSet) -> OrderOutcome {
+    let joining = network.connected.subtracting(servers[group].members)
+    let (answer, effects) = servers[group].server.resetPeers(to: voters)
+    servers[group].effects.add(effects)
+    guard answer == .accepted else { return .failed("\(answer)") }
+    // The administrator has declared this log to be the cluster's, however old it is.
+    servers[group].quarantine = nil
+    registry.reset(to: servers.reduce(joining) { $0.union($1.members) })
+    return .done()
   }
 
   private func set(_ name: String, to value: Int) -> OrderOutcome {
@@ -63,6 +71,8 @@ extension Node {
   }
 
   private func begin(_ change: MembershipChange, in group: GroupID, for client: ClientID) {
+    let newcomers = change.servers.subtracting(servers[group].members)
+    if let reason = newcomers.compactMap({ registry.refusals[$0] }).first { return report(.failed(reason), to: client) }
     let unknown = change.servers.filter { !network.knows($0) }
     guard unknown.isEmpty else {
       return report(

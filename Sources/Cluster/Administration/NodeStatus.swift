@@ -55,13 +55,15 @@ struct NodeStatus: Sendable {
   }
 
   /// How a process is.
-  static func process(_ network: NodeNetwork, _ clients: RedisClients) -> [Field] {
+  static func process(_ network: NodeNetwork, _ clients: RedisClients, _ registry: PeerRegistry) -> [Field] {
     let refusals = network.refusals + clients.refusals
     return [
+      .text("identity", "The cluster's founders, and the numbers of their folders", registry.record.identity),
       .text("connected", "The servers to which there is a connection", network.connected),
       .number("clients", "The Redis clients that are connected to this server", clients.count),
       .number("client_backlog", "The bytes of replies that these have not taken yet", clients.backlog),
       .number("refused_connections", "Connections that were closed because what arrived made no sense", refusals),
+      .number("evicted_clients", "Redis clients that were closed to stay within the memory limit", clients.evictions),
       .number("memory", "The most memory that the process has had so far, in bytes", ProcessUse.mostMemory),
       .number("descriptors", "Its open files and sockets", ProcessUse.descriptors),
     ]
@@ -69,7 +71,7 @@ struct NodeStatus: Sendable {
 
   /// Lines of names and values, as INFO has them.
   var text: String {
-    let own = (fields + process).map { "\($0.name):\($0.value.text)\r\n" }
+    let own = (fields + process).map { "\($0.name):\($0.value.text.printable)\r\n" }
     return "# Raft\r\n" + (own + followers.map { "match_index_\($0.id):\($0.matchIndex)\r\n" }).joined()
   }
 
@@ -112,7 +114,7 @@ extension NodeStatus.Value {
   fileprivate var json: String {
     switch self {
     case .number(let number): "\(number)"
-    case .text(let text): "\"\(text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\""))\""
+    case .text(let text): "\"\(text.jsonEscaped)\""
     }
   }
 }

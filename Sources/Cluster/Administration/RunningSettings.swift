@@ -8,12 +8,17 @@ struct RunningSettings {
   /// How many Redis clients can be connected. Further ones wait until others go.
   private(set) var mostClients = Self.mostSockets
   /// How long entries for a spare follower wait for further ones. With zero all followers receive them at once.
-  private(set) var spareDelay = Duration.milliseconds(5)
+  private(set) var spareDelay = Duration.zero
   /// How much longer each sync takes: to see what a slow disk does to a cluster.
   private(set) var syncDelay = Duration.zero
 
   /// How many sockets there are for Redis clients.
-  private static let mostSockets = Socket.limit / 2
+  private static let mostSockets = DescriptorBudget.current.redisClients
+
+  /// The settings with which a process starts.
+  init(_ plan: NodePlan) throws(ClusterFailure) {
+    try set("spare_delay", to: Int(plan.spareDelay.nanoseconds / 1_000_000))
+  }
 
   /// Changes a setting, or throws why it cannot be changed.
   mutating func set(_ name: String, to value: Int) throws(ClusterFailure) {

@@ -1,3 +1,4 @@
+import Bytes
 import KeyValue
 import Vocabulary
 
@@ -12,22 +13,42 @@ public final class StoreClient {
   private var caller: StoreCaller
   private let settings: ServiceSettings
   private var servers: [ServerID: Peer] = [:]
-  private let greeting: PeerFrame
+  private let cluster: String
+  private let password: Password?
+  /// Why servers have refused this client, since they last accepted it.
+  private var refusals: [ServerID: String] = [:]
+  /// Whether a request of the current call has been sent.
+  private var hasSent = false
   /// The latest request, as long as its server is not connected.
   private var unsent: (PeerFrame, to: ServerID)?
 
   /// A client of the servers at these addresses, which it connects to when they are needed.
   ///
   /// - Throws: `ClusterFailure`, if there are no servers.
-  public init(
+  public convenience init(
     of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0,
     settings: ServiceSettings = NodePlan.settings.service
   ) throws(ClusterFailure) {
+    try self.init(of: addresses, in: cluster, group: group, password: nil, settings: settings)
+  }
+
+  /// A client of a cluster that may have a password. The client and each server prove to each other that they know it,
+  /// without sending it. Keys and values are not encrypted.
+  ///
+  /// - Throws: `ClusterFailure`, if there are no servers.
+  public init(
+    of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0, password: Password?,
+    settings: ServiceSettings = NodePlan.settings.service
+  ) throws(ClusterFailure) {
     guard !addresses.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
-    self.settings = settings
+    (self.cluster, self.password, self.settings) = (cluster, password, settings)
     caller = StoreCaller(1, of: group, at: ServerSet(addresses.keys.sorted()), settings)
-    greeting = .clientGreeting(ClientGreeting(cluster: cluster))
-    for (id, address) in addresses { servers[id] = Peer(at: address, greeting, from: .now) }
+    for (id, address) in addresses { connect(to: id, at: address) }
+  }
+
+  private func connect(to id: ServerID, at address: Address) {
+    let greeting = PeerFrame.clientGreeting(ClientGreeting(cluster: cluster))
+    servers[id] = Peer(id, at: address, password: password, from: .now) { greeting }
   }
 
   // MARK: Calls
@@ -52,36 +73,45 @@ public final class StoreClient {
 
   /// Has the cluster execute a command.
   public func execute(_ command: StoreCommand) throws(StoreFailure) -> StoreResult {
+    // The server would close the connection for a frame this long, and the client could not tell what became of it.
+    if let error = CountingStore.validationError(for: command) { throw .refused(error) }
     if caller.isSpent { beginAnew() }
-    caller.call(for: [StoreWork(commands: [.store(command)], client: caller.name)])
+    hasSent = false
+    caller.call(command.bytes)
     while true {
       switch turn() {
-      case .done(let results)?: return results.first.flatMap(\.self) ?? .notUnderstood
-      case .refused(let reason)?: throw .refused(reason)
+      case .done(let result)?: return (try? StoreResult(result)) ?? .notUnderstood
+      case .refused(let reason)?: throw .refused(hasSent ? reason : firstRefusal ?? reason)
       case .unknown?: throw .unknown
-      case nil: continue
+      case nil:
+        guard !hasSent, refusals.count == servers.count, let reason = firstRefusal else { continue }
+        beginAnew()
+        throw .refused(reason)
       }
     }
   }
 
+  private var firstRefusal: String? { refusals.min { $0.key < $1.key }?.value }
+
   /// Takes a new session, and new connections: a late response on an old one could be taken for one in the new session.
   private func beginAnew() {
     caller = StoreCaller(caller.name, of: caller.group, at: ServerSet(servers.keys.sorted()), settings)
-    for (id, server) in servers { servers[id] = Peer(at: server.address, greeting, from: .now) }
+    for (id, server) in servers { connect(to: id, at: server.address) }
+    (refusals, unsent) = ([:], nil)
   }
 
   // MARK: Events
 
   /// Sends what is to be sent, waits for something to happen, and handles it. Returns the outcome of the call, if there
   /// is one now.
-  private func turn() -> StoreOutcome? {
+  private func turn() -> CallOutcome? {
     while let (request, group, id, client) = caller.takeRequest() {
       unsent = (.request(request, in: group, from: client), to: id)
     }
     for server in servers.values { server.connect(at: .now) }
-    if let (frame, id) = unsent, servers[id]?.isConnected ?? true {
+    if let (frame, id) = unsent, servers[id]?.hasAnswered ?? true {
       servers[id]?.send(frame)
-      unsent = nil
+      (unsent, hasSent) = (nil, true)
     }
     var sockets = WatchedSockets()
     for server in servers.values { server.flush(at: .now) }
@@ -92,27 +122,32 @@ public final class StoreClient {
     sockets.wait(until: deadline ?? .now + .seconds(1))
     for id in servers.keys.sorted() {
       for response in responses(of: id, sockets) {
-        if let (_, outcome) = caller.receive(response, from: id).first { return outcome }
+        if let outcome = caller.receive(response, from: id) { return outcome }
       }
     }
     guard let retry = caller.retry, retry <= .now else { return nil }
-    return caller.retryTimerFired().first?.1
+    return caller.retryTimerFired()
   }
 
   /// What a server has sent. A server that is not among those that are known is remembered.
   private func responses(of id: ServerID, _ sockets: WatchedSockets) -> [Response] {
     guard let server = servers[id] else { return [] }
     var responses: [Response] = []
-    try? server.receive(sockets, at: .now) { frame in
+    func handle(_ frame: PeerFrame) {
+      refusals[id] = nil
       switch frame {
       case .response(let response, _): responses.append(response)
       case .addresses(let addresses):
         for other in addresses where servers[other.id] == nil {
-          guard let address = try? Address(other.address) else { continue }
-          servers[other.id] = Peer(at: address, greeting, from: .now)
+          if let address = try? Address(other.address) { connect(to: other.id, at: address) }
         }
       default: break
       }
+    }
+    do throws(Undecodable) {
+      try server.receive(sockets, at: .now, deliver: handle)
+    } catch {
+      refusals[id] = "the connection to \(server.address) failed: \(error)"
     }
     return responses
   }

@@ -107,6 +107,14 @@ package struct SocketAddress: Hashable, Sendable {
   let family: Int32
   let bytes: [UInt8]
 
+  /// Whether only this machine can reach the address.
+  var isLoopback: Bool {
+    if family == AF_INET { return bytes[4] == 127 }
+    let host = bytes.dropFirst(8).prefix(16)
+    let isMappedLoopback = host.starts(with: [UInt8](repeating: 0, count: 10) + [0xFF, 0xFF, 127])
+    return isMappedLoopback || host.elementsEqual([UInt8](repeating: 0, count: 15) + [1])
+  }
+
   func withPointer<Result>(_ body: (UnsafePointer<sockaddr>, socklen_t) -> Result) -> Result {
     var storage = sockaddr_storage()
     withUnsafeMutableBytes(of: &storage) { $0.copyBytes(from: bytes.prefix($0.count)) }

@@ -8,9 +8,6 @@ package final class Connection {
   /// Whether the other side sends nothing more.
   private(set) var hasEnded = false
 
-  /// Whether the only answer that there will be is on its way.
-  var hasAnswered = false
-
   /// What is read at a time. It grows while the other side fills it, so that an idle connection takes little memory.
   private var part = [UInt8](repeating: 0, count: 1 << 10)
   private static let longestPart = 1 << 16

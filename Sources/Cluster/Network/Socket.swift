@@ -87,10 +87,7 @@ package final class Socket {
     #endif
   }
 
-  /// How many sockets and files the process can have: as many as the system allows.
-  ///
-  /// Half of them are for Redis clients, and a quarter for those who connect to the port for servers. So there is
-  /// always one left for a file, or for a connection to another server.
+  /// How many sockets and files the process can have. `DescriptorBudget` divides them.
   static let limit: Int = {
     var limit = rlimit()
     guard getrlimit(descriptors, &limit) == 0 else { return 256 }
@@ -144,6 +141,9 @@ package final class Socket {
     if count >= 0 { return count }
     return Self.mayGoOn ? 0 : nil
   }
+
+  /// Tells the other side that nothing more will be sent.
+  func finishSending() { shutdown(descriptor, Int32(SHUT_WR)) }
 
   private static var mayGoOn: Bool { errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR }
 

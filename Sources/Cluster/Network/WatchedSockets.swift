@@ -50,6 +50,8 @@ package struct WatchedSockets {
   /// Whether the socket takes bytes, or the connection is broken.
   package func isWritable(_ socket: Socket) -> Bool { has(Int32(POLLOUT) | Int32(POLLHUP) | Int32(POLLERR), socket) }
 
+  func isBroken(_ socket: Socket) -> Bool { has(Int32(POLLHUP) | Int32(POLLERR), socket) }
+
   private func has(_ events: Int32, _ socket: Socket) -> Bool {
     let descriptor = Int(socket.descriptor)
     guard descriptor < places.count, places[descriptor] != Self.nowhere else { return false }

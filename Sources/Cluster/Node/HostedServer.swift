@@ -19,6 +19,8 @@ final class HostedServer<Server: ProcessServer> {
   var effects: GroupCommit
   /// The administrators who wait for an outcome.
   var waiting = WaitingOrders()
+  /// Set while the server is kept out of elections, because its folder is a copy.
+  var quarantine: Quarantine?
   /// What another thread is to do for the server next.
   private var isSnapshotDue = false
   private var arrivedSnapshot: (lastChunk: InstallSnapshot, sender: ServerID)?
@@ -48,14 +50,18 @@ final class HostedServer<Server: ProcessServer> {
     for (timer, _) in due where timers[timer].map({ $0 <= now }) ?? false {
       timers[timer] = nil
       if timer == .heartbeat, let durable { spares.reconsider(after: durable.last.index) }
-      effects.add(server.timerFired(timer))
+      if timer == .election, let quarantine {
+        effects.add([.arm(.election, quarantine.timeout)])
+      } else {
+        effects.add(server.timerFired(timer))
+      }
     }
   }
 
   func handleMessages() {
     guard !messages.isEmpty else { return }
     defer { messages.removeAll(keepingCapacity: true) }
-    for (message, sender) in messages {
+    for (message, sender) in messages where quarantine?.admits(message) ?? true {
       if case .installSnapshot(let chunk) = message, chunk.isLast {
         // The leader repeats it. So while another thread is busy, it may be lost.
         if longEvent == nil { arrivedSnapshot = (chunk, sender) }
@@ -65,10 +71,37 @@ final class HostedServer<Server: ProcessServer> {
     }
   }
 
+  /// Handles the waiting requests, until their time is up or they have filled a write. The rest wait for the next round,
+  /// so that a few large requests cannot hold up the heartbeats.
   func handleRequests() {
     guard !requests.isEmpty else { return }
-    defer { requests.removeAll(keepingCapacity: true) }
-    for (request, client) in requests { effects.add(server.receive(request, from: client)) }
+    let end = Moment.now + .milliseconds(5)
+    var (handled, bytes) = (0, 0)
+    repeat {
+      let (request, client) = requests[handled]
+      effects.add(server.receive(request, from: client))
+      if case .command(let command, _) = request.call { bytes += command.count }
+      handled += 1
+    } while handled < requests.count && bytes < 1 << 21 && .now < end
+    requests.removeFirst(handled)
+    guard !requests.isEmpty else { return }
+    // A client makes one call at a time, and repeats it while it waits. One copy is enough.
+    let latest = Dictionary(requests.map { ($0.from, $0.0) }) { $1.number >= $0.number ? $1 : $0 }
+    var seen: Set<ClientID> = []
+    requests = requests.compactMap { _, client in
+      seen.insert(client).inserted ? latest[client].map { ($0, from: client) } : nil
+    }
+  }
+
+  /// Moves the quarantine on with the logs that other servers have reported, and ends it when the server has caught up.
+  func advanceQuarantine(of id: ServerID, with reports: [ServerID: LogEnd]) {
+    if let term = quarantine?.setFloor(from: reports, for: id, in: server.configuration),
+      let peer = reports.keys.min(), term.number < .max
+    {
+      // The server may have voted in any term up to this one. A message of a later term moves it past all of them.
+      effects.add(server.receive(.requestVoteReply(RequestVote.Reply(term: term.next, granted: false)), from: peer))
+    }
+    if let floor = quarantine?.floor, server.status.last >= floor { quarantine = nil }
   }
 
   // MARK: Snapshots
@@ -160,38 +193,26 @@ final class HostedServer<Server: ProcessServer> {
 
   // MARK: Effects
 
-  /// Takes the effects that wait. Entries that may travel while these are performed are sent at once.
-  ///
-  /// A leader sends its entries while it writes them to its own disk (thesis §10.2.1). A follower's copy counts without
-  /// the leader's, and the leader handles the reply after its sync. What such a request says of the leader has to be on
-  /// the disk already: its term, which no other leader may have, and what is committed, which a leader without other
-  /// voters decides alone.
-  ///
-  /// A request that follows the start of a timer waits. The timer may be that of a lease, which must begin before the
-  /// followers receive the request: otherwise it ends after what they have promised (lesson 8).
-  func takeEffects(sendingAhead send: (Message, _ to: ServerID) -> Void) -> GroupEffects {
-    var taken = GroupEffects(group: group, write: effects.sharedWrite, rest: effects.others)
-    effects = GroupCommit()
-    hasWritten = hasWritten || taken.write != nil || taken.rest.contains { if case .write = $0 { true } else { false } }
-    guard taken.write != nil, let durable, durable.isLeader else { return taken }
-    var rest: [Effect] = []
-    var hasStartedTimer = false
-    for effect in taken.rest {
-      if case .arm = effect { hasStartedTimer = true }
-      if !hasStartedTimer, case .send(.appendEntries(let request), let receiver) = effect,
-        request.term == durable.term, request.commitIndex <= durable.last.index
-      {
-        send(.appendEntries(request), receiver)
-      } else {
-        rest.append(effect)
-      }
-    }
-    taken.rest = rest
-    return taken
+  /// Takes the effects that wait, in the order in which they are to be performed.
+  func takeEffects() -> GroupCommit.Schedule {
+    var group = GroupCommit()
+    swap(&group, &effects)
+    let schedule = group.schedule(after: durable)
+    hasWritten =
+      hasWritten || schedule.write != nil || schedule.rest.contains { if case .write = $0 { true } else { false } }
+    return schedule
   }
 
-  /// Notes that everything up to now is on the disk.
-  func synced() { durable = server.statusWithoutCopy() }
+  /// Notes that everything up to now is on the disk, and returns the server's status.
+  @discardableResult
+  func synced() -> Status {
+    let status = server.statusWithoutCopy()
+    durable = status
+    return status
+  }
+
+  /// The voters and learners of the server's configuration.
+  var members: ServerSet { server.configurationWithoutCopy().members }
 
   /// Chooses the spare followers anew, by what the leader knew of their logs at the last sync.
   func chooseSpares(of leader: ServerID) {
@@ -204,15 +225,6 @@ final class HostedServer<Server: ProcessServer> {
     defer { role = status.role }
     return status.isLeader || role == .leader ? status : nil
   }
-}
-
-/// What a process has to perform for the server of a group.
-struct GroupEffects {
-  let group: GroupID
-  /// What is written first. It shares a sync with the writes of other groups.
-  let write: DiskWrite?
-  /// What follows that sync.
-  var rest: [Effect]
 }
 
 /// The number of a group, from 0 on. A Redis client selects it as its database.

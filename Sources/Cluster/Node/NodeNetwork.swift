@@ -6,11 +6,21 @@ import Vocabulary
 /// A request travels on a connection that its sender has made, and the reply comes back on the same one. So TCP needs
 /// no packets of its own to acknowledge them.
 final class NodeNetwork {
-  /// A connection that another process has made, and which that is, once it has said so.
+  /// A connection that another process has made.
   private struct Arrival {
     let connection: Connection
     let begin: Moment
+    var handshake: Handshake
+    /// Who is at the other end, once it has been admitted.
     var sender: Sender?
+
+    var maxFrameLength: Int {
+      switch sender {
+      case .server?: PeerFrame.longest
+      case .client?: PeerFrame.maxRequestLength
+      case nil: PeerFrame.maxGreetingLength
+      }
+    }
   }
 
   private enum Sender {
@@ -27,77 +37,70 @@ final class NodeNetwork {
   }
 
   private let plan: NodePlan
-  private let address: Address
-  private let incarnation: UInt64
-  /// The numbers of the other servers' folders (`FolderOwner`).
-  private(set) var others: [ServerID: UInt64]
-  /// Where servers listen, as far as it is known.
-  private var addresses: [ServerID: Address]
+  private let registry: PeerRegistry
+  private let log: (String) -> Void
   private let listener: Socket
   private var peers: [ServerID: Peer] = [:]
   private var arrivals: [Arrival] = []
   /// Those of these connections whose senders are known.
   private var servers: [ServerID: Connection] = [:]
   private var clients: [ClientID: Connection] = [:]
-  /// The servers whose hosts the system does not know.
-  private var unknownHosts: ServerSet = []
+  /// The servers whose addresses are known, including this one.
+  private(set) var known: ServerSet
+  /// The servers for which a failure to connect has been logged.
+  private var (unknownHosts, rejecting) = (ServerSet(), ServerSet())
   /// How many connections were closed because of what arrived on them.
   private(set) var refusals = 0
+  /// When each refusal was logged. The other side tries again every second, and the log need not repeat that.
+  private var loggedRefusals: [String: Moment] = [:]
 
-  /// How many connections of others there are at most, and how long one may take to say whose it is.
-  private static let mostArrivals = Socket.limit / 4, longestSilence = Duration.seconds(10)
+  private static let maxArrivals = DescriptorBudget.current.arrivals
   /// As long as a process does not take so many bytes of replies, nothing more is read from it.
-  private static let largestBacklog = 1 << 22
+  private static let maxBacklog = 1 << 22
 
   /// Listens for the other processes.
-  init(_ plan: NodePlan, incarnation: UInt64, others: [ServerID: UInt64]) throws(ClusterFailure) {
-    (self.plan, self.incarnation, self.others) = (plan, incarnation, others)
-    addresses = plan.addresses
+  init(_ plan: NodePlan, _ registry: PeerRegistry, log: @escaping (String) -> Void) throws(ClusterFailure) {
+    (self.plan, self.registry, self.log, known) = (plan, registry, log, [plan.id])
     guard let address = plan.addresses[plan.id] else { throw ClusterFailure("\(plan.id) has no address") }
     listener = try Socket.listening(at: address)
-    self.address = address
-    for (id, address) in plan.addresses where id != plan.id {
-      peers[id] = Peer(at: address, greeting(for: id), from: plan.now())
+    for (id, address) in registry.record.addresses where id != plan.id { addPeer(id, at: address) }
+  }
+
+  private func addPeer(_ id: ServerID, at address: Address) {
+    known.insert(id)
+    peers[id] = Peer(id, at: address, password: plan.password, from: plan.now()) { [registry] in
+      .greeting(registry.greeting(for: id))
     }
   }
 
-  private func greeting(for id: ServerID) -> PeerFrame {
-    .greeting(
-      Greeting(
-        cluster: plan.cluster, sender: plan.id, receiver: id, address: "\(address)", incarnation: incarnation))
-  }
-
   /// Whether the address of a server is known.
-  func knows(_ id: ServerID) -> Bool { id == plan.id || peers[id] != nil }
+  func knows(_ id: ServerID) -> Bool { known.contains(id) }
 
   /// The servers to which there is a connection.
-  var connected: ServerSet { ServerSet(peers.filter { $0.value.isConnected }.keys.sorted()) }
+  var connected: ServerSet { ServerSet(peers.filter { $0.value.hasAnswered }.keys.sorted()) }
 
   /// When something has to be done although nothing arrives.
   var deadline: Moment? { peers.values.reduce(nil) { earlier($0, $1.deadline) } }
 
   /// Connects to processes to which there is no connection.
-  func connect(at now: Moment, log: (String) -> Void) {
+  func connect(at now: Moment) {
     for (id, peer) in peers {
       switch peer.connect(at: now) {
-      case .begun?:
-        unknownHosts.remove(id)
-        send(introduction, to: id)
+      case .begun?: unknownHosts.remove(id)
       case .unknownHost? where unknownHosts.insert(id).inserted:
-        log("\(plan.id) cannot find the host of \(id), \(peer.address), and goes on trying")
+        log("\(plan.id) cannot find the host of \(id), \(peer.address.description.printable), and goes on trying")
       case .unknownHost?, nil: break
       }
     }
   }
 
   /// Where all servers listen that this one knows. The receiver may have been started without some of them.
-  private var introduction: PeerFrame { .addresses(addresses.map { ServerAddress($0, at: "\($1)") }) }
+  private var introduction: PeerFrame { .addresses(registry.record.addresses.map { ServerAddress($0, at: "\($1)") }) }
 
   func watch(_ sockets: inout WatchedSockets) {
-    sockets.add(listener, toRead: arrivals.count < Self.mostArrivals)
+    sockets.add(listener)
     for connection in arrivals.lazy.map({ $0.connection }) {
-      let isRead = connection.backlog < Self.largestBacklog
-      sockets.add(connection.socket, toRead: isRead, toWrite: connection.backlog > 0)
+      sockets.add(connection.socket, toRead: connection.backlog < Self.maxBacklog, toWrite: connection.backlog > 0)
     }
     for case let (connection, wantsToWrite)? in peers.values.lazy.map({ $0.watched }) {
       sockets.add(connection.socket, toWrite: wantsToWrite)
@@ -105,21 +108,33 @@ final class NodeNetwork {
   }
 
   func send(_ frame: PeerFrame, to id: ServerID) {
+    announceIdentity()
+    guard !registry.expelled.contains(id) else { return }
     if frame.isReply, let connection = servers[id] { frame.send(on: connection) } else { peers[id]?.send(frame) }
   }
 
   /// Sends a request with the next one that cannot wait, or after a delay.
   func send(_ request: PeerFrame, to id: ServerID, within delay: Duration) {
-    peers[id]?.send(request, by: plan.now() + delay)
+    announceIdentity()
+    if !registry.expelled.contains(id) { peers[id]?.send(request, by: plan.now() + delay) }
+  }
+
+  /// Sends a changed identity to all servers, ahead of any entry that depends on it.
+  private func announceIdentity() {
+    guard registry.hasNewIdentity else { return }
+    registry.hasNewIdentity = false
+    for peer in peers.values { peer.send(.identity(registry.record.identity)) }
   }
 
   /// Sends a response, if the client is a program that is connected to this process. Returns whether it is.
   func respond(_ response: Response, to client: ClientID) -> Bool {
-    clients[client]?.send(PeerFrame.response(response, to: client).bytes)
-    return clients[client] != nil
+    guard let connection = clients[client] else { return false }
+    if connection.backlog < Self.maxBacklog { PeerFrame.response(response, to: client).send(on: connection) }
+    return true
   }
 
   func flush() {
+    announceIdentity()
     for peer in peers.values where peer.hasBacklog { peer.flush(at: plan.now()) }
     for arrival in arrivals { arrival.connection.flush() }
   }
@@ -129,51 +144,71 @@ final class NodeNetwork {
   /// Takes a frame that has arrived from a server.
   typealias Delivery = (PeerFrame, _ from: ServerID) -> Void
 
-  /// Delivers what has arrived. A server that has lost its disk is not listened to.
-  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, log: (String) -> Void, deliver: Delivery) {
+  /// Delivers what has arrived from admitted servers and from clients.
+  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, deliver: Delivery) {
     let now = plan.now()
-    receiveReplies(sockets, at: now, log, deliver)
-    if sockets.isReadable(listener) {
-      while arrivals.count < Self.mostArrivals, let socket = listener.accepted() {
-        arrivals.append(Arrival(connection: Connection(socket), begin: now))
-      }
-    }
+    for (id, peer) in peers { receiveReplies(of: peer, id, sockets, at: now, deliver) }
     var introduced: [ServerAddress] = []
     for place in arrivals.indices where sockets.isReadable(arrivals[place].connection.socket) {
-      arrivals[place].connection.receive(limit: 2 * PeerFrame.longest)
+      let connection = arrivals[place].connection
+      connection.receive(limit: 2 * arrivals[place].maxFrameLength)
       do throws(Undecodable) {
         try readFrames(at: place, &introduced, &names, deliver)
       } catch {
-        refuse("a connection of \(arrivals[place].sender?.name ?? "another process")", error, log)
-        arrivals[place].connection.close()
+        refuse("a connection of \(arrivals[place].sender?.name ?? "another process")", error)
+        connection.send(PeerFrame.refusal(error.description).bytes)
+        connection.flush()
+        connection.close()
       }
     }
     forgetConnections(at: now)
-    for server in introduced { meet(server, log) }
+    if sockets.isReadable(listener) { accept(at: now) }
+    for server in introduced { meet(server) }
   }
 
-  /// Delivers what has come back on the connections that this process has made.
-  private func receiveReplies(_ sockets: WatchedSockets, at now: Moment, _ log: (String) -> Void, _ deliver: Delivery) {
-    for (id, peer) in peers {
-      do throws(Undecodable) {
-        try peer.receive(sockets, at: now) { first throws(Undecodable) in
-          guard case .greeting(let greeting) = first, greeting.sender == id else {
-            throw Undecodable("it does not begin with a greeting of \(id)")
-          }
-          try admit(greeting)
-        } deliver: { frame in
-          if frame.isReply { deliver(frame, id) }
-        }
-      } catch {
-        refuse("its connection to \(id)", error, log)
+  /// Accepts new connections. When there is no room, the oldest one that has not said whose it is makes way.
+  private func accept(at now: Moment) {
+    // A new connection must get its turn to be read before a later one can displace it.
+    for _ in 0..<max(1, Self.maxArrivals / 8) {
+      guard let socket = listener.accepted() else { return }
+      if arrivals.count >= Self.maxArrivals {
+        guard let oldest = arrivals.firstIndex(where: { $0.sender == nil }) else { return }
+        arrivals.remove(at: oldest)
       }
+      let handshake = Handshake(as: .acceptor, acceptor: plan.id, password: plan.password)
+      arrivals.append(Arrival(connection: Connection(socket), begin: now, handshake: handshake))
+    }
+  }
+
+  /// Delivers what has come back on a connection that this process has made.
+  private func receiveReplies(
+    of peer: Peer, _ id: ServerID, _ sockets: WatchedSockets, at now: Moment, _ deliver: Delivery
+  ) {
+    let hadAnswered = peer.hasAnswered
+    do throws(Undecodable) {
+      try peer.receive(sockets, at: now) { first throws(Undecodable) in
+        guard case .greeting(let greeting) = first, greeting.sender == id else {
+          throw Undecodable("it does not begin with a greeting of \(id)")
+        }
+        try registry.admit(greeting)
+      } deliver: { frame in
+        if frame.isReply, !registry.expelled.contains(id) { deliver(frame, id) }
+      }
+    } catch {
+      refuse("its connection to \(id)", error)
+    }
+    if peer.hasAnswered, !hadAnswered {
+      rejecting.remove(id)
+      for frame in [.identity(registry.record.identity), introduction] { peer.send(frame) }
+    } else if peer.wasRejected, rejecting.insert(id).inserted {
+      log("\(id) closes the connections of \(plan.id) without an answer; it may run another version, so see its log")
     }
   }
 
   /// Forgets the connections of others that are closed, or have not said in time whose they are.
   private func forgetConnections(at now: Moment) {
     func isOver(_ arrival: Arrival) -> Bool {
-      !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Self.longestSilence)
+      !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Peer.greetingTimeout)
     }
     guard arrivals.contains(where: isOver) else { return }
     arrivals.removeAll(where: isOver)
@@ -181,20 +216,29 @@ final class NodeNetwork {
     clients = clients.filter { $0.value.isOpen }
   }
 
-  private func refuse(_ connection: String, _ error: Undecodable, _ log: (String) -> Void) {
+  private func refuse(_ connection: String, _ error: Undecodable) {
     refusals += 1
-    log("\(plan.id) closes \(connection): \(error)")
+    let (line, now) = ("\(plan.id) closes \(connection): \(error)", plan.now())
+    loggedRefusals = loggedRefusals.filter { now - $0.value < .seconds(60) }
+    guard registry.record.reasonToStop == nil, loggedRefusals.count < 64, loggedRefusals[line] == nil else { return }
+    loggedRefusals[line] = now
+    log(line)
   }
 
   /// Connects to a server that was not among those with which this one was started, and tells the others of it.
-  private func meet(_ server: ServerAddress, _ log: (String) -> Void) {
+  private func meet(_ server: ServerAddress) {
+    let addresses = registry.record.addresses
     guard let address = try? Address(server.address), addresses[server.id] != address else { return }
-    log("\(plan.id) meets \(server.id) at \(address)")
+    log("\(plan.id) meets \(server.id) at \(address.description.printable)")
     // No number is used twice. So a server that has listened there before is gone for good.
-    for (id, old) in addresses where old == address && id != plan.id { (addresses[id], peers[id]) = (nil, nil) }
-    addresses[server.id] = address
+    for (id, old) in addresses where old == address && id != plan.id {
+      registry.setAddress(nil, of: id)
+      peers[id] = nil
+      known.remove(id)
+    }
+    registry.setAddress(address, of: server.id)
     unknownHosts.remove(server.id)
-    peers[server.id] = Peer(at: address, greeting(for: server.id), from: plan.now())
+    addPeer(server.id, at: address)
     for id in peers.keys { send(introduction, to: id) }
   }
 
@@ -202,52 +246,60 @@ final class NodeNetwork {
     at place: Int, _ introduced: inout [ServerAddress], _ names: inout ClientNames, _ deliver: Delivery
   ) throws(Undecodable) {
     let connection = arrivals[place].connection
-    while let frame = try PeerFrame.take(from: connection) {
+    var request: PeerFrame?
+    while let frame = try PeerFrame.take(from: connection, longest: arrivals[place].maxFrameLength) {
       switch (frame, arrivals[place].sender) {
+      case (_, nil) where !arrivals[place].handshake.isComplete:
+        if let reply = try arrivals[place].handshake.receive(frame) { connection.send(reply.bytes) }
+      case (.challenge, nil): throw Undecodable("it offers a password, and \(plan.id) was started without one")
       case (.greeting(let greeting), nil):
-        try admit(greeting)
-        let sender = greeting.sender
-        // It has made a new connection, so the old one is of no use, even if nothing here says that it is broken.
-        servers[sender]?.close()
-        (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
-        connection.socket.breakAfterSilence(of: Peer.longestSilence)
-        connection.send(self.greeting(for: sender).bytes)
+        try admit(greeting, at: place)
         // A server knows best where it listens, unless a person has said how to reach it from here.
+        let sender = greeting.sender
         if plan.addresses[sender] == nil { introduced.append(ServerAddress(sender, at: greeting.address)) }
-      case (.addresses(let servers), .server):
-        let taken = Set(addresses.values.map(\.description))
-        introduced += servers.filter { !knows($0.id) && !taken.contains($0.address) }
-      case (.clientGreeting(let greeting), nil):
-        try check(greeting.cluster)
-        // Half of the places are for servers.
-        guard clients.count < Self.mostArrivals / 2 else { throw Undecodable("too many programs are connected") }
-        let name = names.take()
-        (arrivals[place].sender, clients[name]) = (.client(name), connection)
-        connection.send(introduction.bytes)
-      case (.request(let request, let group, _), .client(let name)):
-        deliver(.request(request, in: group, from: name), plan.id)
-      case (_, .server(let sender)): deliver(frame, sender)
-      case (_, .client): throw Undecodable("a client sends requests, and nothing else")
+      case (.clientGreeting(let greeting), nil): try admit(greeting, as: names.take(), at: place)
       case (_, nil): throw Undecodable("it does not begin with a greeting")
+      case (.identity(let identity), .server(let sender)): try registry.update(sender, to: identity)
+      case (_, .server(let sender)) where registry.expelled.contains(sender):
+        throw Undecodable("\(sender) no longer belongs to this cluster")
+      case (.addresses(let servers), .server):
+        let taken = Set(registry.record.addresses.values.map(\.description))
+        introduced += servers.filter { !knows($0.id) && !taken.contains($0.address) }
+      case (_, .server(let sender)): deliver(frame, sender)
+      // A client makes one call at a time, so only its latest request matters.
+      case (.request(let latest, let group, _), .client(let name)) where latest.hasOneCommand:
+        request = .request(latest, in: group, from: name)
+      case (_, .client): throw Undecodable("a client sends requests of one command, and nothing else")
       }
     }
+    if let request { deliver(request, plan.id) }
   }
 
-  private func check(_ cluster: String) throws(Undecodable) {
-    guard cluster == plan.cluster else { throw Undecodable("it belongs to the cluster \(cluster)") }
+  private func admit(_ greeting: Greeting, at place: Int) throws(Undecodable) {
+    let (connection, sender) = (arrivals[place].connection, greeting.sender)
+    // A server that is refused gets the greeting too: it may learn from it that its own folder is at fault.
+    connection.send(PeerFrame.greeting(registry.greeting(for: sender)).bytes)
+    try registry.admit(greeting)
+    // It has made a new connection, so the old one is of no use, even if nothing here says that it is broken.
+    servers[sender]?.close()
+    (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
+    connection.socket.breakAfterSilence(of: Peer.longestSilence)
   }
 
-  /// Notes which folder a server has. Refuses a server of another cluster, one at another address, and one that has
-  /// lost its disk.
-  private func admit(_ greeting: Greeting) throws(Undecodable) {
-    try check(greeting.cluster)
-    let sender = greeting.sender
-    guard greeting.receiver == plan.id else { throw Undecodable("it looks for \(greeting.receiver) at this address") }
-    guard greeting.incarnation == others[sender] ?? greeting.incarnation else {
-      throw Undecodable(
-        "\(sender) has another folder than before, so it has lost its votes: remove \(sender), and add a server with a "
-          + "number that was never used")
-    }
-    others[sender] = greeting.incarnation
+  private func admit(_ greeting: ClientGreeting, as name: ClientID, at place: Int) throws(Undecodable) {
+    try registry.check(cluster: greeting.cluster)
+    // Half of the places are for servers.
+    guard clients.count < Self.maxArrivals / 2 else { throw Undecodable("too many programs are connected") }
+    (arrivals[place].sender, clients[name]) = (.client(name), arrivals[place].connection)
+    arrivals[place].connection.send(introduction.bytes)
+  }
+}
+
+extension Request {
+  /// Whether the request is at most one item of a `Batch`. A long list could ask for any amount of work.
+  fileprivate var hasOneCommand: Bool {
+    guard case .command(let batch, _) = call else { return true }
+    var reader = ByteReader(batch[...])
+    return (try? reader.number() as UInt32).map { Int($0) + 4 == batch.count } ?? false
   }
 }

@@ -21,6 +21,14 @@ public struct NodePlan: Sendable {
   public let folder: String
   /// The lesson whose rules the server knows. What comes later is refused.
   public var lesson = 8
+  /// The password that other servers and all clients must know, or nil if anyone may connect. There is no TLS.
+  public var password: Password?
+  /// How long entries may wait for a follower that the quorum does not need: 0 to 10 ms. This pays off only where the
+  /// servers share a disk.
+  public var spareDelay = Duration.zero
+  /// Whether to accept a folder that is a copy, has lost its file `owner`, or has a shortened journal. If another
+  /// server has newer data, this can lose acknowledged writes.
+  public var trustsFolder = false
   /// The system calls of its disk. A test can make them fail.
   package var calls = SystemCalls.posix
   /// The clock. A test can have one of its own.

@@ -7,7 +7,7 @@ import Wire
 /// Lets the servers of many groups share a sync, although each has a journal of its own.
 ///
 /// What they write in a round is one record in a further journal, and only that file is synced. Later the writes are
-/// made where they belong (a checkpoint), and the file is removed. A process that starts and finds it does the same.
+/// made where they belong (a checkpoint), and the file is emptied. A process that starts does the same.
 ///
 /// 1. The servers' files are what the disk holds, and then the writes of this journal. So no other change is made to
 ///    them before a checkpoint.
@@ -22,19 +22,15 @@ struct SharedJournal {
   /// The writes since the last checkpoint. In the file each is an entry.
   private var writes: [DiskWrite] = []
 
-  /// Makes the checkpoint that an earlier process has left undone, and returns the files as they are then.
-  static func recover(_ files: [String: [UInt8]], on disk: inout FileDisk) throws(DiskFailure) -> [String: [UInt8]] {
-    guard let bytes = files[file] else { return files }
-    var writes: [DiskWrite] = []
+  /// The writes that an earlier process has left in the file, among the files of a folder.
+  static func writes(in files: [String: [UInt8]], of folder: String) throws(DiskFailure) -> [DiskWrite] {
     do {
-      for case .command(let write) in try Recovery(of: bytes).state.entries.map(\.content) {
-        writes.append(try DiskWrite(decoding: write[...]))
+      return try Recovery(of: files[file]).state.entries.compactMap { entry in
+        if case .command(let write) = entry.content { try DiskWrite(decoding: write[...]) } else { nil }
       }
     } catch {
-      throw DiskFailure("\(disk.folder): \("\(error)".replacing("\"\(Journal.file)\"", with: "\"\(file)\""))")
+      throw DiskFailure("\(folder): \("\(error)".replacing("\"\(Journal.file)\"", with: "\"\(file)\""))")
     }
-    try distribute(writes, on: &disk)
-    return try disk.files()
   }
 
   /// Writes what the servers append in one round, to a single file. The caller syncs the disk.
@@ -60,12 +56,13 @@ struct SharedJournal {
     self = SharedJournal()
   }
 
-  private static func distribute(_ writes: [DiskWrite], on disk: inout FileDisk) throws(DiskFailure) {
+  /// Makes writes where they belong, and then empties the file. It stays, so that its loss can be noticed.
+  static func distribute(_ writes: [DiskWrite], on disk: inout FileDisk) throws(DiskFailure) {
     // File after file: the disk holds only a few of them open. The writes to one file keep their order.
     for write in writes.sorted(by: { $0.file < $1.file }) { try disk.perform(write) }
     try disk.sync()
-    try disk.perform(.remove(file))
-    // If the file came back after a crash, its writes could meet a journal that was rewritten meanwhile.
+    try disk.perform(.cut(file, to: 0))
+    // If its contents came back after a crash, its writes could meet a journal that was rewritten meanwhile.
     try disk.sync()
   }
 }

@@ -18,6 +18,26 @@ func giveWay() {
 /// Lets the thread wait.
 func sleep(for duration: Duration) { usleep(useconds_t(clamping: duration.nanoseconds / 1000)) }
 
+/// When a file's inode last changed, in nanoseconds since 1970. Unlike the modification time, no copy can preserve it.
+func changeTime(of path: String) -> Int? {
+  var status = stat()
+  guard stat(path, &status) == 0 else { return nil }
+  #if canImport(Darwin)
+    let time = status.st_ctimespec
+  #else
+    let time = status.st_ctim
+  #endif
+  return time.tv_sec &* 1_000_000_000 &+ time.tv_nsec
+}
+
+/// The current time as HTTP writes it.
+func httpDate() -> String {
+  var (now, parts, text) = (time(nil), tm(), [CChar](repeating: 0, count: 40))
+  gmtime_r(&now, &parts)
+  let count = strftime(&text, 40, "%a, %d %b %Y %H:%M:%S GMT", &parts)
+  return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
+}
+
 /// The system's time in nanoseconds since 1970.
 func systemNanoseconds() -> Int {
   var time = timespec()

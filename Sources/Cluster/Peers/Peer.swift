@@ -1,4 +1,5 @@
 import Bytes
+import Vocabulary
 
 /// A server to which this process connects, and connects again when the connection breaks.
 ///
@@ -21,13 +22,20 @@ final class Peer {
   let address: Address
   /// The host is looked up for each connection: it may have another number than before.
   private var lookup: HostLookup?
-  /// The first frame of each connection.
-  private let greeting: PeerFrame
+  /// Makes the greeting of a new connection.
+  private let greeting: () -> PeerFrame
+  private let id: ServerID
+  private let password: Password?
+  private var handshake: Handshake?
   private var connection: Connection?
   /// Whether the other side has accepted the connection.
   private(set) var isConnected = false
-  /// Whether a frame has arrived on it.
-  private var hasAnswered = false
+  /// Whether the other side has answered the greeting, and was admitted.
+  private(set) var hasAnswered = false
+  /// The frames that wait for that.
+  private var held: [UInt8] = []
+  /// Whether the other side closed the latest connection without answering, as a server of an older version does.
+  private(set) var wasRejected = false
   /// When the next attempt to connect is made.
   private(set) var nextAttempt: Moment
   /// The pause before that, which grows with each connection that fails, or that breaks soon.
@@ -38,6 +46,8 @@ final class Peer {
 
   private static let shortestPause = Duration.milliseconds(20), longestPause = Duration.seconds(1)
   private static let longestAttempt = Duration.seconds(1)
+  /// How long the two ends of a connection may take to greet each other.
+  static let greetingTimeout = Duration.seconds(10)
   /// How long the other side may take nothing of what is sent.
   static let longestSilence = Duration.seconds(3)
   /// So many bytes wait for no others: they are worth a packet and a sync of their own.
@@ -45,9 +55,9 @@ final class Peer {
   /// How often the process looks whether the host is found.
   private static let lookupCheck = Duration.milliseconds(10)
 
-  init(at address: Address, _ greeting: PeerFrame, from now: Moment) {
-    self.address = address
-    self.greeting = greeting
+  init(_ id: ServerID, at address: Address, password: Password?, from now: Moment, greeting: @escaping () -> PeerFrame)
+  {
+    (self.id, self.address, self.password, self.greeting) = (id, address, password, greeting)
     (nextAttempt, latestAttempt) = (now, now)
   }
 
@@ -62,7 +72,7 @@ final class Peer {
   /// When something has to be done although nothing arrives.
   var deadline: Moment? {
     if connection == nil { return nextAttempt }
-    return isConnected ? departure : latestAttempt + Self.longestAttempt
+    return hasAnswered ? departure : latestAttempt + (isConnected ? Self.greetingTimeout : Self.longestAttempt)
   }
 
   /// Connects, if it is time to, and returns what has become of that. Nil, if there is nothing new.
@@ -85,31 +95,45 @@ final class Peer {
     }
     socket.breakAfterSilence(of: Self.longestSilence)
     connection = Connection(socket)
-    connection?.send(greeting.bytes)
+    let handshake = Handshake(as: .dialer, acceptor: id, password: password)
+    self.handshake = handshake
+    connection?.send((handshake.isComplete ? greeting() : handshake.opening).bytes)
     return .begun
   }
 
-  /// Handles what has happened to the connection, and delivers what has arrived. The first frame of a connection says
+  /// Handles what has happened to the connection, and delivers what has arrived. The answer to the greeting says
   /// who is at its other end, and `admit` can refuse that.
   ///
-  /// - Throws: what is wrong with the bytes that have arrived. The connection is closed then.
+  /// - Throws: what is wrong with the bytes that have arrived, or why either end refuses the other. The connection is closed then.
   func receive(
     _ sockets: WatchedSockets, at now: Moment, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in },
     deliver: (PeerFrame) -> Void
   ) throws(Undecodable) {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
-    if connection != nil, !isConnected, now - latestAttempt >= Self.longestAttempt { fail(at: now) }
+    if connection != nil, !hasAnswered, let deadline, deadline <= now { fail(at: now) }
     guard let connection, sockets.isReadable(connection.socket) else { return }
     connection.receive(limit: 2 * PeerFrame.longest)
     defer { if !connection.isOpen { fail(at: now) } }
     do throws(Undecodable) {
-      while let frame = try PeerFrame.take(from: connection) {
-        if !hasAnswered { try admit(frame) }
-        hasAnswered = true
+      while let frame = try PeerFrame.take(
+        from: connection, longest: hasAnswered ? PeerFrame.longest : PeerFrame.maxGreetingLength)
+      {
+        if case .refusal(let reason) = frame { throw Undecodable("\(id) refuses it: \(reason.printable)") }
+        if handshake?.isComplete == false {
+          connection.send((try handshake?.receive(frame) ?? greeting()).bytes)
+          continue
+        }
+        if !hasAnswered {
+          try admit(frame)
+          connection.send(held)
+          (hasAnswered, held) = (true, [])
+        }
         deliver(frame)
       }
+      wasRejected = !hasAnswered && !connection.isOpen
     } catch {
       connection.close()
+      wasRejected = false
       throw error
     }
   }
@@ -124,12 +148,13 @@ final class Peer {
     flush(at: now)
   }
 
-  /// Sends a frame, if there is a connection. While the other side has not accepted it yet, the frame waits.
+  /// Sends a frame, if there is a connection. Until the other side has answered the greeting, the frame waits.
   ///
   /// With a deadline it waits for further frames, until then at most. Frames keep their order, so one that cannot wait
   /// takes the earlier ones along.
   func send(_ frame: PeerFrame, by deadline: Moment? = nil) {
     guard let connection else { return }
+    guard hasAnswered else { return held += held.count < Self.largestBundle ? frame.bytes : [] }
     if !hasBacklog { departure = deadline }
     frame.send(on: connection)
     if deadline == nil || connection.backlog >= Self.largestBundle { departure = nil }
@@ -147,6 +172,7 @@ final class Peer {
   private func fail(at now: Moment) {
     connection = nil
     (isConnected, hasAnswered, departure) = (false, false, nil)
+    held = []
     if now - latestAttempt > Self.longestPause { pause = Self.shortestPause }
     nextAttempt = now + pause
     pause = min(pause * 2, Self.longestPause)

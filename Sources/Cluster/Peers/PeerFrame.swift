@@ -5,11 +5,17 @@ import Wire
 
 /// What one process of a cluster sends to another.
 package enum PeerFrame: Hashable, Sendable {
-  /// The first frame in each direction between two servers: who sends, to whom, and in which cluster.
+  /// The frames of a `Handshake`, which come first if there is a password.
+  case challenge([UInt8]), proof([UInt8])
+  /// Why the sender closes the connection.
+  case refusal(String)
+  /// The first frame in each direction between two servers.
   case greeting(Greeting)
   /// The first frame of a client's connection. The server replies with the addresses that it knows.
   case clientGreeting(ClientGreeting)
   case addresses([ServerAddress])
+  /// The sender's identity, whenever it has changed.
+  case identity(ClusterIdentity)
   /// A server's message to another server of its group.
   case message(Message, in: GroupID = 0)
   /// A request of a client that is connected to the sender, for a server of a group.
@@ -26,7 +32,7 @@ package enum PeerFrame: Hashable, Sendable {
     switch self {
     case .message(let message, _): message.isReply
     case .response, .outcome: true
-    case .greeting, .clientGreeting, .addresses, .request, .order: false
+    case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity, .request, .order: false
     }
   }
 }
@@ -44,53 +50,14 @@ extension Message {
   }
 }
 
-/// Who sends, to whom, and in which cluster.
-package struct Greeting: Hashable, Sendable {
-  /// The version of the frames, and of the commands in them. Processes of different versions do not understand each
-  /// other. So every greeting begins with it, and nothing else is read if it is another one.
-  package static let currentVersion: UInt64 = 8
-
-  let cluster: String
-  let sender: ServerID
-  let receiver: ServerID
-  /// Where the sender listens: the receiver may not know it yet.
-  let address: String
-  /// The number of the sender's folder (`FolderOwner`).
-  let incarnation: UInt64
-
-  package init(cluster: String, sender: ServerID, receiver: ServerID, address: String, incarnation: UInt64) {
-    self.cluster = cluster
-    self.sender = sender
-    self.receiver = receiver
-    self.address = address
-    self.incarnation = incarnation
-  }
-}
-
-/// In which cluster a client looks for servers.
-package struct ClientGreeting: Hashable, Sendable {
-  let cluster: String
-
-  package init(cluster: String) { self.cluster = cluster }
-}
-
-/// Where a server listens.
-package struct ServerAddress: Hashable, Sendable {
-  let id: ServerID
-  let address: String
-
-  package init(_ id: ServerID, at address: String) {
-    self.id = id
-    self.address = address
-  }
-}
-
 // A frame in bytes: its length, the checksum of what it holds, and a checksum of these two, four bytes each; and then
 // what it holds. A wrong length would otherwise have the receiver wait for bytes that never come.
 
 extension PeerFrame {
   /// The longest frame that is accepted, in bytes.
   static let longest = 1 << 26
+  /// The longest frame before the sender is admitted, and the longest frame of a client.
+  static let maxGreetingLength = 1 << 18, maxRequestLength = 1 << 22
   private static let headerLength = 12
   /// From this many unsent bytes on, further frames are lost.
   private static let largestBacklog = 1 << 26
@@ -122,7 +89,9 @@ extension PeerFrame {
   /// The first frame of these bytes, and how many of them it takes. Nil, if it has not arrived completely.
   ///
   /// - Throws: what is wrong with the bytes.
-  package static func first(in bytes: ArraySlice<UInt8>) throws(Undecodable) -> (frame: PeerFrame, count: Int)? {
+  package static func first(in bytes: ArraySlice<UInt8>, longest: Int = longest) throws(Undecodable) -> (
+    frame: PeerFrame, count: Int
+  )? {
     guard bytes.count >= headerLength else { return nil }
     var header = ByteReader(bytes.prefix(headerLength))
     let (length, expected): (UInt32, UInt32) = (try header.number(), try header.number())
@@ -145,8 +114,8 @@ extension PeerFrame {
   /// Takes the next frame that has arrived completely, or returns nil.
   ///
   /// - Throws: what is wrong with the bytes.
-  static func take(from connection: Connection) throws(Undecodable) -> PeerFrame? {
-    guard let (frame, count) = try first(in: connection.input) else { return nil }
+  static func take(from connection: Connection, longest: Int = longest) throws(Undecodable) -> PeerFrame? {
+    guard let (frame, count) = try first(in: connection.input, longest: longest) else { return nil }
     connection.remove(count)
     return frame
   }
@@ -161,7 +130,16 @@ extension PeerFrame {
 extension PeerFrame: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     switch self {
-    case .greeting(let greeting): bytes.encode(0, greeting)
+    // Either can be the first frame, so both begin with what every version reads first.
+    case .greeting(let greeting):
+      bytes.append(0)
+      bytes.append(number: Greeting.currentVersion)
+      bytes.encode(0, greeting)
+    case .challenge(let challenge):
+      bytes.append(0)
+      bytes.append(number: Greeting.currentVersion)
+      bytes.append(1)
+      bytes.encode(bytes: challenge)
     case .message(let message, let group):
       bytes.append(1)
       bytes.append(number: UInt32(group))
@@ -187,12 +165,21 @@ extension PeerFrame: WireValue {
     case .addresses(let addresses):
       bytes.append(7)
       bytes.encode(list: addresses)
+    case .identity(let identity): bytes.encode(8, identity)
+    case .proof(let proof):
+      bytes.append(9)
+      bytes.encode(bytes: proof)
+    case .refusal(let reason):
+      bytes.append(10)
+      bytes.encode(text: reason)
     }
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     switch try reader.byte() {
-    case 0: self = .greeting(try reader.value())
+    case 0:
+      try reader.checkVersion(Greeting.currentVersion)
+      self = try reader.value() as Bool ? .challenge(try reader.byteString()) : .greeting(try reader.value())
     case 1:
       let group = GroupID(try reader.number() as UInt32)
       self = .message(try reader.value(), in: group)
@@ -214,61 +201,10 @@ extension PeerFrame: WireValue {
       self = .outcome(OrderOutcome(kind: kind, text: try reader.text()), to: client)
     case 6: self = .clientGreeting(try reader.value())
     case 7: self = .addresses(try reader.list())
+    case 8: self = .identity(try reader.value())
+    case 9: self = .proof(try reader.byteString())
+    case 10: self = .refusal(try reader.text())
     case let byte: throw reader.noCase(byte, of: "kind of frame")
     }
-  }
-}
-
-extension ByteReader {
-  /// Reads the version with which a greeting begins.
-  fileprivate mutating func checkVersion() throws(Undecodable) {
-    let version: UInt64 = try number()
-    guard version == Greeting.currentVersion else {
-      throw Undecodable("it speaks version \(version), and this process \(Greeting.currentVersion)")
-    }
-  }
-}
-
-extension Greeting: WireValue {
-  package func encode(into bytes: inout [UInt8]) {
-    bytes.append(number: Greeting.currentVersion)
-    bytes.encode(text: cluster)
-    sender.encode(into: &bytes)
-    receiver.encode(into: &bytes)
-    bytes.encode(text: address)
-    bytes.append(number: incarnation)
-  }
-
-  package init(from reader: inout ByteReader) throws(Undecodable) {
-    try reader.checkVersion()
-    cluster = try reader.text()
-    sender = try reader.value()
-    receiver = try reader.value()
-    address = try reader.text()
-    incarnation = try reader.number()
-  }
-}
-
-extension ClientGreeting: WireValue {
-  package func encode(into bytes: inout [UInt8]) {
-    bytes.append(number: Greeting.currentVersion)
-    bytes.encode(text: cluster)
-  }
-
-  package init(from reader: inout ByteReader) throws(Undecodable) {
-    try reader.checkVersion()
-    cluster = try reader.text()
-  }
-}
-
-extension ServerAddress: WireValue {
-  package func encode(into bytes: inout [UInt8]) {
-    id.encode(into: &bytes)
-    bytes.encode(text: address)
-  }
-
-  package init(from reader: inout ByteReader) throws(Undecodable) {
-    id = try reader.value()
-    address = try reader.text()
   }
 }

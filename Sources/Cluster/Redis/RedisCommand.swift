@@ -1,122 +1,195 @@
-import Bytes
-import KeyValue
-
-/// A Redis command that this server knows, or the reply that says why not.
+/// A request of a Redis client, after its name and arguments have been checked.
 enum RedisCommand {
-  /// It is about the store.
-  case task(RedisTask)
-  /// It is about the connection, or about the server.
+  /// The store executes it.
+  case store(KeyCommand)
+  /// Its reply is known. An error here is one that Redis finds when it executes the command.
   case reply(RedisReply)
-  /// The client wants another version of the protocol, 2 or 3.
-  case hello(version: Int?)
-  /// The client wants another database, which is another group.
+  /// It is unknown, has the wrong number of arguments, or asks for what this store cannot do. In a transaction, this
+  /// error makes `EXEC` fail.
+  case rejected(String, name: String = "")
+  case multi, exec, discard, unwatch
+  case watch([[UInt8]])
+  case auth(Credentials)
+  /// Selects a version of the protocol, 2 or 3.
+  case hello(version: Int?, credentials: Credentials?, name: [UInt8]?)
+  /// An `AUTH` or a `HELLO` with invalid arguments.
+  case invalidLogin(RedisReply)
+  case setName([UInt8]), getName
+  /// Selects another database, which is another group.
   case select(GroupID)
-  /// An administrator asks for something.
-  case order(Order)
-  /// The client goes.
+  /// An administrator's command.
+  case order(Order, isInfo: Bool)
   case quit
   /// The bytes are no command, for this reason. What follows them cannot be read.
   case invalid(String)
 
+  struct Credentials {
+    let user: [UInt8]?
+    let password: [UInt8]
+  }
+
   init(_ request: RedisRequest) {
-    let word = String(decoding: request.words[0], as: UTF8.self)
-    let (name, values) = (word.uppercased(), request.words.dropFirst())
-    self =
-      Self.aboutStore(name, values)
-      ?? Self.aboutConnection(name, Array(values))
-      ?? .reply(.error("ERR unknown command '\(word.prefix(64))'"))
-  }
-
-  private static func aboutConnection(_ name: String, _ values: [[UInt8]]) -> RedisCommand? {
-    let words = values.map { String(decoding: $0, as: UTF8.self) }
-    return switch (name, words.count) {
-    case ("PING", 0): .reply(.simple("PONG"))
-    case ("PING", 1), ("ECHO", 1): .reply(.bulk(values[0]))
-    case ("SELECT", 1): .select(Int(words[0]) ?? -1)
-    case ("PING", _), ("ECHO", _), ("SELECT", _): .reply(wrongCount(name))
-    case ("COMMAND", _): RedisCatalog.reply(to: words).map { .reply($0) }
-    case ("QUIT", _): .quit
-    case ("INFO", _): .order(.status)
-    case ("RAFT", _): Order(words).map { .order($0) } ?? .reply(.error("ERR \(Order.usage)"))
-    case ("HELLO", 0): .hello(version: nil)
-    case ("HELLO", _):
-      ["2", "3"].contains(words[0])
-        ? .hello(version: Int(words[0])) : .reply(.error("NOPROTO unsupported protocol version"))
-    // What client libraries say as they connect. Whatever else they ask for is not there, and they have to know.
-    case ("CLIENT", 1...) where ["SETNAME", "SETINFO"].contains(words[0].uppercased()): .reply(.ok)
-    // redis-benchmark asks how the server saves: this one has no such setting.
-    case ("CONFIG", 2) where words[0].uppercased() == "GET": .reply(.array([.text(words[1]), .text("")]))
-    // A web page can have a browser send a request here, with commands in its body.
-    case ("POST", _), ("HOST:", _): .invalid("this port is for Redis clients, not for HTTP")
-    default: nil
+    let name = request.words[0].keyword
+    guard let entry = RedisCatalog.entries[name] else {
+      // A web page can have a browser send a request here, with commands in its body.
+      let isHTTP = name == "POST" || name == "HOST:"
+      self = isHTTP ? .invalid("this port is for Redis clients, not for HTTP") : .unknown("command", request.words[0])
+      return
     }
+    guard entry.accepts(wordCount: request.words.count) else {
+      self = .rejected(Self.wrongCount(name), name: name)
+      return
+    }
+    self = entry.parse(Array(request.words.dropFirst()))
+    if case .store(let command) = self, let error = command.sizeError { self = .rejected("ERR \(error)") }
   }
 
-  private static func wrongCount(_ name: String) -> RedisReply {
-    .error("ERR wrong number of arguments for '\(name.lowercased())' command")
+  static func unknown(_ kind: String, _ word: [UInt8]) -> RedisCommand {
+    let word = String(decoding: word.prefix(64), as: UTF8.self)
+    return .rejected("ERR unknown \(kind) '\(word)'; COMMAND LIST shows the supported commands")
   }
 
-  private static func aboutStore(_ name: String, _ values: ArraySlice<[UInt8]>) -> RedisCommand? {
-    guard let command = commands[name] else { return nil }
-    guard command.arguments.contains(values.count) else { return .reply(wrongCount(name)) }
-    var keys: [String] = []
-    for value in command.hasOnlyKeys ? values : values.prefix(1) {
-      guard value.count <= StoreCommand.longestKey else {
-        return .reply(.error("ERR a key has \(value.count) bytes: at most \(StoreCommand.longestKey)"))
+  static func wrongCount(_ name: String) -> String {
+    "ERR wrong number of arguments for '\(name.lowercased())' command"
+  }
+}
+
+// MARK: Commands about keys
+
+extension RedisCommand {
+  static func set(_ arguments: [[UInt8]]) -> RedisCommand {
+    var options: KeyCommand.SetOptions = []
+    for option in arguments.dropFirst(2) {
+      switch option.keyword {
+      case "NX" where !options.contains(.ifPresent): options.insert(.ifAbsent)
+      case "XX" where !options.contains(.ifAbsent): options.insert(.ifPresent)
+      case "GET": options.insert(.returnsOldValue)
+      case "KEEPTTL": break
+      case "EX", "PX", "EXAT", "PXAT":
+        return .rejected("ERR SET takes NX or XX, GET and KEEPTTL here: this store has no keys that expire")
+      default: return .reply(.syntaxError)
       }
-      guard let key = String(utf8: value[...]) else {
-        return .reply(.error("ERR keys are UTF-8 in this store"))
+    }
+    return .store(KeyCommand(.set, arguments.count == 2 ? arguments : Array(arguments[..<2]), number: options.rawValue))
+  }
+
+  static func setMany(_ arguments: [[UInt8]]) -> RedisCommand {
+    arguments.count % 2 == 0 ? .store(KeyCommand(.setMany, arguments)) : .reply(.error(wrongCount("MSET")))
+  }
+
+  static func add(_ arguments: [[UInt8]], sign: Int64) -> RedisCommand {
+    guard let amount = Int64(redis: arguments[1]) else { return .reply(.notAnInteger) }
+    guard sign > 0 || amount != .min else { return .reply(.error("ERR decrement would overflow")) }
+    return .store(KeyCommand(.add, [arguments[0]], number: sign * amount))
+  }
+
+  static func flush(_ arguments: [[UInt8]]) -> RedisCommand {
+    let isValid = arguments.count <= 1 && arguments.allSatisfy { $0.keyword == "SYNC" || $0.keyword == "ASYNC" }
+    return isValid ? .store(KeyCommand(.flush)) : .reply(.syntaxError)
+  }
+
+  static func scan(_ arguments: [[UInt8]]) -> RedisCommand {
+    let text = String(decoding: arguments[0], as: UTF8.self)
+    // Redis reads the cursor with strtoul.
+    guard let cursor = text.isEmpty ? 0 : Int64(text) ?? UInt64(text).map(Int64.init(bitPattern:)) else {
+      return .reply(.error("ERR invalid cursor"))
+    }
+    var (pattern, count, wantsStrings) = (Array("*".utf8), Array("10".utf8), true)
+    for place in stride(from: 1, to: arguments.count, by: 2) {
+      guard place + 1 < arguments.count else { return .reply(.syntaxError) }
+      let value = arguments[place + 1]
+      switch arguments[place].keyword {
+      case "MATCH": pattern = value
+      case "TYPE": wantsStrings = value.keyword == "STRING"
+      case "COUNT":
+        guard let number = Int64(redis: value) else { return .reply(.notAnInteger) }
+        guard number >= 1 else { return .reply(.syntaxError) }
+        count = value
+      default: return .reply(.syntaxError)
       }
-      keys.append(key)
     }
-    guard values.allSatisfy({ $0.count <= StoreCommand.longestValue }) else { return .reply(.tooLong) }
-    return .task(command.task(keys, Array(values.dropFirst())))
+    guard wantsStrings else { return .reply(.array([.text("0"), .array([])])) }
+    return .store(KeyCommand(.scan, [pattern, count], number: cursor))
+  }
+}
+
+// MARK: Commands about the connection and the server
+
+extension RedisCommand {
+  static func ping(_ arguments: [[UInt8]]) -> RedisCommand {
+    .reply(arguments.count > 1 ? .error(wrongCount("PING")) : arguments.first.map { .bulk($0) } ?? .simple("PONG"))
   }
 
-  /// A command about the store: how many arguments it takes, and what it does with its keys and the other arguments.
-  struct Entry: Sendable {
-    let arguments: ClosedRange<Int>
-    var hasOnlyKeys = false
-    let task: @Sendable (_ keys: [String], _ rest: [[UInt8]]) -> RedisTask
+  static func selectGroup(_ arguments: [[UInt8]]) -> RedisCommand {
+    Int64(redis: arguments[0]).map { .select(GroupID($0)) } ?? .reply(.notAnInteger)
   }
 
-  static let commands: [String: Entry] = {
-    let any = 1...RedisRequest.mostWords
-    return [
-      "GET": Entry(arguments: 1...1) { keys, _ in .values(of: keys) { .bulk($0[0]) } },
-      "SET": Entry(arguments: 2...8) { keys, rest in set(keys[0], rest) },
-      "SETNX": Entry(arguments: 2...2) { .setNew($0[0], to: $1[0], .integer(1), orElse: .integer(0)) },
-      "APPEND": Entry(arguments: 2...2) { .append($0[0], $1[0]) },
-      "STRLEN": Entry(arguments: 1...1) { keys, _ in .lengths(of: keys) { .integer($0[0] ?? 0) } },
-      "INCR": Entry(arguments: 1...1) { keys, _ in .increment(keys[0], by: 1) },
-      "DECR": Entry(arguments: 1...1) { keys, _ in .increment(keys[0], by: -1) },
-      "INCRBY": Entry(arguments: 2...2) { increment($0[0], $1[0], sign: 1) },
-      "DECRBY": Entry(arguments: 2...2) { increment($0[0], $1[0], sign: -1) },
-      "MGET": Entry(arguments: any, hasOnlyKeys: true) { keys, _ in
-        .values(of: keys) { .array($0.map { .bulk($0) }) }
-      },
-      "EXISTS": Entry(arguments: any, hasOnlyKeys: true) { keys, _ in
-        .lengths(of: keys) { lengths in .integer(lengths.count { $0 != nil }) }
-      },
-      "DEL": Entry(arguments: any, hasOnlyKeys: true) { keys, _ in .delete(keys) },
-    ]
-  }()
+  static func authenticate(_ arguments: [[UInt8]]) -> RedisCommand {
+    guard arguments.count <= 2, let password = arguments.last else { return .invalidLogin(.syntaxError) }
+    return .auth(Credentials(user: arguments.dropLast().first, password: password))
+  }
 
-  private static func set(_ key: String, _ rest: [[UInt8]]) -> RedisTask {
-    let options = rest.dropFirst().map { String(decoding: $0, as: UTF8.self).uppercased() }
-    switch options {
-    case []: return .set(key, to: rest[0])
-    case ["NX"]: return .setNew(key, to: rest[0], .ok, orElse: .bulk(nil))
-    case ["XX"]: return .setExisting(key, to: rest[0])
-    default:
-      return .reply(.error("ERR SET takes NX or XX here: this store has no keys that expire, and no other option"))
+  static func greet(_ arguments: [[UInt8]]) -> RedisCommand {
+    var rest = arguments[...]
+    guard let first = rest.popFirst() else { return .hello(version: nil, credentials: nil, name: nil) }
+    guard let version = Int64(redis: first) else {
+      return .invalidLogin(.error("ERR Protocol version is not an integer or out of range"))
+    }
+    guard version == 2 || version == 3 else { return .invalidLogin(.error("NOPROTO unsupported protocol version")) }
+    var (credentials, name): (Credentials?, [UInt8]?) = (nil, nil)
+    while let option = rest.popFirst() {
+      if option.keyword == "AUTH", rest.count >= 2 {
+        credentials = Credentials(user: rest.removeFirst(), password: rest.removeFirst())
+      } else if option.keyword == "SETNAME", let value = rest.popFirst() {
+        if let error = nameError(value) { return .invalidLogin(error) }
+        name = value
+      } else {
+        return .invalidLogin(
+          .error("ERR Syntax error in HELLO option '\(String(decoding: option.prefix(64), as: UTF8.self))'"))
+      }
+    }
+    return .hello(version: Int(version), credentials: credentials, name: name)
+  }
+
+  /// The subcommands that client libraries send as they connect.
+  static func client(_ arguments: [[UInt8]]) -> RedisCommand {
+    switch (arguments[0].keyword, arguments.count) {
+    case ("SETNAME", 2): nameError(arguments[1]).map { .reply($0) } ?? .setName(arguments[1])
+    case ("GETNAME", 1): .getName
+    case ("SETINFO", 3): .reply(.ok)
+    case ("SETNAME", _), ("GETNAME", _), ("SETINFO", _): .rejected(wrongCount("CLIENT|\(arguments[0].keyword)"))
+    default: .unknown("subcommand", arguments[0])
     }
   }
 
-  private static func increment(_ key: String, _ amount: [UInt8], sign: Int) -> RedisTask {
-    guard let number = Int(String(decoding: amount, as: UTF8.self)), number != .min else {
-      return .reply(.error("ERR value is not an integer or out of range"))
+  private static func nameError(_ name: [UInt8]) -> RedisReply? {
+    guard name.count <= 1024 else { return .error("ERR a client name has at most 1024 bytes") }
+    guard name.contains(where: { $0 < 0x21 || $0 > 0x7E }) else { return nil }
+    return .error("ERR Client names cannot contain spaces, newlines or special characters.")
+  }
+
+  /// There are only the two parameters that redis-benchmark asks for.
+  static func config(_ arguments: [[UInt8]]) -> RedisCommand {
+    guard arguments[0].keyword == "GET" else { return .unknown("subcommand", arguments[0]) }
+    guard arguments.count > 1 else { return .rejected(wrongCount("CONFIG|GET")) }
+    let names = Set(arguments.dropFirst().map(\.keyword))
+    let parameters = [("save", ""), ("appendonly", "yes")].filter { names.contains($0.0.uppercased()) }
+    return .reply(.map(parameters.flatMap { [.text($0), .text($1)] }))
+  }
+
+  static func administer(_ arguments: [[UInt8]]) -> RedisCommand {
+    Order(arguments.map { String(decoding: $0, as: UTF8.self) }).map { .order($0, isInfo: false) }
+      ?? .rejected("ERR \(Order.usage)")
+  }
+}
+
+extension [UInt8] {
+  /// The name of a command or an option, with ASCII letters in upper case. No name is longer than is kept here.
+  var keyword: String {
+    let length = Swift.min(count, 32)
+    return String(unsafeUninitializedCapacity: length) { text in
+      for place in 0..<length { text[place] = (0x61...0x7A).contains(self[place]) ? self[place] - 0x20 : self[place] }
+      return length
     }
-    return .increment(key, by: sign * number)
   }
 }

@@ -7,34 +7,77 @@ enum RedisReply: Hashable, Sendable {
   case integer(Int)
   /// Any bytes, or nil if there are none.
   case bulk([UInt8]?)
+  /// Text that a client shows as it is.
+  case verbatim(String)
   case array([RedisReply])
+  case nullArray
+  case set([RedisReply])
   /// Keys and values, one after the other.
   case map([RedisReply])
+  /// A reply that has been encoded already.
+  case encoded([UInt8])
 
   static let ok = RedisReply.simple("OK")
+  /// The most frequent reply, which every server encodes for every write.
+  private static let encodedOK = Array("+OK\r\n".utf8)
+  static let syntaxError = RedisReply.error("ERR syntax error")
+  static let notAnInteger = RedisReply.error("ERR value is not an integer or out of range")
 
   /// A text as bytes.
   static func text(_ text: String) -> RedisReply { .bulk(Array(text.utf8)) }
 
-  /// The reply's bytes. Version 3 of the protocol has forms of its own for nothing and for maps.
+  var isError: Bool { if case .error = self { true } else { false } }
+
+  /// Appends the reply's bytes. Version 2 of the protocol has no types of its own for null, text, sets and maps.
   func encode(version: Int, into bytes: inout [UInt8]) {
+    func line(_ type: Unicode.Scalar, _ text: some Sequence<UInt8>) {
+      bytes.append(UInt8(ascii: type))
+      bytes += text
+      bytes += "\r\n".utf8
+    }
     switch self {
-    case .simple(let text): bytes += "+\(text)\r\n".utf8
-    case .error(let text):
-      // A line break in it, from the words of a client, would begin another reply.
-      bytes += "-".utf8 + text.utf8.map { $0 == 0x0D || $0 == 0x0A ? 0x20 : $0 } + "\r\n".utf8
-    case .integer(let number): bytes += ":\(number)\r\n".utf8
+    case .simple("OK"): bytes += Self.encodedOK
+    case .simple(let text): line("+", text.utf8)
+    // A line break from the words of a client would begin another reply.
+    case .error(let text): line("-", text.utf8.map { $0 == 0x0D || $0 == 0x0A ? 0x20 : $0 })
+    case .integer(let number): line(":", String(number).utf8)
     case .bulk(nil): bytes += (version == 3 ? "_\r\n" : "$-1\r\n").utf8
+    case .nullArray: bytes += (version == 3 ? "_\r\n" : "*-1\r\n").utf8
     case .bulk(let data?):
-      bytes += "$\(data.count)\r\n".utf8
+      line("$", String(data.count).utf8)
       bytes += data
       bytes += "\r\n".utf8
+    case .verbatim(let text):
+      guard version == 3 else { return RedisReply.text(text).encode(version: version, into: &bytes) }
+      bytes += "=\(text.utf8.count + 4)\r\ntxt:\(text)\r\n".utf8
     case .array(let replies):
-      bytes += "*\(replies.count)\r\n".utf8
+      line("*", String(replies.count).utf8)
+      for reply in replies { reply.encode(version: version, into: &bytes) }
+    case .set(let replies):
+      line(version == 3 ? "~" : "*", String(replies.count).utf8)
       for reply in replies { reply.encode(version: version, into: &bytes) }
     case .map(let replies):
-      bytes += (version == 3 ? "%\(replies.count / 2)\r\n" : "*\(replies.count)\r\n").utf8
+      line(version == 3 ? "%" : "*", String(version == 3 ? replies.count / 2 : replies.count).utf8)
       for reply in replies { reply.encode(version: version, into: &bytes) }
+    case .encoded(let encoded): bytes += encoded
     }
+  }
+}
+
+extension Int64 {
+  /// Reads an integer as Redis does: without spaces, a plus sign, leading zeros or `-0`.
+  init?(redis text: some Collection<UInt8>) {
+    let isNegative = text.first == UInt8(ascii: "-")
+    let digits = text.dropFirst(isNegative ? 1 : 0)
+    guard let first = digits.first, first != 0x30 || text.count == 1 else { return nil }
+    var value: Int64 = 0
+    for digit in digits {
+      guard (0x30...0x39).contains(digit) else { return nil }
+      let (shifted, overflows) = value.multipliedReportingOverflow(by: 10)
+      let (sum, sumOverflows) = shifted.addingReportingOverflow(Int64(digit - 0x30) * (isNegative ? -1 : 1))
+      guard !overflows, !sumOverflows else { return nil }
+      value = sum
+    }
+    self = value
   }
 }

@@ -11,55 +11,145 @@ package struct RedisRequest: Hashable, Sendable {
     let description: String
   }
 
-  /// The most words of a command, and the most bytes of a word.
-  static let mostWords = 1 << 16, longestWord = 1 << 21
-  private static let longestLine = 1 << 16
-
   /// The first command of these bytes, and how many of them it takes. Nil, if it has not arrived completely.
   package static func first(
     in bytes: ArraySlice<UInt8>
   ) throws(ProtocolError) -> (request: RedisRequest, count: Int)? {
-    var next = bytes.startIndex
-    guard let line = try takeLine(of: bytes, at: &next) else { return nil }
-    guard bytes[line.lowerBound] == UInt8(ascii: "*") else {
-      let words = bytes[line].split { $0 == 0x20 || $0 == 0x09 }.map { Array($0) }
-      return (RedisRequest(words: words), next - bytes.startIndex)
+    var (parser, count) = (RedisParser(), 0)
+    return try parser.next(in: bytes, consumed: &count).map { ($0, count) }
+  }
+}
+
+/// Reads requests from the bytes of a connection as they arrive, and never reads a complete word twice.
+struct RedisParser {
+  typealias Failure = RedisRequest.ProtocolError
+
+  static let maxWords = 1 << 16, maxWordLength = 1 << 21, maxRequestSize = 1 << 22
+  private static let maxLineLength = 1 << 16
+
+  /// Before a client has authenticated, its requests must be small.
+  var isAuthenticated = true
+  /// The bytes in the words of the incomplete request.
+  private var size = 0
+  private var words: [[UInt8]] = []
+  /// How many words the request has, once its header has been read.
+  private var expected: Int?
+
+  /// About how many bytes the incomplete request takes, with the overhead of its words.
+  var memory: Int { size + 48 * words.count }
+
+  /// Continues with the bytes that have not been consumed, and returns a request if one is complete. An empty line or
+  /// array is a request without words.
+  mutating func next(in bytes: ArraySlice<UInt8>, consumed: inout Int) throws(Failure) -> RedisRequest? {
+    var place = bytes.startIndex
+    defer { consumed = place - bytes.startIndex }
+    if expected == nil {
+      guard let first = bytes.first else { return nil }
+      guard first == UInt8(ascii: "*") else { return try inlineRequest(in: bytes, at: &place) }
+      guard let count = try wordCount(in: bytes, at: &place) else { return nil }
+      words.reserveCapacity(min(count, 16))
+      expected = count
     }
-    guard let count = number(in: line, of: bytes), count <= mostWords else {
-      throw ProtocolError(description: "invalid multibulk length")
+    while words.count < expected ?? 0 {
+      guard let word = try word(in: bytes, at: &place) else { return nil }
+      words.append(word)
+      size += word.count
     }
+    defer { (words, size, expected) = ([], 0, nil) }
+    return RedisRequest(words: words)
+  }
+
+  // MARK: Arrays
+
+  private func wordCount(in bytes: ArraySlice<UInt8>, at place: inout Int) throws(Failure) -> Int? {
+    guard let end = try endOfHeader(in: bytes, from: place, "mbulk") else { return nil }
+    guard let count = Int64(redis: bytes[place + 1..<end]), count <= Self.maxWords else {
+      throw Failure(description: "invalid multibulk length")
+    }
+    guard isAuthenticated || count <= 10 else { throw Failure(description: "unauthenticated multibulk length") }
+    place = end + 2
+    return max(0, Int(count))
+  }
+
+  private func word(in bytes: ArraySlice<UInt8>, at place: inout Int) throws(Failure) -> [UInt8]? {
+    guard let end = try endOfHeader(in: bytes, from: place, "bulk") else { return nil }
+    guard bytes[place] == UInt8(ascii: "$") else {
+      throw Failure(description: "expected '$', got '\(String(decoding: [bytes[place]], as: UTF8.self))'")
+    }
+    guard let length = Int64(redis: bytes[place + 1..<end]).map(Int.init), length >= 0, length <= Self.maxWordLength
+    else { throw Failure(description: "invalid bulk length") }
+    guard isAuthenticated || length <= 1 << 14 else { throw Failure(description: "unauthenticated bulk length") }
+    guard size + length <= Self.maxRequestSize else { throw Failure(description: "too big request") }
+    // Like Redis, this skips the two bytes after a word without checking them.
+    guard bytes.endIndex - end >= length + 4 else { return nil }
+    place = end + length + 4
+    return Array(copying: bytes[end + 2..<end + 2 + length])
+  }
+
+  /// Where the carriage return of a header is, once the byte after it has arrived too.
+  private func endOfHeader(in bytes: ArraySlice<UInt8>, from start: Int, _ kind: String) throws(Failure) -> Int? {
+    guard let end = try find(0x0D, in: bytes, from: start, orFail: "too big \(kind) count string") else { return nil }
+    return end + 1 < bytes.endIndex ? end : nil
+  }
+
+  private func find(
+    _ byte: UInt8, in bytes: ArraySlice<UInt8>, from start: Int, orFail reason: @autoclosure () -> String
+  ) throws(Failure) -> Int? {
+    let limit = min(bytes.endIndex, start + Self.maxLineLength + 1)
+    if let end = (start..<limit).first(where: { bytes[$0] == byte }) { return end }
+    guard limit - start <= Self.maxLineLength else { throw Failure(description: reason()) }
+    return nil
+  }
+
+  // MARK: Inline requests
+
+  private func inlineRequest(in bytes: ArraySlice<UInt8>, at place: inout Int) throws(Failure) -> RedisRequest? {
+    guard let end = try find(0x0A, in: bytes, from: place, orFail: "too big inline request") else { return nil }
+    var line = bytes[place..<end]
+    if line.last == 0x0D { line.removeLast() }
+    place = end + 1
     var words: [[UInt8]] = []
-    words.reserveCapacity(min(count, 16))
-    while words.count < count {
-      guard let header = try takeLine(of: bytes, at: &next) else { return nil }
-      guard bytes[header.lowerBound] == UInt8(ascii: "$") else { throw ProtocolError(description: "expected '$'") }
-      guard let length = number(in: header, of: bytes), length <= longestWord else {
-        throw ProtocolError(description: "invalid bulk length")
+    words.reserveCapacity(4)
+    while true {
+      line = line.drop(while: Self.isSpace)
+      guard !line.isEmpty else { return RedisRequest(words: words) }
+      words.append(try Self.takeWord(from: &line))
+    }
+  }
+
+  private static func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || (0x09...0x0D).contains(byte) }
+
+  /// A word ends at a space, or with a quoted part, which may also begin in its middle.
+  private static func takeWord(from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {
+    func isQuote(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") }
+    let end = line.firstIndex { $0 == 0x20 || $0 == 0x09 || $0 == 0x0D || isQuote($0) } ?? line.endIndex
+    let word = Array(copying: line[..<end])
+    line = line[end...]
+    guard let quote = line.first, isQuote(quote) else { return word }
+    line.removeFirst()
+    return try word + takeQuoted(by: quote, from: &line)
+  }
+
+  private static func takeQuoted(by quote: UInt8, from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {
+    var text: [UInt8] = []
+    while let byte = line.popFirst() {
+      if byte == quote {
+        guard line.first.map(isSpace) ?? true else { break }
+        return text
       }
-      guard bytes.endIndex - next >= length + 2 else { return nil }
-      words.append(Array(copying: bytes[next..<next + length]))
-      next += length + 2
+      text.append(byte == UInt8(ascii: "\\") ? takeEscape(in: quote, from: &line) ?? byte : byte)
     }
-    return (RedisRequest(words: words), next - bytes.startIndex)
+    throw Failure(description: "unbalanced quotes in request")
   }
 
-  /// Goes past a line, and returns where it is, without its end. Nil, if its end has not arrived.
-  ///
-  /// A range costs less than a slice, which counts as a reference to the bytes.
-  private static func takeLine(of bytes: ArraySlice<UInt8>, at next: inout Int) throws(ProtocolError) -> Range<Int>? {
-    let start = next
-    guard let end = (start..<min(bytes.endIndex, start + longestLine)).first(where: { bytes[$0] == 0x0A }) else {
-      guard bytes.endIndex - start < longestLine else { throw ProtocolError(description: "too big inline request") }
-      return nil
+  /// The byte that a backslash and what follows it stand for. In single quotes only the quote can be escaped.
+  private static func takeEscape(in quote: UInt8, from line: inout ArraySlice<UInt8>) -> UInt8? {
+    guard quote == UInt8(ascii: "\"") else { return line.first == quote ? line.popFirst() : nil }
+    guard let letter = line.popFirst() else { return nil }
+    if letter == UInt8(ascii: "x"), let byte = UInt8(hexDigits: line.prefix(2)) {
+      line.removeFirst(2)
+      return byte
     }
-    next = end + 1
-    return start..<(end > start && bytes[end - 1] == 0x0D ? end - 1 : end)
-  }
-
-  /// The number after the first byte of a line: a length, so it has few digits, and no sign.
-  private static func number(in line: Range<Int>, of bytes: ArraySlice<UInt8>) -> Int? {
-    let digits = line.dropFirst()
-    guard (1...9).contains(digits.count), digits.allSatisfy({ (0x30...0x39).contains(bytes[$0]) }) else { return nil }
-    return digits.reduce(0) { $0 * 10 + Int(bytes[$1] - 0x30) }
+    return ["n": 0x0A, "r": 0x0D, "t": 0x09, "b": 0x08, "a": 0x07][Unicode.Scalar(letter)] ?? letter
   }
 }

@@ -1,223 +1,318 @@
-import Bytes
-import KeyValue
 import Vocabulary
 
 /// A Redis client's connection: its commands, and the replies.
 ///
-/// Commands may arrive before the replies to earlier ones (pipelining). Those that need a single step of the store are
-/// executed together, in one entry of the log; any other waits until those before it are done.
+/// Commands may arrive before the replies to earlier ones (pipelining). Consecutive commands about keys go to the store
+/// together; any other command waits until those before it are done.
 final class RedisSession {
-  /// What follows from the results of the commands that the store executes now.
+  /// What the session waits for.
   private enum Pending {
-    /// They are the replies to some commands.
-    case replies([PendingReply])
-    /// The single result says how to go on.
-    case step((StoreResult) -> RedisTask)
-    /// An order of an administrator is under way.
-    case order
+    case store
+    /// The store's reply to a `WATCH` of these keys.
+    case watch([[UInt8]])
+    case order(isInfo: Bool)
   }
 
-  /// How many results a command takes, and what it makes of them.
-  private struct PendingReply {
-    let count: Int
-    let reply: ([StoreResult]) -> RedisReply
+  /// What the session needs from its process next.
+  enum Work {
+    case store(SharedCall.Pipeline)
+    case order(Order)
   }
 
+  let id: ClientID
   let connection: Connection
   /// The group that the client has selected: its database.
   private(set) var group: GroupID = 0
-  private let groups: Int
-  private var pending: Pending?
-  /// What the store is to execute now.
-  private var commands: [CountingStore.Command] = []
-  /// A command that was read, and waits for those before it.
-  private var next: RedisCommand?
-  private var replies: [UInt8] = []
-  private var version = 2
-  private var order: Order?
-  private var isEnding = false
   /// Whether the client has sent bytes that are no command.
   private(set) var isInvalid = false
-  /// Whether commands wait because the client has not taken the replies to those before.
-  private var isHeldBack = false
+  /// When the client last sent or took any bytes.
+  private(set) var lastProgress = Moment.now
+  /// Whether the socket has something to read.
+  var isReadable = false
 
-  /// How many commands of Redis are executed together at most, and how many of the store: the response is one frame.
-  private static let (longestBatch, mostParts) = (64, 4096)
-  /// As long as so many bytes of replies are not taken, nothing more is read.
-  private static let largestBacklog = 1 << 22
-  /// As long as so many bytes of commands wait, nothing more is read. A command cannot be longer.
-  private static let largestInput = 1 << 22
+  private let groups: Int
+  private let password: Password?
+  private var parser = RedisParser()
+  private var transaction = RedisTransaction()
+  private var version = 2
+  private var name: [UInt8]?
+  /// The commands about keys that have been read and not executed, and their size in bytes.
+  private var (commands, commandBytes) = ([KeyCommand](), 0)
+  /// A command that was read, and waits for those before it.
+  private var next: RedisCommand?
+  private var pending: Pending?
+  private var order: Order?
+  private var isEnding = false
+  /// Whether all complete commands that have arrived have been read.
+  private var isDrained = true
+
+  /// From so many commands or bytes on, no more go to the store together.
+  private static let fullPipeline = (count: 64, size: 1 << 18)
+  /// From so many bytes of unread input or unsent replies on, the client has to wait.
+  static let maxBuffer = 1 << 22
+  /// How many bytes are read, and how many commands begun, before the other clients get their turn.
+  private static let turn = (bytes: 1 << 18, commands: 128)
 
   /// A client of a process with some groups.
-  init(_ connection: Connection, groups: Int) {
-    self.connection = connection
-    self.groups = groups
+  init(_ id: ClientID, _ connection: Connection, groups: Int, password: Password?) {
+    (self.id, self.connection, self.groups, self.password) = (id, connection, groups, password)
+    parser.isAuthenticated = password == nil
   }
 
-  /// Whether more is read now. A client that takes no replies, or sends faster than the store executes, has to wait.
+  var isAuthenticated: Bool { parser.isAuthenticated }
+
+  /// Whether the session waits for the store or for an administrator's command.
+  var isWaiting: Bool { if case nil = pending { false } else { true } }
+
+  /// About how many bytes the session holds.
+  var memory: Int { connection.input.count + parser.memory + commandBytes + transaction.memory + connection.backlog }
+
+  /// Whether more is read now. A client that sends faster than its commands are executed has to wait.
   var wantsToRead: Bool {
-    !connection.hasEnded && connection.backlog < Self.largestBacklog && connection.input.count < Self.largestInput
+    !connection.hasEnded && connection.input.count < Self.maxBuffer
   }
+
+  /// Whether the client must take replies before it can send more. One that first sends everything never does.
+  var isBlocked: Bool { connection.backlog >= Self.maxBuffer && connection.input.count >= Self.maxBuffer }
+
+  /// Whether the session could go on without a further event.
+  var wantsTurn: Bool { canAdvance && (!isDrained || !commands.isEmpty) }
+
+  private var canAdvance: Bool { !isWaiting && !isEnding && connection.isOpen && connection.backlog < Self.maxBuffer }
 
   // MARK: Events
 
-  /// Reads what has arrived, and begins what can begin.
-  func receive() {
+  /// Reads, begins the next commands, and sends replies. Returns what the process has to do for the session.
+  func takeTurn() -> Work? {
+    if isReadable { read() }
+    let work = advance()
+    let backlog = connection.backlog
+    connection.flush()
+    if connection.backlog < backlog || backlog == 0 { lastProgress = .now }
+    if isEnding, connection.backlog == 0 { connection.close() }
+    return work
+  }
+
+  private func read() {
+    isReadable = false
     // After the end the socket is only watched for breakage.
     if connection.hasEnded { return connection.close() }
-    if wantsToRead { connection.receiveRequests(limit: Self.largestInput) }
-    advance()
+    if wantsToRead { connection.receiveRequests(limit: connection.input.count + Self.turn.bytes) }
+    isDrained = false
   }
 
-  /// Takes what the store is to execute, at one moment. None, if there is nothing to execute now.
-  func takeCommands() -> [CountingStore.Command] {
-    defer { commands = [] }
-    return commands
-  }
-
-  /// Handles what came of these commands.
+  /// Handles what came of the commands that were given to the store.
   func end(_ outcome: StoreOutcome) {
     guard let pending else { return }
     self.pending = nil
-    switch outcome {
-    case .done(let results): end(pending, with: results)
-    case .refused(let reason): fail(pending, .error("ERR \(reason)"))
-    case .unknown: fail(pending, .error("UNKNOWN \(StoreFailure.unknown)"))
+    switch (outcome, pending) {
+    case (.done(let result), .watch(let keys)):
+      transaction.watch(keys, number: Int64(redis: result.replies.dropFirst().dropLast(2)) ?? 0)
+      commands = []
+      reply(.ok)
+    case (.done(let result), _):
+      connection.send { bytes in result.replies.withUnsafeBufferPointer { bytes += $0 } }
+      commands.removeFirst(min(result.executed, commands.count))
+    case (.refused(let reason), _): fail(pending, with: "ERR \(reason)")
+    case (.unknown, _): fail(pending, with: "UNKNOWN \(StoreFailure.unknown)")
     }
-    advance()
+    commandBytes = commands.reduce(0) { $0 + $1.size }
   }
 
-  /// Takes the order that is to be carried out.
-  func takeOrder() -> Order? {
-    defer { order = nil }
-    return order
+  private func fail(_ pending: Pending, with error: String) {
+    if case .watch = pending { transaction.loseWatch() }
+    for _ in commands { reply(.error(error)) }
+    commands = []
   }
 
-  /// Handles the outcome of an order.
+  /// Handles the outcome of an administrator's command.
   func end(_ outcome: OrderOutcome) {
-    guard case .order? = pending else { return }
+    guard case .order(let isInfo)? = pending else { return }
     pending = nil
-    reply(outcome.kind == .done ? .text(outcome.text) : .error("\(outcome.kind.rawValue) \(outcome.text)"))
-    advance()
+    guard outcome.kind == .done else { return reply(.error("\(outcome.kind.rawValue) \(outcome.text)")) }
+    reply(isInfo ? .verbatim(outcome.text) : .text(outcome.text))
   }
 
-  /// Sends the replies so far, and goes on with the commands that had to wait for that.
-  func flush() {
-    repeat {
-      connection.send(replies)
-      replies = []
-      connection.flush()
-      if isHeldBack, connection.backlog < Self.largestBacklog { advance() }
-    } while !replies.isEmpty
-    if isEnding, connection.backlog == 0 { connection.close() }
-  }
-
-  // MARK: Commands
+  // MARK: Reading commands
 
   /// Begins the next commands, as long as the store executes none, and the client takes its replies.
-  private func advance() {
-    while !isWaiting, !isEnding {
-      isHeldBack = connection.backlog + replies.count >= Self.largestBacklog
-      guard !isHeldBack else { return }
-      guard let command = takeCommand() else {
-        isEnding = connection.hasEnded
-        return
-      }
-      switch command {
-      case .task(.last(let commands, let reply)): beginAll(after: commands, reply)
-      case .task(let task): begin(task)
-      case .reply(let reply): self.reply(reply)
-      case .order(let order):
-        self.order = order
-        pending = .order
-      case .hello(let version):
-        self.version = version ?? self.version
-        reply(.map([.text("server"), .text("raft"), .text("proto"), .integer(self.version)]))
-      case .select(let group):
-        if (0..<groups).contains(group) { self.group = group }
-        reply(self.group == group ? .ok : .error("ERR DB index is out of range: the last group is \(groups - 1)"))
-      case .quit:
-        reply(.ok)
-        isEnding = true
-      case .invalid(let reason):
-        reply(.error("ERR Protocol error: \(reason)"))
-        (isEnding, isInvalid) = (true, true)
+  private func advance() -> Work? {
+    guard canAdvance else { return nil }
+    for _ in 0..<Self.turn.commands {
+      guard canAdvance, commands.count < Self.fullPipeline.count, commandBytes < Self.fullPipeline.size,
+        let command = takeCommand()
+      else { break }
+      if case .store(let command) = command, !transaction.isOpen, isAuthenticated {
+        add(command)
+      } else if commands.isEmpty {
+        handle(command)
+      } else {
+        next = command
+        break
       }
     }
+    if let order = order.take() { return .order(order) }
+    guard !commands.isEmpty else {
+      if isDrained, connection.hasEnded { isEnding = true }
+      return nil
+    }
+    if !isWaiting { pending = .store }
+    return .store(SharedCall.Pipeline(version: version, commands: commands))
+  }
+
+  private func add(_ command: KeyCommand) {
+    commands.append(command)
+    commandBytes += command.size
   }
 
   /// The next command that has arrived completely.
   private func takeCommand() -> RedisCommand? {
-    if let next {
-      self.next = nil
-      return next
-    }
+    if let command = next.take() { return command }
     do throws(RedisRequest.ProtocolError) {
-      while let (request, count) = try RedisRequest.first(in: connection.input) {
+      // Empty requests have no reply. After this many of them the others get their turn.
+      for _ in 0..<Self.turn.commands {
+        var count = 0
+        let request = try parser.next(in: connection.input, consumed: &count)
         connection.remove(count)
+        isDrained = request == nil
+        guard let request else { return nil }
         if !request.words.isEmpty { return RedisCommand(request) }
       }
+      return nil
     } catch {
+      isDrained = false
       return .invalid(error.description)
     }
-    return connection.input.count >= Self.largestInput ? .invalid("too big request") : nil
   }
 
-  /// Begins a command, together with those that have arrived after it and need a single step, too.
-  private func beginAll(after first: [CountingStore.Command], _ reply: @escaping ([StoreResult]) -> RedisReply) {
-    var commands = first
-    var replies = [PendingReply(count: first.count, reply: reply)]
-    while replies.count < Self.longestBatch, commands.count < Self.mostParts, let more = takeCommand() {
-      guard case .task(.last(let others, let reply)) = more else {
-        next = more
-        break
-      }
-      commands += others
-      replies.append(PendingReply(count: others.count, reply: reply))
-    }
-    call(commands, .replies(replies))
-  }
+  private func reply(_ reply: RedisReply) { connection.send { reply.encode(version: version, into: &$0) } }
 
-  private func begin(_ task: RedisTask) {
-    switch task {
-    case .last(let commands, let reply): call(commands, .replies([PendingReply(count: commands.count, reply: reply)]))
-    case .next(let command, let step): call([command], .step(step))
+  // MARK: Executing commands
+
+  private func handle(_ command: RedisCommand) {
+    switch command {
+    case .invalid(let reason):
+      reply(.error("ERR Protocol error: \(reason)"))
+      (isEnding, isInvalid) = (true, true)
+    case .quit:
+      reply(.ok)
+      isEnding = true
+    case .rejected(let error, name: "EXEC"): abort(because: String(error.dropFirst("ERR ".count)))
+    case .exec where !isAuthenticated: abort(because: Self.noAuth)
+    case .rejected(let error, _): reject(error)
+    case _ where !isAuthenticated && !command.precedesAuthentication: reject(Self.noAuth)
+    case _ where transaction.isOpen: handleInTransaction(command)
+    default: execute(command)
     }
   }
 
-  private func call(_ commands: [CountingStore.Command], _ pending: Pending) {
-    guard !commands.isEmpty else { return end(pending, with: []) }
-    self.pending = pending
-    self.commands = commands
+  private static let noAuth = "NOAUTH Authentication required."
+
+  private func abort(because reason: String) {
+    transaction = RedisTransaction()
+    reply(.error("EXECABORT Transaction discarded because of: \(reason)"))
   }
 
-  /// Whether the store executes commands of this client now.
-  private var isWaiting: Bool { if case nil = pending { false } else { true } }
+  private func reject(_ error: String) {
+    transaction.fail()
+    reply(.error(error))
+  }
 
-  private func reply(_ reply: RedisReply) { reply.encode(version: version, into: &replies) }
-
-  // MARK: Results
-
-  private func end(_ pending: Pending, with results: ArraySlice<StoreResult?>) {
-    // Only a value that was read can be missing. So nothing has changed where the reply is an error.
-    let missing = RedisReply.error("ERR the results together are too long")
-    switch pending {
-    case .order: break
-    case .step(let step): if case let result?? = results.first { begin(step(result)) } else { reply(missing) }
-    case .replies(let replies):
-      var rest = results
-      for pending in replies {
-        let own = rest.prefix(pending.count).compactMap(\.self)
-        reply(own.count == pending.count ? pending.reply(own) : missing)
-        rest = rest.dropFirst(pending.count)
-      }
+  private func handleInTransaction(_ command: RedisCommand) {
+    func queue(_ answer: RedisReply) {
+      var bytes: [UInt8] = []
+      answer.encode(version: version, into: &bytes)
+      reply(transaction.queue(KeyCommand(.reply, [bytes])))
+    }
+    switch command {
+    case .store(let command): reply(transaction.queue(command))
+    case .reply(let answer): queue(answer)
+    case .unwatch, .select(group): queue(.ok)
+    case .multi: reply(.error("ERR MULTI calls can not be nested"))
+    case .watch: reply(.error("ERR WATCH inside MULTI is not allowed"))
+    case .exec: execute(transaction.commit())
+    case .discard: execute(.unwatch)
+    default: reject("ERR a transaction can only have commands about the keys of one database")
     }
   }
 
-  private func fail(_ pending: Pending, _ error: RedisReply) {
-    switch pending {
-    case .step, .order: reply(error)
-    case .replies(let replies): for _ in replies { reply(error) }
+  private func execute(_ command: RedisCommand) {
+    switch command {
+    case .store(let command): add(command)
+    case .reply(let answer), .invalidLogin(let answer): reply(answer)
+    case .multi:
+      transaction.isOpen = true
+      reply(.ok)
+    case .exec: reply(.error("ERR EXEC without MULTI"))
+    case .discard: reply(.error("ERR DISCARD without MULTI"))
+    case .unwatch:
+      transaction = RedisTransaction()
+      reply(.ok)
+    case .watch(let keys): watch(keys)
+    case .auth(let credentials): reply(authenticate(credentials))
+    case .hello(let version, let credentials, let name): reply(hello(version, credentials, name))
+    case .setName(let name):
+      self.name = name.isEmpty ? nil : name
+      reply(.ok)
+    case .getName: reply(.bulk(name))
+    case .select(let group): reply(select(group))
+    case .order(let order, let isInfo): (self.order, pending) = (order, .order(isInfo: isInfo))
+    case .rejected, .invalid, .quit: handle(command)
+    }
+  }
+
+  private func watch(_ keys: [[UInt8]]) {
+    let command = KeyCommand(.watch, keys)
+    let tooMany = "a connection can watch at most \(RedisTransaction.maxWatchedKeys) keys"
+    if let error = transaction.canWatch(keys.count) ? command.sizeError : tooMany {
+      transaction.loseWatch()
+      return reply(.error("ERR \(error)"))
+    }
+    add(command)
+    pending = .watch(keys)
+  }
+
+  private func select(_ group: GroupID) -> RedisReply {
+    guard (0..<groups).contains(group) else {
+      return .error("ERR DB index is out of range: the last group is \(groups - 1)")
+    }
+    if group != self.group { transaction.changeGroup() }
+    self.group = group
+    return .ok
+  }
+
+  private func authenticate(_ credentials: RedisCommand.Credentials) -> RedisReply {
+    guard password != nil || credentials.user != nil else {
+      return .error(
+        "ERR AUTH <password> called without any password configured for the default user. "
+          + "Are you sure your configuration is correct?")
+    }
+    guard credentials.user?.elementsEqual("default".utf8) ?? true, password?.matches(credentials.password) ?? true
+    else { return .error("WRONGPASS invalid username-password pair or user is disabled.") }
+    parser.isAuthenticated = true
+    return .ok
+  }
+
+  private func hello(_ version: Int?, _ credentials: RedisCommand.Credentials?, _ name: [UInt8]?) -> RedisReply {
+    if let answer = credentials.map(authenticate), answer.isError { return answer }
+    guard isAuthenticated else { return .error("NOAUTH HELLO must be called with AUTH, or after it") }
+    self.version = version ?? self.version
+    if let name { self.name = name.isEmpty ? nil : name }
+    // The version is that of the Redis whose replies these follow: libraries choose their commands by it.
+    return .map([
+      .text("server"), .text("raft"), .text("version"), .text("7.0.0"), .text("proto"), .integer(self.version),
+      .text("id"), .integer(id.number), .text("mode"), .text("standalone"), .text("role"), .text("master"),
+      .text("modules"), .array([]),
+    ])
+  }
+}
+
+extension RedisCommand {
+  /// Whether a client may send it before it has authenticated.
+  fileprivate var precedesAuthentication: Bool {
+    switch self {
+    case .auth, .hello, .invalidLogin: true
+    default: false
     }
   }
 }

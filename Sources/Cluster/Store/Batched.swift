@@ -63,8 +63,7 @@ public struct Batched<Machine: ReadableMachine>: ReadableMachine {
 /// The results of a list of commands. If they are too long for a frame, values are missing: an empty result stands for
 /// each of them.
 ///
-/// The commands can be those of several clients. So what a command has changed is always said, however long the values
-/// are that others have asked for. A command that changes something has a short result.
+/// Short results are always kept, so a command that changes something is always answered.
 private struct Results {
   private(set) var bytes: [UInt8] = []
 

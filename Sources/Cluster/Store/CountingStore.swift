@@ -3,128 +3,104 @@ import KeyValue
 import Reads
 import Vocabulary
 
-/// Lesson 6's store, and two commands more: one adds to a number, and one measures a value.
+/// The cluster's state machine: a key-value store for Redis clients and for `StoreClient`.
 ///
-/// Without the first a client would get the number and then compare and swap. If many clients count with one key, one
-/// of them succeeds in each round trip; here all of them do. Without the second a client would get a whole value to
-/// learn whether there is one.
+/// It executes the commands of lesson 6's `Store`, with the same results, and the commands of Redis clients
+/// (`SharedCall`), whose keys can be any bytes.
 public struct CountingStore: ReadableMachine {
-  /// A command of this store.
-  enum Command {
-    case store(StoreCommand)
-    /// Adds to the number under a key, where no value counts as 0. The result is the sum, or `notUnderstood` if the
-    /// value is no number or the sum is too large.
-    case add(Int64, to: String)
-    /// Measures the value of a key. The result is the number of its bytes, in digits, or no value if there is none.
-    case length(of: String)
+  /// The first bytes of two commands that earlier releases wrote to the log. Those of a `StoreCommand` are small.
+  private static let oldAddition: UInt8 = 0xFF, oldMeasurement: UInt8 = 0xFE
 
-    // The first byte of the store's own commands is small.
-    fileprivate static let addition: UInt8 = 0xFF, measurement: UInt8 = 0xFE
-
-    var bytes: [UInt8] {
-      switch self {
-      case .store(let command): return command.bytes
-      case .add(let amount, let key):
-        var bytes = [Self.addition]
-        bytes.append(number: amount)
-        return bytes + key.utf8
-      case .length(let key): return [Self.measurement] + key.utf8
-      }
-    }
-  }
-
-  private var store = DividedStore()
+  private var keys = KeySpace()
 
   /// An empty store.
   public init() {}
 
   /// The store that `serialized` was taken of.
-  public init(serialized bytes: [UInt8]) throws(Undecodable) { store = try DividedStore(serialized: bytes) }
+  public init(serialized bytes: [UInt8]) throws(Undecodable) { keys = try KeySpace(serialized: bytes) }
 
   /// All keys and values.
-  public var serialized: [UInt8] { store.serialized }
+  public var serialized: [UInt8] { keys.serialized }
 
-  /// Executes commands.
+  /// Executes commands. Bytes that are not a command change nothing.
   public mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
-    commands.map { command in
-      switch command.first {
-      case Command.addition: add(command).bytes
-      case Command.measurement: measure(command).bytes
-      default: store.apply(command)
-      }
-    }
-  }
-
-  private mutating func add(_ command: [UInt8]) -> StoreResult {
-    guard let (amount, key) = try? Self.addition(command) else { return .notUnderstood }
-    let digits = String(decoding: store[key] ?? [0x30], as: UTF8.self)
-    guard let (sum, isTooLarge) = Int64(digits)?.addingReportingOverflow(amount), !isTooLarge else {
-      return .notUnderstood
-    }
-    let value = Array(String(sum).utf8)
-    return store.execute(.put(key, value)) == .done ? .value(value) : .notUnderstood
-  }
-
-  private static func addition(_ command: [UInt8]) throws(Undecodable) -> (amount: Int64, key: String) {
-    var reader = ByteReader(command[...])
-    _ = try reader.byte()
-    let amount: Int64 = try reader.number()
-    guard let key = String(validating: reader.remainder(), as: UTF8.self) else {
-      throw Undecodable("a key is not UTF-8")
-    }
-    return (amount, key)
-  }
-
-  private func measure(_ command: [UInt8]) -> StoreResult {
-    guard let key = Self.measuredKey(command) else { return .notUnderstood }
-    return .value(store[key].map { Array(String($0.count).utf8) })
-  }
-
-  private static func measuredKey(_ command: [UInt8]) -> String? {
-    String(validating: command.dropFirst(), as: UTF8.self)
+    commands.map { (try? execute($0)) ?? StoreResult.notUnderstood.bytes }
   }
 
   /// The result of a command that only reads.
   public func read(_ command: [UInt8]) -> [UInt8]? {
-    command.first == Command.measurement ? measure(command).bytes : store.read(command)
+    guard command.first == SharedCall.readMark || command.first == Self.get || command.first == Self.oldMeasurement
+    else { return nil }
+    // The copy shares its memory with this store, and a read does not change it.
+    var copy = self
+    return try? copy.execute(command)
   }
+
+  /// The first byte of a get.
+  private static let get = StoreCommand.get("").bytes[0]
 
   /// Why a command is refused, or nil.
   public func validationError(for command: [UInt8]) -> String? {
-    let key: String?
     switch command.first {
-    case Command.addition: key = (try? Self.addition(command))?.key
-    case Command.measurement: key = Self.measuredKey(command)
-    default: return store.validationError(for: command)
-    }
-    guard let key else { return "the bytes are no command of this store" }
-    return store.validationError(for: StoreCommand.get(key).bytes)
-  }
-}
-
-// The store's own commands have the same names here.
-extension CountingStore.Command {
-  static func get(_ key: String) -> Self { .store(.get(key)) }
-  static func put(_ key: String, _ value: [UInt8]) -> Self { .store(.put(key, value)) }
-  static func append(_ key: String, _ value: [UInt8]) -> Self { .store(.append(key, value)) }
-  static func delete(_ key: String) -> Self { .store(.delete(key)) }
-  static func compareAndSwap(_ key: String, _ expected: [UInt8]?, _ value: [UInt8]) -> Self {
-    .store(.compareAndSwap(key, expected, value))
-  }
-
-  /// Whether it only reads.
-  var isRead: Bool {
-    switch self {
-    case .store(.get), .length: true
-    case .store, .add: false
+    // Sessions have checked these commands already, and a call that cannot be decoded changes nothing.
+    case SharedCall.readMark, SharedCall.writeMark: return nil
+    case Self.oldAddition, Self.oldMeasurement:
+      guard let (_, key) = try? Self.operands(ofOld: command) else { return "the bytes are no command of this store" }
+      return Self.validationError(for: StoreCommand.get(key))
+    default: return Store().validationError(for: command)
     }
   }
 
-  /// How many bytes it takes, about.
-  var size: Int {
-    switch self {
-    case .store(let command): 10 + command.key.utf8.count + (command.value?.count ?? 0)
-    case .add(_, let key), .length(let key): 10 + key.utf8.count
+  static func validationError(for command: StoreCommand) -> String? { Store().validationError(for: command.bytes) }
+
+  private mutating func execute(_ command: [UInt8]) throws(Undecodable) -> [UInt8] {
+    switch command.first {
+    case SharedCall.readMark, SharedCall.writeMark: try SharedCall(decoding: command).execute(on: &keys)
+    case Self.oldAddition, Self.oldMeasurement: try execute(old: command).bytes
+    default: execute(try StoreCommand(command)).bytes
     }
+  }
+
+  private mutating func execute(_ command: StoreCommand) -> StoreResult {
+    let (key, value) = (Array(command.key.utf8), command.value ?? [])
+    switch command {
+    case .get: return .value(keys[key])
+    case .delete: keys.remove(key)
+    case .put: return put(value, under: key) ? .done : .tooLong
+    case .append: return put((keys[key] ?? []) + value, under: key) ? .done : .tooLong
+    case .compareAndSwap(_, let expected, _):
+      guard keys[key] == expected else { return .swapped(false) }
+      return put(value, under: key) ? .swapped(true) : .tooLong
+    }
+    return .done
+  }
+
+  private mutating func put(_ value: [UInt8], under key: [UInt8]) -> Bool {
+    if value.count <= StoreCommand.longestValue { keys.set(key, to: value) }
+    return value.count <= StoreCommand.longestValue
+  }
+
+  // MARK: Commands of earlier releases
+
+  /// Replays an old command exactly as it was executed: this addition accepts numbers such as `007`, unlike `INCR`.
+  private mutating func execute(old command: [UInt8]) throws(Undecodable) -> StoreResult {
+    let (amount, text) = try Self.operands(ofOld: command)
+    let key = Array(text.utf8)
+    guard let amount else { return .value(keys[key].map { Array(String($0.count).utf8) }) }
+    let digits = String(decoding: keys[key] ?? [0x30], as: UTF8.self)
+    guard let (sum, overflows) = Int64(digits)?.addingReportingOverflow(amount), !overflows else {
+      return .notUnderstood
+    }
+    keys.set(key, to: Array(String(sum).utf8))
+    return .value(keys[key])
+  }
+
+  private static func operands(ofOld command: [UInt8]) throws(Undecodable) -> (amount: Int64?, key: String) {
+    var reader = ByteReader(command[...])
+    let amount = try reader.byte() == oldAddition ? try reader.number() as Int64 : nil
+    guard let key = String(validating: reader.remainder(), as: UTF8.self) else {
+      throw Undecodable("a key is not UTF-8")
+    }
+    return (amount, key)
   }
 }

@@ -1,6 +1,24 @@
 import KeyValue
 import Vocabulary
 
+/// Commands that a connection wants the store to execute.
+struct StoreWork {
+  let pipeline: SharedCall.Pipeline
+  let client: ClientID
+
+  var listsKeys: Bool { pipeline.commands.contains(where: \.listsKeys) }
+}
+
+/// What came of a connection's commands.
+enum StoreOutcome {
+  /// At least the first of them was executed.
+  case done(SharedCall.Result)
+  /// Nothing was executed, for this reason.
+  case refused(String)
+  /// The commands may have been executed, or may be executed later, but not twice.
+  case unknown
+}
+
 /// Has the service execute what many connections ask for, in few calls.
 ///
 /// A few callers take turns. What connections ask for while all callers wait for responses goes with the next call: one
@@ -10,13 +28,14 @@ final class SharedCalls {
   private let group: GroupID
   private let servers: ServerSet
   private let settings: ServiceSettings
-  private var callers: [StoreCaller] = []
+  /// Each caller, with the work of the call that it is making.
+  private var calls: [(caller: StoreCaller, work: [StoreWork], listsKeys: Bool)] = []
   private var waiting: [StoreWork] = []
 
   /// How many calls are under way at most: while one travels, the next can be written to the disks.
-  private static let mostCalls = 2
-  /// How many commands a call has at most, and from how many bytes on no more are added to it.
-  private static let longestCall = (commands: 4096, bytes: 1 << 20)
+  private static let maxCalls = 2
+  /// From how many keys or bytes on no more work is added to a call.
+  private static let fullCall = (weight: 4096, size: 1 << 20)
 
   init(of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
@@ -25,51 +44,82 @@ final class SharedCalls {
   }
 
   /// When the next retry timer runs out.
-  var deadline: Moment? { callers.reduce(nil) { earlier($0, $1.retry) } }
+  var deadline: Moment? { calls.reduce(nil) { earlier($0, $1.caller.retry) } }
 
   /// Has commands executed as soon as a caller is free.
   func add(_ work: StoreWork) { waiting.append(work) }
 
+  /// Drops the work of a connection that is gone, unless it has been sent.
+  func cancelWork(of client: ClientID) { waiting.removeAll { $0.client == client } }
+
   /// Whether something waits, and a caller is free.
-  var canBegin: Bool { !waiting.isEmpty && (callers.count < Self.mostCalls || callers.contains { $0.isFree }) }
+  var canBegin: Bool { hasReadyWork && (calls.count < Self.maxCalls || calls.contains { $0.caller.isFree }) }
+
+  /// Whether some work may begin. Only one call at a time lists keys: a leader can answer all reads in one event.
+  private var hasReadyWork: Bool { waiting.contains { !$0.listsKeys || !isListingKeys } }
+
+  private var isListingKeys: Bool { calls.contains { $0.listsKeys && !$0.caller.isFree } }
 
   /// Begins the calls that can begin now, and takes the requests that are to be sent.
   func takeRequests(into requests: inout [StoreRequest], naming names: inout ClientNames) {
-    while !waiting.isEmpty, let caller = freeCaller(&names) { caller.call(for: takeWork()) }
-    for caller in callers { while let request = caller.takeRequest() { requests.append(request) } }
+    while hasReadyWork, let place = freeCaller(&names) {
+      calls[place].work = takeWork()
+      calls[place].listsKeys = calls[place].work.contains(where: \.listsKeys)
+      calls[place].caller.call(SharedCall(pipelines: calls[place].work.map(\.pipeline)).bytes)
+    }
+    for (caller, _, _) in calls { while let request = caller.takeRequest() { requests.append(request) } }
   }
 
-  private func freeCaller(_ names: inout ClientNames) -> StoreCaller? {
-    callers.removeAll { $0.isSpent }
-    if let caller = callers.first(where: { $0.isFree }) { return caller }
-    guard callers.count < Self.mostCalls else { return nil }
-    callers.append(StoreCaller(names.take(), of: group, at: servers, settings))
-    return callers.last
+  private func freeCaller(_ names: inout ClientNames) -> Int? {
+    calls.removeAll { $0.caller.isSpent }
+    if let place = calls.firstIndex(where: { $0.caller.isFree }) { return place }
+    guard calls.count < Self.maxCalls else { return nil }
+    calls.append((StoreCaller(names.take(), of: group, at: servers, settings), [], false))
+    return calls.count - 1
   }
 
   /// Takes as much of what waits as makes a call.
   private func takeWork() -> [StoreWork] {
-    var (commands, bytes) = (0, 0)
-    let work = waiting.prefix { part in
-      defer {
-        commands += part.commands.count
-        bytes += part.commands.reduce(0) { $0 + $1.size }
+    var (taken, left) = ([StoreWork](), [StoreWork]())
+    var (weight, size) = (0, 0)
+    let isListingKeys = isListingKeys
+    taken.reserveCapacity(waiting.count)
+    for work in waiting {
+      if weight >= Self.fullCall.weight || size >= Self.fullCall.size || (isListingKeys && work.listsKeys) {
+        left.append(work)
+      } else {
+        for command in work.pipeline.commands { (weight, size) = (weight + command.weight, size + command.size) }
+        taken.append(work)
       }
-      return commands < Self.longestCall.commands && bytes < Self.longestCall.bytes
     }
-    defer { waiting.removeFirst(work.count) }
-    return Array(work)
+    waiting = left
+    return taken
   }
 
   /// Handles a server's response. Returns what came of the call, if it has ended.
-  func receive(
-    _ response: Response, from server: ServerID, to caller: ClientID
-  ) -> [(ClientID, StoreOutcome)] {
-    callers.first { $0.name == caller }?.receive(response, from: server) ?? []
+  func receive(_ response: Response, from server: ServerID, to caller: ClientID) -> [(ClientID, StoreOutcome)] {
+    guard let place = calls.firstIndex(where: { $0.caller.name == caller }) else { return [] }
+    return divide(calls[place].caller.receive(response, from: server), ofCallAt: place)
   }
 
   /// Handles the timeouts of retry timers. Returns what came of the calls that are given up.
   func fireTimers(at now: Moment) -> [(ClientID, StoreOutcome)] {
-    callers.flatMap { caller in caller.retry.map { $0 <= now } ?? false ? caller.retryTimerFired() : [] }
+    calls.indices.flatMap { place in
+      let caller = calls[place].caller
+      return caller.retry.map { $0 <= now } ?? false ? divide(caller.retryTimerFired(), ofCallAt: place) : []
+    }
+  }
+
+  /// Divides the outcome of a call among those who share it. Work that the call had no budget for goes first next time.
+  private func divide(_ outcome: CallOutcome?, ofCallAt place: Int) -> [(ClientID, StoreOutcome)] {
+    guard let outcome else { return [] }
+    let work = calls[place].work
+    calls[place].work = []
+    if case .refused(let reason) = outcome { return work.map { ($0.client, .refused(reason)) } }
+    guard case .done(let bytes) = outcome, let results = try? SharedCall.results(in: bytes), results.count == work.count
+    else { return work.map { ($0.client, .unknown) } }
+    let pairs = zip(work, results)
+    waiting.insert(contentsOf: pairs.filter { $1.executed == 0 }.map(\.0), at: 0)
+    return pairs.compactMap { $1.executed == 0 ? nil : ($0.client, .done($1)) }
   }
 }

@@ -1,22 +1,6 @@
 import KeyValue
 import Vocabulary
 
-/// What a connection wants the store to execute, at one moment.
-struct StoreWork {
-  let commands: [CountingStore.Command]
-  let client: ClientID
-}
-
-/// What came of it.
-enum StoreOutcome {
-  /// A result for each command. A value is missing if the results of the call were too long together.
-  case done(ArraySlice<StoreResult?>)
-  /// Nothing was executed. Why, in words.
-  case refused(String)
-  /// The commands may have been executed, or may be executed later, but not twice.
-  case unknown
-}
-
 /// A request, for a group's server.
 typealias StoreRequest = (request: Request, in: GroupID, to: ServerID, from: ClientID)
 
@@ -36,8 +20,8 @@ final class StoreCaller {
   private var lastUse = Moment.now
   private var chance = Chance()
   private var client: Client
-  /// What the call that is under way consists of.
-  private var work: [StoreWork] = []
+  /// Whether no call is under way.
+  private(set) var isFree = true
   private var requests: [StoreRequest] = []
   /// How long it may be idle: half of the lifetime of its session.
   private let longestRest: Duration
@@ -59,19 +43,15 @@ final class StoreCaller {
     longestRest = settings.sessions.lifetime / 2
   }
 
-  /// Whether no call is under way.
-  var isFree: Bool { work.isEmpty }
-
   /// Whether another caller has to take its place: it has given a call up, to which a response may still come, or its
   /// session may have ended because it was idle for long.
   var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > longestRest) }
 
-  /// Calls the service.
-  func call(for work: [StoreWork]) {
-    self.work = work
-    (lastUse, timeouts) = (.now, 0)
+  /// Calls the service with a command of `CountingStore`.
+  func call(_ command: [UInt8]) {
+    (isFree, lastUse, timeouts) = (false, .now, 0)
     var batch: [UInt8] = []
-    for part in work { for command in part.commands { Batch.append(command.bytes, to: &batch) } }
+    Batch.append(command, to: &batch)
     let effects = client.call(batch)
     _ = perform(effects)
   }
@@ -79,16 +59,16 @@ final class StoreCaller {
   /// Takes the next request that is to be sent.
   func takeRequest() -> StoreRequest? { requests.isEmpty ? nil : requests.removeFirst() }
 
-  /// Handles a server's response. Returns what came of the work, if the call has ended.
-  func receive(_ response: Response, from server: ServerID) -> [(ClientID, StoreOutcome)] {
+  /// Handles a server's response. Returns the outcome of the call, if the call has ended.
+  func receive(_ response: Response, from server: ServerID) -> CallOutcome? {
     // A late response must not have the client go on with a call that was reported as refused.
-    guard !hasGivenUp else { return [] }
+    guard !hasGivenUp else { return nil }
     let effects = client.receive(response, from: server)
     return perform(effects)
   }
 
   /// Handles the timeout of the retry timer. Without a session no command was sent.
-  func retryTimerFired() -> [(ClientID, StoreOutcome)] {
+  func retryTimerFired() -> CallOutcome? {
     retry = nil
     timeouts += 1
     if let patience, timeouts >= patience {
@@ -99,31 +79,22 @@ final class StoreCaller {
     return perform(effects)
   }
 
-  private func perform(_ effects: [ClientEffect]) -> [(ClientID, StoreOutcome)] {
-    var outcomes: [(ClientID, StoreOutcome)] = []
+  private func perform(_ effects: [ClientEffect]) -> CallOutcome? {
+    var result: CallOutcome?
     for effect in effects {
       switch effect {
       case .send(let request, let server): requests.append((request, in: group, to: server, from: name))
       case .armRetry(let range): retry = .now + chance.duration(in: range)
       case .disarmRetry: retry = nil
-      case .report(let outcome): outcomes = end(with: outcome)
+      case .report(let outcome): result = end(with: outcome)
       }
     }
-    return outcomes
+    return result
   }
 
-  /// Divides the outcome of a call among those who share it.
-  private func end(with outcome: CallOutcome) -> [(ClientID, StoreOutcome)] {
-    defer { work = [] }
-    switch outcome {
-    case .refused(let reason): return work.map { ($0.client, .refused(reason)) }
-    case .unknown: return work.map { ($0.client, .unknown) }
-    case .done(let bytes):
-      var results = ((try? Batch(decoding: bytes))?.items ?? []).map { try? StoreResult($0) }[...]
-      return work.map { part in
-        defer { results = results.dropFirst(part.commands.count) }
-        return (part.client, .done(results.prefix(part.commands.count)))
-      }
-    }
+  private func end(with outcome: CallOutcome) -> CallOutcome {
+    isFree = true
+    guard case .done(let bytes) = outcome else { return outcome }
+    return (try? Batch(decoding: bytes))?.items.first.map { .done($0) } ?? .unknown
   }
 }

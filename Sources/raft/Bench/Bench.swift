@@ -11,8 +11,8 @@ struct Bench {
 
   private let duration: Duration
   private let count: Int
-  /// The leader's setting `spare_delay`, or nil to leave it as it is.
-  private let spareDelay: Int?
+  /// The servers' setting `spare_delay`.
+  private let spareDelay: Int
   private static let turns = 15
 
   init(_ words: [String]) throws {
@@ -22,17 +22,14 @@ struct Bench {
     try arguments.refuseOperands(after: 0)
     duration = .seconds(try arguments.number("--seconds", atLeast: 1, atMost: 3600) ?? 3)
     count = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? 3
-    spareDelay = try arguments.number("--spare-delay", atLeast: 0)
+    spareDelay = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? LocalServer.defaultSpareDelay
   }
 
   func run(on terminal: Terminal) throws {
-    let cluster = try MeasuredCluster(of: count)
+    let cluster = try MeasuredCluster(of: count, spareDelay: spareDelay)
     defer { cluster.stop() }
     let leader = try cluster.leader()
-    if let spareDelay {
-      let outcome = try Administrator.carryOut(["set", "spare_delay", "\(spareDelay)"], atOneOf: [leader])
-      guard outcome.kind == .done else { throw Problem.usage(outcome.text) }
-    }
+    try terminal.say("\(counted(count, "server")), with a spare delay of \(spareDelay) ms.")
     try terminal.say(try latency(at: leader, in: cluster.folder, terminal) + "\n")
     for (clients, commands) in [(1, 1), (64, 1), (64, 16)] {
       for exchange in [BenchLoad.Exchange.set, .get] {

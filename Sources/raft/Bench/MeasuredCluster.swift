@@ -7,13 +7,14 @@ final class MeasuredCluster {
   let servers: [LocalServer]
   let folder: URL
 
-  init(of count: Int) throws {
+  init(of count: Int, spareDelay: Int = LocalServer.defaultSpareDelay) throws {
     let name = "raft-bench-\(ProcessInfo.processInfo.processIdentifier)"
     folder = FileManager.default.temporaryDirectory.appending(path: name)
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     servers = try LocalServer.cluster(of: count, in: folder)
     for server in servers {
       server.log = folder.appending(path: "S\(server.number).txt")
+      server.spareDelay = spareDelay
       try server.start()
     }
   }

@@ -72,6 +72,8 @@ final class TrialCluster {
     }
     for server in servers {
       server.log = folder.appending(path: "S\(server.number).txt")
+      // Leaders with and without the delay take turns.
+      if server.number % 2 == 0 { server.spareDelay = 0 }
       try server.start()
     }
   }

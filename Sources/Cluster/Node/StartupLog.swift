@@ -27,6 +27,14 @@ extension ProcessServer {
 }
 
 extension NodePlan {
+  /// A warning if other machines can reach the process and it has no password.
+  var exposureWarning: String? {
+    let exposed = [addresses[id], redis, status].compactMap(\.self).filter { (try? $0.resolved())?.isLoopback == false }
+    guard password == nil, !exposed.isEmpty else { return nil }
+    return "warning: \(id) listens at \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
+      + "anyone on that network can connect; use --password-file, and note that there is no TLS"
+  }
+
   /// Where the process listens, and for whom.
   var ports: String {
     var ports = ["\(addresses[id].map { "\($0)" } ?? "no port") for servers"]

@@ -1,0 +1,142 @@
+/// Serves a process's status over HTTP/1.1: `/` for people, `/status.json` for programs, and `/metrics` for Prometheus.
+///
+/// The first two describe the server of one group, as in `/?group=7`; the last covers all groups. Each connection
+/// carries one request.
+struct StatusServer {
+  private struct Exchange {
+    enum Phase { case reading, writing, done }
+
+    let connection: Connection
+    var phase = Phase.reading
+  }
+
+  private struct Response {
+    let status: String
+    var contentType = "text/plain; charset=utf-8"
+    let body: String
+  }
+
+  typealias Source = (Range<GroupID>) -> [NodeStatus]
+
+  private let listener: Socket
+  private let groups: Range<GroupID>
+  private var exchanges: [Exchange] = []
+  /// Whether requests may be waiting that the last call had no time for.
+  private(set) var hasWork = false
+
+  private static let maxRequestLength = 1 << 14
+  private static let maxConnections = DescriptorBudget.current.statusClients
+  private static let timeSlice = Duration.milliseconds(5)
+
+  init(at address: Address, groups: Range<GroupID>) throws(ClusterFailure) {
+    listener = try Socket.listening(at: address)
+    self.groups = groups
+  }
+
+  func watch(_ sockets: inout WatchedSockets) {
+    sockets.add(listener)
+    for connection in exchanges.lazy.map({ $0.connection }) {
+      sockets.add(connection.socket, toRead: !connection.hasEnded, toWrite: connection.backlog > 0)
+    }
+  }
+
+  /// Answers what has arrived. The status of a group is computed only if it is asked for.
+  mutating func receive(_ sockets: WatchedSockets, describing status: Source) {
+    if !exchanges.isEmpty { serve(sockets, status) }
+    guard sockets.isReadable(listener) else { return }
+    // A new connection must get its turn to be read before a later one can displace it.
+    for _ in 0..<max(1, Self.maxConnections / 8) {
+      guard let socket = listener.accepted() else { return }
+      if exchanges.count == Self.maxConnections { exchanges.removeFirst() }
+      exchanges.append(Exchange(connection: Connection(socket)))
+    }
+  }
+
+  private mutating func serve(_ sockets: WatchedSockets, _ status: Source) {
+    let (end, hadWork) = (Moment.now + Self.timeSlice, hasWork)
+    hasWork = false
+    for place in exchanges.indices {
+      let (connection, isReadable) = (
+        exchanges[place].connection, sockets.isReadable(exchanges[place].connection.socket)
+      )
+      if isReadable { connection.receiveRequests(limit: Self.maxRequestLength) }
+      if exchanges[place].phase == .reading, isReadable || hadWork {
+        guard Moment.now < end else {
+          hasWork = true
+          continue
+        }
+        if answer(connection, status) { exchanges[place].phase = .writing }
+      }
+      connection.flush()
+      // Closing with unread input, such as the body of a POST, would reset the connection and could lose the response.
+      if exchanges[place].phase != .reading { connection.remove(connection.input.count) }
+      if exchanges[place].phase == .writing, connection.backlog == 0 {
+        connection.socket.finishSending()
+        exchanges[place].phase = .done
+      }
+      if connection.hasEnded, exchanges[place].phase != .writing { connection.close() }
+    }
+    exchanges.removeAll { !$0.connection.isOpen }
+  }
+
+  /// Sends the response if the head of the request is complete, and returns whether it was.
+  private func answer(_ connection: Connection, _ status: Source) -> Bool {
+    let input = connection.input.drop { $0 == 0x0D || $0 == 0x0A }
+    let lines = input.split(separator: 0x0A, omittingEmptySubsequences: false)
+    let isComplete = lines.dropLast().contains { $0.isEmpty || $0.elementsEqual([0x0D]) }
+    guard isComplete || connection.input.count >= Self.maxRequestLength else { return false }
+    let words = lines[0].split { $0 == 0x20 || $0 == 0x0D }.map { String(decoding: $0, as: UTF8.self) }
+    let response =
+      isComplete
+      ? response(to: words, status)
+      : Response(status: "431 Request Header Fields Too Large", body: "A request can have at most 16 KiB.\n")
+    let head = [
+      "HTTP/1.1 \(response.status)", "Date: \(httpDate())", "Allow: GET, HEAD", "Content-Type: \(response.contentType)",
+      "Content-Length: \(response.body.utf8.count)", "X-Content-Type-Options: nosniff", "Cache-Control: no-store",
+      "Connection: close", "", words.first == "HEAD" ? "" : response.body,
+    ]
+    connection.send(Array(head.joined(separator: "\r\n").utf8))
+    return true
+  }
+
+  private func response(to words: [String], _ status: Source) -> Response {
+    guard (2...3).contains(words.count), words.count == 2 || words[2].hasPrefix("HTTP/") else {
+      return Response(status: "400 Bad Request", body: "The request line is malformed.\n")
+    }
+    guard words[0] == "GET" || words[0] == "HEAD" else {
+      return Response(status: "405 Method Not Allowed", body: "Only GET and HEAD are supported.\n")
+    }
+    let (path, query) = Self.parse(target: words[1])
+    if path == "/metrics" {
+      let text = Metrics(of: status(groups)).text
+      return Response(status: "200 OK", contentType: "text/plain; version=0.0.4; charset=utf-8", body: text)
+    }
+    guard path == "/" || path == "/status.json" else {
+      return Response(status: "404 Not Found", body: "There are /, /status.json and /metrics.\n")
+    }
+    let values = Set(query.filter { $0.name == "group" }.map(\.value))
+    guard values.count <= 1, let group = GroupID(values.first ?? "0") else {
+      return Response(status: "400 Bad Request", body: "The parameter group takes one number.\n")
+    }
+    guard groups.contains(group), let status = status(group..<group + 1).first else {
+      return Response(status: "404 Not Found", body: "There is no such group.\n")
+    }
+    return path == "/"
+      ? Response(status: "200 OK", contentType: "text/html; charset=utf-8", body: status.html(group, of: groups))
+      : Response(status: "200 OK", contentType: "application/json", body: status.json)
+  }
+
+  /// Splits a request target, which may be a whole URL, into its decoded path and query parameters.
+  private static func parse(target: String) -> (path: String, query: [(name: String, value: String)]) {
+    var rest = target[...]
+    if let scheme = ["http://", "https://"].first(where: target.lowercased().hasPrefix) {
+      rest = rest.dropFirst(scheme.count).drop { $0 != "/" && $0 != "?" }
+    }
+    let path = rest.prefix { $0 != "?" }
+    let query = rest.dropFirst(path.count + 1).split(separator: "&").map { parameter in
+      let name = parameter.prefix { $0 != "=" }
+      return (name: String(name).percentDecoded, value: String(parameter.dropFirst(name.count + 1)).percentDecoded)
+    }
+    return (path.isEmpty ? "/" : String(path).percentDecoded, query)
+  }
+}

@@ -1,0 +1,225 @@
+import Bytes
+import FileDisk
+import Persistence
+import Vocabulary
+
+/// A server's data folder as it is found at a start, checked against the start options.
+///
+/// Raft relies on a server never forgetting a vote or an entry. So a folder with a missing file, or one that was
+/// written with incompatible options, is refused. Nothing is written before `prepare`, so a refused folder is unchanged.
+struct DataFolder {
+  /// The record with which the server runs.
+  private(set) var record: FolderRecord
+  /// Whether no server has used the folder before.
+  let isNew: Bool
+  /// Whether the folder is a copy, which may be older than the original.
+  private(set) var isCopy = false
+
+  private let plan: NodePlan
+  /// The files, with the writes of the shared journal applied.
+  private var files: [String: [UInt8]]
+  private let sharedWrites: [DiskWrite]
+  /// How many groups the folder had before this start.
+  private var previousGroups = 0
+
+  /// Reads and checks the files of a folder.
+  init(_ found: [String: [UInt8]], for plan: NodePlan) throws(DiskFailure) {
+    self.plan = plan
+    files = found
+    record = FolderRecord(for: plan)
+    isNew = found[FolderRecord.file] == nil && !found.contains { Self.holdsHistory($0.key) && !$0.value.isEmpty }
+    sharedWrites = try SharedJournal.writes(in: found, of: plan.folder)
+    for case .bytes(let bytes, let file, let offset) in sharedWrites {
+      files[file, default: []].write(bytes, at: offset)
+    }
+    if !isNew { try readRecord(found) }
+    try checkOptions()
+    let lockTime = changeTime(of: "\(plan.folder)/\(DiskWrite.lockFile)")
+    isCopy = record.lockTime != nil && record.lockTime != lockTime && !plan.trustsFolder
+    // A copy keeps the old time until its quarantine ends, so that a restart does not end it.
+    if !isCopy { record.lockTime = lockTime }
+    if plan.trustsFolder { (record.watermarks[plan.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil) }
+    if let reason = record.reasonToStop { throw loss(reason, canTrust: true) }
+  }
+
+  /// The files of one group's server.
+  func image(of group: GroupID) -> DiskImage {
+    var own = DiskWrite.files(of: group, among: files).filter { !Self.hostFiles.contains($0.key) }
+    // The host has created it, not the server.
+    if own[Journal.file]?.isEmpty == true { own[Journal.file] = nil }
+    return DiskImage(files: own)
+  }
+
+  /// Refuses a server whose journal does not have what the record says it held.
+  func check(_ server: some RaftServer, of group: GroupID) throws(DiskFailure) {
+    let (log, file) = (LogEnd(recovered: server.status), "the file \"\(Self.journal(of: group))\"")
+    if let watermark = record.watermarks[plan.id]?[group], !log.reaches(watermark) {
+      let end = Watermark(term: log.term, index: log.last.index)
+      throw loss("\(file) once reached \(watermark), but now ends at \(end)", canTrust: true)
+    }
+    guard let entry = record.fingerprints[group] else { return }
+    guard EntryFingerprint(at: entry.index, in: server.persistent) ?? entry == entry else {
+      throw loss("\(file) has another entry at index \(entry.index) than was committed there", canTrust: true)
+    }
+  }
+
+  /// Brings the folder into the current format. The record comes last: once it exists, so do all files it implies.
+  func prepare(_ record: FolderRecord, on disk: inout FileDisk) throws(DiskFailure) {
+    if files[SharedJournal.file]?.isEmpty == false { try SharedJournal.distribute(sharedWrites, on: &disk) }
+    for file in Self.requiredFiles(groups: plan.groups) where files[file] == nil {
+      try disk.perform(.bytes([], of: file, at: 0))
+    }
+    try disk.sync()
+    try record.save(on: &disk)
+    if files[FolderRecord.format1Others] != nil { try disk.perform(.remove(FolderRecord.format1Others)) }
+  }
+
+  // MARK: Files
+
+  private static let hostFiles: Set = [
+    FolderRecord.file, FolderRecord.file + ".new", FolderRecord.format1Others, SharedJournal.file,
+  ]
+
+  private static func journal(of group: GroupID) -> String { DiskWrite.remove(Journal.file).inFiles(of: group).file }
+
+  /// The group whose journal has this name.
+  private static func group(ofJournal name: String) -> GroupID? {
+    let group = GroupID(name.prefix { $0 != "-" }) ?? 0
+    return name == journal(of: group) ? group : nil
+  }
+
+  private static func holdsHistory(_ name: String) -> Bool {
+    group(ofJournal: name) != nil || name == SharedJournal.file || name == FolderRecord.format1Others
+  }
+
+  private static func requiredFiles(groups: Int) -> [String] {
+    (0..<groups).map(journal) + (groups > 1 ? [SharedJournal.file] : [])
+  }
+
+  private func loss(_ what: String, canTrust: Bool = false) -> DiskFailure {
+    DiskFailure(
+      "\(plan.id) cannot start from \(plan.folder): \(what). It may have lost votes and acknowledged writes. "
+        + "\(Advice.replace(plan.id))."
+        + (canTrust ? " If no other server has the data, --trust-folder starts with what is left." : ""))
+  }
+
+  // MARK: The record
+
+  private mutating func readRecord(_ found: [String: [UInt8]]) throws(DiskFailure) {
+    guard let owner = found[FolderRecord.file] else {
+      guard plan.trustsFolder else { throw loss("the file \"\(FolderRecord.file)\" is missing", canTrust: true) }
+      return try inferRecord()
+    }
+    let format = FolderRecord.format(of: owner) ?? 1
+    guard format <= FolderRecord.format else {
+      throw DiskFailure(
+        "\(plan.folder) has format \(format), and this program reads up to format \(FolderRecord.format): "
+          + "use a newer release")
+    }
+    do throws(Undecodable) {
+      if format == FolderRecord.format {
+        record = try FolderRecord(decoding: owner)
+      } else {
+        (record.server, record.cluster, record.identity.folders) = try FolderRecord.format1(
+          owner: owner, others: found[FolderRecord.format1Others] ?? [])
+      }
+    } catch {
+      guard plan.trustsFolder else {
+        throw loss("the file \"\(FolderRecord.file)\" is damaged: \(error)", canTrust: true)
+      }
+      return try inferRecord()
+    }
+    guard record.server == plan.id, record.cluster == plan.cluster else {
+      throw DiskFailure(
+        "\(plan.folder) belongs to \(record.server) of \(record.cluster.printable), not to \(plan.id) of "
+          + "\(plan.cluster.printable): check --id, --cluster and --data")
+    }
+    guard format == FolderRecord.format else { return try inferRecord() }
+    if let missing = Self.requiredFiles(groups: record.groups).first(where: { found[$0] == nil }) {
+      throw loss("the file \"\(missing)\" is missing")
+    }
+  }
+
+  /// Completes a record of format 1, or replaces a lost one, from the journals.
+  private mutating func inferRecord() throws(DiskFailure) {
+    var journals: [GroupID: PersistentState] = [:]
+    for (name, bytes) in files where !bytes.isEmpty {
+      guard let group = Self.group(ofJournal: name) else { continue }
+      do throws(CorruptJournal) {
+        journals[group] = try Recovery(of: bytes).state
+      } catch {
+        throw DiskFailure("\(plan.id) does not start from \(plan.folder): \(error.description)")
+      }
+    }
+    let namesFounders = record.infer(from: journals)
+    let known = ServerSet(record.identity.folders.keys)
+    // Format 1 creates a journal with its first record. A joining server has none in groups that have not added it,
+    // and a founder has none before it has met another server.
+    let mayLackJournals = plan.isJoining || (known.count == 1 && plan.servers.count > 1 && journals.isEmpty)
+    if mayLackJournals { record.groups = max(record.groups, plan.groups) }
+    if !mayLackJournals, let missing = (0..<max(record.groups, plan.groups)).first(where: { journals[$0] == nil }) {
+      let hint = missing >= record.groups ? " (to add groups, first start once with --groups \(record.groups))" : ""
+      throw loss("the file \"\(Self.journal(of: missing))\" is missing or empty\(hint)")
+    }
+    if record.identity.isEstablished, !namesFounders, known != plan.servers, !plan.trustsFolder {
+      throw DiskFailure(
+        "\(plan.folder) was written by a cluster of \(known), as far as it shows, but --servers names \(plan.servers): "
+          + "name the original servers, and add --trust-folder if these are the original ones")
+    }
+  }
+
+  // MARK: Options
+
+  private mutating func checkOptions() throws(DiskFailure) {
+    func refusal(_ reason: String) -> DiskFailure { DiskFailure("\(plan.folder) \(reason)") }
+    let identity = record.identity
+    let isUnused = !identity.isEstablished && identity.folders.count == 1
+    guard plan.groups >= record.groups else {
+      throw refusal("holds \(record.groups) groups, not \(plan.groups): start it with --groups \(record.groups)")
+    }
+    guard isUnused || plan.lesson.storageLevel >= record.lesson.storageLevel else {
+      throw refusal(
+        "has a log that the servers of lesson \(plan.lesson) would misread: start it with --lesson "
+          + "\(record.lesson.storageLevel) or later")
+    }
+    if plan.isJoining, identity.isEstablished, identity.founders == [plan.id], identity.folders.count == 1 {
+      throw refusal(
+        "holds a cluster of its own, so it cannot join another one: use a new folder with --join, or leave --join out")
+    }
+    if isUnused {
+      // The server has no log and has met nobody, so nothing depends on its earlier options.
+      (record.isJoining, record.identity.founders) = (plan.isJoining, plan.isJoining ? [] : plan.servers)
+    } else if !identity.isEstablished, !identity.founders.isEmpty {
+      record.isJoining = plan.isJoining
+    }
+    if plan.lesson < 5, !record.isJoining, plan.servers != record.identity.founders {
+      throw refusal(
+        "belongs to a cluster of \(identity.founders), and before lesson 5 the members cannot change: "
+          + "name exactly these in --servers")
+    }
+    previousGroups = record.groups
+    (record.groups, record.lesson) = (plan.groups, plan.lesson)
+  }
+
+  /// Refuses new groups if the members have changed: a new group starts with the founders, which may be gone.
+  func checkNewGroups(members: ServerSet) throws(DiskFailure) {
+    guard plan.groups > previousGroups, !members.isEmpty, members != record.identity.founders else { return }
+    throw DiskFailure(
+      "\(plan.folder) holds \(previousGroups) groups, and groups cannot be added after a membership change: "
+        + "start it with --groups \(previousGroups)")
+  }
+}
+
+extension Int {
+  /// The first lesson that stores the same as this one: entries from lesson 2 on, snapshots from lesson 4,
+  /// configurations from lesson 5, and learners from lesson 7.
+  var storageLevel: Int { [7, 5, 4, 2].first { $0 <= self } ?? 1 }
+}
+
+extension [UInt8] {
+  /// Overwrites bytes as a write to a file would.
+  fileprivate mutating func write(_ bytes: [UInt8], at offset: Int) {
+    self += repeatElement(0, count: Swift.max(0, offset + bytes.count - count))
+    replaceSubrange(offset..<offset + bytes.count, with: bytes)
+  }
+}

@@ -1,0 +1,20 @@
+import Vocabulary
+
+/// What a data folder says about its cluster, for a program that decides which servers to start.
+package struct FolderSummary {
+  /// The servers that the folder's server has met or heard of, including itself.
+  package let knownServers: ServerSet
+  /// Whether the cluster has a log. Nil in format 1, which does not record it.
+  package let hasLog: Bool?
+
+  /// Reads the files `owner` and `others`. Nil if they are damaged; starting the server reports the details.
+  package init?(owner: [UInt8], others: [UInt8]) {
+    if let identity = try? FolderRecord(decoding: owner).identity {
+      (knownServers, hasLog) = (ServerSet(identity.folders.keys), identity.isEstablished)
+    } else if let folders = try? FolderRecord.format1(owner: owner, others: others).folders {
+      (knownServers, hasLog) = (ServerSet(folders.keys), nil)
+    } else {
+      return nil
+    }
+  }
+}

@@ -1,0 +1,66 @@
+/// A connection's watched keys, and the commands that it has queued since `MULTI`.
+///
+/// `EXEC` makes one command of the store out of them, so they take effect at one moment, or not at all.
+struct RedisTransaction {
+  static let maxSize = 1 << 22, maxWeight = 1 << 16, maxWatchedKeys = 1 << 10
+
+  /// Whether `MULTI` has been received.
+  var isOpen = false
+  /// The bytes of the watches and the queued commands.
+  private var size = 0
+  private var weight = 0
+  private var checks: [KeyCommand] = []
+  private var commands: [KeyCommand] = []
+  /// Whether a command could not be queued.
+  private var hasError = false
+  /// Whether a `WATCH` has failed, or was in another group, so that its keys cannot be checked.
+  private var hasLostWatch = false
+
+  /// About how many bytes the transaction takes, with the overhead of its commands.
+  var memory: Int { size + 128 * (commands.count + checks.count) }
+
+  /// Queues a command, and returns the reply to it.
+  mutating func queue(_ command: KeyCommand) -> RedisReply {
+    guard !hasError else { return .simple("QUEUED") }
+    (size, weight) = (size + command.size, weight + command.weight)
+    guard size <= Self.maxSize, weight <= Self.maxWeight else {
+      fail()
+      return .error("ERR a transaction has at most \(Self.maxWeight) commands or keys, and \(Self.maxSize) bytes")
+    }
+    commands.append(command)
+    return .simple("QUEUED")
+  }
+
+  /// Makes `EXEC` fail, if the transaction is open.
+  mutating func fail() {
+    guard isOpen else { return }
+    (hasError, commands, checks, size) = (true, [], [], 0)
+  }
+
+  /// Whether this many more keys can be watched.
+  func canWatch(_ count: Int) -> Bool { checks.count + count <= Self.maxWatchedKeys }
+
+  /// Records a `WATCH` that the store has executed.
+  mutating func watch(_ keys: [[UInt8]], number: Int64) {
+    for key in keys {
+      checks.append(KeyCommand(.checkWatch, [key], number: number))
+      size += key.count
+    }
+  }
+
+  /// Records a `WATCH` that has failed. A client that has already sent its transaction relies on it.
+  mutating func loseWatch() { hasLostWatch = true }
+
+  /// Records that the connection has selected another group, which cannot check the keys of this one.
+  mutating func changeGroup() { hasLostWatch = hasLostWatch || !checks.isEmpty }
+
+  /// Ends the transaction, and returns what the store is to execute, or the reply if that is nothing.
+  mutating func commit() -> RedisCommand {
+    defer { self = RedisTransaction() }
+    guard !hasError else { return .reply(.error("EXECABORT Transaction discarded because of previous errors.")) }
+    guard !hasLostWatch else {
+      return .reply(.error("EXECABORT Transaction discarded because a WATCH failed or was in another database."))
+    }
+    return .store(KeyCommand(transaction: checks + commands))
+  }
+}

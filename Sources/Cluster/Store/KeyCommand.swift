@@ -1,0 +1,134 @@
+import Bytes
+import KeyValue
+
+/// A Redis command about keys, checked and in the form in which it is stored in the log.
+struct KeyCommand: Hashable, Sendable {
+  /// The raw values are stored, so neither they nor their meaning may change.
+  enum Operation: UInt8 {
+    /// Take one key.
+    case get = 1, getDelete, length, type
+    /// Take a key and a value. `number` holds the `SetOptions` of `set`.
+    case set, append
+    /// Adds `number` to the value of a key.
+    case add
+    /// Take any number of keys, or of keys and values.
+    case getMany, exists, delete, watch, setMany
+    /// Take no argument.
+    case count, flush
+    /// Takes a pattern.
+    case keys
+    /// Takes a pattern and the decimal number of keys to examine. `number` is the cursor.
+    case scan
+    /// Replies with its argument. It stands for a command in a transaction whose reply is known in advance.
+    case reply
+    /// Fails its transaction if a key was written since the watch with this `number`.
+    case checkWatch
+    /// Executes `commands`, unless one of the checks of watches among them fails.
+    case transaction
+  }
+
+  struct SetOptions: OptionSet {
+    let rawValue: Int64
+
+    static let ifAbsent = SetOptions(rawValue: 1), ifPresent = SetOptions(rawValue: 2)
+    /// The reply is the old value, as with `GET`.
+    static let returnsOldValue = SetOptions(rawValue: 4)
+    /// The reply is 1 or 0, as of `SETNX`.
+    static let returnsCount = SetOptions(rawValue: 8)
+  }
+
+  let operation: Operation
+  let arguments: [[UInt8]]
+  var number: Int64 = 0
+  /// The commands of a transaction.
+  private(set) var commands: [KeyCommand] = []
+
+  init(_ operation: Operation, _ arguments: [[UInt8]] = [], number: Int64 = 0) {
+    (self.operation, self.arguments, self.number) = (operation, arguments, number)
+  }
+
+  init(transaction commands: [KeyCommand]) {
+    self.init(.transaction)
+    self.commands = commands
+  }
+
+  /// Whether the command changes nothing, so that it needs no entry in the log.
+  var isRead: Bool {
+    switch operation {
+    case .get, .length, .type, .getMany, .exists, .count, .keys, .scan, .reply, .checkWatch: true
+    case .getDelete, .set, .append, .add, .delete, .watch, .setMany, .flush: false
+    case .transaction: commands.allSatisfy(\.isRead)
+    }
+  }
+
+  /// Whether it may visit every key, which takes longer than anything else.
+  var listsKeys: Bool { operation == .keys || commands.contains { $0.operation == .keys } }
+
+  /// The number of bytes that it is encoded in.
+  var size: Int { commands.reduce(arguments.reduce(13) { $0 + 4 + $1.count }) { $0 + $1.size } }
+
+  /// About how many keys it touches.
+  var weight: Int {
+    switch operation {
+    case .getMany, .exists, .delete, .watch, .setMany: arguments.count
+    case .transaction: commands.reduce(1) { $0 + $1.weight }
+    default: 1
+    }
+  }
+
+  /// Why the store cannot take one of its keys or values, if that is so.
+  var sizeError: String? {
+    for (place, argument) in arguments.enumerated() where argument.count > StoreCommand.longestKey {
+      let isValue = operation == .reply || (place % 2 == 1 && [.set, .append, .setMany].contains(operation))
+      guard isValue else { return "a key has \(argument.count) bytes: at most \(StoreCommand.longestKey)" }
+      if argument.count > StoreCommand.longestValue, operation != .reply { return Self.valueTooLong }
+    }
+    return nil
+  }
+
+  static let valueTooLong = "the value is too long: at most \(StoreCommand.longestValue) bytes"
+}
+
+// A command as bytes: its operation, its number, the count of its arguments or commands, and then these.
+
+extension KeyCommand {
+  func encode(into bytes: inout [UInt8]) {
+    bytes.append(operation.rawValue)
+    bytes.append(number: number)
+    bytes.append(number: UInt32(arguments.count + commands.count))
+    for argument in arguments { Batch.append(argument, to: &bytes) }
+    for command in commands { command.encode(into: &bytes) }
+  }
+
+  init(from reader: inout ByteReader, inTransaction: Bool = false) throws(Undecodable) {
+    guard let operation = Operation(rawValue: try reader.byte()) else { throw Undecodable("an operation is unknown") }
+    let (number, count): (Int64, UInt32) = (try reader.number(), try reader.number())
+    guard operation.takes(Int(count)), operation != (inTransaction ? .transaction : .checkWatch) else {
+      throw Undecodable("a command is malformed")
+    }
+    var (arguments, commands): ([[UInt8]], [KeyCommand]) = ([], [])
+    if operation != .transaction { arguments.reserveCapacity(min(Int(count), 16)) }
+    for _ in 0..<count {
+      if operation == .transaction {
+        commands.append(try KeyCommand(from: &reader, inTransaction: true))
+      } else {
+        arguments.append(try Batch.item(from: &reader))
+      }
+    }
+    self.init(operation, arguments, number: number)
+    self.commands = commands
+    if let sizeError { throw Undecodable(sizeError) }
+  }
+}
+
+extension KeyCommand.Operation {
+  fileprivate func takes(_ count: Int) -> Bool {
+    switch self {
+    case .count, .flush: count == 0
+    case .get, .getDelete, .length, .type, .add, .keys, .reply, .checkWatch: count == 1
+    case .set, .append, .scan: count == 2
+    case .setMany: count % 2 == 0
+    case .getMany, .exists, .delete, .watch, .transaction: true
+    }
+  }
+}

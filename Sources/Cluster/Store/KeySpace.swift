@@ -1,0 +1,122 @@
+import Bytes
+import Dispatch
+import Synchronization
+
+/// The keys and values of a group, divided into partitions by a hash of the key.
+///
+/// Snapshots are taken from a copy of the state while the original changes, and Swift copies a whole dictionary at the
+/// first change. With partitions it copies a thousandth of the keys at a time. They are also the cursor of `SCAN`.
+struct KeySpace: Hashable, Sendable {
+  typealias Key = [UInt8]
+  typealias Partition = [Key: [UInt8]]
+
+  static let partitionCount = 1024
+  /// When more keys are watched, all watches are dropped, and their transactions fail.
+  static let maxWatchedKeys = 1 << 14
+
+  private(set) var partitions = [Partition](repeating: [:], count: partitionCount)
+  /// The number of keys.
+  private(set) var count = 0
+  /// The watched keys that have not been written since, each with the number of the first `WATCH` that named it.
+  private var watched: [Key: Int64] = [:]
+  private var lastWatch: Int64 = 0
+
+  init() {}
+
+  subscript(key: Key) -> [UInt8]? { partitions[Self.partition(of: key)][key] }
+
+  /// A hash that is the same on every server (FNV-1a).
+  static func hash(of key: Key) -> UInt64 { key.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 } }
+
+  private static func partition(of key: Key) -> Int { Int(hash(of: key) % UInt64(partitionCount)) }
+
+  // MARK: Writes
+
+  mutating func set(_ key: Key, to value: [UInt8]) {
+    if partitions[Self.partition(of: key)].updateValue(value, forKey: key) == nil { count += 1 }
+    touch(key)
+  }
+
+  /// Appends to a value in place.
+  mutating func append(_ value: [UInt8], to key: Key) {
+    guard self[key] != nil else { return set(key, to: value) }
+    partitions[Self.partition(of: key)][key, default: []] += value
+    touch(key)
+  }
+
+  /// Removes a key, and returns whether it existed.
+  @discardableResult
+  mutating func remove(_ key: Key) -> Bool {
+    guard partitions[Self.partition(of: key)].removeValue(forKey: key) != nil else { return false }
+    count -= 1
+    touch(key)
+    return true
+  }
+
+  mutating func removeAll() {
+    guard count > 0 else { return }
+    for key in count < watched.count ? partitions.flatMap(\.keys) : watched.keys.filter({ self[$0] != nil }) {
+      touch(key)
+    }
+    let removed = Mutex(partitions)
+    partitions = [Partition](repeating: [:], count: Self.partitionCount)
+    // Freeing a million keys takes longer than a heartbeat interval.
+    if count > 1000 { DispatchQueue.global().async { removed.withLock { $0 = [] } } }
+    count = 0
+  }
+
+  // MARK: Watches
+
+  /// Starts watching keys, and returns the number of this watch.
+  mutating func watch(_ keys: [Key]) -> Int64 {
+    if watched.count + keys.count > Self.maxWatchedKeys { watched = [:] }
+    lastWatch += 1
+    for key in keys where watched[key] == nil { watched[key] = lastWatch }
+    return lastWatch
+  }
+
+  /// Whether a key is known not to have been written since a watch began.
+  func isUnchanged(_ key: Key, since watch: Int64) -> Bool { watched[key].map { $0 <= watch } ?? false }
+
+  private mutating func touch(_ key: Key) {
+    if !watched.isEmpty { watched[key] = nil }
+  }
+
+  // MARK: Snapshots
+
+  /// A `Batch` of the partitions, each a `Batch` of keys and values in the order of the keys. Once a key has been
+  /// watched, the number of the last watch follows, and then each watched key with its number.
+  var serialized: [UInt8] {
+    var bytes: [UInt8] = []
+    for partition in partitions {
+      let start = bytes.count
+      bytes.append(number: 0 as UInt32)
+      for (key, value) in partition.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+        Batch.append(key, to: &bytes)
+        Batch.append(value, to: &bytes)
+      }
+      bytes.replace(number: UInt32(bytes.count - start - 4), at: start)
+    }
+    guard lastWatch > 0 else { return bytes }
+    bytes.append(number: lastWatch)
+    for (key, watch) in watched.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+      Batch.append(key, to: &bytes)
+      bytes.append(number: watch)
+    }
+    return bytes
+  }
+
+  /// The state that `serialized` was taken of.
+  init(serialized bytes: [UInt8]) throws(Undecodable) {
+    var reader = ByteReader(bytes[...])
+    for _ in 0..<Self.partitionCount {
+      var partition = ByteReader(try reader.slice(Int(try reader.number() as UInt32)))
+      while !partition.isAtEnd { set(try Batch.item(from: &partition), to: try Batch.item(from: &partition)) }
+    }
+    if !reader.isAtEnd { lastWatch = try reader.number() }
+    while !reader.isAtEnd {
+      let key = try Batch.item(from: &reader)
+      watched[key] = try reader.number() as Int64
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import Cluster
+import Console
+import Foundation
+
+/// The folder of a local cluster, with the data folders `S1`, `S2` and so on, and what they say about which servers to
+/// start.
+struct LocalFolders {
+  static let maxServers = 9
+
+  private let root: URL
+  /// The servers that the folders have heard of, or that have a folder.
+  private let known: Set<Int>
+  /// Whether the cluster has stored anything. If so, a new server must join it rather than found one.
+  let hasData: Bool
+
+  init(in root: URL) {
+    self.root = root
+    var (known, hasData) = (Set<Int>(), false)
+    for number in 1...Self.maxServers {
+      let folder = root.appending(path: "S\(number)")
+      guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder.path) else { continue }
+      func bytes(_ name: String) -> [UInt8] { Array((try? Data(contentsOf: folder.appending(path: name))) ?? Data()) }
+      let summary = FolderSummary(owner: bytes("owner"), others: bytes("others"))
+      known.formUnion([number] + (summary?.knownServers.map(\.number) ?? []))
+      hasData = hasData || (summary?.hasLog ?? names.contains { $0 == "journal" || $0 == "shared" })
+    }
+    (self.known, self.hasData) = (known.filter { $0 <= Self.maxServers }, hasData)
+  }
+
+  /// How many servers the cluster has: as many as before, unless more are wanted. Fewer may have no majority.
+  func count(_ wanted: Int?) throws -> Int {
+    guard let wanted, let kept = known.max(), wanted < kept else { return wanted ?? known.max() ?? 3 }
+    throw Problem.usage(
+      "\(root.path) has the files of \(kept) servers, and without some of them there may be no majority: leave"
+        + " --servers out, or take another folder")
+  }
+
+  /// Whether a server has been part of the cluster, and its folder is gone. It cannot come back under its number.
+  func isLost(_ number: Int) -> Bool {
+    hasData && known.contains(number)
+      && !FileManager.default.fileExists(atPath: root.appending(path: "S\(number)").path)
+  }
+
+  func isNew(_ number: Int) -> Bool { hasData && !known.contains(number) }
+
+  // A file `S4.joining` exists until S4 has been added to all groups, so that an interrupted start is continued.
+
+  private func marker(_ number: Int) -> URL { root.appending(path: "S\(number).joining") }
+
+  func isJoining(_ number: Int) -> Bool { FileManager.default.fileExists(atPath: marker(number).path) }
+
+  func setJoining(_ isJoining: Bool, _ number: Int) throws {
+    do {
+      try isJoining ? Data().write(to: marker(number)) : FileManager.default.removeItem(at: marker(number))
+    } catch {
+      throw Problem.environment("cannot change \(marker(number).path): \(error.localizedDescription)")
+    }
+  }
+}

@@ -1,0 +1,144 @@
+import Digest
+import Foundation
+import Synchronization
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+@Suite("Passwords and the status server", .serialized)
+struct AccessTests {
+  private func makeCluster(of count: Int, password: Password?) throws -> TestCluster {
+    try TestCluster(of: count, clock: TestClock(), tick: .milliseconds(5)) { $0.password = password }
+  }
+
+  @Test("HMAC-SHA256 gives the results of RFC 4231, cases 2 and 6")
+  func hmac() {
+    let short = SHA256.hmac(of: Array("what do ya want for nothing?".utf8), key: Array("Jefe".utf8))
+    #expect(short.starts(with: [0x5B, 0xDC, 0xC1, 0x46, 0xBF, 0x60, 0x75, 0x4E]))
+    let message = Array("Test Using Larger Than Block-Size Key - Hash Key First".utf8)
+    let long = SHA256.hmac(of: message, key: [UInt8](repeating: 0xAA, count: 131))
+    #expect(long.starts(with: [0x60, 0xE4, 0x31, 0x59, 0x1E, 0xE0, 0xB6, 0x7F]))
+  }
+
+  @Test("a handshake does not reveal the password, and its frames are of no use a second time")
+  func handshake() throws {
+    let password = try Password("open sesame")
+    var dialer = Handshake(as: .dialer, acceptor: 2, password: password)
+    var acceptor = Handshake(as: .acceptor, acceptor: 2, password: password)
+    let challenge = try #require(try acceptor.receive(dialer.opening))
+    let proof = try #require(try dialer.receive(challenge))
+    var impatient = dialer
+    #expect(throws: (any Error).self, "a reflected proof") { try impatient.receive(proof) }
+    let answer = try #require(try acceptor.receive(proof))
+    #expect(try dialer.receive(answer) == nil && dialer.isComplete && acceptor.isComplete)
+    #expect(![dialer.opening, challenge, proof, answer].contains { $0.bytes.contains(password.bytes) })
+    var next = Handshake(as: .acceptor, acceptor: 2, password: password)
+    _ = try next.receive(dialer.opening)
+    #expect(throws: (any Error).self, "a replayed proof") { try next.receive(proof) }
+  }
+
+  @Test("Redis clients must authenticate")
+  func redis() throws {
+    let cluster = try makeCluster(of: 3, password: try Password("secret"))
+    let client = try cluster.connect(to: 2)
+    for (command, reply) in [
+      ("SET a 1", "-NOAUTH"), ("RAFT STATUS", "-NOAUTH"), ("HELLO 3", "-NOAUTH"), ("AUTH secre", "-WRONGPASS"),
+      ("AUTH root secret", "-WRONGPASS"), ("GET a", "-NOAUTH"), ("AUTH secret", "+OK"), ("INCR a", ":1"),
+    ] { #expect(try cluster.reply(to: command, of: client).hasPrefix(reply), "\(command)") }
+  }
+
+  private static let mismatches: [(String?, String?, String)] = [
+    ("secret", nil, "a password is required"), ("secret", "other", "the password is wrong"),
+    (nil, "secret", "was started without one"),
+  ]
+
+  @Test("servers with different passwords refuse each other", arguments: mismatches)
+  func servers(own: String?, other: String?, reason: String) throws {
+    let cluster = try makeCluster(of: 1, password: try own.map { try Password($0) })
+    let password = try other.map { try Password($0) }
+    try cluster.start(2) { ($0.isJoining, $0.password) = (true, password) }
+    try cluster.awaitNote("S1 refuses it: ")
+    #expect(cluster.notes.contains { $0.contains(reason) })
+    #expect(cluster.nodes[1]?.network.knows(2) == false)
+  }
+
+  @Test("a program needs the same password as the servers", arguments: mismatches + [("secret", "secret", "done")])
+  func programs(own: String?, other: String?, outcome: String) throws {
+    let cluster = try makeCluster(of: 1, password: try own.map { try Password($0) })
+    let (addresses, password, result) = (cluster.addresses, try other.map { try Password($0) }, Outcome())
+    Thread.detachNewThread {
+      do {
+        try StoreClient(of: addresses, in: "test", password: password).put("a", [1])
+        result.text.withLock { $0 = "done" }
+      } catch {
+        result.text.withLock { $0 = "\(error)" }
+      }
+    }
+    try cluster.run(until: { result.text.withLock { !$0.isEmpty } }, "the call ends")
+    #expect(result.text.withLock { $0 }.contains(outcome))
+  }
+
+  @Test(
+    "a password file has one line",
+    arguments: [
+      ("a b\n", "a b"), ("\u{FEFF}é\r\n", "é"), ("a", "a"), ("\n", nil), ("a\nb\n", nil), ("a\0b\0", nil),
+      ("a \n", nil),
+    ] as [(String, String?)])
+  func files(contents: String, password: String?) throws {
+    let file = FileManager.default.temporaryDirectory.appending(path: "password-\(UUID())")
+    try Data(contents.utf8).write(to: file)
+    defer { try? FileManager.default.removeItem(at: file) }
+    #expect((try? Password(contentsOfFile: file.path))?.bytes == password.map { Array($0.utf8) })
+  }
+
+  @Test(
+    "an address that other machines can reach gets a warning, unless there is a password",
+    arguments: [("127.0.0.2", false), ("::1", false), ("0.0.0.0", true), ("::", true), ("192.0.2.1", true)])
+  func warning(host: String, isExposed: Bool) throws {
+    // Nothing listens or connects here: the plan is only inspected.
+    let own = Address(host: "127.0.0.1", port: 1)
+    var plan = try NodePlan(1, of: "test", at: [1: own], redis: Address(host: host, port: 2), folder: "")
+    #expect((plan.exposureWarning != nil) == isExposed)
+    plan.password = try Password("secret")
+    #expect(plan.exposureWarning == nil && !"\(plan)".contains("115, 101"))
+  }
+
+  @Test("a cluster's name stays text in every format, and in its folder")
+  func escaping() throws {
+    let cluster = try TestCluster(of: 1, starts: false)
+    cluster.name = "a \"b\"\\\n\t%41\u{600}<i>&\"\u{301}"
+    for _ in 1...2 {
+      cluster.kill(1)
+      try cluster.start(1)
+    }
+    let json = try JSONSerialization.jsonObject(with: Data(cluster.page("/status.json", of: 1).utf8)) as? [String: Any]
+    #expect(json?["cluster"] as? String == cluster.name)
+    func has(_ text: String, in path: String) throws -> Bool { try cluster.page(path, of: 1).utf8.contains(text.utf8) }
+    #expect(try has("cluster=\"a \\\"b\\\"\\\\\\n\t%41\u{600}<i>&\\\"\u{301}\",", in: "/metrics"))
+    #expect(try has("\u{600}&lt;i&gt;&amp;&quot;", in: "/"))
+    #expect(cluster.nodes[1]?.status.text.contains("cluster:a \"b\"\\\\n\\t%41") == true)
+    #expect(!cluster.notes.contains { $0.utf8.contains(0x0A) })
+  }
+
+  @Test("the status server follows HTTP/1.1")
+  func http() throws {
+    let cluster = try TestCluster(of: 1, groups: 3)
+    func response(to line: String) throws -> String { try cluster.http("\(line) HTTP/1.1\r\nHost: x\r\n\r\n", to: 1) }
+    for (line, status, text) in [
+      ("POST /", "405", "Allow: GET, HEAD\r\n"), ("GET http://x:1/metrics?a", "200", "raft_term"),
+      ("GET /status.json?x=1&group=%32&subgroup=1", "200", "\"group\": 2"), ("GET /?group=x", "400", "one number"),
+      ("GET /?group=1&group=2", "400", "one number"), ("GET /?group=3", "404", "no such group"),
+      ("GET / x", "400", "malformed"), ("GET /" + String(repeating: "x", count: 40_000), "431", "16 KiB"),
+    ] {
+      let found = try response(to: line)
+      #expect(found.hasPrefix("HTTP/1.1 \(status) ") && found.contains(text), "\(line.prefix(50))")
+    }
+    let (head, body) = (try response(to: "HEAD /other"), try cluster.page("/other", of: 1))
+    #expect(head.hasSuffix("\r\n\r\n") && head.contains("Content-Length: \(body.utf8.count)\r\n"))
+  }
+}
+
+private final class Outcome: Sendable {
+  let text = Mutex("")
+}

@@ -1,0 +1,103 @@
+import Persistence
+import Simulator
+import Vocabulary
+
+/// Raft's invariants as they can be seen from outside a host: in the messages that leave, the entries that are applied,
+/// and the bytes on the disks.
+///
+/// The rules of a `CheckedCluster` compare each event with its effects, which group commit separates. These rules hold
+/// whatever the order of the effects. They need syncs that take time, so that a sync is always the last effect of a step.
+struct HostRules {
+  struct Broken: Error, CustomStringConvertible {
+    let rule: String
+    let description: String
+  }
+
+  /// What each server would recover if the power failed now.
+  private var durable: [ServerID: PersistentState] = [:]
+  private var leaders: [Term: ServerID] = [:]
+  private var sent: [LogPosition: Entry] = [:]
+  /// The applied entries, each with the term of the first server that applied it.
+  private var applied: [Index: (entry: Entry, by: Term)] = [:]
+  /// The latest committed configuration, and those that have been in force since.
+  private var configurations: Set<Configuration> = []
+
+  /// Reads a server's disk, on which nothing may be unsynced.
+  mutating func readDisk(of id: ServerID, in world: World) throws {
+    durable[id] = try Recovery(of: world.disk(of: id).files()[Journal.file]).state
+  }
+
+  mutating func check(_ step: Step, in world: World) throws {
+    let id = step.server
+    for case let configuration? in [step.before?.configuration, step.after?.configuration] where configuration != .none
+    {
+      configurations.insert(configuration)
+    }
+    for effect in step.effects {
+      switch effect {
+      case .send(let message, _): try check(message, of: id)
+      case .apply(let entry, let index): try check(entry, appliedAt: index, by: id, step)
+      default: break
+      }
+    }
+    if step.effects.last == .sync { try readDisk(of: id, in: world) }
+  }
+
+  private func require(_ holds: Bool, _ rule: String, _ details: @autoclosure () -> String) throws {
+    if !holds { throw Broken(rule: rule, description: "\(rule): \(details())") }
+  }
+
+  private mutating func check(_ message: Message, of id: ServerID) throws {
+    let disk = durable[id] ?? PersistentState()
+    var isKept = disk.term >= message.term
+    // A later term in the same group of events may have replaced the vote, or the entries.
+    let isCurrent = disk.term == message.term
+    switch message {
+    case .requestVote, .requestVoteInTransfer: isKept = isKept && (!isCurrent || disk.vote == id)
+    case .requestVoteReply(let reply): isKept = isKept && (!isCurrent || !reply.granted || disk.vote != nil)
+    case .appendEntriesReply(let reply):
+      if case .matched(let index) = reply.outcome, isCurrent { isKept = disk.end >= index }
+    case .appendEntries(let request):
+      isKept = isKept && disk.end >= request.commitIndex
+      try check(request, of: id, disk)
+    default: break
+    }
+    try require(isKept, "Durability", "\(id) sends \(message) in term \(message.term); its disk ends at \(disk.end)")
+  }
+
+  private mutating func check(_ request: AppendEntries, of id: ServerID, _ disk: PersistentState) throws {
+    let other = leaders.updateValue(id, forKey: request.term)
+    try require(other ?? id == id, "Election Safety", "term \(request.term) has two leaders")
+    if other == nil, disk.term == request.term {
+      let lost = applied.first { $0.value.by < request.term && !disk.holds($0.value.entry, at: $0.key) }
+      try require(lost == nil, "Leader Completeness", "\(id) leads term \(request.term) without a committed entry")
+    }
+    for (place, entry) in request.entries.enumerated() {
+      let position = LogPosition(term: entry.term, index: request.previous.index.advanced(by: place + 1))
+      try require(
+        sent.updateValue(entry, forKey: position) ?? entry == entry, "Log Matching", "two entries at \(position)")
+    }
+  }
+
+  private mutating func check(_ entry: Entry, appliedAt index: Index, by id: ServerID, _ step: Step) throws {
+    if let first = applied[index] {
+      return try require(first.entry == entry, "State Machine Safety", "\(id) applies another entry at \(index)")
+    }
+    applied[index] = (entry, by: step.after?.term ?? step.before?.term ?? entry.term)
+    let holders = ServerSet(durable.filter { $0.value.holds(entry, at: index) }.keys)
+    try require(
+      configurations.contains { $0.hasQuorum(holders) }, "Commitment",
+      "\(id) applies the entry at \(index), which only \(holders) have on their disks")
+    if case .configuration(let configuration) = entry.content {
+      configurations = Set([configuration, step.after?.configuration].compactMap(\.self))
+    }
+  }
+}
+
+extension PersistentState {
+  fileprivate var end: Index { base.index.advanced(by: entries.count) }
+
+  fileprivate func holds(_ entry: Entry, at index: Index) -> Bool {
+    index <= base.index || (index <= end && entries[base.index.distance(to: index) - 1].term == entry.term)
+  }
+}

@@ -1,0 +1,116 @@
+import KeyValue
+import Testing
+
+@testable import Cluster
+
+/// The store's side of Redis commands. `redis_compatibility.py` compares their replies with those of Redis.
+@Suite("Redis commands in the store")
+struct KeyCommandTests {
+  private var store = CountingStore()
+
+  private func command(_ line: String) throws -> KeyCommand {
+    let words = line.split(separator: " ").map { Array($0.utf8) }
+    guard case .store(let command) = RedisCommand(RedisRequest(words: words)) else { throw ClusterFailure(line) }
+    return command
+  }
+
+  /// Executes one call with a pipeline for each client.
+  private mutating func call(_ pipelines: [[KeyCommand]]) throws -> [SharedCall.Result] {
+    let bytes = SharedCall(pipelines: pipelines.map { SharedCall.Pipeline(commands: $0) }).bytes
+    return try SharedCall.results(in: store.read(bytes) ?? store.apply([bytes])[0])
+  }
+
+  private mutating func run(_ commands: KeyCommand...) throws -> String {
+    String(decoding: try call([commands])[0].replies, as: UTF8.self).replacing("\r\n", with: " ")
+  }
+
+  private mutating func run(_ line: String) throws -> String { try run(try command(line)) }
+
+  private mutating func storeLargeValue() throws {
+    _ = try run(KeyCommand(.set, [Array("big".utf8), [UInt8](repeating: 1, count: StoreCommand.longestValue)]))
+  }
+
+  @Test("integers are canonical", arguments: ["007", "+1", "-0", "1.0", "9223372036854775808"])
+  mutating func integers(value: String) throws {
+    _ = try run("SET n \(value)")
+    #expect(try run("INCR n").hasPrefix("-ERR value is not an integer") && run("GET n").contains(value))
+  }
+
+  @Test("a watch fails its transaction after any write, even one of the same value, and survives a snapshot")
+  mutating func watches() throws {
+    _ = try run("SET a 1")
+    #expect(try run(KeyCommand(.watch, [[0x61], [0x62]])) == ":1 ")
+    store = try CountingStore(serialized: store.serialized)
+    func transaction(watching key: UInt8) throws -> KeyCommand {
+      KeyCommand(transaction: [KeyCommand(.checkWatch, [[key]], number: 1), try command("INCR n")])
+    }
+    let (first, second) = (try transaction(watching: 0x61), try transaction(watching: 0x62))
+    #expect(try run(first) == "*1 :1 ")
+    _ = store.apply([StoreCommand.put("a", [0x31]).bytes])
+    // Another client's watch does not revive it.
+    _ = try run(KeyCommand(.watch, [[0x61]]))
+    #expect(try run(first, second) == "*-1 *1 :2 ")
+  }
+
+  @Test("large reads are put off, and the small commands of other clients are not")
+  mutating func fairness() throws {
+    try storeLargeValue()
+    let heavy = Array(repeating: try command("GET big"), count: 40)
+    let results = try call([heavy, heavy, [try command("INCR n"), try command("GET n")]])
+    #expect(results.map(\.executed) == [1, 0, 2])
+    #expect(results[2].replies.elementsEqual(":1\r\n$1\r\n1\r\n".utf8))
+  }
+
+  @Test("a command whose reply is too long changes nothing")
+  mutating func longReplies() throws {
+    try storeLargeValue()
+    let reads = Array(repeating: try command("GET big"), count: 16)
+    let transaction = KeyCommand(transaction: reads + [try command("GETDEL big"), try command("SET big x GET")])
+    let replies = try call([[transaction]])[0].replies
+    #expect(String(decoding: replies.suffix(200), as: UTF8.self).ranges(of: "-ERR the results").count == 2)
+    #expect(try run("STRLEN big") == ":1048576 ")
+  }
+
+  @Test("matching stops when its budget is spent")
+  func patterns() {
+    var keys = KeySpace()
+    for number in 1...50 { keys.set([UInt8](repeating: 0x61, count: 900) + String(number).utf8, to: []) }
+    var budget = CommandBudget(steps: 100_000)
+    let pattern = Array(("*" + String(repeating: "a", count: 400) + "b").utf8)
+    #expect(keys.execute(KeyCommand(.keys, [pattern]), within: &budget).isError)
+    #expect(budget.steps == -1, "what is left must be the same on every server")
+  }
+
+  @Test("a scan returns every key once, and FLUSHDB removes them")
+  mutating func scan() throws {
+    let keys = (1...300).map { "k\($0)" }
+    _ = try run("MSET other 1 " + keys.map { "\($0) 1" }.joined(separator: " "))
+    var (cursor, found) = ("0", [String]())
+    repeat {
+      let words = try run("SCAN \(cursor) MATCH k[0-9]*").split(separator: " ").map(String.init)
+      cursor = words[2]
+      found += words.filter { $0.hasPrefix("k") }
+    } while cursor != "0"
+    #expect(found.sorted() == keys.sorted())
+    #expect(try run(command("DBSIZE"), command("FLUSHDB"), command("KEYS *")) == ":301 +OK *0 ")
+  }
+
+  @Test("the store gives lesson 6's results for its commands")
+  mutating func storeCommands() {
+    var reference = Store()
+    let long = [UInt8](repeating: 1, count: StoreCommand.longestValue)
+    let commands: [StoreCommand] = [
+      .get("a"), .compareAndSwap("a", [], [1]), .compareAndSwap("a", nil, [1]), .append("a", [2]), .append("a", long),
+      .get("a"), .put("a", long + [1]), .compareAndSwap("a", [1, 2], long + [1]), .delete("a"), .append("a", []),
+      .get("a"),
+    ]
+    let bytes = commands.map(\.bytes) + [[], [9]]
+    #expect(store.apply(bytes) == reference.apply(bytes))
+  }
+
+  @Test("connections leave descriptors for files", arguments: [64, 256, 1024, 10_240])
+  func descriptors(limit: Int) {
+    let budget = DescriptorBudget(limit: limit)
+    #expect(limit - budget.redisClients - budget.arrivals - budget.statusClients >= min(64, limit / 2))
+  }
+}
