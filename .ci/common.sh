@@ -19,11 +19,15 @@ missing() {
   return 1
 }
 
+install_package() {
+  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes "$1"; } >"$CI_WORK/apt.txt" 2>&1 ||
+    tail -n 3 "$CI_WORK/apt.txt"
+}
+
 # need PROGRAM PACKAGE: installs a Debian package unless the program is on the PATH.
 need() {
   command -v "$1" >/dev/null && return
-  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes "$2"; } >"$CI_WORK/apt.txt" 2>&1 ||
-    tail -n 3 "$CI_WORK/apt.txt"
+  install_package "$2"
   command -v "$1" >/dev/null || missing "$1"
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints Swift, shell scripts and JavaScript, and type-checks JavaScript sources.
+# Lints Swift, shell scripts, Python and JavaScript, and type-checks JavaScript sources.
 source .ci/common.sh
 
 # Prints the files that are read from standard input, without those that predate the checks.
@@ -28,6 +28,9 @@ if need shellcheck shellcheck; then
     git grep -nIE '^#!.*\b(ba)?sh\b' | sed -n 's/:1:#!.*//p'
   } | sort -u | not_exempt | tr '\n' '\0' | xargs -0 shellcheck --external-sources
 fi
+
+step "flake8"
+if need flake8 flake8; then git ls-files -z '*.py' | xargs -0 flake8 --max-line-length 120; fi
 
 step "ESLint and tsc"
 if need_javascript_tools; then
