@@ -1,7 +1,7 @@
+import Digest
 import Testing
 
 @testable import Course
-import Digest
 @testable import grader
 
 @Suite("Deflated data")
