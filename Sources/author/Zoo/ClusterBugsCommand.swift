@@ -73,6 +73,9 @@ private struct PackageTests {
   func passes(_ test: String) throws -> Bool {
     let arguments = ["--testing-library", "swift-testing", "--filter", "\\.\(test)\\("]
     let output = compiler.folder.appending(path: "output.txt")
-    return try Child(program: program, arguments: arguments, output: .file(output)).run() == .exited(0)
+    // A sample of a test's rounds can miss the one in which the bug shows.
+    let environment = ProcessInfo.processInfo.environment.merging(["RAFTLABS_FULL_SIZE": "1"]) { $1 }
+    let child = Child(program: program, arguments: arguments, environment: environment, output: .file(output))
+    return try child.run() == .exited(0)
   }
 }
