@@ -50,7 +50,7 @@ struct DataFolder {
     return DiskImage(files: own)
   }
 
-  /// Refuses a server whose journal does not have what the record says it held.
+  /// Refuses a server whose journal does not match the recorded watermark and entry.
   func check(_ server: some RaftServer, of group: GroupID) throws(DiskFailure) {
     let (log, file) = (LogEnd(recovered: server.status), "the file \"\(Self.journal(of: group))\"")
     if let watermark = record.watermarks[plan.id]?[group], !log.reaches(watermark) {

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// What a data folder says about its cluster, for a program that decides which servers to start.
+/// The cluster information in a data folder, for a program that decides which servers to start.
 package struct FolderSummary {
   /// The servers that the folder's server has met or heard of, including itself.
   package let knownServers: ServerSet

@@ -47,7 +47,7 @@ public final class Node<Server: ProcessServer> {
 
   /// How many groups may hold an old journal open for that thread at a time.
   private static var maxLongEvents: Int { 4 }
-  /// How long a process goes on serving clients before it looks at its timers and the other servers again.
+  /// The maximum time spent serving clients before the process checks its timers and peers again.
   private static var maxRoundDuration: Duration { .milliseconds(10) }
 
   /// Starts the servers: the folder is read and checked, the servers start, the ports are opened, and only then is

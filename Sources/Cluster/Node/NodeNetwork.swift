@@ -166,7 +166,7 @@ final class NodeNetwork {
     for server in introduced { meet(server) }
   }
 
-  /// Accepts new connections. When there is no room, the oldest one that has not said whose it is makes way.
+  /// Accepts new connections. At the limit, the oldest unidentified one is closed.
   private func accept(at now: Moment) {
     // A new connection must get its turn to be read before a later one can displace it.
     for _ in 0..<max(1, Self.maxArrivals / 8) {

@@ -18,7 +18,7 @@ package struct Greeting: Hashable, Sendable {
   var lesson = 8
   /// The sender's logs, by group.
   var logs: [LogEnd] = []
-  /// How far the sender has seen the receiver get, by group.
+  /// The receiver's watermarks as the sender has recorded them, by group.
   var watermarks: [Watermark] = []
 }
 

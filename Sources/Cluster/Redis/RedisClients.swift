@@ -34,7 +34,7 @@ final class RedisClients {
 
   /// How long an administrator waits for the outcome of an order.
   private static let longestOrder = Duration.seconds(60)
-  /// How long `serve` goes on, and how many orders and new connections a round takes.
+  /// The time slice of `serve`, and the maximum numbers of admin commands and new connections in a round.
   private static let timeSlice = Duration.milliseconds(5), ordersPerRound = 4, connectionsPerRound = 256
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
@@ -64,15 +64,15 @@ final class RedisClients {
   private var needsMemoryCheck: Bool { memory >= 2 * RedisSession.maxBuffer }
 
   func watch(_ sockets: inout WatchedSockets, atMost mostClients: Int) {
-    if let listener { sockets.add(listener, toRead: count < mostClients || oldestStranger != nil) }
+    if let listener { sockets.add(listener, toRead: count < mostClients || oldestUnauthenticated != nil) }
     for client in clients.values {
       let session = client.session
       sockets.add(session.connection.socket, toRead: session.wantsToRead, toWrite: session.connection.backlog > 0)
     }
   }
 
-  /// The client that has been connected longest without authenticating. It makes way for a new one.
-  private var oldestStranger: Client? {
+  /// The client that has been connected longest without authenticating. It is closed when the limit is reached.
+  private var oldestUnauthenticated: Client? {
     guard password != nil else { return nil }
     return clients.values.lazy.filter { !$0.session.isAuthenticated }.min {
       $0.session.id.number < $1.session.id.number
@@ -177,7 +177,7 @@ final class RedisClients {
       }
     }
     guard let listener, sockets.isReadable(listener) else { return }
-    if count >= mostClients, let stranger = oldestStranger { remove(stranger) }
+    if count >= mostClients, let client = oldestUnauthenticated { remove(client) }
     for _ in 0..<Self.connectionsPerRound {
       guard count < mostClients, let socket = listener.accepted() else { return }
       let id = names.take()

@@ -46,9 +46,9 @@ final class RedisSession {
   /// Whether all complete commands that have arrived have been read.
   private var isDrained = true
 
-  /// From so many commands or bytes on, no more go to the store together.
+  /// The maximum size of a batch for the store. Its last command may exceed the byte limit.
   private static let fullPipeline = (count: 64, size: 1 << 18)
-  /// From so many bytes of unread input or unsent replies on, the client has to wait.
+  /// The bytes of unread input, or of unsent replies, at which backpressure begins.
   static let maxBuffer = 1 << 22
   /// How many bytes are read, and how many commands begun, before the other clients get their turn.
   private static let turn = (bytes: 1 << 18, commands: 128)

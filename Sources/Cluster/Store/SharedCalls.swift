@@ -34,7 +34,7 @@ final class SharedCalls {
 
   /// How many calls are under way at most: while one travels, the next can be written to the disks.
   private static let maxCalls = 2
-  /// From how many keys or bytes on no more work is added to a call.
+  /// The number of keys, or of bytes, at which a call is full.
   private static let fullCall = (weight: 4096, size: 1 << 20)
 
   init(of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
