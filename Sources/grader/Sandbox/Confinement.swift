@@ -24,9 +24,23 @@ struct Confinement {
     ResourceLimit.set(.cores, to: 0)
     ResourceLimit.set(.fileSize, to: UInt(policy.fileMebibytes) << 20)
     ResourceLimit.set(.processorTime, to: UInt(policy.processorSeconds))
-    try Landlock.enter(policy)
+    try enterSandbox()
     let error = withCStrings(command) { execv(command[0], $0) == 0 ? 0 : errno }
     throw Problem.environment("cannot run \(command[0]): \(String(cString: strerror(error)))")
+  }
+
+  /// Applies every mechanism that `Isolation.current` records, or fails.
+  private func enterSandbox() throws {
+    #if os(Linux)
+      guard Kernel.dropPrivileges() else { throw Problem.environment("the process cannot drop its privileges") }
+      let hasLandlock = Landlock.version > 0
+      if hasLandlock { try Landlock.enter(policy) }
+      // The filter cannot tell one path from another, so it only replaces Landlock for a process that writes nothing.
+      let isReadOnly = !hasLandlock && policy.writable.isEmpty
+      guard !SystemCallFilter.isAvailable || SystemCallFilter.install(forbiddingWrites: isReadOnly) else {
+        throw Problem.environment("the system refuses the system call filter (seccomp)")
+      }
+    #endif
   }
 }
 

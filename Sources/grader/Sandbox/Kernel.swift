@@ -19,9 +19,10 @@ import Foundation
       named("prctl")?(Int(operation), value, more, 0, 0, 0) ?? -1
     }
 
-    /// Gives up all privileges of this process (`capset`). A program that it becomes does not get them back if no new
-    /// privileges are allowed. With them a process of root can look into every other one.
-    static func dropPrivileges() {
+    /// Gives up all capabilities (`capset`) for good (`PR_SET_NO_NEW_PRIVS`), and returns whether that succeeded. With
+    /// them, a process of root could inspect every other process.
+    static func dropPrivileges() -> Bool {
+      guard control(38, 1) == 0 else { return false }
       #if arch(x86_64)
         let setCapabilities = 126
       #else
@@ -30,9 +31,9 @@ import Foundation
       // The version of the call, and this process; then three sets of 64 capabilities.
       var header: [UInt32] = [0x2008_0522, 0]
       var sets = [UInt32](repeating: 0, count: 6)
-      header.withUnsafeMutableBytes { header in
+      return header.withUnsafeMutableBytes { header in
         sets.withUnsafeMutableBytes { sets in
-          _ = call(setCapabilities, Int(bitPattern: header.baseAddress), Int(bitPattern: sets.baseAddress))
+          call(setCapabilities, Int(bitPattern: header.baseAddress), Int(bitPattern: sets.baseAddress)) == 0
         }
       }
     }

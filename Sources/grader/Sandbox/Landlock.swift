@@ -12,8 +12,6 @@ import Foundation
     private static let createRuleset = 444
     private static let addRule = 445
     private static let restrictSelf = 446
-    /// `PR_SET_NO_NEW_PRIVS`
-    private static let noNewPrivileges: Int32 = 38
 
     /// Rights of access, bit by bit as in linux/landlock.h.
     private static let execute: UInt64 = 1 << 0
@@ -28,21 +26,19 @@ import Foundation
       return 1 << rights - 1
     }
 
-    /// Puts this process into a sandbox. Where the system has none, nothing happens.
+    /// Restricts this process's access to files. It must have dropped its privileges, and the system must have
+    /// Landlock.
     static func enter(_ policy: SandboxPolicy) throws {
       let version = version
-      guard version > 0 else { return }
       let ruleset = try ruleset(version)
       for path in policy.writable { allow(all(version), beneath: path, ruleset) }
       for path in policy.readable + systemFolders { allow(execute | readFile | readFolder, beneath: path, ruleset) }
       keepOwnProcess()
       for path in devices { allow(readFile | writeFile | (version >= 3 ? truncate : 0), beneath: path, ruleset) }
-      guard Kernel.control(noNewPrivileges, 1) == 0, Kernel.call(restrictSelf, ruleset) == 0 else {
+      guard Kernel.call(restrictSelf, ruleset) == 0 else {
         throw Problem.environment("the system does not let a process enter a sandbox (Landlock)")
       }
       close(Int32(ruleset))
-      Kernel.dropPrivileges()
-      SystemCallFilter.install()
     }
 
     private static func ruleset(_ version: Int) throws -> Int {
@@ -99,7 +95,5 @@ import Foundation
   /// macOS has no sandbox that a process enters by itself.
   enum Landlock {
     static let version = 0
-
-    static func enter(_ policy: SandboxPolicy) throws {}
   }
 #endif

@@ -28,6 +28,19 @@
       SystemCall("kill", 62, 129), SystemCall("tgkill", 234, 131), SystemCall("prlimit64", 302, 261, takesZero: true),
     ]
 
+    /// The calls that open a file, each with the index of its flags argument.
+    static let opening: [(SystemCall, UInt32)] = [(SystemCall("open", 2, nil), 1), (SystemCall("openat", 257, 56), 2)]
+
+    /// The calls that create, rename or remove files. A filter cannot read the flags of `openat2`.
+    static let changingFolders = [
+      SystemCall("creat", 85, nil), SystemCall("openat2", 437, 437), SystemCall("rename", 82, nil),
+      SystemCall("renameat", 264, 38), SystemCall("renameat2", 316, 276), SystemCall("unlink", 87, nil),
+      SystemCall("unlinkat", 263, 35), SystemCall("rmdir", 84, nil), SystemCall("mkdir", 83, nil),
+      SystemCall("mkdirat", 258, 34), SystemCall("link", 86, nil), SystemCall("linkat", 265, 37),
+      SystemCall("symlink", 88, nil), SystemCall("symlinkat", 266, 36), SystemCall("mknod", 133, nil),
+      SystemCall("mknodat", 259, 33),
+    ]
+
     /// Those that no submission needs, and by which it could reach others past the rules about files.
     static let forbidden = [
       // Sockets.
@@ -88,6 +101,7 @@
       SystemCall("rt_sigqueueinfo", 129, 138),
       SystemCall("rt_tgsigqueueinfo", 297, 240),
       SystemCall("pidfd_send_signal", 424, 424),
+      SystemCall("pidfd_getfd", 438, 438),
       SystemCall("setpriority", 141, 140),
       SystemCall("ioprio_set", 251, 30),
       SystemCall("sched_setparam", 142, 118),

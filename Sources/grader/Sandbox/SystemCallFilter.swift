@@ -23,20 +23,25 @@
       #endif
     }
 
-    /// Puts the filter up. Where the processor is unknown, nothing happens.
-    ///
-    /// No new privileges must have been asked for before.
-    static func install() {
-      guard let processor else { return }
-      var program = instructions(on: processor)
-      program.withUnsafeMutableBufferPointer { instructions in
-        // The kernel's `sock_fprog`: how many, and where.
-        var header = [UInt64(instructions.count), UInt64(UInt(bitPattern: instructions.baseAddress))]
-        header.withUnsafeMutableBytes {
-          let secureComputing: Int32 = 22
-          let filterMode = 2
-          _ = Kernel.control(secureComputing, filterMode, Int(bitPattern: $0.baseAddress))
-        }
+    /// `PR_SET_SECCOMP`, and `SECCOMP_MODE_FILTER`.
+    private static let (setSeccomp, filterMode): (Int32, Int) = (22, 2)
+
+    /// Whether the kernel supports filters. If it does, it reports a null filter as a bad address.
+    static var isAvailable: Bool {
+      processor != nil && Kernel.control(setSeccomp, filterMode, 0) != 0 && errno == EFAULT
+    }
+
+    /// Installs the filter, and returns whether that succeeded. The process must have dropped its privileges.
+    static func install(forbiddingWrites: Bool) -> Bool {
+      guard let processor else { return false }
+      return install(instructions(on: processor) + (forbiddingWrites ? writeRules : []) + [allow])
+    }
+
+    private static func install(_ program: [Instruction]) -> Bool {
+      program.withUnsafeBufferPointer { instructions in
+        // The kernel's `sock_fprog`: a length and an address.
+        let header = [UInt64(instructions.count), UInt64(UInt(bitPattern: instructions.baseAddress))]
+        return header.withUnsafeBytes { Kernel.control(setSeccomp, filterMode, Int(bitPattern: $0.baseAddress)) == 0 }
       }
     }
 
@@ -53,7 +58,18 @@
           let own = [UInt32(getpid())] + (call.takesZero ? [0] : [])
           let checks = [load(firstArgument)] + own.flatMap { [skip(0, ifEqual: $0, else: 1), allow] } + [refuse]
           return [skip(0, ifEqual: number, else: checks.count)] + checks
-        } + [allow]
+        }
+    }
+
+    /// Refuses the calls that change a folder, and opening a file in any mode but read-only.
+    private static var writeRules: [Instruction] {
+      let writing = UInt32(O_WRONLY | O_RDWR | O_CREAT | O_TRUNC)
+      return SystemCall.changingFolders.compactMap(\.number).flatMap { [skip(0, ifEqual: $0, else: 1), refuse] }
+        + SystemCall.opening.flatMap { call, flagsArgument -> [Instruction] in
+          guard let number = call.number else { return [] }
+          let hasAnyBit = Instruction(code: 0x45, ifFalse: 1, value: writing)
+          return [skip(0, ifEqual: number, else: 4), load(16 + 8 * flagsArgument), hasAnyBit, refuse, allow]
+        }
     }
 
     private static let allow = Instruction(code: 0x06, value: 0x7FFF_0000)

@@ -6,19 +6,55 @@ import Testing
 @testable import grader
 
 #if os(Linux)
-  @Suite("The sandbox of a submission", .enabled(if: Landlock.version > 0, "this system has no sandbox"))
-  struct ConfinementTests {
-    /// What a shell script prints in a sandbox that allows nothing but the system's folders.
-    private func output(of script: String) throws -> String {
-      try withCheckout(of: []) { folder in
-        let program = builtProgram("grader")
-        let file = folder.url("output.txt")
-        let words = [Confinement.name] + SandboxPolicy().words + ["--", "/bin/sh", "-c", script]
-        _ = try Child(program: program, arguments: words, output: .file(file)).run()
-        return try String(contentsOf: file, encoding: .utf8)
+  /// What a shell script prints in a sandbox that allows nothing but the system's folders.
+  private func output(of script: String) throws -> String {
+    try withCheckout(of: []) { folder in
+      let file = folder.url("output.txt")
+      let words = [Confinement.name] + SandboxPolicy().words + ["--", "/bin/bash", "-c", script]
+      _ = try Child(program: builtProgram("grader"), arguments: words, output: .file(file)).run()
+      return try String(contentsOf: file, encoding: .utf8)
+    }
+  }
+
+  private let hasSeccomp = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8))?.contains("Seccomp:")
+
+  @Suite("The sandbox without Landlock", .enabled(if: hasSeccomp == true, "this system has no seccomp"))
+  struct FallbackConfinementTests {
+    /// Makes `landlock_create_ruleset` fail as it does under gVisor, for this thread and the processes that it starts.
+    private static func disableLandlock() -> Bool {
+      let loadNumber: UInt64 = 0x20
+      let skipUnlessLandlock: UInt64 = 444 << 32 | 0x0100_0015
+      let results: [UInt64] = [0x0005_0000 | UInt64(ENOSYS), 0x7FFF_0000]
+      return ([loadNumber, skipUnlessLandlock] + results.map { $0 << 32 | 0x06 }).withUnsafeBytes { filter in
+        [4, Int(bitPattern: filter.baseAddress)].withUnsafeBytes {
+          Kernel.control(38, 1) == 0 && Kernel.control(22, 2, Int(bitPattern: $0.baseAddress)) == 0
+        }
       }
     }
 
+    @Test("it can read files, but has no capabilities, and can neither write nor signal")
+    func confines() async throws {
+      let script = """
+        cd "$(dirname "$(readlink /proc/$$/fd/1)")" && cat output.txt && echo readable
+        grep CapEff /proc/self/status
+        echo x >new && echo reached
+        echo x >>output.txt && echo reached
+        mkdir folder && echo reached
+        mv output.txt moved && echo reached
+        kill -0 $PPID && echo reached
+        """
+      let text: String? = await withCheckedContinuation { continuation in
+        Thread.detachNewThread {
+          continuation.resume(returning: Self.disableLandlock() ? try? output(of: script) : nil)
+        }
+      }
+      let printed = try #require(text)
+      #expect(printed.contains("readable\nCapEff:\t0000000000000000\n") && !printed.contains("reached"), "\(printed)")
+    }
+  }
+
+  @Suite("The sandbox of a submission", .enabled(if: Landlock.version > 0, "this system has no sandbox"))
+  struct ConfinementTests {
     @Test("it changes no file, not even its rights and its times")
     func leavesFilesAlone() throws {
       try withCheckout(of: ["file.txt"]) { folder in
