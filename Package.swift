@@ -274,7 +274,7 @@ let surroundings: [Target] = [
     swiftSettings: reference),
   .testTarget(
     name: "GraderTests", dependencies: ["grader", "Course", "Digest", "Console", "CourseTestSupport"],
-    swiftSettings: reference),
+    exclude: ["Fixtures", "teach-one-term.sh"], swiftSettings: reference),
   .testTarget(
     name: "HistoryTests", dependencies: ["history", "Linearizability", "CourseTestSupport", "Console"],
     swiftSettings: reference),

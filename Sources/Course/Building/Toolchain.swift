@@ -43,7 +43,7 @@ package struct Toolchain: Sendable {
   }
 
   /// A text that changes when another toolchain is installed or selected.
-  var identity: String {
+  package var identity: String {
     let path = swift.resolvingSymlinksInPath().path
     let date = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate] as? Date
     return "\(path) \(date?.timeIntervalSince1970 ?? 0)"

@@ -1,66 +1,66 @@
 import Console
 import Foundation
 
-/// What turns grades into the results of a class. Only the overview depends on it: with other options nothing is graded
-/// again.
+/// The options that turn grades into the marks of a class. Changing them does not regrade anything.
 struct BookOptions: Codable, Equatable, Sendable {
-  static let values = ["--attempts", "--settings", "--roster"]
+  static let values = ["--attempts", "--settings", "--roster", "--missing", "--points"]
 
-  /// Which of several submissions of a student count.
+  /// Which of a student's submissions counts.
   var attempts: AttemptRule?
-  /// The file with the rules of the instructor.
+  /// The path of the settings file.
   var settings: String?
-  /// The file with the students of the class.
+  /// The path of the roster.
   var roster: String?
+  var missing: MissingWork?
+  /// The assignment's maximum, to which `results.json` and the import file are scaled.
+  var points: Double?
 
   init() {}
 
   init(_ arguments: Arguments) throws {
-    let rules = AttemptRule.allCases.map(\.rawValue)
-    attempts = try arguments.choice("--attempts", of: rules).flatMap(AttemptRule.init)
+    attempts = try arguments.choice("--attempts", of: AttemptRule.allCases.map(\.rawValue)).flatMap(AttemptRule.init)
     settings = arguments.text("--settings").map { URL(filePath: $0).absoluteURL.path }
     roster = arguments.text("--roster").map { URL(filePath: $0).absoluteURL.path }
+    missing = try arguments.choice("--missing", of: MissingWork.allCases.map(\.rawValue)).flatMap(MissingWork.init)
+    points = try arguments.text("--points").map { text in
+      guard let points = Double(text), (0.01...1e6).contains(points) else {
+        throw Problem.usage("--points takes a positive number, such as 20 or 7.5, not \"\(text)\"")
+      }
+      return points
+    }
   }
 
-  /// The rule for attempts, also if none was chosen.
   var rule: AttemptRule { attempts ?? .latest }
 
-  /// These options, and for those that are not given the ones with which the table in a folder was made: a late
-  /// submission that is graded into it must not change the results of the others.
-  func continuing(_ reports: GradeReports, on terminal: Terminal) throws -> BookOptions {
-    guard var all = try reports.readBookOptions() else { return self }
-    all.attempts = attempts ?? all.attempts
-    all.settings = settings ?? all.settings
-    all.roster = roster ?? all.roster
-    if all != self { terminal.note("The table keeps the options in its \(GradeReports.bookOptions): \(all.words)") }
+  /// Fills the options that were not given from the output folder, and then from the folders that are merged into it.
+  /// Adding a late submission must not change the marks of the others.
+  func inheriting(from output: GradeReports, parts: [GradeReports] = [], on terminal: Terminal) throws -> BookOptions {
+    var all = self
+    for folders in [[output], parts] {
+      let stored = try folders.compactMap { try $0.readBookOptions() }
+      func inherit<Value>(_ option: WritableKeyPath<Self, Value?>, _ name: String, by identity: (Value) -> AnyHashable)
+        throws
+      {
+        let values = stored.compactMap { $0[keyPath: option] }
+        guard all[keyPath: option] == nil else { return }
+        guard Set(values.map(identity)).count <= 1 else {
+          throw Problem.usage("the folders were graded with different \(name); give \(name) to say which applies")
+        }
+        all[keyPath: option] = values.first
+      }
+      try inherit(\.attempts, "--attempts") { $0 }
+      try inherit(\.settings, "--settings") { FileManager.default.contents(atPath: $0) }
+      try inherit(\.roster, "--roster") { FileManager.default.contents(atPath: $0) }
+      try inherit(\.missing, "--missing") { $0 }
+      try inherit(\.points, "--points") { $0 }
+    }
+    let inherited = all.words.filter { !words.contains($0) }.joined(separator: " ")
+    if all != self { terminal.note("Using the options stored in \(GradeReports.bookOptions): \(inherited)") }
     return all
   }
 
-  private var words: String {
-    zip(Self.values, [attempts?.rawValue, settings, roster]).compactMap { name, value in value.map { "\(name) \($0)" } }
-      .joined(separator: " ")
-  }
-}
-
-/// Keeps the gradebook of a class.
-struct BookKeeper {
-  private let options: BookOptions
-  private let rules: GradeRules
-  private let roster: Roster?
-
-  /// Reads the files that the options name.
-  init(_ options: BookOptions) throws {
-    self.options = options
-    rules = try options.settings.map { try GradeRules(reading: URL(filePath: $0)) } ?? GradeRules()
-    roster = try options.roster.map { try Roster(reading: URL(filePath: $0)) }
-  }
-
-  /// Writes the table, the page, and the roster with its results.
-  func write(_ grades: [SubmissionGrade], to reports: GradeReports) throws -> Gradebook {
-    let book = Gradebook(grades, counting: options.rule, by: rules, of: roster)
-    try reports.writeOverview(book)
-    try reports.write(options)
-    if let roster { try reports.write(roster.filled(with: book.results, in: rules.column)) }
-    return book
+  private var words: [String] {
+    zip(Self.values, [attempts?.rawValue, settings, roster, missing?.rawValue, points?.compact])
+      .compactMap { name, value in value.map { "\(name) \($0)" } }
   }
 }

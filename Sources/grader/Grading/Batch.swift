@@ -91,17 +91,17 @@ final class Batch: Sendable {
     var place = place
     place.name = options.book.rule.name(for: place.name, digest, place.attempt, beside: earlier)
     if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks {
-      (kept.attempt, kept.visibility) = (place.attempt, options.visibility)
+      (kept.attempt, kept.visibility, kept.assignmentPoints) = (place.attempt, options.visibility, options.book.points)
       return note(kept, number, isNew: false)
     }
     // Several submissions report their progress with one line each.
     var grade = try examiner.grade(submission, at: place, in: checkout, on: places.count == 1 ? terminal : .silent)
-    grade.visibility = options.visibility
+    (grade.visibility, grade.assignmentPoints) = (options.visibility, options.book.points)
     try reports.write(grade)
     note(grade, number, isNew: true)
     if let former = earlier[place.name], former.digest != digest {
       terminal.endProgress()
-      terminal.note("  It replaces an earlier submission of that name, which had \(counted(former.points, "point")).")
+      terminal.note("  It replaces an earlier submission of that name, with \(former.points) of \(former.of) points.")
     }
   }
 

@@ -40,6 +40,9 @@ struct GradeChange: Equatable, Encodable {
   /// The points before and after; nil where it was not graded.
   let before: Int?
   let after: Int?
+  /// The maximum points before and after.
+  let beforeOf: Int?
+  let afterOf: Int?
   /// The tests that pass now, and did not.
   var passing: [String] = []
   /// The tests that passed, and do not any more.
@@ -60,6 +63,7 @@ struct GradeChange: Equatable, Encodable {
   private init(of submission: String, from former: SubmissionGrade?, to new: SubmissionGrade?) {
     self.submission = submission
     (before, after) = (former?.points, new?.points)
+    (beforeOf, afterOf) = (former?.of, new?.of)
     guard let former, let new else { return }
     let (earlier, later) = (former.passedTests, new.passedTests)
     passing = later.subtracting(earlier).sorted()
@@ -70,11 +74,12 @@ struct GradeChange: Equatable, Encodable {
   private var size: Int { abs((after ?? 0) - (before ?? 0)) }
 
   var description: String {
+    let (before, after) = (before.map { "\($0) of \(beforeOf ?? 0)" }, after.map { "\($0) of \(afterOf ?? 0)" })
     let points =
       switch (before, after) {
       case (let before?, let after?): "\(before) → \(after) points"
       case (let before?, nil): "\(before) points before, not graded again"
-      case (nil, let after): "\(after ?? 0) points, not graded before"
+      case (nil, let after): "\(after ?? "0") points, not graded before"
       }
     let tests = [("pass", passing), ("fail", failing)].filter { !$0.1.isEmpty }.map { "now \($0) \(listed($1))" }
     return "\(submission.inOneLine)  \(([points] + tests).joined(separator: "; "))"

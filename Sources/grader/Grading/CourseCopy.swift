@@ -73,7 +73,13 @@ extension CourseCopy {
   /// A digest of all of it, and of the grader itself.
   func digest(with checkout: Checkout) throws -> String {
     let grader = try Self.grader.flatMap { checkout.files(below: $0) }.map { ($0, try checkout.text(of: $0)) }
-    let all = files.merging(grader) { $1 }
-    return SHA256.hexadecimal(of: Array(all.sorted { $0.key < $1.key }.map { "\($0)\0\($1)\0" }.joined().utf8))
+    return Self.digest(of: files.merging(grader) { $1 })
+  }
+
+  /// A digest of the course without the grader.
+  var digest: String { Self.digest(of: files) }
+
+  private static func digest(of files: [String: String]) -> String {
+    SHA256.hexadecimal(of: Array(files.sorted { $0.key < $1.key }.map { "\($0)\0\($1)\0" }.joined().utf8))
   }
 }

@@ -18,7 +18,7 @@ struct Examiner: Sendable {
     }
     return SubmissionGrade(
       submission: place.name, digest: try plan.digest(of: submission), labs: labs,
-      remarks: place.remarks + submission.remarks, attempt: place.attempt)
+      remarks: place.remarks + submission.remarks, attempt: place.attempt, isolation: .current)
   }
 
   private func grade(

@@ -26,31 +26,55 @@ struct GradeCommand {
   private func grade() throws {
     let reports = GradeReports(in: URL(filePath: options.output))
     var options = options
-    options.book = try options.book.continuing(reports, on: terminal)
-    let keeper = try BookKeeper(options.book)
-    let all = try SubmissionList(options.submissions, output: options.output, counting: options.book.rule).places
-    guard !all.isEmpty else { throw Problem.usage("there are no submissions in \(options.submissions[0])") }
+    options.book = try options.book.inheriting(from: reports, on: terminal)
+    let keeper = try BookKeeper(options.book, labs: options.labs.map(\.number), reports: reports)
+    let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: scratch) }
+    let all = try listSubmissions(options.book, unpackingInto: scratch)
     let places = options.shard?.part(of: all) ?? all
     try requireSolutions()
+    let course = try CourseCopy(of: context.checkout)
+    let names = Set(all.map(\.name))
+    let received =
+      try reports.readUngraded(counting: options.book.rule).filter { !names.contains($0.submission) }
+      + all.map { ReceivedSubmission($0, isInThisShard: places.contains($0)) }
+    // A roster that does not fit is refused now, not after hours of grading.
+    try keeper.book(reports.readGrades(), received: received, isShard: options.shard != nil, on: terminal)
+
     try lock(reports.makeFolder())
     try lock(context.checkout.makeFolder(".build/lab/grade"))
-    if Landlock.version == 0 {
-      terminal.note("This system has no sandbox for the code under test; see Notes/grading.md.")
-    }
-    if !ControlGroup.isAvailable {
-      terminal.note("This system has no control groups for the grader: memory and processes are only watched.")
-    }
-    let course = try CourseCopy(of: context.checkout)
+    noteIsolation()
     let plan = try GradingPlan(
       for: options, course: try course.digest(with: context.checkout), tools: try .current(),
       kept: try reports.readPlan())
     try reports.write(plan)
-    // Of few submissions and many parts, some parts are empty.
+    try reports.write(received)
+    // With few submissions and many shards, some shards are empty.
     guard !places.isEmpty else { return try conclude([], keeper, reports) }
 
     let batch = Batch(places: places, options: options, reports: reports, context: context)
     let judge = try Judge(of: course, in: context.checkout)
     try grade(batch, at: try checkouts(for: places.count, course, judge, plan), keeper, reports)
+  }
+
+  private func listSubmissions(_ book: BookOptions, unpackingInto scratch: URL) throws -> [SubmissionList.Place] {
+    let list = try SubmissionList(
+      options.submissions, output: options.output, ignoring: [book.roster, book.settings].compactMap(\.self),
+      counting: book.rule, scratch: scratch)
+    guard !list.places.isEmpty else { throw Problem.usage("there are no submissions in \(options.submissions[0])") }
+    if !list.downloads.isEmpty {
+      let names = shortList(list.downloads.map(\.lastPathComponent))
+      terminal.note("Found \(counted(list.places.count, "submission")) in the class download \(names).")
+    }
+    return list.places
+  }
+
+  private func noteIsolation() {
+    let isolation = Isolation.current
+    if let weakness = isolation.weakness { terminal.note("\(weakness); see Notes/grading.md.") }
+    if !isolation.controlGroups {
+      terminal.note("This system has no control groups for the grader, so memory and processes are limited by polling.")
+    }
   }
 
   private func grade(
@@ -60,8 +84,8 @@ struct GradeCommand {
     do {
       try batch.grade(at: checkouts, examiner)
     } catch {
-      // The grades so far are of use, and the same command continues from here.
-      _ = try? keeper.write(reports.readGrades(with: batch.grades), to: reports)
+      // The grades so far are useful, and the same command continues from here.
+      _ = try? keeper.write(book(with: batch.grades, keeper, reports))
       throw error
     }
     try conclude(batch.grades, keeper, reports)
@@ -121,12 +145,14 @@ struct GradeCommand {
   private func conclude(_ grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws {
     // Written again: without a sandbox, a submission can change the grades of those before it.
     for grade in grades { try reports.write(grade) }
-    let all = reports.readGrades(with: grades)
-    let book = try keeper.write(all, to: reports)
-    if all.count > grades.count {
-      terminal.note("\(options.output) also holds \(counted(all.count - grades.count, "earlier grade")).")
-    }
-    try context.show(
-      options.format, text: GradeSummary(terminal: terminal).text(of: book.grades), document: book.grades)
+    let earlier = reports.readGrades(with: grades).count - grades.count
+    if earlier > 0 { terminal.note("\(options.output) also holds \(counted(earlier, "earlier grade")).") }
+    try keeper.publish(book(with: grades, keeper, reports), options.format, in: context)
+  }
+
+  private func book(with grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws -> Gradebook {
+    try keeper.book(
+      reports.readGrades(with: grades), received: reports.readUngraded(counting: keeper.options.rule),
+      isShard: options.shard != nil, on: terminal)
   }
 }

@@ -9,11 +9,13 @@ import Foundation
 struct Judge: Sendable {
   private let package: Checkout
   private let scratch: URL
+  private let courseDigest: String
 
   /// The judge of a course, whose files and builds are in a folder of the checkout.
   init(of course: CourseCopy, in checkout: Checkout) throws {
     scratch = try checkout.makeFolder(".build/lab/grade/judge/build")
     package = Checkout(root: try checkout.makeFolder(".build/lab/grade/judge/package"))
+    courseDigest = course.digest
     try course.lay([:], in: package)
   }
 
@@ -27,7 +29,21 @@ struct Judge: Sendable {
     guard let last = lessons.last else { return }
     var build = try build(of: last)
     build.suites = lessons
-    guard let output = try build.build(on: terminal) else { return }
-    throw Problem.environment("the course's tests do not compile:\n\(output.summary)")
+    // SwiftPM would repeat this long build on a machine with another number of CPUs, as in a container image.
+    let stamp = scratch.appending(path: "built-from.txt")
+    if let current = fingerprint(of: build), FileManager.default.contents(atPath: stamp.path) == current { return }
+    if let output = try build.build(on: terminal) {
+      throw Problem.environment("the course's tests do not compile:\n\(output.summary)")
+    }
+    try fingerprint(of: build)?.write(to: stamp)
+  }
+
+  /// Identifies the built program and everything it was built from; nil if there is no such program.
+  private func fingerprint(of build: SuiteBuild) -> Data? {
+    guard let program = build.testProgram, let status = try? FileManager.default.attributesOfItem(atPath: program.path),
+      let date = status[.modificationDate] as? Date
+    else { return nil }
+    let inputs = "\(courseDigest) \(build.suites.map(\.number)) \(build.toolchain.identity)"
+    return Data("\(inputs) \(status[.size] as? Int ?? 0) \(Int(date.timeIntervalSince1970))".utf8)
   }
 }

@@ -42,7 +42,7 @@ extension LabGrade {
     switch outcome.cut {
     case .time: return .stopped("the tests were not done in \(plan.limits.seconds) s")
     case .hangs(let number) where outcome.results.count < count:
-      return .stopped("\(counted(number, "test")) had to be ended; the others were not run")
+      return .stopped("\(counted(number, "test")) \(afterHangs)")
     case .hangs, nil: break
     }
     if outcome.results.isEmpty {

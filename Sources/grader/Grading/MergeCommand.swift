@@ -27,27 +27,44 @@ struct MergeCommand {
   func run(in context: Context) throws {
     let parts = folders.map { GradeReports(in: URL(filePath: $0)) }
     let reports = GradeReports(in: URL(filePath: output))
-    let book = try book.continuing(reports, on: context.terminal)
-    let keeper = try BookKeeper(book)
-    var plan = try reports.readPlan()
-    for (folder, part) in zip(folders, parts) {
-      guard let other = try part.readPlan() else { throw Problem.usage("there are no grades in \(folder)") }
-      if let difference = plan?.difference(from: other) {
-        throw Problem.usage("\(folder) was graded with another \(difference); only grades of one kind can be merged")
-      }
-      plan = other
-    }
+    let plan = try commonPlan(of: parts, and: reports)
+    for part in parts { try part.requireReadableGrades() }
+    let options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
+    let keeper = try BookKeeper(options, labs: plan.labs, reports: reports)
+    let grades = merge(parts, into: reports, options)
+    let received = try ([reports] + parts).flatMap { try $0.readUngraded(counting: options.rule) }
+    let gradebook = try keeper.book(grades, received: received, on: context.terminal)
+
     _ = try reports.makeFolder()
-    if let plan { try reports.write(plan) }
+    try reports.write(plan)
+    try reports.write(received)
+    for grade in grades { try reports.write(grade) }
+    try keeper.publish(gradebook, format, in: context)
+  }
+
+  private func commonPlan(of parts: [GradeReports], and reports: GradeReports) throws -> GradingPlan {
+    let plans = try zip(folders, parts).map { folder, part in
+      guard let plan = try part.readPlan() else { throw Problem.usage("there are no grades in \(folder)") }
+      return plan
+    }
+    let common = try reports.readPlan() ?? plans[0]
+    for (folder, plan) in zip(folders, plans) {
+      guard let difference = common.difference(from: plan) else { continue }
+      throw Problem.usage("\(folder) was graded with another \(difference); only grades of one kind can be merged")
+    }
+    return common
+  }
+
+  private func merge(
+    _ parts: [GradeReports], into reports: GradeReports, _ options: BookOptions
+  ) -> [SubmissionGrade] {
     var merged = Dictionary(reports.readGrades().map { ($0.submission, $0) }) { _, last in last }
     for var grade in parts.flatMap({ $0.readGrades() }) {
       grade.attempt = grade.author
-      grade.submission = book.rule.name(for: grade.submission, grade.digest, grade.author, beside: merged)
+      grade.submission = options.rule.name(for: grade.submission, grade.digest, grade.author, beside: merged)
       merged[grade.submission] = grade
-      try reports.write(grade)
     }
-    let gradebook = try keeper.write(reports.readGrades(), to: reports)
-    try context.show(
-      format, text: GradeSummary(terminal: context.terminal).text(of: gradebook.grades), document: gradebook.grades)
+    for name in merged.keys { merged[name]?.assignmentPoints = options.points }
+    return merged.values.sorted { GradeReports.folder(of: $0.submission) < GradeReports.folder(of: $1.submission) }
   }
 }

@@ -3,7 +3,7 @@
 
 extension SubmissionGrade {
   private enum Key: String, CodingKey {
-    case submission, digest, points, of, labs, remarks, attempt, visibility
+    case submission, digest, points, of, labs, remarks, attempt, visibility, assignmentPoints, isolation
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -16,6 +16,8 @@ extension SubmissionGrade {
     try fields.encode(remarks, forKey: .remarks)
     try fields.encodeIfPresent(attempt, forKey: .attempt)
     try fields.encodeIfPresent(visibility, forKey: .visibility)
+    try fields.encodeIfPresent(assignmentPoints, forKey: .assignmentPoints)
+    try fields.encodeIfPresent(isolation, forKey: .isolation)
   }
 }
 

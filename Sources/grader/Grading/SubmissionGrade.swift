@@ -14,6 +14,10 @@ struct SubmissionGrade: Codable, Equatable {
   var attempt: Attempt?
   /// When students see the tests at Gradescope.
   var visibility: GradescopeResults.Visibility?
+  /// The maximum that `results.json` is scaled to; nil for the labs' own points.
+  var assignmentPoints: Double?
+  /// How the submitted code was confined. Grades of release cd285d9e and earlier do not record it.
+  var isolation: Isolation?
 
   /// The author, as far as the name of the submission tells.
   var author: Attempt { attempt ?? Attempt(student: submission) }

@@ -15,12 +15,23 @@ struct SubmissionList: Equatable {
     var remarks: [String] = []
   }
 
+  /// The file in a Gradescope export that is not a submission.
+  static let gradescopeMetadata = "submission_metadata.yml"
+
   private(set) var places: [Place] = []
+  /// The class downloads that were unpacked.
+  private(set) var downloads: [URL] = []
 
   /// The submissions that operands stand for: archives, submissions in folders, and folders of many, which stand for
   /// every file and folder in them that can be seen. What is no archive is kept: its grade says so. The folder that the
   /// grades go to may be among them, and is no submission.
-  init(_ operands: [String], output: String, counting rule: AttemptRule = .latest) throws {
+  ///
+  /// - Parameters:
+  ///   - ignoring: the paths of the roster and the settings, which may lie among the submissions.
+  ///   - scratch: a folder into which class downloads are unpacked. The caller removes it.
+  init(
+    _ operands: [String], output: String, ignoring: [String] = [], counting rule: AttemptRule = .latest, scratch: URL
+  ) throws {
     let output = Self.place(of: URL(filePath: output))
     var found: [URL] = []
     for operand in operands {
@@ -33,7 +44,9 @@ struct SubmissionList: Equatable {
       }
       found += Self.submissions(in: url, without: output, isAlone: operands.count == 1) ?? [url]
     }
-    places = Self.places(of: Self.withoutDownloads(found))
+    let ignored = ignoring.map { Self.place(of: URL(filePath: $0)) }
+    found.removeAll { ignored.contains(Self.place(of: $0)) || $0.lastPathComponent == Self.gradescopeMetadata }
+    places = Self.places(of: Self.withoutDownloads(try unpackingDownloads(found, into: scratch)))
     nameByFolders()
     if rule == .latest { keepLatest() }
     tellApart()
@@ -45,7 +58,7 @@ struct SubmissionList: Equatable {
   /// the student's name; but if nothing else is to be graded, the outer one is the folder of all, with a single
   /// submission in it so far.
   private static func submissions(in folder: URL, without output: String, isAlone: Bool = false) -> [URL]? {
-    // What a student has put into a folder does not say whose it is. Only Moodle makes such folders, and names no file.
+    // What a student has put into a folder does not say whose it is. Moodle and Gradescope make such folders.
     guard UploadName(folder.lastPathComponent)?.file.isEmpty != true else { return nil }
     let names = folder.visibleNames
     let lessons = Lesson.all.map { String($0.labFolder.dropFirst("Labs/".count)) }
@@ -65,6 +78,24 @@ struct SubmissionList: Equatable {
 // MARK: What learning systems hand over
 
 extension SubmissionList {
+  /// Replaces class downloads with their contents. Beside other submissions, an archive is a student's, whatever names
+  /// it contains.
+  private mutating func unpackingDownloads(_ found: [URL], into scratch: URL) throws -> [URL] {
+    var archives: [ClassDownload] = []
+    for url in found {
+      guard let archive = ClassDownload(at: url) else { return found }
+      archives.append(archive)
+    }
+    downloads = found
+    return try archives.indices.flatMap { index in
+      let folder = scratch.appending(path: "\(index)/\(Submission.name(of: found[index]))")
+      try archives[index].unpack(into: folder)
+      let contents = folder.visible
+      let isWrapped = contents.count == 1 && contents[0].isFolder && UploadName(contents[0].lastPathComponent) == nil
+      return isWrapped ? contents[0].visible : contents
+    }
+  }
+
   /// What is in the folders that learning systems have filled takes the place of these. But beside any other folder,
   /// folders have the names of students: then a name in one of them is what a student has written.
   private static func withoutDownloads(_ found: [URL]) -> [URL] {
@@ -192,6 +223,7 @@ extension URL {
   fileprivate var visible: [URL] { visibleNames.map { appending(path: $0) } }
 
   fileprivate var visibleNames: [String] {
-    ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).filter { !Archive.isOutOfSight($0) }.sorted()
+    ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [])
+      .filter { !Archive.isOutOfSight($0) && $0 != SubmissionList.gradescopeMetadata }.sorted()
   }
 }

@@ -10,10 +10,12 @@ struct GradePage {
       content: """
         <h1>\(grade.submission)</h1>
         <p class="total">\(grade.points) of \(counted(grade.of, "point"))</p>
+        <p class="faint">\(LabMaxima(of: [grade]).text)</p>
         \(Self.remarks(grade.remarks))
         \(overview)
         \(grade.labs.map(section))
-        <p class="faint">Everything that is known about this grade is in grade.json. Digest \(grade.digest)</p>
+        <p class="faint">grade.json has all details. Isolation: \(grade.isolation?.description ?? "not recorded"). \
+        Digest \(grade.digest)</p>
         """
     ).html
   }

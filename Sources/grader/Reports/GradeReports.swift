@@ -9,6 +9,7 @@ struct GradeReports: Sendable {
 
   private static let overview = "index.html"
   private static let roster = "roster.csv"
+  private static let received = "received.json"
   private static let submissions = "submissions"
   private static let document = "grade.json"
 
@@ -38,8 +39,11 @@ struct GradeReports: Sendable {
     try output.write(OverviewPage(book: book).html, to: Self.overview)
   }
 
-  /// Writes the roster with the results of the class, for the learning system to import.
-  func write(_ roster: ValueTable) throws { try output.write(roster.text, to: Self.roster) }
+  /// Writes the import file, and returns its path.
+  func write(_ file: ImportFile) throws -> String {
+    try output.write(file.table.text, to: Self.roster)
+    return output.url(Self.roster).relativePath
+  }
 
   /// Writes down what the grades depend on.
   func write(_ plan: GradingPlan) throws { try output.write(plan.json() + "\n", to: GradingPlan.file) }
@@ -47,11 +51,57 @@ struct GradeReports: Sendable {
   /// What the grades here depend on; nil if there are none yet.
   func readPlan() throws -> GradingPlan? { try read(GradingPlan.file) }
 
-  /// Writes down how the table of the class is made.
-  func write(_ options: BookOptions) throws { try output.write(options.json() + "\n", to: Self.bookOptions) }
+  /// Stores the options, with copies of the roster and the settings: the folder may be merged on another machine.
+  func write(_ options: BookOptions) throws {
+    try output.write(options.json() + "\n", to: Self.bookOptions)
+    for case (let role, let path?) in [("roster", options.roster), ("settings", options.settings)] {
+      let copy = Self.copy(of: path, role)
+      _ = try output.makeFolder("inputs/\(role)")
+      try Data(contentsOf: URL(filePath: path)).write(to: output.url(copy), options: .atomic)
+    }
+  }
 
-  /// How the table here was made; nil if there is none yet.
-  func readBookOptions() throws -> BookOptions? { try read(Self.bookOptions) }
+  /// The stored options; nil if there are none. A roster or settings file that no longer exists is replaced by its
+  /// copy.
+  func readBookOptions() throws -> BookOptions? {
+    guard var options: BookOptions = try read(Self.bookOptions) else { return nil }
+    func existing(_ path: String, _ role: String) -> String {
+      let copy = Self.copy(of: path, role)
+      return FileManager.default.fileExists(atPath: path) || !output.exists(copy)
+        ? path : output.url(copy).absoluteURL.path
+    }
+    options.roster = options.roster.map { existing($0, "roster") }
+    options.settings = options.settings.map { existing($0, "settings") }
+    return options
+  }
+
+  private static func copy(of path: String, _ role: String) -> String {
+    "inputs/\(role)/\(URL(filePath: path).lastPathComponent)"
+  }
+
+  /// The contents of `received.json`.
+  private struct Received: Codable {
+    static let currentFormat = 1
+
+    var format = currentFormat
+    let submissions: [ReceivedSubmission]
+  }
+
+  /// Stores the list of the submissions that are expected to have a grade.
+  func write(_ received: [ReceivedSubmission]) throws {
+    try output.write(Received(submissions: received.latestOfEach).json() + "\n", to: Self.received)
+  }
+
+  /// The submissions that were received, but have no grade in this folder. Release cd285d9e did not list them.
+  func readUngraded(counting rule: AttemptRule) throws -> [ReceivedSubmission] {
+    struct Version: Decodable { let format: Int }
+    if let version: Version = try read(Self.received), version.format > Received.currentFormat {
+      throw Problem.usage("\(output.root.path)/\(Self.received) was written by a newer version of the course")
+    }
+    guard let received: Received = try read(Self.received) else { return [] }
+    let grades = readGrades()
+    return received.submissions.filter { !$0.isGraded(among: grades, counting: rule) }
+  }
 
   private func read<Document: Decodable>(_ file: String) throws -> Document? {
     guard output.exists(file) else { return nil }
@@ -62,17 +112,23 @@ struct GradeReports: Sendable {
     return document
   }
 
-  /// The grades that were written before, in the order of their folders. What cannot be read, or is not the grade of
-  /// the submission whose folder it lies in, is as good as not written.
-  func readGrades() -> [SubmissionGrade] {
-    output.files(in: Self.submissions, endingIn: "/\(Self.document)").compactMap { file in
-      let path = "\(Self.submissions)/\(file)"
-      guard let text = try? output.text(of: path),
-        let grade = try? JSONDecoder().decode(SubmissionGrade.self, from: Data(text.utf8)),
-        path == "\(Self.folder(of: grade.submission))/\(Self.document)"
-      else { return nil }
-      return grade
-    }
+  /// The stored grades, in the order of their folders. A grade that is damaged or in the wrong folder is left out, so
+  /// that it is graded again.
+  func readGrades() -> [SubmissionGrade] { gradeFiles.compactMap(grade(in:)) }
+
+  /// Refuses a folder with a damaged grade, whose student would seem to have submitted nothing.
+  func requireReadableGrades() throws {
+    guard let path = gradeFiles.first(where: { grade(in: $0) == nil }) else { return }
+    throw Problem.usage("\(output.url(path).relativePath) is damaged or misplaced; grade that submission again")
+  }
+
+  private var gradeFiles: [String] {
+    output.files(in: Self.submissions, endingIn: "/\(Self.document)").map { "\(Self.submissions)/\($0)" }
+  }
+
+  private func grade(in path: String) -> SubmissionGrade? {
+    let grade = try? JSONDecoder().decode(SubmissionGrade.self, from: Data(output.bytes(of: path)))
+    return grade.flatMap { path == "\(Self.folder(of: $0.submission))/\(Self.document)" ? $0 : nil }
   }
 
   /// These grades, and those of other submissions that were written before, in the order of their folders.

@@ -4,7 +4,7 @@ import Console
 ///
 /// A row is a student. For each lab there are two columns, the points that were earned, and of how many; they are empty
 /// where a submission was not graded in that lab. Then follow the total, in which labs on a submission's own stack are
-/// not, and the result in percent by the rules of the instructor.
+/// not, and the result in percent by the instructor's settings. The result is empty if the student has no mark.
 struct GradeTable {
   let book: Gradebook
 
@@ -19,13 +19,13 @@ struct GradeTable {
 
   private func row(_ row: Gradebook.Row) -> [String] {
     guard let grade = row.grade else {
-      return [row.student] + columns.flatMap { _ in ["", ""] } + ["", "", row.result.twoDecimals]
-        + ["nothing was submitted", "", row.remarks.joined(separator: "; ")]
+      return [row.student] + columns.flatMap { _ in ["", ""] } + ["", "", ""]
+        + [row.absence, "", row.remarks.joined(separator: "; ")]
     }
     let labs = columns.flatMap { column in
       column.lab(of: grade).map { ["\($0.points)", "\($0.of)"] } ?? ["", ""]
     }
-    return [row.student] + labs + ["\(grade.points)", "\(grade.of)", row.result.twoDecimals]
+    return [row.student] + labs + ["\(grade.points)", "\(grade.of)", row.result?.twoDecimals ?? ""]
       + [grade.outcome, grade.submission, (row.remarks + grade.allRemarks).joined(separator: "; ")]
   }
 }

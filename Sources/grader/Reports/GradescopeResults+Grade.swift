@@ -3,12 +3,16 @@ import Console
 extension GradescopeResults {
   init(_ grade: SubmissionGrade) {
     let visibility = grade.visibility ?? .visible
-    score = grade.points
+    let hasScore = grade.assignmentPoints == nil || !grade.isInconclusive
+    let scale = hasScore ? grade.assignmentPoints.map { $0 / Double(max(1, grade.of)) } ?? 1 : nil
+    score = scale.map { grade.points.scaled(by: $0) }
     executionTime = Int(grade.seconds.rounded())
     output = Self.output(of: grade, visibility)
-    extraData = SubmissionData(submission: grade.submission, digest: grade.digest)
+    extraData = SubmissionData(submission: grade.submission, digest: grade.digest, isolation: grade.isolation)
     tests = grade.labs.flatMap { lab in
-      zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map { Test($1, of: lab, place: $0, visibility: visibility) }
+      zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
+        Test($1, of: lab, place: $0, scale: lab.counts ? scale : nil, visibility: visibility)
+      }
     }
   }
 
@@ -24,18 +28,24 @@ extension GradescopeResults {
     let compiler = grade.labs.compactMap { lab in
       lab.compilerOutput.map { "\(lab.name), what the compiler says:\n\n\($0)" }
     }
-    return ([labs.joined(separator: "\n")] + compiler + [remarks.joined(separator: "\n")])
+    let scaling = grade.assignmentPoints.map { " The total of \(grade.of) is scaled to \($0.compact) points." } ?? ""
+    let notice =
+      grade.isInconclusive ? "Grading did not finish, so this is not a mark; please tell the course staff." : ""
+    return
+      ([notice, labs.joined(separator: "\n"), LabMaxima(of: [grade]).text + scaling] + compiler + [
+        remarks.joined(separator: "\n")
+      ])
       .filter { !$0.isEmpty }.joined(separator: "\n\n").readable
   }
 }
 
 extension GradescopeResults.Test {
   fileprivate init(
-    _ test: TestGrade, of lab: LabGrade, place: Int, visibility: GradescopeResults.Visibility
+    _ test: TestGrade, of lab: LabGrade, place: Int, scale: Double?, visibility: GradescopeResults.Visibility
   ) {
     self.visibility = visibility
-    score = lab.counts ? test.points : nil
-    maxScore = lab.counts ? test.of : nil
+    score = scale.map(test.points.scaled)
+    maxScore = scale.map(test.of.scaled)
     status = test.passed ? .passed : .failed
     name = "\(test.test): \(test.title)"
     number = "\(lab.lesson).\(place)\(lab.stack == .own ? " own stack" : "")"
@@ -49,6 +59,10 @@ extension GradescopeResults.Test {
     if test.passed { return "Passed\(test.seedCount.map { " on \($0)" } ?? "")." }
     return (test.wasRun ? test.story : "Not run: \(lab.outcome).").readable
   }
+}
+
+extension Int {
+  fileprivate func scaled(by factor: Double) -> Double { (Double(self) * factor * 10_000).rounded() / 10_000 }
 }
 
 extension String {

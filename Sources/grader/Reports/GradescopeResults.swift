@@ -19,8 +19,8 @@ struct GradescopeResults: Encodable {
     enum Status: String, Encodable { case passed, failed }
 
     /// Nil where the points are not in the total: then there is no score, and the status alone is shown.
-    let score: Int?
-    let maxScore: Int?
+    let score: Double?
+    let maxScore: Double?
     let status: Status
     let name: String
     let nameFormat = Format.text
@@ -41,8 +41,8 @@ struct GradescopeResults: Encodable {
     }
   }
 
-  /// The total, which is the sum of the tests' scores. Where it is given, it is what counts.
-  let score: Int
+  /// The total, which overrides the sum of the tests' scores. With `--points`, an inconclusive grade has none.
+  let score: Double?
   /// In seconds.
   let executionTime: Int
   let output: String
@@ -71,6 +71,7 @@ extension GradescopeResults {
   struct SubmissionData: Encodable {
     let submission: String
     let digest: String
+    let isolation: Isolation?
   }
 
   struct TestData: Encodable {

@@ -45,6 +45,7 @@ struct JUnitSuite {
     [
       ("submission", grade.submission), ("digest", grade.digest), ("stack", lab.stack.rawValue),
       ("points", "\(lab.points)"), ("of", "\(lab.of)"), ("state", lab.outcome),
+      ("isolation", grade.isolation?.description ?? "not recorded"),
     ].map { "<property name=\"\($0)\" value=\"\($1)\"/>" }
   }
 

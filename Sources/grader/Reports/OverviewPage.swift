@@ -12,6 +12,7 @@ struct OverviewPage {
       content: """
         <h1>Grades</h1>
         <p class="total">\(statistics.average)</p>
+        <p class="faint">\(LabMaxima(of: book.grades).text)</p>
         <p><a href="\(GradeReports.table)">All grades as a table for a spreadsheet</a></p>
         <div class="wide"><table>
         \(heading)
@@ -33,8 +34,7 @@ struct OverviewPage {
     guard let grade = row.grade else {
       let empty: [Markup] = columns.map { _ in "<td></td>" }
       return """
-        <tr><td>\(row.student)</td>\(empty)<td></td><td class="number">\(row.result.twoDecimals) %</td>\
-        <td class="bad">nothing was submitted</td></tr>
+        <tr><td>\(row.student)</td>\(empty)<td></td><td></td><td class="bad">\(row.absence)</td></tr>
         """
     }
     let labs: [Markup] = columns.map { column in
@@ -45,7 +45,7 @@ struct OverviewPage {
     return """
       <tr><td><a href="\(GradeReports.folder(of: grade.submission))/index.html">\(row.student)</a></td>\(labs)\
       <td class="number"><b>\(grade.points) of \(grade.of)</b></td>\
-      <td class="number">\(row.result.twoDecimals) %</td><td>\(remarks)</td></tr>
+      <td class="number">\(row.result.map { "\($0.twoDecimals) %" } ?? "review")</td><td>\(remarks)</td></tr>
       """
   }
 

@@ -1,11 +1,11 @@
 import Course
 
-/// The two programs that Gradescope runs ("Autograder Specifications", gradescope-autograders.readthedocs.io).
+/// The two scripts that Gradescope runs ("Autograder Specifications", gradescope-autograders.readthedocs.io).
 enum Gradescope {
-  /// Makes the image in which all submissions are graded.
+  /// Builds the image in which all submissions are graded.
   static let setup = #"""
     #!/usr/bin/env bash
-    # Runs once, when the image is made: installs Swift, and builds what all submissions share.
+    # Runs once, when the image is built: installs Swift, and builds what all submissions share.
     set -euo pipefail
 
     swift=\#(Toolchain.pinnedVersion)
@@ -16,12 +16,18 @@ enum Gradescope {
     mkdir -p /autograder/swift /autograder/course
     release="swift-$swift-release/ubuntu2204/swift-$swift-RELEASE/swift-$swift-RELEASE-ubuntu22.04.tar.gz"
     curl -fsSL "https://download.swift.org/$release" | tar -xz -C /autograder/swift --strip-components 1
-
     tar -xf /autograder/source/course.tar -C /autograder/course
-    # The first grading builds the course, so that later ones can reuse it.
-    mkdir -p /tmp/first/submission
-    cp -r /autograder/course/Labs /tmp/first/submission
-    SUBMISSION=/tmp/first/submission RESULTS=/tmp/first/results bash /autograder/source/run_autograder
+
+    # Build the grader, and grade once so that later runs can reuse the tests.
+    cd /autograder/course
+    PATH="/autograder/swift/usr/bin:$PATH" swift build --build-system native --product grader
+    first=$(mktemp -d)
+    mkdir "$first/submission"
+    cp -r Labs "$first/submission"
+    SUBMISSION=$first/submission RESULTS=$first/results bash /autograder/source/run_autograder
+    grep -q '"score"' "$first/results/results.json" || { cat "$first/results/results.json" && exit 1; }
+    # Docker rounds modification times to seconds, which would invalidate the builds. run_autograder restores them.
+    find .build/lab/grade -type f -printf '%T@ %p\0' >/autograder/file-times
 
     """#
 
@@ -32,20 +38,49 @@ enum Gradescope {
     set -euo pipefail
 
     labs=1
-    # All submissions are tested on the same seeds. Choose your own number, and keep it to yourself.
+    # All submissions are tested on the same seeds. Choose your own number, and keep it secret.
     seeds=777000
+    # The points for a perfect submission. If empty, the assignment's total is used. Set it if part of the assignment
+    # is graded manually.
+    points=
+    # The autograder's timeout in the assignment's settings.
+    minutes=40
+
+    results=${RESULTS:-/autograder/results}
+    mkdir -p "$results"
+    # Explains a failure of the grader. There is no score, because the failure says nothing about the submission.
+    explain() {
+      echo "{\"output\": \"Not graded: $1. This is not a mark; please tell the course staff.\", \"tests\": []}" \
+        >"$results/results.json"
+    }
+    explain "the autograder was stopped before it finished"
+
+    metadata=/autograder/submission_metadata.json
+    if [ -z "$points" ] && [ -e "$metadata" ]; then
+      points=$(grep -oE '"total_points" *: *"?[0-9.]+' "$metadata" | grep -m 1 -oE '[0-9.]+') ||
+        { explain "the assignment's points are unknown" && exit; }
+    fi
 
     export PATH="/autograder/swift/usr/bin:$PATH"
-    results=${RESULTS:-/autograder/results}
+    cd /autograder/course
+    if [ -e /autograder/file-times ]; then
+      while read -r -d '' time file; do touch -c -d "@$time" "$file"; done </autograder/file-times
+    fi
     grades=$(mktemp -d)
-    mkdir -p "$results"
-    # A folder that is called as Moodle calls it is one submission, whatever lies side by side in it.
+    # A folder with a Moodle name is one submission, whatever it contains.
     submission=$(mktemp -d)/student_1_assignsubmission_file
     cp -r "${SUBMISSION:-/autograder/submission}" "$submission"
-    cd /autograder/course
-    swift run lab grade "$submission" --labs "$labs" --seed-base "$seeds" \
-      --visibility after_due_date --output "$grades"
-    cp "$grades"/submissions/*/results.json "$results/results.json"
+    status=0
+    # The grader has to stop before Gradescope discards the container.
+    timeout --kill-after 20 $((minutes * 60 - 60 - SECONDS)) \
+      .build/debug/grader "$submission" --labs "$labs" --seed-base "$seeds" --points "${points:-100}" \
+      --memory-limit 2048 --visibility after_due_date --output "$grades" || status=$?
+    case $status in
+      0) cp "$grades"/submissions/*/results.json "$results/results.json" ;;
+      124) explain "grading took longer than the limit of $minutes minutes" ;;
+      137) explain "the grader was killed, probably because the container has too little memory" ;;
+      *) explain "the grader failed with exit status $status" ;;
+    esac
 
     """#
 }

@@ -13,6 +13,7 @@ enum GradingWorkflow {
     env:
       LABS: "1"
       SEED_BASE: "777000"
+      POINTS: "100"
 
     jobs:
       grade:
@@ -24,7 +25,7 @@ enum GradingWorkflow {
         steps:
           - uses: actions/checkout@v4
           - run: |
-              swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE" \
+              swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE" --points "$POINTS" \
                 --shard "${{ matrix.part }}/4" --output "part-${{ matrix.part }}"
           - uses: actions/upload-artifact@v4
             with:
@@ -55,6 +56,7 @@ enum GradingWorkflow {
     variables:
       LABS: "1"
       SEED_BASE: "777000"
+      POINTS: "100"
 
     stages: [grade, merge]
 
@@ -62,7 +64,7 @@ enum GradingWorkflow {
       stage: grade
       parallel: 4
       script:
-        - swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE"
+        - swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE" --points "$POINTS"
           --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --output "part-$CI_NODE_INDEX"
       artifacts:
         paths: ["part-*"]

@@ -78,11 +78,13 @@ enum GradingService: String, CaseIterable {
       Choose the labs and the seeds at the top of run_autograder. Then pack the files, and upload the archive as the
       autograder of your assignment:
         zip -j autograder.zip setup.sh run_autograder \(Self.course)
+      In the assignment's settings, give the container at least 3 GB of memory and 2 CPUs, and set the autograder
+      timeout to 40 minutes. The defaults are too small to compile a lab. Scores are scaled to the assignment's points.
       """
     case .github, .gitlab:
       """
       Put this into a private repository that holds the course, and the submissions in submissions/. Every push grades
-      them on four machines, and one more merges the grades.
+      them on four machines, and one more merges the grades. Set LABS, SEED_BASE and the assignment's POINTS in it.
       """
     }
   }

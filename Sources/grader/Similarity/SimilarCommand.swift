@@ -1,5 +1,6 @@
 import Console
 import Course
+import Foundation
 
 /// `lab grade similar`: pairs of submissions that have much in common. It is a hint where to look, never a verdict:
 /// there are few ways to write a short function.
@@ -22,7 +23,9 @@ struct SimilarCommand {
   }
 
   func run(in context: Context) throws {
-    let places = try SubmissionList(submissions, output: "").places
+    let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: scratch) }
+    let places = try SubmissionList(submissions, output: "", scratch: scratch).places
     let all = try places.map { place in
       let submission = try Submission(at: place.url, and: place.others, of: context.checkout)
       return (place.name, Fingerprint(of: labs.flatMap { submission.files(of: $0).values }))

@@ -11,6 +11,12 @@ struct Attempt: Codable, Hashable {
   /// When its file was last changed, in seconds since 1970.
   var changed = 0
 
+  /// The learning systems that put an account number into their file names.
+  enum System { case canvas, moodle }
+
+  /// Only Canvas also numbers its files.
+  var system: System? { account == nil ? nil : number > 0 ? .canvas : .moodle }
+
   /// Whether this was submitted before another one of the same student.
   func isBefore(_ other: Attempt) -> Bool { (number, changed) < (other.number, other.changed) }
 

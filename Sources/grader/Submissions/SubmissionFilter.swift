@@ -34,6 +34,9 @@ struct SubmissionFilter {
     self.omissions = omissions
     if placement.folders.isEmpty {
       missing = ["no lab is in it" + (found.isEmpty ? "" : ", only \(shortList(found.map(\.path.text)))")]
+      if found.contains(where: { $0.path.components.prefix(2).contains { UploadName($0) != nil } }) {
+        missing.append("if this is the download of a whole class, grade it in a command of its own")
+      }
     } else {
       for candidate in found { try take(candidate) }
     }

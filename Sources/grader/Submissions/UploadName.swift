@@ -1,33 +1,51 @@
-/// The name that a learning system gives to a file that a student has uploaded, or to the folder of such files.
+/// The name that a learning system gives to an uploaded file, or to a folder of such files.
 ///
-/// It ends with what the student has called the file, which may look like a name of another student. So the first place
-/// at which a name can be read is the one that counts, and no student's name has an underscore.
+/// It ends with the student's own file name, which may imitate the name of another student's upload. So the earliest
+/// possible reading counts.
 struct UploadName {
   let attempt: Attempt
-  /// What the names of all files begin with that were uploaded together.
+  /// The prefix shared by all files that were uploaded together.
   let upload: String
-  /// What the student has called the file; empty for the name of a folder.
+  /// The student's own name for the file; empty for a folder.
   let file: String
 
-  /// Nil for a name that no learning system gives.
+  /// Nil if no learning system gives such a name.
   init?(_ name: String) {
-    if let moodle = name.wholeMatch(of: /(([^_]+)_(\d+)_assignsubmission_(file|onlinetext))(?:_(.*))?/) {
-      // A text that was typed into a form is there beside the files, and comes before them.
+    if let moodle = name.wholeMatch(of: /(([^_]+)(?:_(\d+))?_assignsubmission_(file|onlinetext))(?:_(.*))?/) {
+      // Online text counts as an earlier attempt than the files. The default group has no number.
       attempt = Attempt(
-        student: String(moodle.2), account: String(moodle.3), number: moodle.4 == "onlinetext" ? -1 : 0)
+        student: String(moodle.2), account: moodle.3.map(String.init), number: moodle.4 == "onlinetext" ? -1 : 0)
       (upload, file) = (String(moodle.1), String(moodle.5 ?? ""))
-    } else if let canvas = name.wholeMatch(of: /((?!gradebook_)([^_]+)(_LATE)?_(\d{3,}))_(\d{3,})_(.+)/) {
-      // The second number is that of the file: a later file has a higher one. And Blackboard calls the folder of a
-      // class `gradebook_`, with the numbers of the course.
+    } else if let anonymous = name.wholeMatch(of: /((LATE_)?(anon_[A-Za-z0-9]{5}))_(\d{3,})_(.+)/) {
+      attempt = Attempt(student: String(anonymous.3), isLate: anonymous.2 != nil, number: Int(anonymous.4) ?? 0)
+      (upload, file) = (String(anonymous.1), String(anonymous.5))
+    } else if let canvas = name.wholeMatch(of: Self.canvas) {
+      // A later file has a higher number. A text entry or a link has none, and counts as the earliest attempt.
       attempt = Attempt(
-        student: String(canvas.2), account: String(canvas.4), isLate: canvas.3 != nil, number: Int(canvas.5) ?? 0)
+        student: String(canvas.2), account: String(canvas.4), isLate: canvas.3 != nil,
+        number: canvas.5.flatMap { Int($0) } ?? 1)
       (upload, file) = (String(canvas.1), String(canvas.6))
     } else if let blackboard = name.wholeMatch(of: /(.+?_([^_]+)_attempt_([-\d]+))(?:[_.](.*))?/) {
       attempt = Attempt(
         student: String(blackboard.2), number: Int(blackboard.3.replacing("-", with: "")) ?? 0)
       (upload, file) = (String(blackboard.1), String(blackboard.4 ?? ""))
+    } else if name.wholeMatch(of: /submission_\d+/) != nil {
+      // A folder of a Gradescope export.
+      (attempt, upload, file) = (Attempt(student: name), name, "")
     } else {
       return nil
     }
   }
+
+  /// Name, late marker, user ID, file ID and file name. Canvas keeps the underscores of a name such as `team_1`, but
+  /// never leaves a number between two of them. `gradebook_` starts the name of a Blackboard download.
+  private static var canvas: Regex<(Substring, Substring, Substring, Substring?, Substring, Substring?, Substring)> {
+    #/
+    ( (?!gradebook_) ( [^_]+ | [^\W_]+ (?: _ (?!\d+_|LATE_) [^\W_]+ )* (?: _\d{1,2} )? ) (_LATE)? _ (\d{3,}) )
+    _ (?: (\d{3,}) _ | (?= (?:text|link) \.html $) ) (.+)
+    /#
+  }
+
+  /// Whether a student's name is one that Canvas makes up for anonymous grading.
+  static func isAnonymous(_ name: String) -> Bool { name.contains(/^(LATE_)?anon_[A-Za-z0-9]{5}(_|$)/) }
 }

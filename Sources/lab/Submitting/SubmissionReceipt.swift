@@ -14,8 +14,14 @@ struct SubmissionReceipt {
     let results = standings.map(\.lastResult).joined(separator: "\n")
     let advice = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
     let look = terminal.paint("Check this before you hand it in:", .yellow)
-    return ([title, files, results] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"])).joined(separator: "\n\n")
+    return ([title, files, results, Self.scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"]))
+      .joined(separator: "\n\n")
   }
+
+  private static let scoring = """
+    By default, the grader leaves out the tests of individual functions, so its maximum for a lab is below 100. \
+    Passing every test earns full marks either way.
+    """
 
   private var warnings: [String] { standings.flatMap(\.warnings) }
 

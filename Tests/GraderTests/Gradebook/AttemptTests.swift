@@ -19,6 +19,11 @@ struct AttemptTests {
       ("roe_12_45_x_999_999_y", Attempt(student: "roe_12_45_x_999_999_y")),
       ("Lab_roe_attempt_2026-12-01_bob_attempt_2027-01-01", Attempt(student: "roe", number: 20_261_201)),
       ("gradebook_12345_202610_Lab1_2026-12-01", Attempt(student: "gradebook_12345_202610_Lab1_2026-12-01")),
+      ("team_1_4106_900_a", Attempt(student: "team_1", account: "4106", number: 900)),
+      ("red_team_LATE_4106_900_a_111_222_b", Attempt(student: "red_team", account: "4106", isLate: true, number: 900)),
+      ("LATE_anon_aB3xZ_900_a", Attempt(student: "anon_aB3xZ", isLate: true, number: 900)),
+      ("Lab_roe_attempt_2026-12-01_bob_123_456_a", Attempt(student: "roe", number: 20_261_201)),
+      ("Default group_assignsubmission_file", Attempt(student: "Default group")),
       ("lab_1_2_alice", Attempt(student: "lab_1_2_alice")), ("", Attempt(student: "")),
     ])
   func reads(name: String, attempt: Attempt) {

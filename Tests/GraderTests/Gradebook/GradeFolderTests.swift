@@ -96,12 +96,48 @@ struct GradeFolderTests {
     }
   }
 
+  @Test("merging keeps the options of the parts, even if their files are gone, and refuses options that differ")
+  func keepsOptions() throws {
+    try withCheckout(of: []) { folder in
+      func merge(_ line: String) throws {
+        let words = line.split(separator: " ").map {
+          $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)"
+        }
+        try MergeCommand(parsing: words).run(in: Listener().context(in: folder))
+      }
+      try SampleClass.write(
+        [SampleClass.grade("a_101_901_x", 80), SampleClass.grade("a_101_902_x", 40)], to: folder.url("a"))
+      try folder.write("name,id,days late\na,101,1\n", to: "class.csv")
+      try folder.write(#"{"late": {"percentPerDay": 50}}"#, to: "late.json")
+      try merge("@a --output @best --attempts best --roster @class.csv --settings @late.json --points 10")
+      try merge("@a --output @latest --attempts latest")
+      for name in ["class.csv", "late.json"] { try FileManager.default.removeItem(at: folder.url(name)) }
+      try merge("@best @a --output @all")
+      #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,1,4.00\n"))
+      let problem = #expect(throws: Problem.self) { try merge("@best @latest --output @mixed") }
+      #expect(problem?.message.contains("different --attempts") == true)
+      try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")
+      #expect(#expect(throws: Problem.self) { try merge("@a --output @cut") }?.message.contains("damaged") == true)
+    }
+  }
+
+  @Test("received.json opens in format 1, and a newer format is refused as such")
+  func readsReceived() throws {
+    let fixture = Checkout.own.url("Tests/GraderTests/Fixtures/received-1")
+    #expect(try GradeReports(in: fixture).readUngraded(counting: .latest).map(\.attempt.account) == ["4101"])
+    try withCheckout(of: []) { folder in
+      try folder.write(#"{"format": 2}"#, to: "received.json")
+      let problem = #expect(throws: Problem.self) { try GradeReports(in: folder.root).readUngraded(counting: .latest) }
+      #expect(problem?.message.contains("newer version") == true)
+    }
+  }
+
   @Test("before its tests are visible, Gradescope shows what was submitted, and no points")
   func hidesPoints() {
     var grade = SampleGrades.alice
-    #expect(GradescopeResults(grade).output.contains("points"))
+    #expect(GradescopeResults(grade).output.contains("3 of 5 points"))
     grade.visibility = .afterDueDate
-    #expect(!GradescopeResults(grade).output.contains("points"))
+    #expect(!GradescopeResults(grade).output.contains("3 of"))
   }
 
   @Test("a regrade says what has changed")
@@ -113,7 +149,7 @@ struct GradeFolderTests {
       from: [SampleGrades.alice, SampleGrades.bob], to: [better, SampleGrades.bob, SampleGrades.carol])
     #expect(
       changes.map(\.description) == [
-        "alice  3 → 4 points; now pass Votes/late (lab 1)", "carol  0 points, not graded before",
+        "alice  3 of 9 → 4 of 8 points; now pass Votes/late (lab 1)", "carol  0 of 9 points, not graded before",
       ])
   }
 
@@ -146,37 +182,13 @@ struct GradeFolderTests {
     }
   }
 
-  @Test("at Gradescope everything that was uploaded is one submission")
-  func gradesUploads() throws {
-    try withCheckout(of: ["submission/raft-main/Labs/1-LeaderElection/A.swift", "submission/notes.pdf"]) { folder in
-      // In place of the grader, a program that writes down what it is to grade, and its results.
-      let swift = "swift/usr/bin/swift"
-      try folder.write(
-        """
-        #!/usr/bin/env bash
-        echo "$4" >"\(folder.url("operand").path)"
-        mkdir -p "${@: -1}/submissions/student"
-        echo '{}' >"${@: -1}/submissions/student/results.json"
-        """, to: swift)
-      try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: folder.url(swift).path)
-      _ = try folder.makeFolder("course")
-      let script = Gradescope.autograder.replacing("/autograder", with: folder.root.path)
-      try folder.write("export TMPDIR=\(folder.root.path)\n\(script)", to: "run")
-      let bash = Child(program: URL(filePath: "/bin/bash"), arguments: [folder.url("run").path], output: .inherited)
-      #expect(try bash.run() == .exited(0))
-      #expect(folder.exists("results/results.json"))
-      let operand = try folder.text(of: "operand").trimmed
-      #expect(try SubmissionList([operand], output: "").places.map(\.name) == ["student_1_assignsubmission_file"])
-    }
-  }
-
   @Test("the commands that a service runs are understood")
   func usesOwnOptions() throws {
     let values = [
-      "${{ matrix.part }}": "1", "$CI_NODE_INDEX/$CI_NODE_TOTAL": "1/4", "$SEED_BASE": "7", "$seeds": "7",
-      "$LABS": "1", "$labs": "1", "\"": "",
+      "${{ matrix.part }}": "1", "$CI_NODE_INDEX/$CI_NODE_TOTAL": "1/4", "$SEED_BASE": "7", "$LABS": "1",
+      "$POINTS": "20", "\"": "",
     ]
-    for script in [Gradescope.autograder, GradingWorkflow.github, GradingWorkflow.gitlab] {
+    for script in [GradingWorkflow.github, GradingWorkflow.gitlab] {
       let oneLine = script.replacing(/\\?\n +--/, with: " --")
       let command = values.reduce(oneLine) { $0.replacing($1.key, with: $1.value) }
       let words = try #require(command.firstMatch(of: /lab grade (.+)/)?.1.split(separator: " ").map(String.init))

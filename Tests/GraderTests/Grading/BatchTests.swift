@@ -25,7 +25,7 @@ struct BatchTests {
 
       let printed = Printed()
       let batch = Batch(
-        places: try SubmissionList(options.submissions, output: output).places, options: options,
+        places: try SubmissionList(options.submissions, output: output, scratch: folder.root).places, options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
       try batch.grade(at: [checkout], Examiner(plan: plan, references: [:]))
@@ -33,6 +33,7 @@ struct BatchTests {
       #expect(problem?.message.contains("ben") == true)
       #expect(printed.notes.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])
+      #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.isolation) == [.current, .current])
     }
   }
 }

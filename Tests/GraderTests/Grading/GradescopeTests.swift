@@ -75,6 +75,15 @@ struct GradescopeTests {
     #expect(Set(tests.compactMap { $0["number"] as? String }).count == tests.count)
   }
 
+  @Test("with the assignment's points, all scores are scaled, and an inconclusive grade has none")
+  func scales() throws {
+    var (perfect, partial, stopped) = (SampleGrades.bob, SampleGrades.alice, SampleGrades.carol)
+    (perfect.assignmentPoints, partial.assignmentPoints, stopped.assignmentPoints) = (100, 18, 100)
+    #expect(GradescopeResults(perfect).score == 100 && GradescopeResults(partial).score == 6)
+    #expect(GradescopeResults(partial).tests.map(\.maxScore) == [6, 4, 8])
+    #expect(try object(stopped)["score"] == nil && tests(stopped).allSatisfy { $0["score"] == nil })
+  }
+
   @Test("a student reads what went wrong, how to see it again, and what the compiler says")
   func tellsStudents() throws {
     let object = try object(SampleGrades.alice)
@@ -82,6 +91,9 @@ struct GradescopeTests {
       object["output"] as? String == """
         lab 1: 3 of 5 points, graded
         lab 2: 0 of 4 points, does not compile
+
+        Maximum points: 5 in lab 1, 4 in lab 2. `lab test` shows 100 because it also counts the tests of individual \
+        functions.
 
         lab 2, what the compiler says:
 

@@ -18,7 +18,8 @@ struct SubmissionListTests {
         try FileManager.default.setAttributes([.modificationDate: date], ofItemAtPath: checkout.url(file).path)
       }
       let output = checkout.url("all/grades").path
-      return try SubmissionList(operands.map { checkout.url($0).path }, output: output, counting: rule).places
+      let paths = operands.map { checkout.url($0).path }
+      return try SubmissionList(paths, output: output, counting: rule, scratch: checkout.url("new")).places
     }
   }
 
@@ -145,7 +146,7 @@ struct SubmissionListTests {
   func readsUploads() throws {
     let files = ["doejane_123_4001_Election.swift", "doejane_123_4002_Quorum-1.swift"]
     try withCheckout(of: files.map { "all/\($0)" } + ["Labs/1-LeaderElection/Election.swift"]) { course in
-      let places = try SubmissionList([course.url("all").path], output: "").places
+      let places = try SubmissionList([course.url("all").path], output: "", scratch: course.url("new")).places
       let submission = try Submission(at: places[0].url, and: places[0].others, of: course)
       #expect(submission.files.keys.sorted() == ["Election", "Quorum"].map { "Labs/1-LeaderElection/\($0).swift" })
     }

@@ -1,0 +1,114 @@
+import Console
+import Foundation
+
+/// The instructor's settings file: how points become marks, and how to read the roster.
+///
+///     { "weights": { "1": 40, "2": 60 }, "late": { "percentPerDay": 10, "atMost": 50 }, "column": "Raft (98765)" }
+struct GradeSettings: Equatable {
+  struct LateRule: Equatable {
+    /// The share of the result that each day costs, in percent.
+    let percentPerDay: Double
+    /// The largest total penalty, in percent.
+    var atMost = 100.0
+  }
+
+  /// The weight of each lab by its number. Without weights, every point counts the same.
+  var weights: [Int: Double] = [:]
+  var late: LateRule?
+  /// The heading of the column for the marks.
+  var column: String?
+  /// The headings of the identity columns. If there are any, no other column identifies students.
+  var idColumns: [String] = []
+  var nameColumns: [String] = []
+  /// The heading of a column. The inner nil says that the roster has none, and the outer nil that it is detected.
+  var groupColumn: String??
+  var lateColumn: String??
+  /// The student or group that a submission belongs to, by the submission's name; nil leaves it out.
+  var submissions: [String: String?] = [:]
+  var sheet: String?
+  var encoding: String?
+
+  var identityHeadings: [String] { idColumns + nameColumns }
+
+  /// The result of a submission, in percent.
+  func result(of grade: SubmissionGrade, daysLate: Int) -> Double {
+    let labs = grade.labs.filter(\.counts)
+    let weight = labs.reduce(0) { $0 + (weights[$1.lesson] ?? 0) }
+    let parts = labs.map { (weights[$0.lesson] ?? 0) * Double($0.points) / Double(max(1, $0.of)) }
+    let earned = weight > 0 ? parts.reduce(0, +) / weight : Double(grade.points) / Double(max(1, grade.of))
+    return earned * (100 - (late.map { min($0.atMost, $0.percentPerDay * Double(daysLate)) } ?? 0))
+  }
+
+  /// Refuses weights unless there is exactly one for each graded lab.
+  func checkWeights(for labs: [Int]) throws {
+    guard !weights.isEmpty else { return }
+    if let lab = weights.keys.sorted().first(where: { !labs.contains($0) }) {
+      throw Problem.usage("the settings give lab \(lab) a weight, but it is not graded here (graded: \(listed(labs)))")
+    }
+    if let lab = labs.first(where: { weights[$0] == nil }) {
+      throw Problem.usage("lab \(lab) is graded, but the settings give it no weight; write 0 if it does not count")
+    }
+  }
+
+  /// Refuses settings that have no effect without a roster.
+  func checkWithoutRoster() throws {
+    var rules = GradeSettings()
+    (rules.weights, rules.late) = (weights, late)
+    guard self == rules else {
+      throw Problem.usage("all settings except \"weights\" and \"late\" describe the roster, but there is no --roster")
+    }
+  }
+}
+
+extension GradeSettings {
+  init(reading file: URL) throws {
+    guard let data = try? Data(contentsOf: file) else { throw Problem.usage("cannot read the settings \(file.path)") }
+    try self.init(Array(data), named: file.lastPathComponent)
+  }
+
+  /// Reads the settings. Unknown keys are refused, because a misspelled one would change marks silently.
+  init(_ bytes: [UInt8], named name: String) throws {
+    do throws(Unreadable) {
+      try read(try SettingsValue(parsing: try DecodedText(bytes).text))
+    } catch {
+      throw Problem.usage("\(name): \(error.reason)")
+    }
+  }
+
+  private mutating func read(_ settings: SettingsValue) throws(Unreadable) {
+    try settings.accept(["weights", "late", "column", "columns", "submissions", "sheet", "encoding"])
+    for (lab, weight) in try settings["weights"]?.fields() ?? [] {
+      guard let number = Int(lab) else { throw Unreadable("weights are by lab number, as in { \"1\": 40 }") }
+      guard weights[number] == nil else { throw Unreadable("lab \(number) has two weights") }
+      weights[number] = try weight.number()
+    }
+    guard weights.isEmpty || weights.values.contains(where: { $0 > 0 }) else { throw Unreadable("all weights are 0") }
+    if let rule = settings["late"] { try readLateRule(rule) }
+    column = try settings["column"]?.text()
+    if let columns = settings["columns"] { try readColumns(columns) }
+    for (name, owner) in try settings["submissions"]?.fields() ?? [] {
+      submissions[name] = try .some(owner.textOrNull())
+    }
+    sheet = try settings["sheet"]?.text()
+    encoding = try settings["encoding"]?.text().lowercased()
+    let encodings = DecodedText.legacyEncodings.map(\.key)
+    guard encoding.map(encodings.contains) != false else {
+      throw Unreadable("Unicode is detected automatically; \"encoding\" is one of \(encodings.joined(separator: ", "))")
+    }
+  }
+
+  private mutating func readLateRule(_ rule: SettingsValue) throws(Unreadable) {
+    try rule.accept(["percentPerDay", "atMost"])
+    guard let rate = try rule["percentPerDay"]?.number() else { throw Unreadable("\"late\" needs \"percentPerDay\"") }
+    let limit = min(100, try rule["atMost"]?.number() ?? 100)
+    if rate > 0, limit > 0 { late = LateRule(percentPerDay: rate, atMost: limit) }
+  }
+
+  private mutating func readColumns(_ columns: SettingsValue) throws(Unreadable) {
+    try columns.accept(["id", "name", "group", "late"])
+    idColumns = try columns["id"]?.texts() ?? []
+    nameColumns = try columns["name"]?.texts() ?? []
+    if let group = columns["group"] { groupColumn = .some(try group.textOrNull()) }
+    if let late = columns["late"] { lateColumn = .some(try late.textOrNull()) }
+  }
+}

@@ -1,0 +1,106 @@
+import Console
+
+/// The reasons for which a gradebook must not be written.
+extension Gradebook {
+  /// The largest group that is taken for a team without being told. Larger ones are usually tutorials or sections.
+  private static let maxTeamSize = 6
+
+  /// Refuses a gradebook whose marks would rest on a guess.
+  func check(missing: MissingWork) throws {
+    guard let roster else {
+      try settings.checkWithoutRoster()
+      guard missing == .keep else { throw Problem.usage("--missing zero needs a --roster that lists the students") }
+      return try checkLatenessSource()
+    }
+    try checkAssignments()
+    guard entries.contains(where: { !$0.students.isEmpty }) else {
+      throw Problem.usage(
+        "no submission matches a student in \(roster.file.name). Check that it is the roster of this assignment, or"
+          + " name its identity column in the settings: { \"columns\": { \"id\": \"HEADING\" } }")
+    }
+    try checkTeams(in: roster)
+    try checkLatenessSource()
+    try checkLateness(in: roster)
+    if missing == .zero { try checkThatAllOwnersAreKnown() }
+  }
+
+  private func checkAssignments() throws {
+    for (name, owner) in settings.submissions.sorted(by: { $0.key < $1.key }) {
+      guard let entry = entries.first(where: { $0.name == name || $0.author.student == name }) else {
+        throw Problem.usage(
+          "the settings name the submission \(name.quoted), which does not exist"
+            + Spelling.suggestion(for: name, among: entries.map(\.name)).inOneLine)
+      }
+      guard let owner, let reason = entry.mismatch else { continue }
+      throw Problem.usage("the settings assign \(name.quoted) to \(owner.quoted): \(reason)")
+    }
+  }
+
+  /// Refuses a detected group column that looks like a list of sections, where one submission would replace many.
+  private func checkTeams(in roster: Roster) throws {
+    guard settings.groupColumn == nil, let column = roster.columns.group, let matcher else { return }
+    let individual = entries.filter { $0.students.count == 1 }
+    for (team, entries) in Dictionary(grouping: individual, by: { matcher.withTeammates($0.students) })
+      .sorted(by: { $0.key.min() ?? 0 < $1.key.min() ?? 0 })
+    {
+      let authors = Set(entries.flatMap(\.students)).count
+      let versions = Set(entries.compactMap(\.grade?.digest)).count
+      guard team.count > Self.maxTeamSize && authors < team.count || authors > 2 && versions > 2 else { continue }
+      let (heading, group) = (roster.file.headings[column], roster.students[team.min() ?? 0].groups[0])
+      throw Problem.usage(
+        "\(roster.file.name): \(group.quoted) has \(team.count) members, \(authors) of whom submitted, so it may not be"
+          + " a team. Set \"columns\": { \"group\": \(heading.quoted) } to give all members the same mark, or"
+          + " \"columns\": { \"group\": null } to mark them individually")
+    }
+  }
+
+  /// Canvas's file names say whether a submission is late, but an unmarked name only proves that if they are all there
+  /// is to read.
+  private func checkLatenessSource() throws {
+    guard settings.late != nil, roster?.columns.lateness.isEmpty != false, !entries.isEmpty else { return }
+    let counted = entries.filter { roster == nil || !$0.students.isEmpty }
+    let fromCanvas = counted.filter { $0.author.system == .canvas }
+    let isCanvasClass = !fromCanvas.isEmpty && (roster == nil || roster?.columns.layout == .canvas)
+    guard !isCanvasClass, !fromCanvas.contains(where: \.author.isLate) else { return }
+    let remedy =
+      roster.map { "add a column \"days late\" to \($0.file.name), name one with \"columns\": { \"late\": … }," }
+      ?? "give a --roster with a column \"days late\","
+    throw Problem.usage("the settings have a late rule, but there is no lateness data; \(remedy) or remove the rule")
+  }
+
+  private func checkLateness(in roster: Roster) throws {
+    guard settings.late != nil else { return }
+    for (student, outcome) in zip(roster.students, outcomes) where outcome != .missing {
+      if case .unknown(let message) = roster.lateness(of: student) { throw Problem.usage(message) }
+    }
+  }
+
+  /// A student who seems to have no submission may own one that was not matched.
+  private func checkThatAllOwnersAreKnown() throws {
+    let unmatched = entries.filter { $0.mismatch != nil }.map(\.name)
+    if let first = unmatched.first {
+      throw Problem.usage(
+        "--missing zero needs every submission to be matched, but \(shortList(unmatched)) may belong to a student who"
+          + " would get 0. Assign each in the settings, as in \"submissions\": { \(first.quoted): \"ID\" }, or write"
+          + " null there to leave it out")
+    }
+    guard let first = teamsWithoutMembers.first else { return }
+    throw Problem.usage(
+      "--missing zero needs the members of every team, and \(first.name.quoted) looks like a team's submission. Add a"
+        + " column \"group\" to the roster, or assign the submission to its author with \"submissions\" in the settings"
+    )
+  }
+
+  /// Canvas names a team's submission after the team, with the ID of one member. These reached only that member.
+  var teamsWithoutMembers: [Entry] {
+    guard let roster, let matcher else { return [] }
+    return entries.filter { entry in
+      guard entry.author.system == .canvas, matcher.withTeammates(entry.students).count == 1,
+        let student = entry.students.first.map({ roster.students[$0] })
+      else { return false }
+      let isAssigned = [entry.name, entry.author.student].contains(where: settings.submissions.keys.contains)
+      return !isAssigned && !student.names.isEmpty && !student.resembles(entry.author.student)
+        && !matcher.isGroup(entry.author.student)
+    }
+  }
+}

@@ -1,0 +1,54 @@
+/// A submission that a grading was given. The grade folder lists them before any is graded, so that a submission whose
+/// grading failed, was interrupted or belongs to another shard is not mistaken for missing work.
+struct ReceivedSubmission: Codable, Equatable {
+  let submission: String
+  let attempt: Attempt
+
+  /// Whether one of the grades is for this submission, or replaces it.
+  func isGraded(among grades: [SubmissionGrade], counting rule: AttemptRule) -> Bool {
+    grades.contains { grade in
+      let other = grade.author
+      return other.hasAuthor(of: attempt) && !other.isBefore(attempt)
+        && (rule == .latest || other.number == attempt.number)
+    }
+  }
+}
+
+extension ReceivedSubmission {
+  init(_ place: SubmissionList.Place, isInThisShard: Bool) {
+    var attempt = place.attempt
+    // Another shard grades its own copy of the file, which has another modification time.
+    if !isInThisShard { attempt.changed = 0 }
+    self.init(submission: place.name, attempt: attempt)
+  }
+}
+
+extension [ReceivedSubmission] {
+  /// Each submission once. If a file was given several times, its last modification time counts.
+  var latestOfEach: [ReceivedSubmission] {
+    Dictionary(map { ("\($0.submission) \($0.attempt.number)", $0) }) { $0.attempt.isBefore($1.attempt) ? $1 : $0 }
+      .sorted { $0.key < $1.key }.map(\.value)
+  }
+}
+
+extension SubmissionGrade {
+  /// Why the points must not become a mark before the instructor has looked at them; nil if they may.
+  var reviewReason: String? {
+    let labs = labs.filter(\.counts)
+    if let lab = labs.first(where: \.isInconclusive) { return "\(lab.name): \(lab.outcome)" }
+    guard !labs.isEmpty, labs.allSatisfy({ $0.state == .missing }) else { return nil }
+    return (["no lab files were found"] + remarks.prefix(1)).joined(separator: ": ")
+  }
+
+  /// Whether the grading of a lab was cut short for a reason that may not be the student's fault.
+  var isInconclusive: Bool { labs.contains { $0.counts && $0.isInconclusive } }
+}
+
+extension LabGrade {
+  /// The end of the reason for stopping after several tests hung, which only the submitted code can cause.
+  static let afterHangs = "had to be ended; the others were not run"
+
+  fileprivate var isInconclusive: Bool {
+    if case .stopped(let why) = state { !why.hasSuffix(Self.afterHangs) } else { false }
+  }
+}

@@ -1,0 +1,79 @@
+import Console
+
+/// Tells the instructor how the roster was read and matched, and what the import file contains.
+struct RosterReport {
+  let book: Gradebook
+  /// Nil if no import file was written.
+  var written: (path: String, file: ImportFile)?
+
+  var text: String {
+    let assumed = list(
+      "Marked LATE by Canvas and counted as 1 day late; a roster column \"days late\" overrides this",
+      book.assumedOneDayLate)
+    guard let roster = book.roster else {
+      let ungraded = book.rows.filter { $0.result == nil }.map {
+        "\($0.student): \($0.grade?.reviewReason ?? $0.absence)"
+      }
+      return paragraphs([list("No result; review these", ungraded), assumed])
+    }
+    let unmatched = book.entries.compactMap { entry in entry.mismatch.map { "\(entry.name): \($0)" } }
+    let teams = book.teamsWithoutMembers.map(\.name)
+    return paragraphs(
+      [
+        reading(of: roster), list("Submissions that were not matched, and give nobody a mark", unmatched),
+        list("Possibly team submissions, matched to one student only; a column \"group\" names the others", teams),
+        list("Marked on a teammate's submission instead of their own", displaced(in: roster)), assumed,
+      ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
+  }
+
+  private func reading(of roster: Roster) -> String {
+    let (file, columns, result) = (roster.file, roster.columns, roster.result)
+    func headings(_ columns: [Int]) -> String { columns.map { file.headings[$0].quoted }.joined(separator: ", ") }
+    let prefix = book.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
+    let sharing = columns.groupsAreTeams ? "members share one mark" : "only for submissions named after a group"
+    let source = columns.lateness.isEmpty ? "no column" : headings(columns.lateness)
+    let hasMarkers = book.entries.contains { $0.author.system == .canvas }
+    let rule = book.settings.late.map {
+      "\(hasMarkers ? ", and LATE in Canvas's file names" : ""); each day or part of a day costs"
+        + " \($0.percentPerDay.compact) %, up to \($0.atMost.compact) %"
+    }
+    let repeated = roster.students.count { $0.rows.count > 1 }
+    let maximum = result.maxPoints.compact + (result.isMaximumAssumed ? " (the default; --points changes it)" : "")
+    let facts = [
+      ("Format", "\(file.format); header in line \(file.table.lines[0])"),
+      ("Students", "\(roster.students.count)\(repeated > 0 ? ", of whom \(repeated) in several rows" : "")"),
+      ("Identity", headings(columns.identities.map(\.column)) + prefix),
+      ("Groups", columns.group.map { "\(headings([$0])); \(sharing)" } ?? "no column"),
+      ("Lateness", source + (rule ?? "; no late rule")),
+      ("Results", "\(result.isNew ? "new column " : "")\(result.heading.quoted), out of \(maximum)"),
+      ("Matched", "\(book.entries.count { !$0.students.isEmpty }) of \(counted(book.entries.count, "submission"))"),
+    ]
+    return list("Read \(file.name) as a \(columns.layout.rawValue)", facts.map { "\($0):".padded(to: 10) + $1 })
+  }
+
+  /// The students whose own submissions all lost to a teammate's.
+  private func displaced(in roster: Roster) -> [String] {
+    roster.students.enumerated().compactMap { index, student in
+      let own = book.entries.filter { $0.students.contains(index) }.compactMap(\.grade?.digest)
+      let counting = book.rows.filter { $0.student == student.displayName }.compactMap(\.grade)
+      guard !own.isEmpty, let grade = counting.first, !counting.contains(where: { own.contains($0.digest) }) else {
+        return nil
+      }
+      return "\(student.displayName): \(grade.submission)"
+    }
+  }
+
+  private func contents(of file: ImportFile, at path: String) -> [String] {
+    [
+      list("No mark written; review these", file.toReview), list("Existing marks that were replaced", file.replaced),
+      list("No submission; cell left unchanged", file.missing), list("No submission; given 0", file.zeros),
+      "Wrote \(counted(file.markCount + file.zeros.count, "mark")) to \(path).",
+    ]
+  }
+
+  private func list(_ heading: String, _ items: [String]) -> String {
+    items.isEmpty ? "" : (["\(heading):"] + items.map { "  \($0)" }).map(\.inOneLine).joined(separator: "\n")
+  }
+
+  private func paragraphs(_ parts: [String]) -> String { parts.filter { !$0.isEmpty }.joined(separator: "\n\n") }
+}

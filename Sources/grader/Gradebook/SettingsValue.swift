@@ -1,0 +1,105 @@
+import Console
+import Foundation
+
+/// A JSON value in a settings file. It knows its path, so that errors can name it.
+struct SettingsValue: Decodable {
+  private enum Content {
+    case null, other
+    case number(Double)
+    case text(String)
+    case list([SettingsValue])
+    case object([String: SettingsValue])
+  }
+
+  private let content: Content
+  private let path: String
+
+  init(from decoder: any Decoder) throws {
+    path = decoder.codingPath.map(\.stringValue.quoted).joined(separator: ".")
+    let value = try decoder.singleValueContainer()
+    content =
+      value.decodeNil()
+      ? .null
+      : (try? .number(value.decode(Double.self))) ?? (try? .text(value.decode(String.self)))
+        ?? (try? .list(value.decode([Self].self))) ?? (try? .object(value.decode([String: Self].self))) ?? .other
+  }
+
+  /// Parses a JSON object. Comments and trailing commas are allowed.
+  init(parsing text: String) throws(Unreadable) {
+    let decoder = JSONDecoder()
+    decoder.allowsJSON5 = true
+    let expected = "expected a JSON object, as in { \"weights\": { \"1\": 40, \"2\": 60 } }"
+    do {
+      self = try decoder.decode(Self.self, from: Data(text.utf8))
+    } catch {
+      guard !text.contains(where: "“”„‘’\u{A0}".contains) else {
+        throw Unreadable("not valid JSON; replace its typographic quotes and no-break spaces with plain ones")
+      }
+      throw Unreadable(expected + (Self.errorLine(in: text).map { "; the syntax error is in line \($0)" } ?? ""))
+    }
+    guard case .object = content else { throw Unreadable(expected) }
+    try Self.refuseRepeatedKeys(in: text)
+  }
+
+  /// On Linux, only `JSONSerialization` reports the position of an error, and it does not accept comments.
+  private static func errorLine(in text: String) -> Int? {
+    let bytes = Data(text.replacing(#///.*/#, with: "").utf8)
+    do {
+      _ = try JSONSerialization.jsonObject(with: bytes)
+      return nil
+    } catch {
+      let message = (error as NSError).userInfo[NSDebugDescriptionErrorKey] as? String ?? ""
+      guard let position = message.firstMatch(of: /(line|character) (\d+)/), let number = Int(position.2) else {
+        return nil
+      }
+      return position.1 == "line" ? number : bytes.prefix(number).count { $0 == 0x0A } + 1
+    }
+  }
+
+  /// `JSONDecoder` silently keeps one of two equal keys.
+  private static func refuseRepeatedKeys(in text: String) throws(Unreadable) {
+    var objects: [Set<Substring>] = []
+    for token in text.matches(of: #///.*|/\*[\s\S]*?\*/|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\w+)(\s*:)?|[{}]/#) {
+      if token.0 == "{" { objects.append([]) }
+      if token.0 == "}" { _ = objects.popLast() }
+      guard let word = token.1, token.2 != nil, !objects.isEmpty else { continue }
+      let key = "\"'".contains(word.prefix(1)) ? word.dropFirst().dropLast() : word
+      guard objects[objects.count - 1].insert(key).inserted else { throw Unreadable("\(key.quoted) is set twice") }
+    }
+  }
+
+  subscript(key: String) -> SettingsValue? { if case .object(let fields) = content { fields[key] } else { nil } }
+
+  func fields() throws(Unreadable) -> [(key: String, value: SettingsValue)] {
+    guard case .object(let fields) = content else { throw Unreadable("\(path) must be an object in { }") }
+    return fields.sorted { $0.key < $1.key }
+  }
+
+  /// Refuses any other key.
+  func accept(_ known: [String]) throws(Unreadable) {
+    guard let other = try fields().map(\.key).first(where: { !known.contains($0) }) else { return }
+    throw Unreadable(
+      "unknown setting \(other.quoted)\(path.isEmpty ? "" : " in \(path)"); expected \(known.joined(separator: ", "))"
+        + Spelling.suggestion(for: other, among: known))
+  }
+
+  func number() throws(Unreadable) -> Double {
+    guard case .number(let number) = content, (0...1e9).contains(number) else {
+      throw Unreadable("\(path) must be a number that is not negative, without quotes or a % sign")
+    }
+    return number
+  }
+
+  func text() throws(Unreadable) -> String {
+    guard case .text(let text) = content, !text.key.isEmpty else { throw Unreadable("\(path) must be text in quotes") }
+    return text
+  }
+
+  func textOrNull() throws(Unreadable) -> String? { if case .null = content { nil } else { try text() } }
+
+  /// One text, or a list of them.
+  func texts() throws(Unreadable) -> [String] {
+    guard case .list(let values) = content, !values.isEmpty else { return [try text()] }
+    return try values.map { value throws(Unreadable) in try value.text() }
+  }
+}

@@ -1,0 +1,48 @@
+import Console
+import Foundation
+
+/// The forms in which headings and cells are compared.
+extension StringProtocol {
+  /// The runs of letters and digits, without case and accents.
+  var words: [String] {
+    let isASCII = utf8.allSatisfy { $0 < 0x80 }
+    let options: String.CompareOptions = [.caseInsensitive, .diacriticInsensitive, .widthInsensitive]
+    let folded = isASCII ? lowercased() : folding(options: options, locale: nil)
+    return folded.split { !$0.isLetter && !$0.isNumber }.map(String.init)
+  }
+
+  /// The words, joined. Canvas writes "Doe, Jane" as `doejane`.
+  var key: String { words.joined() }
+
+  /// The key of an identifier that a spreadsheet may have treated as a number: `0012001`, `12001` and `12,001.00` are
+  /// the same.
+  var identifierKey: String {
+    let text = trimmed
+    let decimals = [".0", ".00", ",0", ",00"].first(where: text.hasSuffix) ?? ""
+    let digits = text.dropLast(decimals.count).key
+    return digits.isDigits ? String(digits.dropLast().drop { $0 == "0" } + digits.suffix(1)) : key
+  }
+
+  var isDigits: Bool { !isEmpty && utf8.allSatisfy { (0x30...0x39).contains($0) } }
+
+  /// The number in a cell, with a decimal point or a decimal comma. If it has both, the first groups thousands.
+  var number: Double? {
+    var text = precomposedStringWithCompatibilityMapping.filter { !$0.isWhitespace }
+    if text.contains("."), text.contains(","), let grouping = text.first(where: ".,".contains) {
+      text.removeAll { $0 == grouping }
+    }
+    guard text.allSatisfy("0123456789.,-+eE".contains) else { return nil }
+    return Double(text.replacing(",", with: ".")).flatMap { $0.isFinite ? $0 : nil }
+  }
+
+  /// Whether a cell is empty, or holds something that people write instead of leaving it empty.
+  var isPlaceholder: Bool { ["", "none", "na", "nan", "null", "nil", "no", "false"].contains(key) }
+
+  /// The text in quotes, safe to print on one line.
+  var quoted: String { "\"\(trimmed.inOneLine.shortened(to: 80))\"" }
+}
+
+extension Double {
+  /// The number with at most two decimals, and none if it is whole.
+  var compact: String { twoDecimals.replacing(/\.?0{1,2}$/, with: "") }
+}

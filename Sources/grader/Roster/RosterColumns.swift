@@ -1,0 +1,198 @@
+import Console
+
+/// The role of each column of a roster, from its heading or from the settings. Cells of other columns are never read.
+struct RosterColumns {
+  /// The kind of export.
+  enum Layout: String {
+    case canvas = "Canvas gradebook"
+    case moodle = "Moodle grading worksheet"
+    case gradescope = "Gradescope export"
+    case list = "student list"
+  }
+
+  /// How a column identifies students.
+  enum Identity {
+    /// Moodle's "Participant 501", in any language. The number is only valid for one assignment.
+    case participant
+    case account, studentNumber, login, email, name, firstName, lastName, submission
+
+    var isName: Bool { [.name, .firstName, .lastName].contains(self) }
+  }
+
+  let layout: Layout
+  private(set) var identities: [(column: Int, kind: Identity)]
+  private(set) var group: Int?
+  /// Whether one member's submission counts for the whole group.
+  private(set) var groupsAreTeams = true
+  /// The columns that state lateness. The first one that is not empty in a row applies.
+  private(set) var lateness: [Int] = []
+  /// Moodle's submission status.
+  let status: Int?
+  /// The row in which Canvas states the maximum of each assignment.
+  private(set) var pointsRow: Int?
+  private(set) var studentRows: [Int] = []
+
+  init(of file: RosterFile, settings: GradeSettings) throws {
+    let (rows, keys) = (file.table.rows[...], file.headings.map(\.key))
+    let known = Self.identities(in: rows)
+    pointsRow = rows.firstIndex { $0.contains { $0.key == "pointspossible" } }
+    if known.first?.kind == .participant {
+      layout = .moodle
+    } else if pointsRow != nil || keys.contains("sisloginid") || keys.contains("sisuserid")
+      || keys.starts(with: ["student", "id"]) && file.headings.contains(where: { $0.canvasAssignment != nil })
+    {
+      layout = .canvas
+    } else {
+      layout = keys.contains("sid") && keys.contains { $0.hasSuffix("maxpoints") } ? .gradescope : .list
+    }
+    identities = known
+    status = layout == .moodle ? keys.firstIndex(where: RosterTerms.status.contains) : nil
+    if !settings.identityHeadings.isEmpty { try useIdentities(of: settings, in: file) }
+    findRows(in: file)
+    try findGroup(in: file, settings)
+    // Without a late rule, lateness only appears in remarks, and is not worth a refusal.
+    do { try findLateness(in: file, settings) } catch  where settings.late == nil && settings.lateColumn == nil {}
+  }
+
+  private mutating func useIdentities(of settings: GradeSettings, in file: RosterFile) throws {
+    let known = identities
+    let ids = try settings.idColumns.map(file.column).map { column in
+      (column, known.first { $0.column == column && !$0.kind.isName }?.kind ?? .account)
+    }
+    let names = try settings.nameColumns.map(file.column)
+    identities = ids + names.map { ($0, names.count == 1 ? .name : $0 == names[0] ? .firstName : .lastName) }
+  }
+
+  /// Leaves out headers, which joined exports repeat, totals, and Canvas's rows for points and posting policies.
+  private mutating func findRows(in file: RosterFile) {
+    let (rows, headings) = (file.table.rows, file.headings)
+    if layout == .canvas, pointsRow == nil, let id = identities.first(where: { $0.kind == .account })?.column {
+      // Its label may be translated, but it is at the top, has no ID, and has a number for an assignment.
+      pointsRow = rows.prefix(3).firstIndex { row in
+        row[id].trimmed.isEmpty && zip(headings, row).contains { $0.canvasAssignment != nil && $1.number != nil }
+      }
+    }
+    studentRows = rows.indices.filter { row in
+      let cells = identities.map { (key: rows[row][$0.column].key, heading: headings[$0.column].key) }
+        .filter { !$0.key.isEmpty }
+      let isLabel = cells.allSatisfy { $0.key == $0.heading } || RosterTerms.summary.contains(cells[0].key)
+      return row != pointsRow && !isLabel && (layout != .moodle || rows[row].contains { $0.participant != nil })
+    }
+  }
+
+  private mutating func findGroup(in file: RosterFile, _ settings: GradeSettings) throws {
+    if let named = settings.groupColumn { return group = try named.map(file.column) }
+    group = try file.onlyColumn(for: "group") { RosterTerms.team.contains($0.key) }
+    guard group == nil else { return }
+    group = file.headings.firstIndex { RosterTerms.courseGroups.contains($0.key) }
+    groupsAreTeams = false
+  }
+
+  private mutating func findLateness(in file: RosterFile, _ settings: GradeSettings) throws {
+    if let named = settings.lateColumn { return lateness = try named.map { [try file.column($0)] } ?? [] }
+    // Gradescope's export of a whole course has one lateness column per assignment.
+    let ofAssignment = settings.column.map { $0.key + "latenesshms" }
+    let explicit = try file.onlyColumn(for: "late") { Lateness.isHeading($0) || $0.key == ofAssignment }
+    lateness = [explicit, status].compactMap(\.self)
+    guard explicit == nil else { return }
+    let doubtful = file.headings.filter { $0.words.contains { RosterTerms.late.contains($0) || $0 == "slip" } }
+    guard doubtful.isEmpty else { throw file.ambiguity(of: doubtful, for: "late") }
+  }
+
+  // MARK: Recognizing a header
+
+  /// How many headings of the first row are known; 0 unless one of them identifies students.
+  static func knownHeadingCount(in rows: ArraySlice<[String]>, _ settings: GradeSettings) -> Int {
+    let headings = rows.first ?? []
+    let named = Set(settings.identityHeadings.map(\.key))
+    guard named.isEmpty || headings.contains(where: { named.contains($0.key) }) else { return 0 }
+    let identities = identities(in: rows).count + headings.count { named.contains($0.key) }
+    return identities == 0 ? 0 : identities + headings.count { RosterTerms.team.contains($0.key) }
+  }
+
+  private static func identities(in rows: ArraySlice<[String]>) -> [(column: Int, kind: Identity)] {
+    let terms: [(Set<String>, Identity)] = [
+      (RosterTerms.account, .account), (RosterTerms.studentNumber, .studentNumber), (RosterTerms.login, .login),
+      (RosterTerms.email, .email), (RosterTerms.name, .name), (RosterTerms.firstName, .firstName),
+      (RosterTerms.lastName, .lastName), (RosterTerms.submission, .submission),
+    ]
+    let participant = participantColumn(in: rows)
+    let others = (rows.first ?? []).enumerated().compactMap { column, heading in
+      let key = heading.key
+      return column == participant ? nil : terms.first { $0.0.contains(key) }.map { (column, $0.1) }
+    }
+    return (participant.map { [($0, .participant)] } ?? []) + others
+  }
+
+  /// The column in which every student has the same word followed by a number. If the word is not known, the table must
+  /// also have the shape of a worksheet.
+  private static func participantColumn(in rows: ArraySlice<[String]>) -> Int? {
+    let first = rows.dropFirst().prefix(3).first { $0.contains { $0.participant != nil } }
+    guard let headings = rows.first, let first else { return nil }
+    let column = first.indices.first { column in
+      guard let word = first[column].participant?.word else { return false }
+      return RosterTerms.participant.contains(word) || column == 0 && maxGradeColumn(in: rows) != nil
+    }
+    guard let column, column < headings.count, headings[column].participant == nil else { return nil }
+    let word = first[column].participant?.word
+    let cells = rows.filter { $0 != headings }.map { column < $0.count ? $0[column] : "" }
+    guard !RosterTerms.participant.contains(word ?? "") else { return column }
+    let isOtherIdentity = [RosterTerms.name, RosterTerms.login, RosterTerms.studentNumber]
+      .contains { $0.contains(headings[column].key) }
+    return !isOtherIdentity && cells.allSatisfy { $0.participant?.word == word } ? column : nil
+  }
+
+  /// The column with a worksheet's maximum grade, in any language: the last one that has the same number with two
+  /// decimals in every row.
+  static func maxGradeColumn(in rows: ArraySlice<[String]>) -> Int? {
+    guard let headings = rows.first, let first = rows.dropFirst().first else { return nil }
+    return first.indices.dropFirst(2).last { column in
+      column < headings.count && first[column].trimmed.wholeMatch(of: /[1-9]\d*[.,]\d\d/) != nil
+        && rows.allSatisfy { $0 == headings || column < $0.count && $0[column] == first[column] }
+    }
+  }
+}
+
+extension RosterFile {
+  /// The column that the settings name.
+  func column(_ heading: String) throws -> Int {
+    let exact = headings.indices.filter { headings[$0].trimmed == heading.trimmed }
+    let found = exact.isEmpty ? headings.indices.filter { headings[$0].key == heading.key } : exact
+    guard let column = found.first else { throw missing(heading) }
+    guard found.count == 1 else { throw Problem.usage("\(name) has \(found.count) columns named \(heading.quoted)") }
+    return column
+  }
+
+  func missing(_ heading: String) -> Problem {
+    .usage(
+      "the settings name the column \(heading.quoted), but \(name) only has \(listed(headings.map(\.quoted)))"
+        + Spelling.suggestion(for: heading, among: headings).inOneLine)
+  }
+
+  /// The column whose heading fits a role, if there is one. Several are refused.
+  fileprivate func onlyColumn(for role: String, where fits: (String) -> Bool) throws -> Int? {
+    let found = headings.indices.filter { fits(headings[$0]) }
+    guard found.count <= 1 else { throw ambiguity(of: found.map { headings[$0] }, for: role) }
+    return found.first
+  }
+
+  fileprivate func ambiguity(of candidates: [String], for role: String) -> Problem {
+    .usage(
+      "\(name): \(candidates.map(\.quoted).joined(separator: " or ")) may be the \(role) column. Name it in the"
+        + " settings, as in { \"columns\": { \"\(role)\": \(candidates[0].quoted) } }, or write null there if it is not"
+    )
+  }
+}
+
+extension String {
+  /// The parts of an identifier such as "Participant 501" or "Teilnehmer/in501".
+  var participant: (word: String, number: String)? {
+    let key = key
+    let word = key.prefix { !$0.isNumber || !$0.isASCII }
+    let number = key.dropFirst(word.count)
+    return word.count >= 3 && number.isDigits ? (String(word), String(number)) : nil
+  }
+
+  /// The title in a Canvas assignment's heading, "Raft (7002)".
+  var canvasAssignment: String? { trimmed.wholeMatch(of: /(.+?)\s*[(（]\d+[)）]/).map { String($0.1) } }
+}

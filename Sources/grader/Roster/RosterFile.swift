@@ -1,0 +1,112 @@
+import Console
+import Foundation
+
+/// The table in a roster file, from its header row on.
+///
+/// Separator, worksheet and header row are found together: of all readings, the one with the most known headings wins.
+struct RosterFile {
+  let name: String
+  /// The format of the file, for the roster report.
+  let format: String
+  /// The header is the first row, and all rows have its length.
+  private(set) var table: ValueTable
+
+  var headings: [String] { table.rows[0] }
+
+  /// How many rows may be above the header.
+  private static let maxTitleRows = 30
+
+  init(reading file: URL, settings: GradeSettings) throws {
+    guard let data = try? Data(contentsOf: file) else { throw Problem.usage("cannot read the roster \(file.path)") }
+    try self.init(Array(data), named: file.lastPathComponent, settings: settings)
+  }
+
+  init(_ bytes: [UInt8], named name: String, settings: GradeSettings) throws {
+    self.name = name
+    do throws(Unreadable) {
+      guard !bytes.starts(with: [0xD0, 0xCF, 0x11, 0xE0]) else {
+        throw Unreadable("an xls file, or protected by a password; save it as CSV or xlsx, without a password")
+      }
+      let isWorkbook = ZipReader.recognizes(bytes)
+      guard isWorkbook || settings.sheet == nil else { throw Unreadable("not an xlsx file, but \"sheet\" is set") }
+      (table, format) = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: bytes, settings)
+      try alignRows()
+    } catch {
+      throw Problem.usage("cannot use the roster \(name): \(error.reason)")
+    }
+  }
+
+  private static func text(in bytes: [UInt8], _ settings: GradeSettings) throws(Unreadable) -> (ValueTable, String) {
+    let decoded = try DecodedText(bytes, legacy: settings.encoding)
+    let readings = ValueTable.readings(of: decoded.text)
+    let best = readings.compactMap { Reading($0, settings) }.max { $0.rank.lexicographicallyPrecedes($1.rank) }
+    guard let table = best?.table else { throw noHeader(in: readings, settings) }
+    if let defect = table.defect { throw Unreadable(defect) }
+    let separator = table.separator == "\t" ? "tabs" : "\"\(table.separator)\""
+    let assumed = decoded.isEncodingAssumed ? " (assumed; set \"encoding\" if names look wrong)" : ""
+    return (table, "\(decoded.encoding)\(assumed), separated by \(separator)")
+  }
+
+  private static func worksheet(
+    in bytes: [UInt8], _ settings: GradeSettings
+  ) throws(Unreadable) -> (ValueTable, String) {
+    let all = try Workbook(bytes).sheets
+    let sheets = all.filter { settings.sheet == nil || $0.name.key == settings.sheet?.key }
+    if sheets.isEmpty, let wanted = settings.sheet {
+      throw Unreadable("it has no sheet \(wanted.quoted), only \(listed(all.map(\.name.quoted)))")
+    }
+    let rosters = sheets.compactMap { sheet in Reading(sheet.table, settings).map { (sheet.name.quoted, $0.table) } }
+    guard let (name, table) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
+    guard rosters.count == 1 else {
+      throw Unreadable(
+        "the sheets \(listed(rosters.map(\.0))) list students; choose one with \"sheet\" in the settings")
+    }
+    return (table, "xlsx, sheet \(name)")
+  }
+
+  private static func noHeader(in tables: [ValueTable], _ settings: GradeSettings) -> Unreadable {
+    let rows = tables.flatMap { $0.rows.prefix(maxTitleRows) }.map { $0.filter { !$0.isEmpty } }
+    guard let widest = rows.max(by: { $0.count < $1.count }) else { return Unreadable("it is empty") }
+    let found = "found \(listed(widest.prefix(12).map(\.quoted)))"
+    guard settings.identityHeadings.isEmpty else {
+      return Unreadable("no row has the heading \(listed(settings.identityHeadings.map(\.quoted))); \(found)")
+    }
+    return Unreadable(
+      "no row has a heading that identifies students, such as \"name\", \"id\" or \"username\"; \(found). Add a header"
+        + " row, or name the column in the settings: { \"columns\": { \"id\": \"HEADING\" } }")
+  }
+
+  /// Pads short rows. A long row has an unquoted separator in it, which shifts cells into the wrong columns.
+  private mutating func alignRows() throws(Unreadable) {
+    let width = headings.count
+    for (index, row) in table.rows.enumerated() {
+      guard row.dropFirst(width).allSatisfy(\.trimmed.isEmpty) else {
+        throw Unreadable(
+          "line \(table.lines[index]) has \(row.count) cells, but the header has \(width); put quotes around a cell"
+            + " that contains the separator, or add the missing heading")
+      }
+      table.rows[index] = row.prefix(width) + Array(repeating: "", count: max(0, width - row.count))
+    }
+  }
+
+  /// A table, cut off above the row that looks most like a header.
+  private struct Reading {
+    var table: ValueTable
+    /// Higher is better: the number of known headings, whether the rows fit the header, and the number of headings.
+    let rank: [Int]
+
+    init?(_ table: ValueTable, _ settings: GradeSettings) {
+      let headers = table.rows.indices.prefix(maxTitleRows + 1).compactMap { index -> (index: Int, rank: [Int])? in
+        let (headings, rows) = (table.rows[index], table.rows[index...])
+        let known = RosterColumns.knownHeadingCount(in: rows, settings)
+        guard known > 0 else { return nil }
+        let fits = rows.allSatisfy { $0.count <= headings.count }
+        return (index, [known, fits ? 1 : 0, headings.count { !$0.isEmpty }])
+      }
+      guard let header = headers.max(by: { $0.rank.lexicographicallyPrecedes($1.rank) }) else { return nil }
+      (self.table, rank) = (table, header.rank)
+      self.table.rows.removeFirst(header.index)
+      self.table.lines.removeFirst(header.index)
+    }
+  }
+}

@@ -1,0 +1,202 @@
+import Console
+
+/// Finds the students that a submission belongs to, using only the roster's identity and group columns.
+struct RosterMatcher {
+  enum Match: Equatable {
+    /// Indexes into the roster's students.
+    case students(Set<Int>)
+    /// The submission belongs to nobody on the roster, or may belong to any of the candidates.
+    case unmatched(String, candidates: Set<Int> = [])
+    /// The settings say to leave the submission out.
+    case ignored
+  }
+
+  private typealias Identity = RosterColumns.Identity
+
+  private let roster: Roster
+  /// The students by their identifiers and names, first as written and then in looser forms.
+  private var exact: [String: Set<Int>] = [:]
+  private var loose: [String: Set<Int>] = [:]
+  private var names: [String: Set<Int>] = [:]
+  private var logins: [String: Set<Int>] = [:]
+  private var submissions: [String: Set<Int>] = [:]
+  private var groups: [String: Set<Int>] = [:]
+  /// The students and columns that hold a number.
+  private var numbers: [String: [(student: Int, column: Int, kind: Identity)]] = [:]
+  /// The columns that hold the learning system's account numbers. A different number there is a different person.
+  private var accountColumns: Set<Int> = []
+  /// What GitHub Classroom has put before each username or team name, such as `lab-1-`.
+  private(set) var repositoryPrefix: String?
+
+  init(_ roster: Roster, authors: [Attempt]) {
+    self.roster = roster
+    for student in roster.students.indices { index(student) }
+    for author in authors { accountColumns.formUnion(holders(of: author).map(\.column)) }
+    for (column, kind) in roster.columns.identities
+    where kind == .participant || kind == .account && roster.columns.layout == .canvas {
+      accountColumns.insert(column)
+    }
+    repositoryPrefix = commonPrefix(of: authors.filter { $0.account == nil }.map { $0.student.lowercased() })
+  }
+
+  private mutating func index(_ index: Int) {
+    let student = roster.students[index]
+    var fullNames = student.names
+    for (column, kind) in roster.columns.identities where !kind.isName {
+      let cell = roster.cell(student.rows[0], column)
+      guard !cell.isPlaceholder else { continue }
+      if kind == .submission {
+        submissions[cell.identifierKey, default: []].insert(index)
+        continue
+      }
+      let key = kind == .participant ? cell.participant?.number ?? cell.identifierKey : cell.identifierKey
+      exact[cell.lowercased(), default: []].insert(index)
+      loose[key, default: []].insert(index)
+      if key.isDigits { numbers[key, default: []].append((index, column, kind)) }
+      if kind == .login { logins[cell.lowercased(), default: []].insert(index) }
+      if let at = cell.firstIndex(of: "@") { loose[cell[..<at].key, default: []].insert(index) }
+      // GitHub Classroom's identifier is whatever the instructor chose, often a name.
+      if kind == .account, cell.contains(" ") { fullNames.append(cell) }
+    }
+    for name in fullNames {
+      exact[name.lowercased(), default: []].insert(index)
+      for key in name.keysInAnyOrder {
+        loose[key, default: []].insert(index)
+        names[key, default: []].insert(index)
+      }
+    }
+    for group in student.groups { groups[group.key, default: []].insert(index) }
+  }
+
+  /// Matches all submissions of a class. `assigned` holds the instructor's decisions, by submission name.
+  func matches(for entries: [(name: String, author: Attempt)], assigned: [String: String?]) -> [Match] {
+    let decisions = entries.map { assigned[$0.name] ?? assigned[$0.author.student] }
+    let matches = zip(entries, decisions).map { entry, decision in
+      decision.map { $0.map(match(name:)) ?? .ignored } ?? match(entry.author)
+    }
+    // Two accounts that have the same student's name are two people, and the name cannot tell which is on the roster.
+    var accounts: [Set<Int>: Set<String>] = [:]
+    for case (let entry, .students(let students)) in zip(entries, matches) where students.count == 1 {
+      if let account = entry.author.account { accounts[students, default: []].insert(account) }
+    }
+    return entries.indices.map { index in
+      let author = entries[index].author
+      guard case .students(let students) = matches[index], decisions[index] == nil, author.account != nil,
+        accounts[students, default: []].count > 1, holders(of: author).isEmpty
+      else { return matches[index] }
+      return .unmatched("ambiguous: several accounts have the name of \(describe(students))", candidates: students)
+    }
+  }
+
+  /// The students and the other members of their teams.
+  func withTeammates(_ students: Set<Int>) -> Set<Int> {
+    guard roster.columns.groupsAreTeams else { return students }
+    return students.union(students.flatMap { roster.students[$0].groups }.flatMap { groups[$0.key] ?? [] })
+  }
+
+  func isGroup(_ name: String) -> Bool { groups[name.key] != nil }
+
+  // MARK: Submissions with an account number
+
+  private func match(_ author: Attempt) -> Match {
+    guard let account = author.account else { return match(name: author.student) }
+    let group = groups[author.student.key] ?? []
+    let named = names[author.student.key] ?? logins[author.student.lowercased()] ?? []
+    // Moodle puts a group's number where a participant's would be. Canvas uses the number of one member.
+    if author.system == .moodle, !group.isEmpty, named.isEmpty { return .students(group) }
+    let holders = Set(holders(of: author).map(\.student))
+    if !holders.isEmpty { return holders.isSubset(of: group) ? .students(group) : one(of: holders) }
+    if !group.isEmpty, named.isEmpty { return .students(group) }
+    let free = named.filter { student in
+      accountColumns.allSatisfy { roster.cell(roster.students[student].rows[0], $0).isPlaceholder }
+    }
+    if !free.isEmpty { return one(of: free) }
+    if !named.isEmpty { return .unmatched("\(describe(named)) has this name, but not the ID \(account)") }
+    guard let others = numbers[account.identifierKey] else { return .unmatched(Self.notListed) }
+    return .unmatched("\(describe(Set(others.map(\.student)))) has the ID \(account), but another name")
+  }
+
+  /// The students who have the author's account number. A number may be in a column by coincidence, so the name has to
+  /// confirm it unless the column is known to hold this system's numbers.
+  private func holders(of author: Attempt) -> [(student: Int, column: Int, kind: Identity)] {
+    let named = names[author.student.key] ?? []
+    return (author.account.flatMap { numbers[$0.identifierKey] } ?? []).filter { index, column, kind in
+      let student = roster.students[index]
+      let isOwnColumn = kind == (author.system == .moodle ? .participant : .account)
+      if author.system == .canvas, isOwnColumn, roster.columns.layout == .canvas { return true }
+      if !named.isEmpty { return named.contains(index) }
+      if student.names.isEmpty { return kind == .account || isOwnColumn || roster.columns.layout == .list }
+      if author.system == .canvas, isOwnColumn { return true }
+      // With blind marking, Moodle calls everyone "Participant".
+      let isBlind = kind == .participant && roster.cell(student.rows[0], column).participant?.word == author.student.key
+      return isBlind || student.resembles(author.student) || groups[author.student.key]?.contains(index) == true
+    }
+  }
+
+  // MARK: Submissions with only a name
+
+  static let notListed = "not on the roster"
+
+  private func match(name: String) -> Match {
+    let gradescopeID = name.wholeMatch(of: /submission_(\d+)/)?.1
+    if let students = submissions[gradescopeID?.identifierKey ?? name.identifierKey] { return .students(students) }
+    if gradescopeID != nil { return .unmatched("no row has this Submission ID; export the scores again") }
+    if UploadName.isAnonymous(name) { return .unmatched("anonymous; download it again when Canvas shows names") }
+    let found = exact[name.trimmed.lowercased()] ?? loose[name.identifierKey] ?? []
+    if let group = groups[name.key] {
+      return found.isSubset(of: group) ? .students(group) : one(of: found.union(group))
+    }
+    if !found.isEmpty { return one(of: found) }
+    guard let prefix = repositoryPrefix, name.lowercased().hasPrefix(prefix) else { return .unmatched(Self.notListed) }
+    return owner(ofRepository: name.lowercased().dropFirst(prefix.count)) ?? .unmatched(Self.notListed)
+  }
+
+  private func owner(ofRepository suffix: Substring) -> Match? {
+    logins[String(suffix)].map(one) ?? groups[suffix.key].map(Match.students)
+  }
+
+  /// The prefix that most repositories share and that leaves the most known owners. All repositories must use the same
+  /// one, or `lab-1-mary-ann` could be credited to `ann`.
+  private func commonPrefix(of names: [String]) -> String? {
+    let repositories = Set(names.filter { $0.contains("-") && exact[$0] == nil && loose[$0.identifierKey] == nil })
+    var counts: [String: (all: Int, owned: Int)] = [:]
+    for name in repositories {
+      for hyphen in name.indices where name[hyphen] == "-" {
+        let prefix = String(name[...hyphen])
+        counts[prefix, default: (0, 0)].all += 1
+        if owner(ofRepository: name[hyphen...].dropFirst()) != nil { counts[prefix]?.owned += 1 }
+      }
+    }
+    return counts.filter { $0.value.owned > 0 && $0.value.all * 2 > repositories.count }
+      .max { ($0.value.owned, $1.key.count) < ($1.value.owned, $0.key.count) }?.key
+  }
+
+  private func one(of students: Set<Int>) -> Match {
+    students.count == 1 ? .students(students) : .unmatched("ambiguous: \(describe(students))", candidates: students)
+  }
+
+  private func describe(_ students: Set<Int>) -> String {
+    students.sorted().map { roster.students[$0] }.map { "\($0.displayName.quoted) (\(roster.lines($0.rows)))" }
+      .joined(separator: " or ")
+  }
+}
+
+extension Roster.Student {
+  /// Whether a name in a file name contains part of the student's. It may lack a middle name, spaces or accented
+  /// letters.
+  func resembles(_ name: String) -> Bool {
+    let key = name.key
+    return names.contains { own in
+      own.keysInAnyOrder.contains(key) || own.words.contains { $0.utf8.count >= 3 && key.contains($0) }
+        || own.filter(\.isASCII).keysInAnyOrder.contains(name.filter(\.isASCII).key)
+    }
+  }
+}
+
+extension String {
+  /// The keys of a name that starts with any of its words, so that "Abbot, Ada" equals "Ada Abbot".
+  fileprivate var keysInAnyOrder: [String] {
+    let words = words
+    return words.indices.map { (words[$0...] + words[..<$0]).joined() }
+  }
+}

@@ -1,0 +1,81 @@
+import Testing
+
+@testable import grader
+
+@Suite("The import file")
+struct ImportFileTests {
+  private let zero = ["--missing", "zero"]
+
+  @Test("existing cells are kept without a submission, and zeros go only into empty cells on request")
+  func keepsCells() throws {
+    let roster = "name,Grade\nann,12\nben,EX\ncyd,45.00\ndan,\neve,EX\n"
+    let result = try SampleClass(["ann": 90, "eve": 80], roster)
+    #expect(result.marks(in: "Grade") == ["90.00", "EX", "45.00", "", "EX"])
+    #expect(result.report.contains("ann: \"12\" is now 90.00") && result.report.contains("earned 80.00"))
+    #expect(result.table.contains("dan,,,,,,nothing was submitted,,"))
+    let zeros = try SampleClass(["ann": 90, "eve": 80], roster, options: zero)
+    #expect(zeros.marks(in: "Grade") == ["90.00", "EX", "45.00", "0.00", "EX"])
+  }
+
+  @Test("a student with an extension, or whom the roster shows as having submitted, gets no zero")
+  func trustsRoster() throws {
+    let roster = """
+      Identifier,Status,Grade
+      Participant 1,Submitted for grading,
+      Participant 2,"No submission - Extension granted until: Monday, 16 March 2026, 11:59 PM",
+      Participant 3,Submitted for grading,
+      Participant 4,No submission - Assignment is overdue by: 2 days,
+      """
+    let result = try SampleClass(["Ann_1_assignsubmission_file": 90], roster, options: zero)
+    #expect(result.marks(in: "Grade") == ["90.00", "", "", "0.00"])
+  }
+
+  @Test("zeros are refused while a submission has no owner")
+  func unmatchedIsNoZero() throws {
+    let (points, roster) = (["ann": 90, "bne": 80], "name\nann\nben\n")
+    #expect(try SampleClass(points, roster, options: zero).refusal.contains("bne may belong to a student"))
+    let leftOut = try SampleClass(points, roster, settings: #"{"submissions": {"bne": null}}"#, options: zero)
+    #expect(leftOut.marks() == ["90.00", "0.00"])
+  }
+
+  @Test("a failure of the grader is never a mark, but a failure of the code is")
+  func failureIsNoZero() throws {
+    let grades = [
+      SampleClass.grade("ann", 0, state: .stopped("the compiler was not done in 300 s")),
+      SampleClass.grade("ben", 0, state: .missing), SampleClass.grade("cyd", 0, state: .notCompiled("error")),
+      SampleClass.grade("dan", 40, state: .stopped("3 tests \(LabGrade.afterHangs)")),
+      SampleClass.grade("fay_101_901_a", 10),
+    ]
+    let roster = Array("name\nann\nben\ncyd\ndan\neve\nfay\n".utf8)
+    let result = try SampleClass(grades, roster, options: zero, received: ["cyd", "eve", "fay_101_902_a"])
+    #expect(result.marks() == ["", "", "0.00", "40.00", "", ""])
+    #expect(
+      result.report.contains("  eve: eve is not graded yet\n") && result.report.contains("ann: lab 1: not graded"))
+  }
+
+  @Test("--points sets the maximum of a roster that has none, and must agree with one that has")
+  func scales() throws {
+    #expect(try SampleClass(["ann": 50], "name\nann", options: ["--points", "7.5"]).marks() == ["3.75"])
+    let refusal = try SampleClass(["ann": 50], "name,Max Points\nann,20", options: ["--points", "30"]).refusal
+    #expect(refusal.contains("the maximum in roster is 20"))
+  }
+
+  @Test(
+    "a column whose maximum is unknown is not filled",
+    arguments: [
+      ("Student,ID,Raft (1)\nPoints Possible,,(read only)\nann,1,", "Raft", "must be one number"),
+      ("Identifier,Full name,Grade,Scale\nParticipant 1,ann,,\"No\nYes\"", "Grade", "uses a scale"),
+      ("name,Assignment: Raft (Real)\nann,-", "Assignment: Raft (Real)", "--points"),
+      ("Student,ID,Raft (1),Raft (2)\nann,1,,", "Raft", "full heading"), ("name,id\nann,1", "id", "would overwrite"),
+    ])
+  func refusesColumn(roster: String, column: String, cause: String) throws {
+    let refusal = try SampleClass(["ann": 50], roster, settings: #"{"column": "\#(column)"}"#).refusal
+    #expect(refusal.contains(cause), "\(refusal)")
+  }
+
+  @Test("a name that looks like a formula stays text")
+  func escapes() throws {
+    let result = try SampleClass(["1": 50], "name,id,comment\n=1+1,1,- fine (really)\n@SUM(A1),2,-3\n")
+    #expect(result.importFile == "name,id,comment,Raft\n'=1+1,1,- fine (really),50.00\n'@SUM(A1),2,-3,\n")
+  }
+}

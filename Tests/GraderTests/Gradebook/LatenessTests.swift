@@ -1,0 +1,68 @@
+import Testing
+
+@testable import grader
+
+@Suite("Late penalties")
+struct LatenessTests {
+  private let rule = #"{"late": {"percentPerDay": 10, "atMost": 50}}"#
+
+  @Test(
+    "every day that has begun costs its share",
+    arguments: [
+      ("days late", "2", "80.00"), ("Late Days", " 2.0 ", "80.00"), ("days_late", "9", "50.00"),
+      ("days late", "-3", "100.00"), ("days late", "", "100.00"), ("Lateness (H:M:S)", "26:11:00", "80.00"),
+      ("Lateness (H:M:S)", "00:00:00", "100.00"), ("Lateness (H:M:S)", "1.091", "80.00"), ("hours late", "25", "80.00"),
+      ("late", "1 day 5 min", "80.00"), ("Verspätung (Tage)", "3", "70.00"),
+    ])
+  func column(heading: String, cell: String, mark: String) throws {
+    #expect(try SampleClass(["ann": 100], "name,\(heading)\nann,\(cell)\n", settings: rule).marks() == [mark])
+  }
+
+  @Test(
+    "Moodle's status states lateness in its language",
+    arguments: [
+      ("Submitted for grading - 2 days 3 hours late - Graded", "70.00"),
+      ("Submitted for grading - 5 secs late", "90.00"),
+      ("Submitted for grading - Extension granted until: Monday, 16 March 2026, 11:59 PM", "100.00"),
+      ("Zur Bewertung abgegeben - 2 Tage zu spät", "80.00"),
+      ("Remis pour évaluation - En retard de 1 jour 2 heures", "80.00"),
+      ("已提交请评分 - 迟2 天 3 小时", "70.00"),
+    ])
+  func status(cell: String, mark: String) throws {
+    let roster = "Identifier,Status,Grade\nParticipant 5,\"\(cell)\",\n"
+    #expect(try SampleClass(["Ann_5_assignsubmission_file": 100], roster, settings: rule).marks(in: "Grade") == [mark])
+  }
+
+  @Test(
+    "a late rule is refused if lateness is missing or unclear; without the rule it does not matter",
+    arguments: [
+      ("name\nann", "no lateness data"), ("name,days late\nann,1.5", "line 2: \"1.5\""),
+      ("name,late\nann,2", "no unit"),
+      ("name,late\nann,yes", "not a number of days"), ("name,late days left\nann,2", "may be the late column"),
+      ("name,id,days late\nann,1,2\nann,1,3", "differs"),
+      ("id,name,Status,Grade\nParticipant 5,ann,Ok - 2 xyz,", "2 xyz"),
+      ("id,name,Status,Grade\nParticipant 5,ann,No submission - Assignment is overdue by: 2 days,", "download"),
+    ])
+  func refuses(roster: String, cause: String) throws {
+    let refusal = try SampleClass(["ann": 100], roster, settings: rule).refusal
+    #expect(refusal.contains(cause), "\(refusal)")
+    #expect(try SampleClass(["ann": 100], roster).importFile?.contains("100.00") == true)
+  }
+
+  @Test("the settings can name the column, and a rule without a roster needs Canvas's names")
+  func sources() throws {
+    let named = #"{"late": {"percentPerDay": 10}, "columns": {"late": "X"}}"#
+    #expect(try SampleClass(["ann": 100], "name,X\nann,2", settings: named).marks() == ["80.00"])
+    #expect(try SampleClass(["ann": 100], nil, settings: rule).refusal.contains("no lateness data"))
+    #expect(try SampleClass(["ann_LATE_101_901_a": 100], nil, settings: rule).table.contains(",90.00,"))
+  }
+
+  @Test("Canvas's marker counts as one day and is reported; the roster's days apply to the marked attempt only")
+  func canvasMarker() throws {
+    let points = ["ann_101_901_a": 80, "ann_LATE_101_902_a": 100]
+    let marked = try SampleClass(points, "name,id\nann,101", settings: rule)
+    #expect(marked.marks() == ["90.00"] && marked.report.contains("counted as 1 day late"))
+    let best = try SampleClass(points, "name,id,days late\nann,101,3", settings: rule, options: ["--attempts", "best"])
+    #expect(best.marks() == ["80.00"])
+  }
+}

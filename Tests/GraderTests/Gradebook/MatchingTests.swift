@@ -1,0 +1,151 @@
+import Testing
+
+@testable import grader
+
+@Suite("Matching submissions to students")
+struct MatchingTests {
+  @Test("Canvas: only the ID column matches, and the assignment's column is filled without its number")
+  func canvas() throws {
+    let roster = """
+      Student,ID,SIS User ID,Section,Quiz (7001),Raft (7002)
+      ,,,,,Manual Posting
+          Points Possible,,,,50.00,20.00
+      "Abbot, Ada",4101,4102,4103,41.02,
+      "Brook, Ben",4102,4101,A,,
+      "Lee, Sam",4104,,A,4103,
+      """
+    let points = ["abbotada_4101_901_a": 100, "brookben_4102_902_a": 50, "leesam_4103_903_a": 10]
+    for settings in [nil, #"{"column": "Raft"}"#, #"{"column": "raft (7002)"}"#] {
+      let result = try SampleClass(points, roster, settings: settings)
+      #expect(result.marks(in: "Raft (7002)") == ["Manual Posting", "20.00", "20.00", "10.00", ""])
+      #expect(result.report.contains("\"Lee, Sam\" (line 6) has this name, but not the ID 4103"))
+    }
+  }
+
+  @Test(
+    "Moodle's worksheet is filled in any language, and a group's number is not a participant's",
+    arguments: [
+      ("Identifier,Full name,Group,Grade,Maximum grade", "Participant ", "Grade"),
+      ("ID,Vollständiger Name,Gruppe,Bewertung,Bestwertung", "Teilnehmer/in", "Bewertung"),
+      ("Identifiant,Nom complet,Groupe,Note,Note maximale", "Participant", "Note"),
+      ("ID,フルネーム,グループ,評点,最大評点", "参加者", "評点"), ("Aaa,Bbb,Team,Ccc,Ddd", "Unknown word ", "Ccc"),
+    ])
+  func worksheet(header: String, word: String, grade: String) throws {
+    let rows = ["505,Sam Lee,", "506,Sam Lee,", "77,Pat Park,", "510,Fay Frost,Team Red", "511,Gus Gray,Team Red"]
+    let roster = ([header] + rows.map { "\(word)\($0),,\"20,00\"" }).joined(separator: "\n")
+    let points = ["Sam Lee_505": 100, "Sam Lee_506": 50, "Team Red_77": 25]
+    let grades = points.map { SampleClass.grade("\($0)_assignsubmission_file", $1) }
+    #expect(try SampleClass(grades, Array(roster.utf8)).marks(in: grade) == ["20.00", "10.00", "", "5.00", "5.00"])
+  }
+
+  @Test("Moodle: a number under another name matches nobody, except with blind marking")
+  func worksheetNames() throws {
+    let roster = "Identifier,Full name,Grade\nParticipant 77,Pat Park,\nParticipant 78,Ada Abbot,\n"
+    let points = ["Team Red_77_assignsubmission_file": 100, "Participant_78_assignsubmission_file": 50]
+    #expect(try SampleClass(points, roster).marks(in: "Grade") == ["", "50.00"])
+  }
+
+  @Test("Moodle's participants match by name, and course groups do not share marks")
+  func participants() throws {
+    let roster = """
+      First name,Last name,ID number,Groups
+      Ada,Abbot,502,Monday
+      Ben,Brook,501,Monday
+      Fay,Frost,,"Monday, Team Red"
+      Sam,Lee,1,
+      Sam,Lee,2,
+      Max,Moss,,
+      """
+    let points = ["Ada Abbot_501": 100, "Team Red_7": 90, "Sam Lee_505": 80, "Max Moss_507": 70, "Max Moss_508": 60]
+    let result = try SampleClass(
+      points.map { SampleClass.grade("\($0)_assignsubmission_file", $1) }, Array(roster.utf8))
+    #expect(result.marks() == ["100.00", "", "90.00", "", "", ""])
+    #expect(result.report.contains("ambiguous: \"Sam Lee\" (line 5) or \"Sam Lee\" (line 6)"))
+    #expect(result.report.contains("ambiguous: several accounts have the name of \"Max Moss\""))
+  }
+
+  @Test("Gradescope: the Submission ID matches all its authors, and the metadata file is not a student")
+  func gradescope() throws {
+    let roster = """
+      Name,SID,Total Score,Max Points,Submission ID
+      Ada Abbot,1,,40.0,314
+      Ben Brook,2,,40.0,314
+      Cy Clark,314,,40.0,
+      """
+    let result = try SampleClass(["submission_314": 50, "submission_metadata.yml": 0], roster)
+    #expect(result.marks(in: "Total Score") == ["20.00", "20.00", ""])
+    #expect(!result.table.contains("metadata"))
+  }
+
+  @Test("GitHub Classroom: a repository matches the username or team after the assignment's prefix")
+  func classroom() throws {
+    let roster = """
+      identifier,github_username,github_id,name,group_name
+      a,ada-a,1,,
+      b,ann,2,,
+      c,Cy,3,,Team Red
+      d,dee,4,,Team Red
+      """
+    let points = ["lab-1-Ada-A": 100, "lab-1-mary-ann": 50, "lab-1-team-red": 25]
+    #expect(try SampleClass(points, roster).marks() == ["100.00", "", "25.00", "25.00"])
+    let grades = "github_username,student_repository_name\nada,raft-ada-1\n"
+    #expect(try SampleClass(["raft-ada-1": 100], grades).marks() == ["100.00"])
+  }
+
+  @Test("an exact identifier wins over a similar one, and an ambiguous one needs the settings")
+  func ambiguity() throws {
+    #expect(
+      try SampleClass(["012": 10, "j.doe": 20], "id\n12\n012\njdoe\nj.doe\n").marks() == ["", "10.00", "", "20.00"])
+    let (roster, points) = ("id,sid,name\n1,2,Ada\n2,1,Ben\n3,3,Cy\n", ["1": 10, "3": 30])
+    #expect(try SampleClass(points, roster).marks() == ["", "", "30.00"])
+    #expect(
+      try SampleClass(points, roster, settings: #"{"columns": {"id": "sid"}}"#).marks() == ["", "10.00", "30.00"])
+    #expect(
+      try SampleClass(points, roster, settings: #"{"submissions": {"1": "Ada"}}"#).marks() == ["10.00", "", "30.00"])
+    let named = #"{"columns": {"name": ["X", "Y"]}}"#
+    #expect(try SampleClass(["Abbot_Ada": 10], "X,Y\nAda,Abbot\n", settings: named).marks() == ["10.00"])
+  }
+
+  @Test("a roster that matches nothing is refused, after the report")
+  func nothingMatches() throws {
+    let result = try SampleClass(["ada": 100], "name,partner\nBen,ada\n")
+    #expect(result.refusal.contains("no submission matches"))
+    #expect(result.report.contains("Identity: \"name\"\n") && result.report.contains("0 of 1 submission"))
+  }
+
+  @Test(
+    "a team shares a submission, but a placeholder is not a team",
+    arguments: ["none", "-", "N/A", "0", "Default group"])
+  func teams(placeholder: String) throws {
+    let roster = "name,group\nann,red\nben,Red\ncyd,blue team\ndan,blue team\neve,\(placeholder)\nfay,\(placeholder)\n"
+    let result = try SampleClass(["ben": 90, "Blue Team": 80, "eve": 70], roster)
+    #expect(result.marks() == ["90.00", "90.00", "80.00", "80.00", "70.00", ""])
+  }
+
+  @Test("a group whose members all hand in their own work is not taken for a team")
+  func sections() throws {
+    let (roster, points) = ("name,group\nann,A\nben,A\ncyd,A\n", ["ann": 10, "ben": 20, "cyd": 30])
+    #expect(try SampleClass(points, roster).refusal.contains("may not be a team"))
+    #expect(
+      try SampleClass(points, roster, settings: #"{"columns": {"group": null}}"#).marks() == [
+        "10.00", "20.00", "30.00",
+      ])
+    let team = try SampleClass(
+      points, roster, settings: #"{"columns": {"group": "group"}}"#, options: ["--attempts", "best"])
+    #expect(team.marks() == ["30.00", "30.00", "30.00"])
+    #expect(team.report.contains("instead of their own:\n  ann: cyd\n  ben: cyd\n"))
+  }
+
+  @Test("Canvas: a team's submission reaches its members, and the added columns are not imported")
+  func canvasTeams() throws {
+    let roster =
+      "Student,ID,group,days late,Raft (7)\nPoints Possible,,,,10\nFay Frost,4106,team_1,,\nGus Gray,4107,team_1,,\n"
+    let points = ["team_1_4106_900_a": 100]
+    #expect(
+      try SampleClass(points, roster).importFile
+        == "Student,ID,Raft (7)\nPoints Possible,,10\nFay Frost,4106,10.00\nGus Gray,4107,10.00\n")
+    let withoutTeams = roster.replacing("team_1", with: "")
+    #expect(
+      try SampleClass(points, withoutTeams, options: ["--missing", "zero"]).refusal.contains("a team's submission"))
+  }
+}

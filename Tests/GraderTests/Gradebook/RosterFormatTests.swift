@@ -1,0 +1,122 @@
+import Console
+import Foundation
+import Testing
+
+@testable import grader
+
+@Suite("Rosters as spreadsheets save them")
+struct RosterFormatTests {
+  private let grades = [SampleClass.grade("0012001", 80), SampleClass.grade("Zoë Müller", 60)]
+
+  @Test(
+    "separators, line endings, titles and reformatted IDs give the same marks",
+    arguments: [
+      "name,id\nAda,0012001\nZoë Müller,7\n", "name;id\r\nAda;0012001\r\n\"Müller, Zoë\";7",
+      "name\tid\rAda\t12001\rZoë Müller\t7",
+      "sep=|\nname|id\nAda|12001.0\nMULLER Zoe|7\n",
+      "name, id\n \"Abbot, Ada\" , \"12,001\"\n\nZoe\u{308} Mu\u{308}ller, 7\n",
+      "Raft, fall, section 1, 2026\nName:;Raft\n;\nName;Student ID;\nAda;'0012001\nZoë\u{A0}Müller;7;\n;;\n",
+      "\u{FEFF}Last name,First name,SID\nAbbot,Ada,=\"0012001\"\nMüller,Zoë,\n\u{1A}",
+      "Name,Vorname,Matrikelnummer,Notiz\nAbbot,Ada,12001,\"two\nlines\"\nMüller,Zoë,7,\n",
+    ])
+  func readsText(roster: String) throws {
+    #expect(try SampleClass(grades, Array(roster.utf8)).marks() == ["80.00", "60.00"])
+  }
+
+  @Test(
+    "the encoding is detected, and the import file has the same names in UTF-8",
+    arguments: [
+      (String.Encoding.utf16, "Zoë Müller"), (.utf16LittleEndian, "Zoë Müller"), (.utf16BigEndian, "Zoë Müller"),
+      (.utf32, "Zoë Müller"), (.windowsCP1252, "Zoë O’Müller"), (.macOSRoman, "Zoë Müller"),
+      (.windowsCP1250, "Michał Wałęsa"), (.windowsCP1251, "Иван Петров"), (.init(rawValue: 0x8000_0422), "김민준"),
+    ])
+  func decodes(encoding: String.Encoding, name: String) throws {
+    let bytes = try #require(NSString(string: "name,id\r\n\(name),7\r\n").data(using: encoding.rawValue))
+    #expect(
+      try SampleClass([SampleClass.grade(name, 60)], Array(bytes)).importFile == "name,id,Raft\n\(name),7,60.00\n")
+  }
+
+  @Test("an assumed encoding is reported, and the settings can correct it")
+  func namesEncoding() throws {
+    let roster = Array("name,id\nDvo".utf8) + [0xF8, 0xE1] + Array("k,12001\n".utf8)
+    #expect(try SampleClass(grades, roster).report.contains("windows-1252 (assumed"))
+    #expect(try SampleClass(grades, roster, settings: #"{"encoding": "windows-1250"}"#).marks(in: "name") == ["Dvořák"])
+  }
+
+  @Test("totals are not students, and Canvas's row of points is found without its English label")
+  func skipsOtherRows() throws {
+    let zero = ["--missing", "zero"]
+    let withTotal = "id,Max Points\n1,2.0E+01\nTotal,40\n"
+    #expect(try SampleClass(["1": 50], withTotal, options: zero).marks() == ["10.00", ""])
+    let canvas = "Student,ID,Raft (7)\nMögliche Punkte,,20\nAda,1,\n"
+    #expect(try SampleClass(["1": 50], canvas, options: zero).marks(in: "Raft (7)") == ["20", "10.00"])
+  }
+
+  @Test("a repeated student gets the mark in every row, and a repeated header is not a student")
+  func joinsRepeats() throws {
+    let roster = "name,id,section\nAda,12001,A\nname,id,section\nAda,12001,B\n"
+    #expect(
+      try SampleClass(["12001": 80], roster, options: ["--missing", "zero"]).marks() == ["80.00", "Raft", "80.00"])
+  }
+
+  @Test(
+    "a roster that cannot be read with certainty is refused with the cause",
+    arguments: [
+      ("", "it is empty"), ("name,id\n", "no students"), ("Ada,12001\nBen,7\n", "no row has a heading"),
+      ("name,id\nAbbot, Ada,12001\n", "line 2 has 3 cells"), ("name,id\nAda,12001\n\"Ben,7\nCy,8\n", "quote in line 3"),
+      ("name,id\n\"Ada,12001\n\"Ben\",7\n", "quote in line 2"), ("name,id\nAda,1.2001E+4\n", "line 2: a spreadsheet"),
+      ("id,team,group\n12001,a,b\n", "\"team\" or \"group\""), ("id,Grade,Grade\n12001,,\n", "2 columns named"),
+      ("id,group\n12001,red\n12001,blue\n", "lines 2 and 3"), ("id\n12001\0\0x and more text\n", "not a text file"),
+    ])
+  func refuses(roster: String, cause: String) throws {
+    let refusal = try SampleClass(grades, Array(roster.utf8)).refusal
+    #expect(refusal.contains(cause), "\(refusal)")
+  }
+
+  @Test(
+    "cells survive being written and read again", arguments: ["a,b\r\n1,2\r\n", "\"a,\"\"b\"\"\",\r\n\"1\r\n2\",3\r\n"])
+  func roundTrips(text: String) { #expect(ValueTable(reading: text).text == text) }
+
+  // MARK: xlsx
+
+  private func workbook(_ sheets: String...) -> [UInt8] {
+    let numbers = sheets.indices.map { $0 + 1 }
+    let list = numbers.map { #"<sheet name="S\#($0)" r:id="r\#($0)"/>"# }.joined()
+    let links = numbers.map { #"<Relationship Id="r\#($0)" Target="worksheets/\#($0).xml"/>"# }.joined()
+    let strings = "<si><t>name</t></si><si><t>id</t></si><si><r><t>Zoë </t></r><r><t>M&#252;ller</t></r></si>"
+    let parts =
+      [
+        ("workbook.xml", #"<workbook xmlns:r="urn:r"><sheets>\#(list)</sheets></workbook>"#),
+        ("_rels/workbook.xml.rels", "<Relationships>\(links)</Relationships>"),
+        ("sharedStrings.xml", "<sst>\(strings)</sst>"),
+      ] + zip(numbers, sheets).map { ("worksheets/\($0).xml", "<worksheet>\($1)</worksheet>") }
+    return ZipMaker.archive(parts.map { .init(path: "xl/\($0)", bytes: Array($1.utf8)) })
+  }
+
+  private let sheet = """
+    <sheetData><row r="1"><c r="A1" t="inlineStr"><is><t>Class list</t></is></c></row>
+    <row r="3"><c r="A3" t="s"><v>0</v></c><c r="C3" t="s"><v>1</v></c><c t="str"><v>team</v></c></row>
+    <row r="4"><c r="C4"><v>1.2001E4</v></c><c r="D4" t="str"><v>red</v></c></row>
+    <row r="5"><c r="C5"><v>8</v></c></row>
+    <row r="6"><c r="A6" t="s"><v>2</v></c></row></sheetData>
+    <mergeCells><mergeCell ref="D4:D5"/></mergeCells>
+    """
+
+  @Test("xlsx: shared and formatted strings, numbers, gaps, merged cells, and a sheet without students")
+  func readsWorkbook() throws {
+    #expect(try SampleClass(grades, workbook("<sheetData/>", sheet)).marks() == ["80.00", "80.00", "60.00"])
+  }
+
+  @Test("xlsx: several sheets with students need a setting, and other spreadsheets are refused")
+  func refusesWorkbook() throws {
+    let two = workbook(sheet.replacing("1.2001E4", with: "9"), sheet)
+    #expect(try SampleClass(grades, two).refusal.contains("\"S1\" and \"S2\""))
+    #expect(try SampleClass(grades, two, settings: #"{"sheet": "S2"}"#).marks().first == "80.00")
+    #expect(try SampleClass(grades, two, settings: #"{"sheet": "S3"}"#).refusal.contains("no sheet \"S3\""))
+    let uncalculated = workbook(sheet.replacing("<v>8</v>", with: "<f>4*2</f>"))
+    #expect(try SampleClass(grades, uncalculated).refusal.contains("cell C5"))
+    #expect(try SampleClass(grades, workbook("<sheetData>")).refusal.contains("not valid XML"))
+    #expect(try SampleClass(grades, [0xD0, 0xCF, 0x11, 0xE0, 0]).refusal.contains("an xls file"))
+    #expect(try SampleClass(grades, ZipMaker.archive([.init(path: "content.xml")])).refusal.contains("ods"))
+  }
+}

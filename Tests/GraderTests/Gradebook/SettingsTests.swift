@@ -1,0 +1,52 @@
+import Foundation
+import Testing
+
+@testable import grader
+
+@Suite("The settings file")
+struct SettingsTests {
+  @Test(
+    "settings are read with comments, trailing commas and any Unicode encoding",
+    arguments: [String.Encoding.utf8, .utf16])
+  func reads(encoding: String.Encoding) throws {
+    let text = """
+      { "weights": { "1": 40, "2": 60 }, // "column": "Old"
+        "late": { "percentPerDay": 10, "atMost": 50 }, "column": "Raft: {1}", }
+      """
+    let settings = try GradeSettings(Array(try #require(text.data(using: encoding))), named: "grading.json")
+    #expect(settings.weights == [1: 40, 2: 60] && settings.column == "Raft: {1}")
+    #expect(settings.late == GradeSettings.LateRule(percentPerDay: 10, atMost: 50))
+  }
+
+  @Test(
+    "settings that are malformed, or refer to nothing, are refused with the cause",
+    arguments: [
+      (#"{"wieghts": {}}"#, "did you mean weights?"), (#"{"late": {"perDay": 1}}"#, "percentPerDay, atMost"),
+      (#"{"weights": {"one": 1}}"#, "by lab number"),
+      (#"{"weights": {"1": true}}"#, #""weights"."1" must be a number"#),
+      (#"{"weights": {"1": 0}}"#, "all weights are 0"), ("[1]", "expected a JSON object"), ("{\n\"late\" 1}", "line 2"),
+      ("{“column”: 1}", "typographic quotes"), (#"{"column": "a", "column": "b"}"#, #""column" is set twice"#),
+      (#"{"weights": {"1": 1, "01": 2}}"#, "two weights"), (#"{"weights": {"1": 1, "9": 40}}"#, "lab 9"),
+      (#"{"late": {"atMost": 50}}"#, "needs \"percentPerDay\""), (#"{"column": "Raft (9)"}"#, "only has"),
+      (#"{"column": "Lab 2"}"#, "only has"), (#"{"columns": {"id": "NetID"}}"#, "no row has the heading \"NetID\""),
+      (#"{"columns": {"group": "Team"}}"#, "only has"), (#"{"columns": {"late": "Days"}}"#, "only has"),
+      (#"{"submissions": {"anne": "1"}}"#, "did you mean ann?"),
+      (#"{"submissions": {"ann": "7"}}"#, "not on the roster"),
+      (#"{"sheet": "A"}"#, "not an xlsx file"), (#"{"encoding": "ansi"}"#, "windows-1252"),
+    ])
+  func refuses(text: String, cause: String) throws {
+    let refusal = try SampleClass(["ann": 50], "Student,ID,Raft (7)\nann,1,", settings: text).refusal
+    #expect(refusal.contains(cause), "\(refusal)")
+  }
+
+  @Test("a column is added to a list of students unless it is misspelled, and needs a roster")
+  func addsColumn() throws {
+    #expect(
+      try SampleClass(["ann": 50], "name,Lab 1\nann,3", settings: #"{"column": "Lab 2"}"#).marks(in: "Lab 2") == [
+        "50.00"
+      ])
+    #expect(
+      try SampleClass(["ann": 50], "name,Raft\nann,", settings: #"{"column": "Rfat"}"#).refusal.contains("mean Raft?"))
+    #expect(try SampleClass(["ann": 50], nil, settings: #"{"column": "Raft"}"#).refusal.contains("no --roster"))
+  }
+}

@@ -1,0 +1,62 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import grader
+
+/// Runs Gradescope's `run_autograder` with a script in place of the grader.
+@Suite("Gradescope's autograder", .enabled(if: Toolchain.onPath("timeout") != nil, "needs GNU coreutils"))
+struct AutograderTests {
+  /// Returns `results.json`, and the arguments that the grader received.
+  private func run(grader: String, totalPoints: String = "\"20.0\"") throws -> (results: [String: Any], words: [String])
+  {
+    try withCheckout(of: ["submission/raft-main/Labs/1-LeaderElection/A.swift", "submission/notes.pdf"]) { folder in
+      try folder.write(
+        "#!/usr/bin/env bash\nprintf '%s\\n' \"$@\" >\(folder.url("words").path)\n\(grader)", to: "grader")
+      // The shell installs it: an executable that this process writes may still be open in another test's child.
+      let setup = "cd \(folder.root.path); export TMPDIR=$PWD; install -D grader course/.build/debug/grader"
+      let metadata = #"{"users": [{"name": "\"total_points\": 999"}], "assignment": {"total_points": \#(totalPoints)}}"#
+      try folder.write(metadata, to: "submission_metadata.json")
+      let script = Gradescope.autograder.replacing("/autograder/", with: folder.root.path + "/")
+      try folder.write("\(setup)\n\(script)", to: "run")
+      let output = Child.Output.file(folder.url("output"))
+      _ = try Child(program: URL(filePath: "/bin/bash"), arguments: [folder.url("run").path], output: output).run()
+
+      let words = ((try? folder.text(of: "words")) ?? "").lines.map(String.init)
+      if let operand = words.first {
+        let places = try SubmissionList([operand], output: "", scratch: folder.root).places
+        #expect(places.map(\.name) == ["student_1_assignsubmission_file"], "all uploaded files are one submission")
+      }
+      let results = try JSONSerialization.jsonObject(with: Data(folder.bytes(of: "results/results.json")))
+      return (try #require(results as? [String: Any]), words)
+    }
+  }
+
+  @Test("the grader gets the assignment's points, and its results are delivered")
+  func delivers() throws {
+    let (results, words) = try run(
+      grader: #"mkdir -p "${@: -1}/submissions/a"; echo '{"score": 7}' >"$_/results.json""#)
+    #expect(results["score"] as? Int == 7)
+    #expect(try GradeOptions(parsing: words).book.points == 20)
+  }
+
+  @Test(
+    "a failure is explained in results.json, without a score",
+    arguments: [
+      ("exit 70", "exit status 70"), ("exit 124", "took longer"), ("kill -9 $$", "too little memory"),
+      ("exit 0", "stopped before it finished"),
+    ])
+  func explains(grader: String, explanation: String) throws {
+    let results = try run(grader: grader).results
+    #expect((results["output"] as? String)?.contains(explanation) == true, "\(results)")
+    #expect(results["score"] == nil)
+  }
+
+  @Test("without the assignment's points, nothing is graded")
+  func needsPoints() throws {
+    let (results, words) = try run(grader: "", totalPoints: "null")
+    #expect((results["output"] as? String)?.contains("points are unknown") == true && words.isEmpty)
+  }
+}

@@ -1,0 +1,62 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import grader
+
+@Suite("Class downloads")
+struct ClassDownloadTests {
+  private static let lab = "Labs/1-LeaderElection/Election.swift"
+
+  /// A zip archive in which each archive and each Swift file holds a lab.
+  private func download(_ paths: [String]) -> [UInt8] {
+    let inner = ZipMaker.archive([.init(path: Self.lab, bytes: Array("// code".utf8))])
+    return ZipMaker.archive(paths.map { .init(path: $0, bytes: $0.hasSuffix(".zip") ? inner : Array("// code".utf8)) })
+  }
+
+  /// The students in these archives, each with the number of files that would be graded.
+  private func students(in archives: [String: [UInt8]]) throws -> [String] {
+    try withCheckout(of: [Self.lab]) { folder in
+      for (name, bytes) in archives { try Data(bytes).write(to: folder.url(name)) }
+      let list = try SubmissionList(
+        archives.keys.sorted().map { folder.url($0).path }, output: "", scratch: folder.url("new"))
+      #expect(!folder.exists("new/escaped.zip"))
+      return try list.places.map { place in
+        "\(place.attempt.student) \(try Submission(at: place.url, and: place.others, of: folder).files.count)"
+      }
+    }
+  }
+
+  @Test(
+    "the download of each learning system is graded as it comes",
+    arguments: [
+      (["ada_4101_901_a.zip", "ben_LATE_4102_902_Election.swift", "cy_4103_text.html"], ["ada 1", "ben 1", "cy 0"]),
+      (["ada_4101_901_a.zip", "../../escaped.zip", "__MACOSX/._x"], ["ada 1"]),
+      (["Ada_1_assignsubmission_file/a.zip", "Ben_2_assignsubmission_file_/\(lab)"], ["Ada 1", "Ben 1"]),
+      (["Ada_1_assignsubmission_file/Ben_222_999_a.zip"], ["Ada 1"]),
+      (
+        ["export/submission_7/\(lab)", "export/submission_8/a.zip", "export/submission_metadata.yml"],
+        ["submission_7 1", "submission_8 1"]
+      ),
+      (["all/ada.zip", "all/ben.zip"], ["ada 1", "ben 1"]), ([lab, "old.zip", "older.zip"], ["download 1"]),
+    ])
+  func unpacks(paths: [String], expected: [String]) throws {
+    #expect(try students(in: ["download.zip": download(paths)]) == expected)
+  }
+
+  @Test("a student's archive cannot submit in the name of another student")
+  func keepsAuthors() throws {
+    let forged = download(["ben_4102_999_a.zip"])
+    #expect(try students(in: ["ada_4101_901_a.zip": forged]) == ["ada 0"])
+    #expect(try students(in: ["ada.zip": forged, "ben.zip": download([Self.lab])]) == ["ada 0", "ben 1"])
+  }
+
+  @Test("a damaged download is refused, so that nobody seems to have submitted nothing")
+  func refusesDamage() throws {
+    let damaged = ZipMaker.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
+    let problem = #expect(throws: Problem.self) { try students(in: ["download.zip": damaged]) }
+    #expect(problem?.message.contains("ada_4101_901_a.zip from download.zip: damaged") == true)
+  }
+}
