@@ -94,7 +94,7 @@ extension Handout {
     /// Notes about these programs and for them, and the picture in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "play.png",
-      "runs",
+      "runs", "teaching.md", "gradebook.md",
     ]
     /// What builds the course, and the README, in whose places a handout has its own.
     private static let replaced: Set = [".ci", ".github", "README.md"]
