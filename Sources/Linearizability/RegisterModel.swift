@@ -1,4 +1,4 @@
-/// A register that holds a number: it can be read, written, and compared and swapped. At first it holds nothing.
+/// A register that holds a number: it can be read, written, and compared and swapped.
 public struct RegisterModel: SequentialModel {
   /// The argument of an operation.
   public enum Input: Hashable, Sendable {
@@ -20,11 +20,21 @@ public struct RegisterModel: SequentialModel {
     case failed
   }
 
-  /// A register.
-  public init() {}
+  /// The number before the first operation, or nil if the register starts empty.
+  public let initial: Int?
+  private let labels: [String]
 
-  /// It holds nothing.
-  public var initial: Int? { nil }
+  /// A register that starts empty.
+  public init() { self.init(initial: nil) }
+
+  /// A register with an initial value.
+  ///
+  /// - Parameter labels: To check values that aren't integers, number them from 0 and pass their names here.
+  ///   Counterexamples then show `labels[n]` in place of `n`.
+  public init(initial: Int?, labels: [String] = []) {
+    self.initial = initial
+    self.labels = labels
+  }
 
   /// The answer of an operation.
   public func answer(to input: Input, in state: Int?) -> Output {
@@ -86,16 +96,21 @@ extension RegisterModel {
   /// An operation and its answer.
   public func describe(_ input: Input, answering output: Output?) -> String {
     switch (input, output) {
-    case (.read, .number(let number)?): "read → \(number.map { "\($0)" } ?? "nothing")"
+    case (.read, .number(let number)?): "read → \(label(number))"
     case (.read, _): "read → ?"
-    case (.write(let number), let output): "write \(number)\(output == nil ? " → ?" : "")"
+    case (.write(let number), let output): "write \(label(number))\(output == nil ? " → ?" : "")"
     case (.compareAndSwap(let old, let new), let output):
-      "exchange \(old) for \(new) → \(output.map { $0 == .done ? "done" : "not done" } ?? "?")"
+      "exchange \(label(old)) for \(label(new)) → \(output.map { $0 == .done ? "done" : "not done" } ?? "?")"
     }
   }
 
   /// The number that the register holds.
   public func describe(_ state: Int?, for input: Input) -> String {
-    "the register holds \(state.map { "\($0)" } ?? "nothing")"
+    "the register holds \(label(state))"
+  }
+
+  private func label(_ number: Int?) -> String {
+    guard let number else { return "nothing" }
+    return labels.indices.contains(number) ? labels[number] : "\(number)"
   }
 }
