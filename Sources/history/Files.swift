@@ -3,7 +3,7 @@ import Foundation
 
 /// The files that a command line names.
 enum Files {
-  /// All files, those of a folder in alphabetical order.
+  /// All files, those of a folder in alphabetical order. The folder of a Jepsen run stands for its history.
   static func named(by paths: [String]) throws(Problem) -> [String] {
     var files: [String] = []
     for path in paths {
@@ -23,15 +23,24 @@ enum Files {
     } catch {
       throw .environment("the folder \(folder) cannot be read: \(error.localizedDescription)")
     }
-    let files = names.filter { !$0.hasPrefix(".") }.sorted().map {
+    let files = (historyOfRun(among: names).map { [$0] } ?? names.filter { !$0.hasPrefix(".") }.sorted()).map {
       (folder.hasSuffix("/") ? folder : folder + "/") + $0
     }
     .filter { path in
       var isFolder = ObjCBool(false)
       return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && !isFolder.boolValue
     }
-    guard !files.isEmpty else { throw .environment("the folder \(folder) holds no files; name one that does") }
+    guard !files.isEmpty else {
+      let advice = names.contains("latest") ? "pass one run, such as its subfolder latest" : "name one that does"
+      throw .environment("the folder \(folder) holds no files; \(advice)")
+    }
     return files
+  }
+
+  /// The most precise history file of a Jepsen or Maelstrom run, or nil if the folder isn't the output of a run.
+  private static func historyOfRun(among names: [String]) -> String? {
+    guard ["results.edn", "test.jepsen", "test.fressian"].contains(where: names.contains) else { return nil }
+    return ["history.edn", "history.txt", "jepsen.log"].first(where: names.contains)
   }
 
   /// The history in a file.

@@ -43,6 +43,7 @@ struct HistoryCommand {
     tally.add(judgement)
     verdicts.add(judgement, on: file)
     try say(Report.line(about: file, judgement, width: files.map(\.count).max() ?? 0))
+    for note in judgement.notes { try say("  note: \(note)") }
     if let violation = judgement.violation { try show(violation, of: place) }
   }
 

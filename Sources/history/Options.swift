@@ -15,15 +15,16 @@ struct Options: Equatable {
   /// The memory limit of a search.
   var mebibytes: Int?
   var format = OutputFormat.text
+  var semantics = RegisterWorkload.Semantics()
 }
 
 extension Options {
   init(parsing words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "history", flags: ["--whole", "--timeline"],
-      values: ["--page", "--seconds", "--mebibytes", "--format"], help: CommandName.history.helpCommand)
+      words, of: "history", flags: ["--whole", "--timeline", "--strict-cas", "--ignore-nil-reads"],
+      values: ["--page", "--seconds", "--mebibytes", "--format", "--initial"], help: CommandName.history.helpCommand)
     guard !arguments.operands.isEmpty else {
-      throw Problem.usage("history needs a file or a folder, as in `\(CommandName.history.command) etcd.log`")
+      throw Problem.usage("history needs a file or a folder, as in `\(CommandName.history.command) history.edn`")
     }
     paths = arguments.operands
     whole = arguments.has("--whole")
@@ -32,6 +33,17 @@ extension Options {
     seconds = try Self.bound("--seconds", in: arguments)
     mebibytes = try Self.bound("--mebibytes", in: arguments)
     format = try arguments.format()
+    semantics = RegisterWorkload.Semantics(
+      initial: try arguments.text("--initial").map(Self.registerValue), strictCAS: arguments.has("--strict-cas"),
+      ignoresNilReads: arguments.has("--ignore-nil-reads"))
+  }
+
+  private static func registerValue(_ text: String) throws -> EDN {
+    var reader = EDNReader(Array(text.utf8)[...])
+    guard let value = try? reader.next(), value.isScalar, reader.unread.isEmpty else {
+      throw Problem.usage("--initial takes an EDN scalar such as 0, nil, :empty or '\"text\"', not \"\(text)\"")
+    }
+    return value
   }
 
   private static func bound(_ option: String, in arguments: Arguments) throws -> Int? {

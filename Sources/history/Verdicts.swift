@@ -11,6 +11,8 @@ struct Verdicts: Encodable {
     let violation: String?
     /// The shortest prefix without a linearization, drawn.
     let timeline: String?
+    /// The assumptions that the verdict depends on, if there are any.
+    let notes: [String]?
   }
 
   private(set) var histories: [History] = []
@@ -22,6 +24,6 @@ struct Verdicts: Encodable {
       History(
         file: file, verdict: judgement.verdict.rawValue, operations: judgement.operations,
         seconds: judgement.time / .seconds(1), reason: judgement.reason, violation: judgement.violation?.sentence,
-        timeline: judgement.violation?.timeline))
+        timeline: judgement.violation?.timeline, notes: judgement.notes.isEmpty ? nil : judgement.notes))
   }
 }

@@ -24,12 +24,12 @@ struct CommandTests {
       ("", "history needs a file or a folder"), ("--whole", "history needs a file or a folder"),
       (
         "a --hole",
-        "it takes --whole, --timeline, --page, --seconds, --mebibytes, --format; did you mean --whole?"
+        "--page, --seconds, --mebibytes, --format, --initial; did you mean --whole?"
       ),
       ("a --whole=yes", "does not take"), ("a --page", "--page needs a value"), ("a --page=", "--page needs a value"),
       ("a --seconds 0", "from 1 on, not \"0\""), ("a --seconds -1", "from 1 on"),
       ("a --mebibytes 99999999999999999999", "from 1 on"), ("a --mebibytes some", "a whole number from 1 on"),
-      ("a --format xml", "text or json"),
+      ("a --format xml", "text or json"), ("a --initial zero", "an EDN scalar"), ("a --initial 1,5", "an EDN scalar"),
     ])
   func refuses(line: String, message: String) throws {
     let words = line.split(separator: " ").map(String.init)
@@ -47,6 +47,31 @@ struct CommandTests {
     }
   }
 
+  @Test("the folder of a Jepsen run stands for its most precise history file")
+  func findsHistoryOfRun() throws {
+    let names = ["history.edn", "history.txt", "jepsen.log"]
+    for skipped in names.indices {
+      let files = (names[skipped...] + ["results.edn", "rate.png"]).map { ($0, "") }
+      try withFolder(of: Dictionary(uniqueKeysWithValues: files)) { folder in
+        let found = try Files.named(by: [folder])
+        #expect(found == ["\(folder)/\(names[skipped])"])
+      }
+    }
+    try withFolder(of: ["history.txt": "", "other.txt": ""]) { folder in
+      let found = try Files.named(by: [folder])
+      #expect(found.count == 2)
+    }
+  }
+
+  @Test("notes are printed below the verdict and included in JSON")
+  func printsNotes() throws {
+    try withFolder(of: ["bad": bad]) { folder in
+      #expect(run([folder]).said[1].hasPrefix("  note: this assumes that registers start at nil"))
+      #expect(run([folder, "--format", "json"]).said.joined().contains("with --initial 1 the history is linearizable"))
+      #expect(run([folder, "--initial", "1"]).code == 0)
+    }
+  }
+
   @Test("a missing file or folder is named")
   func missesFiles() throws {
     try withFolder(of: [:]) { folder in
@@ -61,7 +86,7 @@ struct CommandTests {
 
   @Test("a mistake in a file is named with file and line")
   func namesPlaces() throws {
-    try withFolder(of: ["a.log": good + "hello"]) { folder in
+    try withFolder(of: ["a.log": good + "INFO  jepsen.util - 0"]) { folder in
       let problem = try #require(throws: Problem.self) { try Files.history(in: folder + "/a.log") }
       #expect(problem.kind == .environment)
       #expect(problem.message.hasPrefix("\(folder)/a.log:3: "))
@@ -113,8 +138,8 @@ struct CommandTests {
       let one = run(["\(folder)/bad"]).said
       #expect(one.count > 3 && one.contains { $0.contains("├") })
       let both = run([folder]).said
-      #expect(both.count == 4 && !both.contains { $0.contains("├") })
-      #expect(both[3].hasPrefix("2 histories: 1 linearizable, 1 not, 0 unknown; 2 operations in "))
+      #expect(both.count == 5 && !both.contains { $0.contains("├") })
+      #expect(both[4].hasPrefix("2 histories: 1 linearizable, 1 not, 0 unknown; 2 operations in "))
       #expect(run([folder, "--timeline"]).said.contains { $0.contains("├") })
     }
   }

@@ -11,6 +11,11 @@ enum Recordings {
       return ("\(folder)/\(words.first ?? "")", words.dropFirst().joined(separator: " "))
     }
   }
+
+  /// Knossos's test data, which is sorted into `knossos/good` and `knossos/bad`.
+  static var knossos: String? {
+    folder.map { "\($0)/knossos" }.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
+  }
 }
 
 /// A folder with these files for as long as the body runs.

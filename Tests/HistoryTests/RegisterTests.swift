@@ -1,0 +1,96 @@
+import Testing
+
+@testable import history
+
+@Suite("Register semantics")
+struct RegisterTests {
+  @Test("a failed :cas did not take place, unless --strict-cas makes it an observation", arguments: Format.allCases)
+  func failedCAS(format: Format) throws {
+    let strictVerdicts: [(String, Judgement.Verdict)] = [
+      ("", .notLinearizable), (" | nil", .notLinearizable), (" | :timeout", .linearizable),
+      (" | [:precondition-failed \"expected 1\"]", .notLinearizable),
+      (" | [:key-does-not-exist nil]", .notLinearizable),
+      (" | [:temporarily-unavailable \"no leader\"]", .linearizable),
+    ]
+    for (error, strictVerdict) in strictVerdicts {
+      let text = format.text(operation("write", "1") + operation("cas", "[1 2]\(error)", as: "fail"))
+      #expect(try judge(text).verdict == .linearizable)
+      #expect(try judge(text, "--strict-cas").verdict == strictVerdict, "\(error)")
+    }
+  }
+
+  @Test("--strict-cas understands errors that are printed without quotes, or in place of the value")
+  func failedCASInColumns() throws {
+    let start = operation("write", "1") + ["0 :invoke :cas [1 2]"]
+    let refused = Format.columns.text(start + ["0 :fail :cas [1 2] | [:precondition-failed had \"3 (sic]"])
+    #expect(try judge(refused, "--strict-cas").verdict == .notLinearizable)
+    #expect(try judge(Format.oldLog.text(start + ["0 :fail :cas :timed-out"]), "--strict-cas").verdict == .linearizable)
+  }
+
+  @Test("a write may take effect later unless it failed", arguments: Format.allCases)
+  func incompleteWrites(format: Format) throws {
+    func verdict(_ write: [String]) throws -> Judgement.Verdict {
+      try judge(format.text(write + operation("read", "nil", by: "1") + operation("read", "1", by: "1"))).verdict
+    }
+    #expect(try verdict(operation("write", "1", as: "fail")) == .notLinearizable)
+    #expect(try verdict(operation("write", "1", as: "info")) == .linearizable)
+    #expect(try verdict(operation("write", "1", as: "info", by: "1")) == .linearizable)
+    #expect(try verdict(["0 :invoke :write 1"]) == .linearizable)
+  }
+
+  @Test("a stale read of nil is a violation, with a note about Knossos", arguments: Format.allCases)
+  func nilReads(format: Format) throws {
+    let text = format.text(operation("write", "1") + operation("read", "nil"))
+    let judgement = try judge(text)
+    #expect(judgement.verdict == .notLinearizable)
+    #expect(judgement.notes.count == 1 && judgement.notes[0].contains("--ignore-nil-reads"))
+    #expect(try judge(text, "--ignore-nil-reads").verdict == .linearizable)
+  }
+
+  @Test("a verdict that depends on the initial value says so", arguments: Format.allCases, ["0", "5"])
+  func initialValue(format: Format, value: String) throws {
+    let text = format.text(operation("read", value) + operation("cas", "[\(value) 1]"))
+    let judgement = try judge(text)
+    let isKnossosDefault = value == "0" && [.vector, .prettyList].contains(format)
+    #expect(judgement.verdict == (isKnossosDefault ? .linearizable : .notLinearizable))
+    #expect(judgement.notes.first?.contains(isKnossosDefault ? "starts at 0" : "--initial \(value)") == true)
+    #expect(try judge(text, "--initial", value).verdict == .linearizable)
+    #expect(try judge(text, "--initial", "nil").verdict == .notLinearizable)
+  }
+
+  @Test("a store that returns 0 for a missing key is not linearizable", arguments: Format.allCases)
+  func keysStartEmpty(format: Format) throws {
+    let text = format.text(["0 :invoke :read [3 nil]", "0 :ok :read [3 0]"])
+    #expect(try judge(text).verdict == .notLinearizable)
+    #expect(try judge(text, "--initial", "0").verdict == .linearizable)
+  }
+
+  @Test(
+    "values are compared as Clojure compares them",
+    arguments: [
+      ("1", "1N", true), ("1", "1.0", false), ("1.50", "1.5", true), ("1", "\"1\"", false), (":a", ":a", true),
+      (":a", "\":a\"", false), ("99999999999999999999", "99999999999999999999N", true), ("false", "nil", false),
+      ("99999999999999999999", "99999999999999999998", false), ("nil", "nil", true), ("\"é\"", #""\u00e9""#, true),
+      ("\"é\"", #""e\u0301""#, false), ("#uuid \"a\"", "#uuid \"a\"", true), ("-1", "1", false),
+    ], [Format.maps, .columns])
+  func comparesValues(values: (written: String, read: String, areEqual: Bool), format: Format) throws {
+    let events = operation("write", "7") + operation("write", values.written) + operation("read", values.read)
+    #expect(try judge(format.text(events)).verdict == (values.areEqual ? .linearizable : .notLinearizable))
+  }
+
+  @Test("a :key field selects a register")
+  func keyField() throws {
+    let text = [("write", "x", "1"), ("write", "y", "2"), ("read", "x", "1")].flatMap { function, key, value in
+      ["invoke", "ok"].map { "{:process 0 :type :\($0) :f :\(function) :key :\(key) :value \(value)}\n" }
+    }
+    #expect(try judge(text.joined()).verdict == .linearizable)
+  }
+
+  @Test("named processes are clients, and negative ones are skipped with a note", arguments: Format.allCases)
+  func processes(format: Format) throws {
+    let named = try judge(format.text(operation("write", "1") + operation("read", "2", by: ":a")))
+    #expect(named.verdict == .notLinearizable && named.notes.first?.contains(":a (C1)") == true)
+    let negative = try judge(format.text(["-1 :invoke :write 7"] + operation("write", "1")))
+    #expect(negative.operations == 1 && negative.notes == ["skipped 1 event with a negative process number"])
+  }
+}
