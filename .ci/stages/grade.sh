@@ -11,8 +11,8 @@ swift run lab grade "$CI_WORK/submissions" --labs 1-2 --cumulative --seeds 5 --o
   tee "$CI_WORK/grading.txt"
 grep '^This system has no' "$CI_WORK/grading.txt" >>"$CI_SKIPPED" || true
 cat "$CI_WORK/grades/grades.csv"
-grep -qF "| Maximum | $(sed -n 's/^whole,\([0-9]*\),[0-9]*,\([0-9]*\),.*/\1 | \2/p' "$CI_WORK/grades/grades.csv") |" \
-  Notes/gradebook.md || fail "Notes/gradebook.md states other maximum points"
+maxima=$(sed -n 's/^whole,\([0-9]*\),[0-9]*,\([0-9]*\),.*/\1 | \2/p' "$CI_WORK/grades/grades.csv")
+grep -qF "| Maximum | $maxima |" Notes/gradebook.md || fail "Notes/gradebook.md states other maximum points"
 grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "$CI_WORK/grades/grades.csv"
 
 step "A sample of broken and hostile submissions gets the right grades"

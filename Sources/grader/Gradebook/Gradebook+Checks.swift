@@ -99,7 +99,8 @@ extension Gradebook {
         let student = entry.students.first.map({ roster.students[$0] })
       else { return false }
       let isAssigned = [entry.name, entry.author.student].contains(where: settings.submissions.keys.contains)
-      return !isAssigned && !student.names.isEmpty && !student.resembles(entry.author.student)
+      let names = roster.writtenNames(of: student)
+      return !isAssigned && !names.isEmpty && !names.contains { $0.resembles(entry.author.student) }
         && !matcher.isGroup(entry.author.student)
     }
   }

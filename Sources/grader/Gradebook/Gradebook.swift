@@ -11,6 +11,8 @@ struct Gradebook {
     /// Why there is no grade.
     var absence = "nothing was submitted"
     var remarks: [String] = []
+    /// The student's position on the roster.
+    var studentIndex: Int?
   }
 
   /// What the import file gets for a student on the roster.
@@ -80,6 +82,8 @@ struct Gradebook {
       }
     }
     for (index, student) in roster.students.enumerated() {
+      let first = rows.count
+      defer { for row in first..<rows.count { rows[row].studentIndex = index } }
       if let entries = own[index] {
         outcomes.append(add(entries, of: student.displayName, lateness: roster.lateness(of: student)))
       } else {

@@ -22,7 +22,7 @@ struct RosterReport {
       [
         reading(of: roster), list("Submissions that were not matched, and give nobody a mark", unmatched),
         list("Possibly team submissions, matched to one student only; a column \"group\" names the others", teams),
-        list("Marked on a teammate's submission instead of their own", displaced(in: roster)), assumed,
+        list("Marked on a teammate's submission", borrowers(in: roster)), assumed,
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
 
@@ -30,7 +30,7 @@ struct RosterReport {
     let (file, columns, result) = (roster.file, roster.columns, roster.result)
     func headings(_ columns: [Int]) -> String { columns.map { file.headings[$0].quoted }.joined(separator: ", ") }
     let prefix = book.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
-    let sharing = columns.groupsAreTeams ? "members share one mark" : "only for submissions named after a group"
+    let sharing = columns.groupsAreTeams ? "members share a submission" : "only for submissions named after a group"
     let source = columns.lateness.isEmpty ? "no column" : headings(columns.lateness)
     let hasMarkers = book.entries.contains { $0.author.system == .canvas }
     let rule = book.settings.late.map {
@@ -51,15 +51,14 @@ struct RosterReport {
     return list("Read \(file.name) as a \(columns.layout.rawValue)", facts.map { "\($0):".padded(to: 10) + $1 })
   }
 
-  /// The students whose own submissions all lost to a teammate's.
-  private func displaced(in roster: Roster) -> [String] {
-    roster.students.enumerated().compactMap { index, student in
+  /// The students who are marked on work that a teammate handed in.
+  private func borrowers(in roster: Roster) -> [String] {
+    guard roster.columns.group != nil else { return [] }
+    return roster.students.enumerated().compactMap { index, student in
       let own = book.entries.filter { $0.students.contains(index) }.compactMap(\.grade?.digest)
-      let counting = book.rows.filter { $0.student == student.displayName }.compactMap(\.grade)
-      guard !own.isEmpty, let grade = counting.first, !counting.contains(where: { own.contains($0.digest) }) else {
-        return nil
-      }
-      return "\(student.displayName): \(grade.submission)"
+      let counting = book.rows.filter { $0.studentIndex == index }.compactMap(\.grade)
+      guard let grade = counting.first, !counting.contains(where: { own.contains($0.digest) }) else { return nil }
+      return "\(student.displayName): \(grade.submission)\(own.isEmpty ? "" : ", instead of their own")"
     }
   }
 

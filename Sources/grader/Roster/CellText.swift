@@ -38,6 +38,14 @@ extension StringProtocol {
   /// Whether a cell is empty, or holds something that people write instead of leaving it empty.
   var isPlaceholder: Bool { ["", "none", "na", "nan", "null", "nil", "no", "false"].contains(key) }
 
+  /// Whether a cell is a placeholder that cannot stand for a value, as `?`, a tick or `#N/A` can.
+  var isBlank: Bool { isPlaceholder && allSatisfy { $0.isLetter || $0.isWhitespace || "-–—./".contains($0) } }
+
+  /// The key of a group's name. Groups 1.1 and 11 are different.
+  var groupKey: String {
+    words.reduce("") { $0 + ($0.last?.isNumber == true && $1.first?.isNumber == true ? "." : "") + $1 }
+  }
+
   /// The text in quotes, safe to print on one line.
   var quoted: String { "\"\(trimmed.inOneLine.shortened(to: 80))\"" }
 }

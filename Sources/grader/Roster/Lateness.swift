@@ -16,20 +16,18 @@ enum Lateness: Equatable {
   }
 
   /// Reads a number in the unit of the heading, a duration such as `26:11:00`, or words such as "2 days 3 hours".
-  ///
-  /// - Parameter isNamed: whether the settings name the column, in which case its unit is days by default.
-  init(_ cell: String, heading: String, isNamed: Bool) {
+  init(_ cell: String, heading: String) {
     let isDuration = heading.key.hasSuffix("hms")
     let unit = heading.words.compactMap(RosterTerms.seconds).max()
-    let saysDays = isNamed || heading.key.contains("days")
-    if cell.isPlaceholder {
+    let saysDays = heading.key.contains("days")
+    if cell.isBlank {
       self = .blank
     } else if cell.key == "ontime" || cell.words.last == "early" || cell.number.map({ $0 <= 0 }) == true {
       self = .days(0)
     } else if let number = cell.number {
       // A spreadsheet stores a duration as a number of days.
       guard let seconds = isDuration ? 86_400 : unit ?? (saysDays ? 86_400 : nil) else {
-        self = .unknown("has no unit; call the column \"days late\"")
+        self = .unknown("has no unit; put \"days\" or \"hours\" into the heading")
         return
       }
       let isPartOfDay = !isDuration && seconds == 86_400 && number != number.rounded()
@@ -44,7 +42,7 @@ enum Lateness: Equatable {
   /// Reads Moodle's status, such as "Submitted for grading - 2 days 3 hours late - Graded".
   init(status: String) {
     let status = MoodleStatus(status)
-    guard !status.isUnsubmitted else {
+    guard !status.isUnsubmitted, !status.isOverdue else {
       self = .unknown("says that nothing was submitted; download the worksheet again")
       return
     }
@@ -73,8 +71,13 @@ struct MoodleStatus {
   /// An extension is the only phrase with a date.
   var hasExtension: Bool { phrases.contains(where: Self.hasDate) }
 
-  /// The phrase that states the lateness of a submission.
-  var duration: Substring? { phrases.first { $0.contains(where: \.isNumber) && !Self.hasDate($0) } }
+  /// The phrase that states how late a submission was.
+  var duration: Substring? {
+    phrases.first { $0.contains(where: \.isNumber) && !Self.hasDate($0) && !$0.words.contains("early") }
+  }
+
+  /// "Assignment is overdue by: 2 days" is the time since the deadline, not the lateness of a submission.
+  var isOverdue: Bool { duration?.contains { ":：".contains($0) } ?? false }
 
   private static func hasDate(_ phrase: Substring) -> Bool { phrase.contains(/\d{4}|\d:\d\d/) }
 }

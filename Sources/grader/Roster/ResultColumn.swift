@@ -36,7 +36,7 @@ struct ResultColumn {
   /// The column that the settings name; nil if it may be added. A learning system's export already has the column.
   private static func find(_ wanted: String, in file: RosterFile, _ columns: RosterColumns) throws -> Int? {
     if let column = try lookUp(wanted, in: file) { return column }
-    let titles = file.headings.map { $0.canvasAssignment ?? $0 }
+    let titles = file.headings.map(\.assignmentTitle)
     let similar = Spelling.nearest(to: wanted, among: titles)
     let isMisspelled = similar?.filter(\.isNumber) == wanted.filter(\.isNumber)
     let isExport = columns.layout == .canvas ? titles != file.headings : columns.layout != .list
@@ -50,11 +50,7 @@ struct ResultColumn {
     case .moodle:
       // In an unknown language, the grade is the column before the maximum.
       let beforeMaximum = RosterColumns.maxGradeColumn(in: file.table.rows[...]).map { $0 - 1 }
-      let isNumeric = { (column: Int) in
-        file.table.rows.allSatisfy { $0 == file.headings || $0[column].isPlaceholder || $0[column].number != nil }
-      }
-      let column =
-        keys.firstIndex(where: RosterTerms.grade.contains) ?? beforeMaximum.flatMap { isNumeric($0) ? $0 : nil }
+      let column = keys.firstIndex(where: RosterTerms.grade.contains) ?? beforeMaximum
       guard let column else {
         throw Problem.usage("\(file.name) has no known grade column; name it in the settings: { \"column\": \"…\" }")
       }
@@ -65,10 +61,10 @@ struct ResultColumn {
     }
   }
 
-  /// The column with this heading, which may lack Canvas's assignment number.
+  /// The column with this heading, or with this assignment title.
   private static func lookUp(_ wanted: String, in file: RosterFile) throws -> Int? {
     if file.headings.contains(where: { $0.words == wanted.words }) { return try file.column(wanted) }
-    let found = file.headings.filter { $0.key == wanted.key || $0.canvasAssignment?.key == wanted.key }
+    let found = file.headings.filter { $0.key == wanted.key || $0.assignmentTitle.key == wanted.key }
     guard found.count <= 1 else {
       throw Problem.usage(
         "\(file.name) has the columns \(listed(found.map(\.quoted))); set \"column\" to the full heading of one")
@@ -83,11 +79,14 @@ struct ResultColumn {
     let cells: [String]
     if let points = columns.pointsRow.map({ rows[$0] }) {
       cells = index < points.count ? [points[index]] : []
+    } else if let blackboard = heading.firstMatch(of: /\[Total Pts: *(?:up to )?([\d.,]+)/) {
+      cells = [String(blackboard.1)]
     } else {
       let keys = file.headings.map(\.key)
+      let next = index + 1 < keys.count && RosterTerms.outOf.contains(keys[index + 1]) ? index + 1 : nil
       let shaped = columns.layout == .moodle ? RosterColumns.maxGradeColumn(in: rows[...]) : nil
       let column =
-        keys.firstIndex(of: heading.key + "maxpoints") ?? keys.firstIndex(where: RosterTerms.maxGrade.contains)
+        next ?? keys.firstIndex(of: heading.key + "maxpoints") ?? keys.firstIndex(where: RosterTerms.maxGrade.contains)
         ?? shaped
       guard column != nil || columns.layout != .moodle || !keys.contains(where: RosterTerms.scale.contains) else {
         throw Problem.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
@@ -95,7 +94,7 @@ struct ResultColumn {
       guard column != index else { throw Problem.usage("\(file.name): \(heading.quoted) holds the maximum, not marks") }
       cells = column.map { column in columns.studentRows.map { rows[$0][column] } } ?? []
     }
-    let values = cells.filter { !$0.isPlaceholder }
+    let values = cells.filter { !$0.isBlank }
     guard let first = values.first else { return nil }
     if let odd = values.first(where: { $0.number == nil || $0.number != first.number }) {
       let found = odd == first ? odd.quoted : "both \(first.quoted) and \(odd.quoted)"
@@ -103,5 +102,14 @@ struct ResultColumn {
     }
     // A Canvas assignment that is worth no points receives percentages.
     return first.number.flatMap { $0 > 0 ? $0 : nil }
+  }
+}
+
+extension String {
+  /// A heading without what the gradebooks of Canvas, Moodle and Blackboard add to an assignment's title.
+  fileprivate var assignmentTitle: String {
+    let moodle = wholeMatch(of: /[^:]+: (.+) \(Real\)/)?.1
+    let blackboard = wholeMatch(of: /(.+?) *\[Total Pts:.*/)?.1
+    return canvasAssignment ?? (moodle ?? blackboard).map(String.init) ?? self
   }
 }

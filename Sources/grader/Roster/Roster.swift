@@ -15,13 +15,11 @@ struct Roster {
   let columns: RosterColumns
   let result: ResultColumn
   private(set) var students: [Student] = []
-  private let isLatenessNamed: Bool
 
   init(_ file: RosterFile, settings: GradeSettings, points: Double? = nil) throws {
     self.file = file
     columns = try RosterColumns(of: file, settings: settings)
     result = try ResultColumn(in: file, columns, settings: settings, points: points)
-    isLatenessNamed = settings.lateColumn != nil
     var known: [[String]: Int] = [:]
     for row in columns.studentRows {
       try checkIdentifiers(in: row)
@@ -46,6 +44,12 @@ struct Roster {
   private func values(in rows: [Int], _ kind: RosterColumns.Identity) -> [String] {
     columns.identities.filter { $0.kind == kind }.flatMap { identity in rows.map { cell($0, identity.column) } }
       .filter { kind.isName ? !$0.key.isEmpty : !$0.isPlaceholder }
+  }
+
+  /// The student's names, even if the settings say to match on other columns.
+  func writtenNames(of student: Student) -> [String] {
+    let name = columns.detectedNames.map { cell(student.rows[0], $0) }.joined(separator: " ")
+    return student.names.isEmpty && !name.key.isEmpty ? [name] : student.names
   }
 
   // MARK: Students
@@ -85,7 +89,7 @@ struct Roster {
 
   private mutating func merge(_ repeated: Student, into index: Int) throws {
     let student = students[index]
-    let others = repeated.groups.filter { !student.groups.map(\.key).contains($0.key) }
+    let others = repeated.groups.filter { !student.groups.map(\.groupKey).contains($0.groupKey) }
     guard !columns.groupsAreTeams || student.groups.isEmpty || others.isEmpty else {
       throw Problem.usage(
         "\(file.name), \(lines(student.rows + repeated.rows)): \(student.displayName.quoted) is in the groups"
@@ -109,7 +113,7 @@ struct Roster {
       let stated = student.rows.compactMap { row -> Lateness? in
         let text = cell(row, column)
         let lateness =
-          column == columns.status ? Lateness(status: text) : Lateness(text, heading: heading, isNamed: isLatenessNamed)
+          column == columns.status ? Lateness(status: text) : Lateness(text, heading: heading)
         guard case .unknown(let why) = lateness else { return lateness == .blank ? nil : lateness }
         return .unknown("\(file.name), \(lines([row])): \(text.quoted) in column \(heading.quoted) \(why)")
       }

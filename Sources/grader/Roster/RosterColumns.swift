@@ -21,6 +21,8 @@ struct RosterColumns {
 
   let layout: Layout
   private(set) var identities: [(column: Int, kind: Identity)]
+  /// The columns whose headings say that they hold names, whatever the settings say.
+  let detectedNames: [Int]
   private(set) var group: Int?
   /// Whether one member's submission counts for the whole group.
   private(set) var groupsAreTeams = true
@@ -35,7 +37,7 @@ struct RosterColumns {
   init(of file: RosterFile, settings: GradeSettings) throws {
     let (rows, keys) = (file.table.rows[...], file.headings.map(\.key))
     let known = Self.identities(in: rows)
-    pointsRow = rows.firstIndex { $0.contains { $0.key == "pointspossible" } }
+    pointsRow = rows.dropFirst().prefix(3).firstIndex { $0.contains { $0.key == "pointspossible" } }
     if known.first?.kind == .participant {
       layout = .moodle
     } else if pointsRow != nil || keys.contains("sisloginid") || keys.contains("sisuserid")
@@ -46,6 +48,7 @@ struct RosterColumns {
       layout = keys.contains("sid") && keys.contains { $0.hasSuffix("maxpoints") } ? .gradescope : .list
     }
     identities = known
+    detectedNames = known.filter(\.kind.isName).map(\.column)
     status = layout == .moodle ? keys.firstIndex(where: RosterTerms.status.contains) : nil
     if !settings.identityHeadings.isEmpty { try useIdentities(of: settings, in: file) }
     findRows(in: file)
@@ -75,7 +78,9 @@ struct RosterColumns {
     studentRows = rows.indices.filter { row in
       let cells = identities.map { (key: rows[row][$0.column].key, heading: headings[$0.column].key) }
         .filter { !$0.key.isEmpty }
-      let isLabel = cells.allSatisfy { $0.key == $0.heading } || RosterTerms.summary.contains(cells[0].key)
+      let isLabel =
+        cells.allSatisfy { $0.key == $0.heading }
+        || RosterTerms.summary.contains(cells[0].key) && cells.dropFirst().allSatisfy(\.key.isDigits)
       return row != pointsRow && !isLabel && (layout != .moodle || rows[row].contains { $0.participant != nil })
     }
   }
@@ -95,7 +100,10 @@ struct RosterColumns {
     let explicit = try file.onlyColumn(for: "late") { Lateness.isHeading($0) || $0.key == ofAssignment }
     lateness = [explicit, status].compactMap(\.self)
     guard explicit == nil else { return }
-    let doubtful = file.headings.filter { $0.words.contains { RosterTerms.late.contains($0) || $0 == "slip" } }
+    let doubtful = file.headings.filter { heading in
+      let isAssignment = heading.canvasAssignment != nil && heading.words.compactMap(RosterTerms.seconds).isEmpty
+      return !isAssignment && heading.words.contains { RosterTerms.late.contains($0) || $0 == "slip" }
+    }
     guard doubtful.isEmpty else { throw file.ambiguity(of: doubtful, for: "late") }
   }
 
@@ -121,8 +129,18 @@ struct RosterColumns {
       let key = heading.key
       return column == participant ? nil : terms.first { $0.0.contains(key) }.map { (column, $0.1) }
     }
-    return (participant.map { [($0, .participant)] } ?? []) + others
+    guard let participant else { return others }
+    // In an unknown language, the name is in the next column. With blind marking, that holds a repeated status instead.
+    let next = rows.dropFirst().compactMap { $0.dropFirst(participant + 1).first }
+    let isNextName =
+      !others.contains { $0.1.isName } && participant + 1 < rows.first?.count ?? 0
+      && !RosterTerms.status.contains(rows[rows.startIndex][participant + 1].key) && Set(next).count * 2 > next.count
+      && next.allSatisfy { $0.words.count > 1 && !$0.contains { $0.isNumber || $0 == "@" } }
+    return [(participant, .participant)] + (isNextName ? [(participant + 1, .name)] : []) + others
   }
+
+  /// Whether a row starts like a header.
+  static func startsLikeHeader(_ row: [String]) -> Bool { identities(in: [Array(row.prefix(2))]).count == 2 }
 
   /// The column in which every student has the same word followed by a number. If the word is not known, the table must
   /// also have the shape of a worksheet.
@@ -143,12 +161,13 @@ struct RosterColumns {
   }
 
   /// The column with a worksheet's maximum grade, in any language: the last one that has the same number with two
-  /// decimals in every row.
+  /// decimals in every row, and follows a column of grades.
   static func maxGradeColumn(in rows: ArraySlice<[String]>) -> Int? {
     guard let headings = rows.first, let first = rows.dropFirst().first else { return nil }
     return first.indices.dropFirst(2).last { column in
       column < headings.count && first[column].trimmed.wholeMatch(of: /[1-9]\d*[.,]\d\d/) != nil
         && rows.allSatisfy { $0 == headings || column < $0.count && $0[column] == first[column] }
+        && rows.allSatisfy { $0 == headings || $0[column - 1].isBlank || $0[column - 1].number != nil }
     }
   }
 }

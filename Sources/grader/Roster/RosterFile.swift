@@ -40,8 +40,7 @@ struct RosterFile {
     let decoded = try DecodedText(bytes, legacy: settings.encoding)
     let readings = ValueTable.readings(of: decoded.text)
     let best = readings.compactMap { Reading($0, settings) }.max { $0.rank.lexicographicallyPrecedes($1.rank) }
-    guard let table = best?.table else { throw noHeader(in: readings, settings) }
-    if let defect = table.defect { throw Unreadable(defect) }
+    guard let table = try best?.checkedTable() else { throw noHeader(in: readings, settings) }
     let separator = table.separator == "\t" ? "tabs" : "\"\(table.separator)\""
     let assumed = decoded.isEncodingAssumed ? " (assumed; set \"encoding\" if names look wrong)" : ""
     return (table, "\(decoded.encoding)\(assumed), separated by \(separator)")
@@ -55,13 +54,13 @@ struct RosterFile {
     if sheets.isEmpty, let wanted = settings.sheet {
       throw Unreadable("it has no sheet \(wanted.quoted), only \(listed(all.map(\.name.quoted)))")
     }
-    let rosters = sheets.compactMap { sheet in Reading(sheet.table, settings).map { (sheet.name.quoted, $0.table) } }
-    guard let (name, table) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
+    let rosters = sheets.compactMap { sheet in Reading(sheet.table, settings).map { (sheet.name.quoted, $0) } }
+    guard let (name, reading) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
     guard rosters.count == 1 else {
       throw Unreadable(
         "the sheets \(listed(rosters.map(\.0))) list students; choose one with \"sheet\" in the settings")
     }
-    return (table, "xlsx, sheet \(name)")
+    return (try reading.checkedTable(), "xlsx, sheet \(name)")
   }
 
   private static func noHeader(in tables: [ValueTable], _ settings: GradeSettings) -> Unreadable {
@@ -89,9 +88,10 @@ struct RosterFile {
     }
   }
 
-  /// A table, cut off above the row that looks most like a header.
+  /// A table, and its row that looks most like a header.
   private struct Reading {
-    var table: ValueTable
+    private let whole: ValueTable
+    private let header: Int
     /// Higher is better: the number of known headings, whether the rows fit the header, and the number of headings.
     let rank: [Int]
 
@@ -104,9 +104,22 @@ struct RosterFile {
         return (index, [known, fits ? 1 : 0, headings.count { !$0.isEmpty }])
       }
       guard let header = headers.max(by: { $0.rank.lexicographicallyPrecedes($1.rank) }) else { return nil }
-      (self.table, rank) = (table, header.rank)
-      self.table.rows.removeFirst(header.index)
-      self.table.lines.removeFirst(header.index)
+      (whole, self.header, rank) = (table, header.index, header.rank)
+    }
+
+    /// The table from its header on. A second, different header means that the columns change their meaning.
+    func checkedTable() throws(Unreadable) -> ValueTable {
+      if let defect = whole.defect { throw Unreadable(defect) }
+      func keys(_ row: [String]) -> [String] { row.map(\.key).filter { !$0.isEmpty } }
+      let headings = keys(whole.rows[header])
+      if let other = whole.rows.firstIndex(where: { RosterColumns.startsLikeHeader($0) && keys($0) != headings }) {
+        let lines = [whole.lines[other], whole.lines[header]].sorted()
+        throw Unreadable("lines \(listed(lines)) are different headers; put all students under one")
+      }
+      var table = whole
+      table.rows.removeFirst(header)
+      table.lines.removeFirst(header)
+      return table
     }
   }
 }

@@ -65,7 +65,7 @@ struct RosterMatcher {
         names[key, default: []].insert(index)
       }
     }
-    for group in student.groups { groups[group.key, default: []].insert(index) }
+    for group in student.groups { groups[group.groupKey, default: []].insert(index) }
   }
 
   /// Matches all submissions of a class. `assigned` holds the instructor's decisions, by submission name.
@@ -91,16 +91,16 @@ struct RosterMatcher {
   /// The students and the other members of their teams.
   func withTeammates(_ students: Set<Int>) -> Set<Int> {
     guard roster.columns.groupsAreTeams else { return students }
-    return students.union(students.flatMap { roster.students[$0].groups }.flatMap { groups[$0.key] ?? [] })
+    return students.union(students.flatMap { roster.students[$0].groups }.flatMap { groups[$0.groupKey] ?? [] })
   }
 
-  func isGroup(_ name: String) -> Bool { groups[name.key] != nil }
+  func isGroup(_ name: String) -> Bool { groups[name.groupKey] != nil }
 
   // MARK: Submissions with an account number
 
   private func match(_ author: Attempt) -> Match {
     guard let account = author.account else { return match(name: author.student) }
-    let group = groups[author.student.key] ?? []
+    let group = groups[author.student.groupKey] ?? []
     let named = names[author.student.key] ?? logins[author.student.lowercased()] ?? []
     // Moodle puts a group's number where a participant's would be. Canvas uses the number of one member.
     if author.system == .moodle, !group.isEmpty, named.isEmpty { return .students(group) }
@@ -129,7 +129,8 @@ struct RosterMatcher {
       if author.system == .canvas, isOwnColumn { return true }
       // With blind marking, Moodle calls everyone "Participant".
       let isBlind = kind == .participant && roster.cell(student.rows[0], column).participant?.word == author.student.key
-      return isBlind || student.resembles(author.student) || groups[author.student.key]?.contains(index) == true
+      return isBlind || student.names.contains { $0.resembles(author.student) }
+        || groups[author.student.groupKey]?.contains(index) == true
     }
   }
 
@@ -143,7 +144,7 @@ struct RosterMatcher {
     if gradescopeID != nil { return .unmatched("no row has this Submission ID; export the scores again") }
     if UploadName.isAnonymous(name) { return .unmatched("anonymous; download it again when Canvas shows names") }
     let found = exact[name.trimmed.lowercased()] ?? loose[name.identifierKey] ?? []
-    if let group = groups[name.key] {
+    if let group = groups[name.groupKey] {
       return found.isSubset(of: group) ? .students(group) : one(of: found.union(group))
     }
     if !found.isEmpty { return one(of: found) }
@@ -152,7 +153,7 @@ struct RosterMatcher {
   }
 
   private func owner(ofRepository suffix: Substring) -> Match? {
-    logins[String(suffix)].map(one) ?? groups[suffix.key].map(Match.students)
+    logins[String(suffix)].map(one) ?? groups[suffix.groupKey].map(Match.students)
   }
 
   /// The prefix that most repositories share and that leaves the most known owners. All repositories must use the same
@@ -181,19 +182,15 @@ struct RosterMatcher {
   }
 }
 
-extension Roster.Student {
-  /// Whether a name in a file name contains part of the student's. It may lack a middle name, spaces or accented
-  /// letters.
-  func resembles(_ name: String) -> Bool {
-    let key = name.key
-    return names.contains { own in
-      own.keysInAnyOrder.contains(key) || own.words.contains { $0.utf8.count >= 3 && key.contains($0) }
-        || own.filter(\.isASCII).keysInAnyOrder.contains(name.filter(\.isASCII).key)
-    }
-  }
-}
-
 extension String {
+  /// Whether a name in a file name can be this name. Either may lack a middle name, initials or accented letters.
+  func resembles(_ other: String) -> Bool {
+    let (key, parts) = (other.key, words.filter { $0.utf8.count >= 3 })
+    return keysInAnyOrder.contains(key) || !parts.isEmpty && parts.allSatisfy(key.contains)
+      || other.words.count > 1 && other.words.allSatisfy(words.contains)
+      || filter(\.isASCII).keysInAnyOrder.contains(other.filter(\.isASCII).key)
+  }
+
   /// The keys of a name that starts with any of its words, so that "Abbot, Ada" equals "Ada Abbot".
   fileprivate var keysInAnyOrder: [String] {
     let words = words

@@ -65,7 +65,8 @@ enum RosterTerms {
     """)
   static let noTeam = keys(
     """
-    0, x, tbd, solo, alone, single, individual, unassigned, ungrouped, no group, no groups, no team, not assigned,
+    0, tba, tbd, solo, self, alone, single, individual, unassigned, ungrouped, unknown, dropped, no group, no groups,
+    no team, no partner, not assigned, Einzel, Einzelabgabe, allein,
     keine, keine Gruppe, ohne, aucun, aucun groupe, ninguno, sin grupo, nessuno, geen, Default group, Standard-Gruppe,
     Grup per defecte, Grupo predeterminado, Talde lehenetsia, Groupe par défaut, Gruppo di default, Standaard groep,
     Grupo predefinido, Grup implicit, Standardgrupp, Varsayılan grup, Προεπιλεγμένη ομάδα, Группа по умолчанию,
@@ -90,6 +91,8 @@ enum RosterTerms {
     Gehieneko kalifikazioa, Note maximale, Valutazione massima, Maximaal cijfer, Nota máxima, Maxbetyg, Enyüksek not,
     Μέγιστος Βαθμός, Максимальная оценка, Максимальна оцінка, 最大評点, 최대 성적, 最高分
     """)
+  /// Headings that state a maximum only for the column before them.
+  static let outOf = keys("out of, of, max, maximum, max score, points available, points possible")
   static let scale = keys(
     "Scale, Skala, Escala, Eskala, Barème, Scala, Schaal, Ölçek, Κλίμακα, Шкала, 評価尺度, 척도, 量表")
   static let status = keys("Status, Estat, Estado, Egoera, Statut, Stato, Durum, Κατάσταση, Статус, ステータス, 상태, 状态")
@@ -112,7 +115,10 @@ enum RosterTerms {
     (1, keys("secondo, secondi, seconde, seconden, secunde, sn, δευτερόλεπτο, δευτερόλεπτα, сек, 秒, 초")),
     (60, keys("min, mins, minute, minutes, Minuten, minut, minuts, minuto, minutos, minutu, minuut, dk")),
     (60, keys("λεπτό, λεπτά, мин, хв, 分, 분, 分钟")),
-    (3600, keys("h, hour, hours, Stunde, Stunden, hora, horas, hores, ordu, heure, heures, ora, ore, uur, uren")),
+    (
+      3600,
+      keys("h, hr, hrs, hour, hours, Stunde, Stunden, hora, horas, hores, ordu, heure, heures, ora, ore, uur, uren")
+    ),
     (3600, keys("timme, timmar, saat, ώρα, ώρες, ч, час, година, години, 時間, 시, 시간, 小时")),
     (86_400, keys("d, day, days, Tag, Tage, dia, dias, dies, egun, jour, jours, giorno, giorni, dag, dagen, dagar")),
     (86_400, keys("zi, zile, gün, ημέρα, ημέρες, день, дн, днів, 日, 일, 天")),

@@ -61,11 +61,19 @@ struct ImportFileTests {
   }
 
   @Test(
+    "a maximum in the heading or in the next column is used",
+    arguments: [("Lab 1 [Total Pts: 20 Score] |123", ""), ("Lab 1,Points Possible", ",20"), ("Lab 1,Out of", ",20")])
+  func findsMaximum(headings: String, cells: String) throws {
+    let result = try SampleClass(["stu1": 50], "ID,\(headings)\nstu1,\(cells)\n", settings: #"{"column": "Lab 1"}"#)
+    #expect(result.importFile == "ID,\(headings)\nstu1,10.00\(cells)\n")
+  }
+
+  @Test(
     "a column whose maximum is unknown is not filled",
     arguments: [
       ("Student,ID,Raft (1)\nPoints Possible,,(read only)\nann,1,", "Raft", "must be one number"),
       ("Identifier,Full name,Grade,Scale\nParticipant 1,ann,,\"No\nYes\"", "Grade", "uses a scale"),
-      ("name,Assignment: Raft (Real)\nann,-", "Assignment: Raft (Real)", "--points"),
+      ("name,Assignment: Raft (Real)\nann,-", "Raft", "--points"),
       ("Student,ID,Raft (1),Raft (2)\nann,1,,", "Raft", "full heading"), ("name,id\nann,1", "id", "would overwrite"),
     ])
   func refusesColumn(roster: String, column: String, cause: String) throws {

@@ -11,7 +11,7 @@ struct LatenessTests {
     arguments: [
       ("days late", "2", "80.00"), ("Late Days", " 2.0 ", "80.00"), ("days_late", "9", "50.00"),
       ("days late", "-3", "100.00"), ("days late", "", "100.00"), ("Lateness (H:M:S)", "26:11:00", "80.00"),
-      ("Lateness (H:M:S)", "00:00:00", "100.00"), ("Lateness (H:M:S)", "1.091", "80.00"), ("hours late", "25", "80.00"),
+      ("Lateness (H:M:S)", "00:00:00", "100.00"), ("Lateness (H:M:S)", "1.091", "80.00"), ("Late (hrs)", "25", "80.00"),
       ("late", "1 day 5 min", "80.00"), ("Verspätung (Tage)", "3", "70.00"),
     ])
   func column(heading: String, cell: String, mark: String) throws {
@@ -38,6 +38,8 @@ struct LatenessTests {
     arguments: [
       ("name\nann", "no lateness data"), ("name,days late\nann,1.5", "line 2: \"1.5\""),
       ("name,late\nann,2", "no unit"),
+      ("name,days late\nann,#N/A", "not a number of days"),
+      ("id,name,Status,Grade\nParticipant 5,ann,Draft - Assignment is overdue by: 2 days,", "download"),
       ("name,late\nann,yes", "not a number of days"), ("name,late days left\nann,2", "may be the late column"),
       ("name,id,days late\nann,1,2\nann,1,3", "differs"),
       ("id,name,Status,Grade\nParticipant 5,ann,Ok - 2 xyz,", "2 xyz"),
@@ -52,7 +54,10 @@ struct LatenessTests {
   @Test("the settings can name the column, and a rule without a roster needs Canvas's names")
   func sources() throws {
     let named = #"{"late": {"percentPerDay": 10}, "columns": {"late": "X"}}"#
-    #expect(try SampleClass(["ann": 100], "name,X\nann,2", settings: named).marks() == ["80.00"])
+    #expect(try SampleClass(["ann": 100], "name,X\nann,2 days", settings: named).marks() == ["80.00"])
+    #expect(try SampleClass(["ann": 100], "name,X\nann,2", settings: named).refusal.contains("no unit"))
+    let canvas = "Student,ID,Late Policy Quiz (3)\nann,101,9"
+    #expect(try SampleClass(["ann_101_901_a": 100], canvas, settings: rule).marks() == ["100.00"])
     #expect(try SampleClass(["ann": 100], nil, settings: rule).refusal.contains("no lateness data"))
     #expect(try SampleClass(["ann_LATE_101_901_a": 100], nil, settings: rule).table.contains(",90.00,"))
   }

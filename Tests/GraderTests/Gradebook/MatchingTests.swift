@@ -42,7 +42,10 @@ struct MatchingTests {
   func worksheetNames() throws {
     let roster = "Identifier,Full name,Grade\nParticipant 77,Pat Park,\nParticipant 78,Ada Abbot,\n"
     let points = ["Team Red_77_assignsubmission_file": 100, "Participant_78_assignsubmission_file": 50]
-    #expect(try SampleClass(points, roster).marks(in: "Grade") == ["", "50.00"])
+    for header in ["Full name", "Unknown heading"] {
+      #expect(try SampleClass(points, roster.replacing("Full name", with: header)).marks(in: "Grade") == ["", "50.00"])
+    }
+    #expect(try SampleClass(["Sam Park_77_assignsubmission_file": 1], roster).refusal.contains("no submission matches"))
   }
 
   @Test("Moodle's participants match by name, and course groups do not share marks")
@@ -120,6 +123,8 @@ struct MatchingTests {
     let roster = "name,group\nann,red\nben,Red\ncyd,blue team\ndan,blue team\neve,\(placeholder)\nfay,\(placeholder)\n"
     let result = try SampleClass(["ben": 90, "Blue Team": 80, "eve": 70], roster)
     #expect(result.marks() == ["90.00", "90.00", "80.00", "80.00", "70.00", ""])
+    #expect(result.report.contains("teammate's submission:\n  ann: ben\n"))
+    #expect(try SampleClass(["ann": 90], "name,group\nann,1.1\nben,11\n").marks() == ["90.00", ""])
   }
 
   @Test("a group whose members all hand in their own work is not taken for a team")
@@ -133,7 +138,7 @@ struct MatchingTests {
     let team = try SampleClass(
       points, roster, settings: #"{"columns": {"group": "group"}}"#, options: ["--attempts", "best"])
     #expect(team.marks() == ["30.00", "30.00", "30.00"])
-    #expect(team.report.contains("instead of their own:\n  ann: cyd\n  ben: cyd\n"))
+    #expect(team.report.contains("submission:\n  ann: cyd, instead of their own\n  ben: cyd, instead"))
   }
 
   @Test("Canvas: a team's submission reaches its members, and the added columns are not imported")
@@ -144,8 +149,11 @@ struct MatchingTests {
     #expect(
       try SampleClass(points, roster).importFile
         == "Student,ID,Raft (7)\nPoints Possible,,10\nFay Frost,4106,10.00\nGus Gray,4107,10.00\n")
-    let withoutTeams = roster.replacing("team_1", with: "")
-    #expect(
-      try SampleClass(points, withoutTeams, options: ["--missing", "zero"]).refusal.contains("a team's submission"))
+    for settings in [nil, #"{"columns": {"id": "ID"}}"#] {
+      let withoutTeams = try SampleClass(
+        ["teamfrost_4106_900_a": 100], roster.replacing("team_1", with: ""), settings: settings,
+        options: ["--missing", "zero"])
+      #expect(withoutTeams.refusal.contains("a team's submission"))
+    }
   }
 }
