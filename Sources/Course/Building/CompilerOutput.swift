@@ -47,6 +47,11 @@ package struct CompilerOutput {
   /// Whether the build failed because there was no room to write.
   var saysDiskIsFull: Bool { text.contains("No space left on device") }
 
+  /// Whether the system killed the compiler or the linker, as it does when memory runs out.
+  package var saysToolWasKilled: Bool {
+    errors.isEmpty && text.contains(/due to signal 9\b|unable to execute command: Killed/)
+  }
+
   /// Whether the course's tests cannot import Swift Testing or expand its macros.
   var saysTestingIsMissing: Bool {
     errors.contains { error in

@@ -31,11 +31,12 @@ struct RosterReport {
     func headings(_ columns: [Int]) -> String { columns.map { file.headings[$0].quoted }.joined(separator: ", ") }
     let prefix = book.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
     let sharing = columns.groupsAreTeams ? "members share a submission" : "only for submissions named after a group"
-    let source = columns.lateness.isEmpty ? "no column" : headings(columns.lateness)
     let hasMarkers = book.entries.contains { $0.author.system == .canvas }
+    let sources =
+      columns.lateness.map { file.headings[$0].quoted } + (hasMarkers ? ["LATE in Canvas's file names"] : [])
+    let source = sources.isEmpty ? "no column" : sources.joined(separator: ", ")
     let rule = book.settings.late.map {
-      "\(hasMarkers ? ", and LATE in Canvas's file names" : ""); each day or part of a day costs"
-        + " \($0.percentPerDay.compact) %, up to \($0.atMost.compact) %"
+      "; each day or part of a day costs \($0.percentPerDay.compact) %, up to \($0.atMost.compact) %"
     }
     let repeated = roster.students.count { $0.rows.count > 1 }
     let maximum = result.maxPoints.compact + (result.isMaximumAssumed ? " (the default; --points changes it)" : "")

@@ -151,7 +151,8 @@ struct GradeCommand {
   }
 
   private func book(with grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws -> Gradebook {
-    try keeper.book(
+    if keeper.options.missing == .zero { try reports.requireReadableGrades() }
+    return try keeper.book(
       reports.readGrades(with: grades), received: reports.readUngraded(counting: keeper.options.rule),
       isShard: options.shard != nil, on: terminal)
   }

@@ -28,7 +28,7 @@ struct MergeCommand {
     let parts = folders.map { GradeReports(in: URL(filePath: $0)) }
     let reports = GradeReports(in: URL(filePath: output))
     let plan = try commonPlan(of: parts, and: reports)
-    for part in parts { try part.requireReadableGrades() }
+    for folder in parts + [reports] { try folder.requireReadableGrades() }
     let options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
     let keeper = try BookKeeper(options, labs: plan.labs, reports: reports)
     let grades = merge(parts, into: reports, options)

@@ -37,6 +37,7 @@ extension SuiteBuild {
         while: mayGoOn)
     }
     let output = try build(.lesson) ?? linkerRefusal(within: temporary) ?? build(.all)
+    if reason == nil, output?.saysToolWasKilled == true { reason = "the system killed the compiler; is memory short?" }
     return reason.map { .stopped($0) } ?? output.map { .failed($0) } ?? .built
   }
 

@@ -119,7 +119,8 @@ struct GradeReports: Sendable {
   /// Refuses a folder with a damaged grade, whose student would seem to have submitted nothing.
   func requireReadableGrades() throws {
     guard let path = gradeFiles.first(where: { grade(in: $0) == nil }) else { return }
-    throw Problem.usage("\(output.url(path).relativePath) is damaged or misplaced; grade that submission again")
+    throw Problem.usage(
+      "\(output.url(path).relativePath) is damaged or misplaced; grade that submission again, or remove it")
   }
 
   private var gradeFiles: [String] {

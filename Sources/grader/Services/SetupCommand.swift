@@ -79,7 +79,7 @@ enum GradingService: String, CaseIterable {
       autograder of your assignment:
         zip -j autograder.zip setup.sh run_autograder \(Self.course)
       In the assignment's settings, give the container at least 3 GB of memory and 2 CPUs, and set the autograder
-      timeout to 40 minutes. The defaults are too small to compile a lab. Scores are scaled to the assignment's points.
+      timeout to 40 minutes. The tests alone may use 2 GB. Scores are scaled to the assignment's points.
       """
     case .github, .gitlab:
       """
