@@ -38,11 +38,27 @@ struct RosterFile {
 
   private static func text(in bytes: [UInt8], _ settings: GradeSettings) throws(Unreadable) -> (ValueTable, String) {
     let decoded = try DecodedText(bytes, legacy: settings.encoding)
-    let readings = ValueTable.readings(of: decoded.text)
-    let best = readings.compactMap { Reading($0, settings) }.max { $0.rank.lexicographicallyPrecedes($1.rank) }
-    guard let table = try best?.checkedTable() else { throw noHeader(in: readings, settings) }
+    guard decoded.isEncodingAssumed, readings(of: decoded, settings).isEmpty else {
+      return try table(in: decoded, isAssumed: decoded.isEncodingAssumed, settings)
+    }
+    // Headings that are not ASCII are only known in the right encoding.
+    let others = DecodedText.legacyEncodings.lazy.compactMap { try? DecodedText(bytes, legacy: $0.key) }
+    return try table(in: others.first { !readings(of: $0, settings).isEmpty } ?? decoded, isAssumed: true, settings)
+  }
+
+  private static func readings(of decoded: DecodedText, _ settings: GradeSettings) -> [Reading] {
+    ValueTable.readings(of: decoded.text).compactMap { Reading($0, settings) }
+  }
+
+  private static func table(
+    in decoded: DecodedText, isAssumed: Bool, _ settings: GradeSettings
+  ) throws(Unreadable) -> (ValueTable, String) {
+    let best = readings(of: decoded, settings).max { $0.rank.lexicographicallyPrecedes($1.rank) }
+    guard let table = try best?.checkedTable() else {
+      throw noHeader(in: ValueTable.readings(of: decoded.text), settings)
+    }
     let separator = table.separator == "\t" ? "tabs" : "\"\(table.separator)\""
-    let assumed = decoded.isEncodingAssumed ? " (assumed; set \"encoding\" if names look wrong)" : ""
+    let assumed = isAssumed ? " (assumed; set \"encoding\" if names look wrong)" : ""
     return (table, "\(decoded.encoding)\(assumed), separated by \(separator)")
   }
 

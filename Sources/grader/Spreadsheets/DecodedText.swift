@@ -12,8 +12,9 @@ struct DecodedText {
   /// The legacy encodings by name, the most common first. Foundation has no constants for some of them.
   static let legacyEncodings: KeyValuePairs<String, String.Encoding> = [
     "windows-1252": .windowsCP1252, "macintosh": .macOSRoman, "windows-1250": .windowsCP1250,
-    "ibm850": .init(rawValue: 0x8000_0410), "windows-1251": .windowsCP1251, "euc-kr": .init(rawValue: 0x8000_0422),
-    "gb18030": .init(rawValue: 0x8000_0632), "shift_jis": .shiftJIS, "big5": .init(rawValue: 0x8000_0A03),
+    "ibm850": .init(rawValue: 0x8000_0410), "windows-1251": .windowsCP1251, "shift_jis": .shiftJIS,
+    "euc-kr": .init(rawValue: 0x8000_0422),
+    "gb18030": .init(rawValue: 0x8000_0632), "big5": .init(rawValue: 0x8000_0A03),
     "windows-1253": .windowsCP1253, "windows-1254": .windowsCP1254, "iso-8859-2": .isoLatin2,
   ]
 
@@ -81,7 +82,10 @@ extension String {
       let hasInnerCapital = zip(letters, letters.dropFirst()).contains {
         $0.properties.isLowercase && $1.properties.isUppercase && !($0.isASCII && $1.isASCII)
       }
-      return mixesScripts || hasInnerCapital || !letters.allSatisfy(\.properties.isAlphabetic)
+      // Chinese and Korean text looks like half-width kana in Shift JIS, and Chinese like partly Hangul in EUC-KR.
+      let hangul = word.count { (0xAC00...0xD7A3).contains($0.value) }
+      let isOddCJK = word.contains { (0xFF61...0xFF9F).contains($0.value) } || hangul > 0 && hangul < word.count
+      return isOddCJK || mixesScripts || hasInnerCapital || !letters.allSatisfy(\.properties.isAlphabetic)
     }
   }
 }

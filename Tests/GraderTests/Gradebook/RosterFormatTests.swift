@@ -29,11 +29,18 @@ struct RosterFormatTests {
       (String.Encoding.utf16, "Zoë Müller"), (.utf16LittleEndian, "Zoë Müller"), (.utf16BigEndian, "Zoë Müller"),
       (.utf32, "Zoë Müller"), (.windowsCP1252, "Zoë O’Müller"), (.macOSRoman, "Zoë Müller"),
       (.windowsCP1250, "Michał Wałęsa"), (.windowsCP1251, "Иван Петров"), (.init(rawValue: 0x8000_0422), "김민준"),
+      (.shiftJIS, "山田 太郎"),
     ])
   func decodes(encoding: String.Encoding, name: String) throws {
     let bytes = try #require(NSString(string: "name,id\r\n\(name),7\r\n").data(using: encoding.rawValue))
     #expect(
       try SampleClass([SampleClass.grade(name, 60)], Array(bytes)).importFile == "name,id,Raft\n\(name),7,60.00\n")
+  }
+
+  @Test("headings that are not ASCII identify the encoding")
+  func decodesHeadings() throws {
+    let bytes = try #require(NSString(string: "姓名\n陳大文\n").data(using: 0x8000_0A03))
+    #expect(try SampleClass([SampleClass.grade("陳大文", 60)], Array(bytes)).marks() == ["60.00"])
   }
 
   @Test("an assumed encoding is reported, and the settings can correct it")
