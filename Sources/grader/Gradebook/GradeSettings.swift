@@ -39,15 +39,10 @@ struct GradeSettings: Equatable {
     return earned * (100 - (late.map { min($0.atMost, $0.percentPerDay * Double(daysLate)) } ?? 0))
   }
 
-  /// Refuses weights unless there is exactly one for each graded lab.
+  /// Refuses a weight for a lab that is not graded.
   func checkWeights(for labs: [Int]) throws {
-    guard !weights.isEmpty else { return }
-    if let lab = weights.keys.sorted().first(where: { !labs.contains($0) }) {
-      throw Problem.usage("the settings give lab \(lab) a weight, but it is not graded here (graded: \(listed(labs)))")
-    }
-    if let lab = labs.first(where: { weights[$0] == nil }) {
-      throw Problem.usage("lab \(lab) is graded, but the settings give it no weight; write 0 if it does not count")
-    }
+    guard let lab = weights.keys.sorted().first(where: { !labs.contains($0) }) else { return }
+    throw Problem.usage("the settings give lab \(lab) a weight, but it is not graded here (graded: \(listed(labs)))")
   }
 
   /// Refuses settings that have no effect without a roster.

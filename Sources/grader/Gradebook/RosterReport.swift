@@ -6,7 +6,15 @@ struct RosterReport {
   /// Nil if no import file was written.
   var written: (path: String, file: ImportFile)?
 
-  var text: String {
+  var text: String { paragraphs([unweightedLabs, details]) }
+
+  private var unweightedLabs: String {
+    let weights = book.settings.weights
+    let labs = (book.grades.first?.labs ?? []).filter { $0.counts && !weights.isEmpty && weights[$0.lesson] == nil }
+    return list("Graded, but not counted because the settings give them no weight", labs.map(\.name))
+  }
+
+  private var details: String {
     let assumed = list(
       "Marked LATE by Canvas and counted as 1 day late; a roster column \"days late\" overrides this",
       book.assumedOneDayLate)
@@ -22,7 +30,7 @@ struct RosterReport {
       [
         reading(of: roster), list("Submissions that were not matched, and give nobody a mark", unmatched),
         list("Possibly team submissions, matched to one student only; a column \"group\" names the others", teams),
-        list("Marked on a teammate's submission", borrowers(in: roster)), assumed,
+        list("Marked on a teammate's submission", sharedMarks(in: roster)), assumed,
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
 
@@ -53,7 +61,7 @@ struct RosterReport {
   }
 
   /// The students who are marked on work that a teammate handed in.
-  private func borrowers(in roster: Roster) -> [String] {
+  private func sharedMarks(in roster: Roster) -> [String] {
     guard roster.columns.group != nil else { return [] }
     return roster.students.enumerated().compactMap { index, student in
       let own = book.entries.filter { $0.students.contains(index) }.compactMap(\.grade?.digest)

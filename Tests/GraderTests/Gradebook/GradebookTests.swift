@@ -32,14 +32,16 @@ struct GradebookTests {
         .grades.map(\.submission) == ["b"])
   }
 
-  @Test("labs have weights, and every graded lab needs one")
+  @Test("labs have weights, and a graded lab without one is reported")
   func weighs() {
     var settings = GradeSettings()
     #expect(settings.result(of: grade("a", 5, 15), daysLate: 3) == 50)
     settings.weights = [1: 3, 2: 1]
     #expect(settings.result(of: grade("a", 10, 0), daysLate: 0) == 75)
-    let problem = #expect(throws: Problem.self) { try settings.checkWeights(for: [1, 2, 3]) }
-    #expect(problem?.message.hasPrefix("lab 3 is graded") == true)
+    settings.weights = [1: 3]
+    let book = Gradebook([grade("a", 10, 0)], by: settings)
+    #expect(book.rows.map(\.result) == [100])
+    #expect(RosterReport(book: book).text.hasSuffix("no weight:\n  lab 2"))
   }
 
   @Test("with a roster, every student has a row, followed by the submissions of others")
