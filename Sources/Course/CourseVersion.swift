@@ -1,0 +1,46 @@
+import Console
+import Foundation
+
+/// The version of the course, which handouts, submission archives, progress files and grade folders record.
+///
+/// It increases when one of these formats or the folder layout changes. `Notes/formats.md` lists the versions.
+package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, Sendable, CustomStringConvertible {
+  package let rawValue: Int
+
+  package init(rawValue: Int) { self.rawValue = rawValue }
+
+  /// Release a69725d. Its data has no version field.
+  package static let first = CourseVersion(rawValue: 1)
+  /// Release cd285d9e. Its data has no version field either.
+  package static let second = CourseVersion(rawValue: 2)
+  package static let current = CourseVersion(rawValue: 3)
+
+  package var description: String { "\(rawValue)" }
+
+  package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
+}
+
+extension CourseVersion {
+  private struct Header: Decodable {
+    let courseVersion: CourseVersion?
+  }
+
+  /// The field `courseVersion` of a JSON document; nil if the document has none, or is not JSON.
+  ///
+  /// No other field is decoded, because a newer version may have changed any of them.
+  package init?(recordedIn document: Data) {
+    guard let version = (try? JSONDecoder().decode(Header.self, from: document))?.courseVersion else { return nil }
+    self = version
+  }
+
+  /// Throws if a JSON document was written by a newer version. Call it before decoding the document.
+  package static func refuseNewer(_ document: Data, named name: String) throws {
+    guard let version = CourseVersion(recordedIn: document), version > current else { return }
+    throw Problem.environment(version.refusal(of: name))
+  }
+
+  /// The message for data of this version, if it is newer than the running program.
+  package func refusal(of name: String) -> String {
+    "\(name) is from a newer version of RaftLabs (\(self); this is version \(Self.current)). Update the course to use it"
+  }
+}
