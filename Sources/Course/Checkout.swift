@@ -34,6 +34,8 @@ package struct Checkout: Sendable {
     var folder = ObjCBool(false)
     return FileManager.default.fileExists(atPath: url(path).path, isDirectory: &folder) && folder.boolValue
   }
+
+  private func isFile(_ path: String) -> Bool { exists(path) && !isFolder(path) }
 }
 
 // MARK: Reading
@@ -54,16 +56,30 @@ extension Checkout {
     }
   }
 
-  /// The files below a folder whose names end so, in alphabetical order, relative to the folder. What macOS leaves in
-  /// each folder that a person looks at is none of them.
-  package func files(in folder: String, endingIn suffix: String) -> [String] {
+  /// Everything below a folder, including folders and hidden files, in alphabetical order, relative to the folder.
+  package func entries(in folder: String) -> [String] {
     let all = (try? FileManager.default.subpathsOfDirectory(atPath: url(folder).path)) ?? []
-    return all.filter { $0.hasSuffix(suffix) && !$0.hasSuffix(".DS_Store") }.sorted()
+    return all.filter { !$0.hasSuffix(".DS_Store") }.sorted()
   }
 
-  /// The files below a folder, relative to the checkout.
+  /// The files below a folder whose names have a suffix, in alphabetical order, relative to the folder.
+  ///
+  /// Like SwiftPM, it skips hidden files and broken links, such as Emacs's lock `.#Election.swift`.
+  package func files(in folder: String, endingIn suffix: String) -> [String] {
+    entries(in: folder).filter { name in
+      name.hasSuffix(suffix) && !name.hasPrefix(".") && !name.contains("/.") && isFile("\(folder)/\(name)")
+    }
+  }
+
+  /// The files below a folder, relative to the checkout, without editors' lock, swap and backup files.
   package func files(below folder: String) -> [String] {
-    files(in: folder, endingIn: "").map { folder.isEmpty ? $0 : "\(folder)/\($0)" }.filter { !isFolder($0) }
+    entries(in: folder).map { folder.isEmpty ? $0 : "\(folder)/\($0)" }.filter { isFile($0) && !Self.isEditorFile($0) }
+  }
+
+  private static func isEditorFile(_ path: String) -> Bool {
+    let name = path.split(separator: "/").last ?? ""
+    return [".#", "._"].contains(where: name.hasPrefix)
+      || ["~", "#", ".swp", ".swo", ".swn", ".kate-swp", ".bak", ".orig", ".save"].contains(where: name.hasSuffix)
   }
 
   /// The Swift files of a folder with their texts, by their paths in the checkout.
@@ -98,6 +114,11 @@ extension Checkout {
     } catch {
       throw Problem.environment("cannot date \(path): \(error.localizedDescription)")
     }
+  }
+
+  /// The path of an unused folder for files that a command replaces. Git ignores it.
+  package func newBackupFolder(named name: String) -> String {
+    ".replaced/\(name)/\((1...).first { !exists(".replaced/\(name)/\($0)") } ?? 1)"
   }
 
   /// Makes a folder, with those it lies in, and checks that files can be written there.

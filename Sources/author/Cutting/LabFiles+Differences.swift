@@ -26,11 +26,8 @@ extension LabFiles {
 
   /// The files that no file in the sources makes.
   private func surplus(beside paths: [String]) -> [Difference] {
-    checkout.files(in: lesson.labFolder, endingIn: "").compactMap { name in
-      let path = "\(lesson.labFolder)/\(name)"
-      guard name != "README.md", !name.hasPrefix("."), !paths.contains(path), !checkout.isFolder(path) else {
-        return nil
-      }
+    checkout.files(below: lesson.labFolder).compactMap { path in
+      guard path != lesson.handout, !path.contains("/."), !paths.contains(path) else { return nil }
       return Difference(path: path, text: nil, message: "\(path): there is no such file in \(lesson.sourceFolder)")
     }
   }

@@ -55,7 +55,7 @@ struct CourseCopy: Sendable {
     let names = Set(wanted.keys.map { Array($0.utf8) })
     // What is in a folder comes before it. An empty folder is removed too: the folder `Open` alone says that a lab is
     // solved in open form.
-    for path in package.files(in: "", endingIn: "").reversed() where !names.contains(Array(path.utf8)) {
+    for path in package.entries(in: "").reversed() where !names.contains(Array(path.utf8)) {
       remove(package.url(path).path)
     }
     for (path, text) in wanted { try package.bring(text, to: path) }

@@ -35,9 +35,9 @@ struct FormChange {
     return files.isEmpty ? nil : self.shelf(of: former)
   }
 
-  /// The files below a folder, relative to it.
+  /// The files below a folder, relative to it. An editor's backup may hold work, so it moves with the others.
   private func names(in folder: String) -> [String] {
-    checkout.files(below: folder).map { String($0.dropFirst(folder.count + 1)) }
+    checkout.entries(in: folder).filter { !checkout.isFolder("\(folder)/\($0)") && !$0.contains(".#") }
   }
 
   /// Throws if a file is in the way of one that is to be moved. Those that leave the folder before are not.

@@ -20,9 +20,9 @@ struct ReadOnlyTests {
       try checkout.write("| 1.1 | a |\n", to: "Labs/1-LeaderElection/README.md")
       try checkout.write("## 1.1 A majority\n1. a\n2. b\n3. c\n", to: lesson.hints)
       let printed = Printed()
-      let before = checkout.files(in: "", endingIn: "")
+      let before = checkout.entries(in: "")
       try body(Context(checkout: checkout, terminal: printed.terminal), printed)
-      #expect(checkout.files(in: "", endingIn: "") == before)
+      #expect(checkout.entries(in: "") == before)
     }
   }
 

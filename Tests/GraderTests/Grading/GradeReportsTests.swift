@@ -8,7 +8,7 @@ import Testing
 
 @Suite("The folder of grades")
 struct GradeReportsTests {
-  private func files(in folder: Checkout) -> [String] { folder.files(in: ".", endingIn: "") }
+  private func files(in folder: Checkout) -> [String] { folder.entries(in: ".") }
 
   @Test("four files for each submission and two for all, and the grades are read back the same")
   func writesAndReads() throws {
