@@ -44,3 +44,13 @@ extension CourseVersion {
     "\(name) is from a newer version of RaftLabs (\(self); this is version \(Self.current)). Update the course to use it"
   }
 }
+
+extension Checkout {
+  /// The version of a checkout or a handout; nil if it is not recognized.
+  package var courseVersion: CourseVersion? {
+    let number = (try? text(of: "Package.swift"))?.lines.first { $0.hasPrefix("let courseVersion = ") }
+    if let number = number.flatMap({ Int($0.filter(\.isNumber)) }) { return CourseVersion(rawValue: number) }
+    // Earlier manifests have no version. Only the first release has the module `Seal`.
+    return exists("Sources/Seal") ? .first : exists("Sources/Course") ? .second : nil
+  }
+}

@@ -2,7 +2,14 @@ import Console
 import Course
 
 Program(name: "lab").run { words, terminal in
+  if words == ["--version"] {
+    try terminal.say("RaftLabs \(CourseVersion.current)")
+    return ExitCode(isGood: true)
+  }
   let context = Result { try Context.current(terminal) }
+  if words.first != InitCommand.name, let code = try (try? context.get())?.runOwnLabIfOtherVersion(words) {
+    return code
+  }
   let commands = Commands(in: (try? context.get())?.checkout)
   switch try commands.invocation(of: words) {
   case .help(let text):

@@ -123,12 +123,13 @@ extension Commands {
 
   private var overview: String {
     let help = Self.row("help COMMAND", "more about a command")
+    let version = Self.row("--version", "the version of the course")
     let others =
       checkout == nil ? ["  These commands are listed inside a checkout."] : here(Self.forInstructors).map(\.row)
     return """
       The Raft course. Type `swift run lab` and one of these:
 
-      \((here(Self.forStudents).map(\.row) + [help]).joined(separator: "\n"))
+      \((here(Self.forStudents).map(\.row) + [help, version]).joined(separator: "\n"))
 
       For instructors and authors:
 

@@ -46,7 +46,7 @@ struct DiffCommand: Command {
   /// A student whose tests do not all pass yet sees how many do, and not the solution.
   private func requireAllPassed(in checkout: Checkout) throws {
     let tests = try checkout.testNames(of: lesson).names
-    let passed = Set(checkout.progress.tests(of: lesson).filter(\.passed).map(\.test))
+    let passed = Set(try checkout.currentResults(of: lesson).filter(\.passed).map(\.test))
     let missing = tests.filter { !passed.contains($0) }
     guard !missing.isEmpty else { return }
     let count = "\(tests.count - missing.count) of \(counted(tests.count, "test"))"

@@ -4,7 +4,7 @@ import Course
 extension CourseMap {
   var document: Document {
     Document(
-      lessons: places.map { Document.Part($0, state: state(of: $0), progress: checkout.progress) },
+      lessons: places.map { Document.Part($0, state: state(of: $0), progress: progress) },
       totals: totals, missing: losses.map(\.folder), next: next)
   }
 

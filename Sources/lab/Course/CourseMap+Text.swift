@@ -56,12 +56,13 @@ extension Standing {
     case begun = "begun"
     case broken = "does not compile"
     case changed = "untested edits"
+    case outdated = "tests changed"
     case done = "done"
 
     var colour: Terminal.Colour {
       switch self {
       case .lost, .broken: .red
-      case .begun, .changed: .yellow
+      case .begun, .changed, .outdated: .yellow
       case .done: .green
       case .given, .notBegun: .faint
       }
@@ -72,6 +73,7 @@ extension Standing {
     if !hasBegun { return .notBegun }
     if isBroken { return .broken }
     if isDone { return .done }
+    if hasOutdatedResults { return .outdated }
     return hasChanged ? .changed : .begun
   }
 }

@@ -6,12 +6,14 @@ struct CourseMap {
   typealias Place = (lesson: Lesson, standing: Standing?)
 
   let checkout: Checkout
+  let progress: Progress
   /// What is lost, in the order of the lessons.
   let losses: [Loss]
   let places: [Place]
 
   init(of checkout: Checkout) throws {
     self.checkout = checkout
+    progress = try checkout.progress
     losses = Lesson.all.compactMap { Loss(of: $0, in: checkout) }
     places = try Lesson.all.filter { checkout.holds($0) || Loss(of: $0, in: checkout) != nil }.map { lesson in
       let isThere = checkout.holds(lesson) && Loss(of: lesson, in: checkout)?.part != .files

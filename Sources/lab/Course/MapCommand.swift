@@ -27,7 +27,8 @@ extension MapCommand {
     swift run lab [map] [--format text|json]
 
     Shows the lessons, how many holes are filled, how many tests passed in the last run and what they are worth, and
-    the one thing to do next. "Untested edits" means that the files have changed since the last run.
+    the one thing to do next. "Untested edits" means that the files have changed since the last run. "Tests
+    changed" means that the last run used other tests, so its points are not counted.
 
       --format json    prints one JSON document
 

@@ -16,8 +16,11 @@ struct Progress: Codable, Equatable {
     var source: CodeSource?
     /// The checksum of the lesson's files that were tested; nil in files of older versions.
     var files: UInt32?
+    /// The checksum of the lesson's tests; nil in files of versions 1 and 2.
+    var suite: UInt32?
   }
 
+  private var courseVersion = CourseVersion.current
   /// The tests of each lesson that was begun, by its number.
   private var lessons: [String: [Test]] = [:]
   /// How many hints were shown for a hole, by its number.
@@ -29,7 +32,7 @@ struct Progress: Codable, Equatable {
 
   init() {}
 
-  /// A part that an older version did not write is empty, and a part that a newer version wrote is ignored.
+  /// Reads a file of this or an older version. A part that is missing is empty.
   init(from decoder: any Decoder) throws {
     let values = try decoder.container(keyedBy: CodingKeys.self)
     lessons = try values.decodeIfPresent([String: [Test]].self, forKey: .lessons) ?? [:]
@@ -55,12 +58,13 @@ extension Progress {
 
   /// Records new results. The results of the other tests stay as they are.
   mutating func record(
-    _ results: [TestResult], of lesson: Lesson, from source: CodeSource = .labs, areAll: Bool, files: UInt32? = nil
+    _ results: [TestResult], of lesson: Lesson, from source: CodeSource = .labs, areAll: Bool, files: UInt32? = nil,
+    suite: UInt32? = nil
   ) {
     let new = results.map {
       Test(
         test: $0.test, points: $0.points, passed: $0.passed,
-        run: $0.passed ? nil : $0.shownFailure?.run ?? $0.lastRun, source: source, files: files)
+        run: $0.passed ? nil : $0.shownFailure?.run ?? $0.lastRun, source: source, files: files, suite: suite)
     }
     let old = areAll ? [] : tests(of: lesson)
     let kept = old.map { test in new.first { $0.test == test.test } ?? test }
@@ -90,32 +94,62 @@ extension Progress {
 }
 
 extension Checkout {
-  /// What is known; nothing if the file is missing or cannot be read.
+  /// The recorded progress, which is empty if the file is missing or damaged. Throws if a newer version wrote it.
   var progress: Progress {
-    guard exists(Progress.file), let text = try? text(of: Progress.file) else { return Progress() }
-    return (try? JSONDecoder().decode(Progress.self, from: Data(text.utf8))) ?? Progress()
+    get throws { try storedProgress() ?? Progress() }
+  }
+
+  /// Nil if the file is missing or damaged.
+  fileprivate func storedProgress() throws -> Progress? {
+    guard let data = FileManager.default.contents(atPath: url(Progress.file).path) else { return nil }
+    try CourseVersion.refuseNewer(data, named: Progress.file)
+    return try? JSONDecoder().decode(Progress.self, from: data)
+  }
+
+  /// The recorded results of a lesson, without those that were earned on other tests than the present ones.
+  func currentResults(of lesson: Lesson) throws -> [Progress.Test] {
+    let results = try progress.tests(of: lesson)
+    guard !results.isEmpty else { return [] }
+    let suite = try suiteChecksum(of: lesson)
+    // Older files have no checksum. Version 2 had the same tests and points as version 3, and version 1 had others.
+    let points = (try? testNames(of: lesson, in: form(of: lesson)).points) ?? [:]
+    let olderMatch = points.isEmpty || results.allSatisfy { $0.suite != nil || points[$0.test] == $0.points }
+    return results.filter { $0.suite.map { $0 == suite } ?? olderMatch }
   }
 
   /// A number that changes when the student's files of a lesson do.
-  func checksum(of lesson: Lesson) throws -> UInt32 {
-    let files = try files(in: lesson.labFolder, endingIn: ".swift").flatMap {
-      Array($0.utf8) + [0] + (try bytes(of: "\(lesson.labFolder)/\($0)")) + [0]
+  func checksum(of lesson: Lesson) throws -> UInt32 { try checksum(ofFolder: lesson.labFolder) }
+
+  /// A number that changes when the tests of a lesson do.
+  func suiteChecksum(of lesson: Lesson) throws -> UInt32 { try checksum(ofFolder: lesson.testFolder) }
+
+  private func checksum(ofFolder folder: String) throws -> UInt32 {
+    let files = try files(in: folder, endingIn: ".swift").flatMap {
+      Array($0.utf8) + [0] + (try bytes(of: "\(folder)/\($0)")) + [0]
     }
     return CRC32.of(files)
   }
 }
 
 extension Context {
-  /// Changes what is known. Two commands at a time do not overwrite one another's changes, and a change of nothing
-  /// writes nothing.
+  /// Changes the recorded progress. Concurrent commands do not overwrite one another's changes, and nothing is written
+  /// if nothing changes.
   func updateProgress(_ change: (inout Progress) -> Void) throws {
-    var unchanged = checkout.progress
-    change(&unchanged)
-    if unchanged == checkout.progress { return }
+    var changed = try checkout.progress
+    change(&changed)
+    if try changed == checkout.progress { return }
     try FolderLock.hold(checkout.makeFolder(".build/lab"), on: terminal) {
-      var progress = checkout.progress
+      if checkout.exists(Progress.file), try checkout.storedProgress() == nil { try setDamagedProgressAside() }
+      var progress = try checkout.progress
       change(&progress)
       try checkout.write(try progress.json() + "\n", to: Progress.file)
     }
+  }
+
+  private func setDamagedProgressAside() throws {
+    let folder = checkout.newBackupFolder(named: "progress")
+    let file = try checkout.makeFolder(folder).appending(path: Progress.file)
+    try FileManager.default.moveItem(at: checkout.url(Progress.file), to: file)
+    terminal.note("\(Progress.file) is damaged. It was moved to \(folder), and a new one is started.")
   }
 }

@@ -16,6 +16,8 @@ struct Standing {
   var hasBegun = true
   /// Whether some of the tests were run on other files than those that are here.
   var hasChanged = false
+  /// Whether some results were earned on other tests than the present ones. They are not counted.
+  var hasOutdatedResults = false
   /// Whether it is known that the files do not compile.
   var isBroken = false
   /// The files that are not there any more. The holes in them are not filled.
@@ -44,6 +46,7 @@ struct Standing {
       let first = tests.isEmpty && filled == 0 ? "read \(lesson.handout), then " : ""
       return "\(first)fill hole \(hole.number), \(hole.place), then \(command)"
     }
+    if hasOutdatedResults { return "the tests have changed since you ran them: \(command)" }
     if form == .open && tests.isEmpty { return "write your server in \(lesson.openFolder), then \(command)" }
     if let failing = tests.first(where: { !$0.passed }) {
       let option = failing.source?.option ?? ""
@@ -56,18 +59,19 @@ struct Standing {
 
 extension Standing {
   init(of lesson: Lesson, in checkout: Checkout) throws {
-    let progress = checkout.progress
+    let progress = try checkout.progress
     let open = try checkout.openHoles(of: lesson)
     let form = checkout.form(of: lesson)
     let holes = form == .guided ? try checkout.holeCount(of: lesson) : nil
     let checksum = try checkout.checksum(of: lesson)
-    let tests = progress.tests(of: lesson)
+    let tests = try checkout.currentResults(of: lesson)
     let isToCome = try !checkout.pagesToCome(of: lesson).isEmpty
     let hasBegun = !isToCome && (progress.hasBegun(lesson) || holes.map { open.count < $0 } ?? true)
     self.init(
       lesson: lesson, form: form, open: open, holes: holes, tests: tests, suite: checkout.suiteSize(of: lesson),
       hasBegun: hasBegun,
       hasChanged: tests.contains { $0.files != nil && $0.files != checksum },
+      hasOutdatedResults: tests.count < progress.tests(of: lesson).count,
       isBroken: progress.isBroken(lesson, files: checksum),
       missing: hasBegun ? try checkout.missingFiles(of: lesson) : [])
   }

@@ -76,7 +76,7 @@ struct HintCommand: Command {
       let last = page.holes.last?.hole ?? ""
       throw Problem.usage("lesson \(lesson.number) has the holes \(lesson.number).1 to \(last), not \(hole)")
     }
-    let shown = extent.shown(after: checkout.progress.hintsShown(for: hole))
+    let shown = extent.shown(after: try checkout.progress.hintsShown(for: hole))
     guard shown > 0 else {
       throw Problem.failed("you have seen no hint for hole \(hole) yet; without --again you see the first")
     }
@@ -105,7 +105,7 @@ struct HintCommand: Command {
   private func list(_ lesson: Lesson, in context: Context) throws {
     let isGuided = context.checkout.form(of: lesson) == .guided
     let open = Set(try context.checkout.openHoles(of: lesson).map(\.number))
-    let progress = context.checkout.progress
+    let progress = try context.checkout.progress
     let list = HintList(
       lesson: lesson,
       rows: try context.checkout.hints(of: lesson).holes.map {

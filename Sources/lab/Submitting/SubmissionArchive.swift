@@ -7,6 +7,7 @@ struct SubmissionArchive {
   /// What the archive says about itself, in its first file.
   struct Manifest: Codable, Equatable {
     var course = Self.course
+    var courseVersion = CourseVersion.current
     /// The commit that last changed what grades the files; nil if git does not know.
     let version: String?
     let lessons: [Int]

@@ -76,6 +76,7 @@ extension Standing {
   /// Why the points are not those of these files, if they are not.
   private var staleness: String? {
     if isBroken { return "does not compile" }
+    if hasOutdatedResults { return "was tested before its tests changed" }
     if tests.isEmpty { return "was not tested" }
     if hasChanged { return "has changed since it was tested" }
     return tests.count < testCount ? "was tested in part only" : nil

@@ -20,11 +20,12 @@ struct Attempt {
 
   private var lesson: Lesson { command.lesson }
 
-  /// Refuses a lesson that cannot be built or has no such test before anything is built.
+  /// Before anything is built, refuses a lesson that cannot be built, an unknown test, and a newer progress file.
   init(_ command: TestCommand, in context: Context) throws {
     self.command = command
     self.context = context
     try context.require(command.lesson, from: command.source)
+    if command.source.isOwn { _ = try context.checkout.progress }
     let form = context.checkout.form(of: command.lesson, from: command.source)
     tests = try context.checkout.tests(of: command.lesson, in: form, chosenBy: command.only)
     points = try context.checkout.testNames(of: command.lesson, in: form).points
@@ -58,10 +59,11 @@ struct Attempt {
     let grade = Grade(
       lesson: lesson, source: command.source, own: build.own, results: outcome.results, openHoles: try openHoles())
     if !command.isLook, isAboutThisLesson(grade) {
+      let suite = try context.checkout.suiteChecksum(of: lesson)
       try record {
         // What comes next for a student is no exercise.
         let graded = grade.results.filter { $0.points > 0 }
-        $0.record(graded, of: lesson, from: command.source, areAll: isWhole, files: files)
+        $0.record(graded, of: lesson, from: command.source, areAll: isWhole, files: files, suite: suite)
       }
     }
     let page = RunPage(of: grade)

@@ -110,7 +110,7 @@ struct ReplayCommand: Command {
 
   /// The run of the test that failed last.
   private func lastFailure(in checkout: Checkout) -> Run? {
-    checkout.progress.tests(of: lesson).first { $0.test == test }?.run
+    (try? checkout.progress)?.tests(of: lesson).first { $0.test == test }?.run
   }
 
   /// A replay that played nothing must not look like a run that passed.

@@ -20,7 +20,10 @@ struct InitCommand: Equatable {
     defer { try? FileManager.default.removeItem(at: staging) }
     let course = try source.fetch(into: staging, on: terminal)
     try move(course, to: destination)
-    let first = Lesson.all.first(where: Checkout(root: destination).withholds) ?? Lesson.all[0]
+    let workspace = Checkout(root: destination)
+    let isOlder = workspace.courseVersion.map { $0 < .current } ?? false
+    let given = Lesson.all.prefix { isOlder ? workspace.exists("Sources/\($0.name)") : !workspace.withholds($0) }
+    let first = Lesson.all.dropFirst(given.count).first ?? Lesson.all[0]
     try terminal.say(
       """
       Created a workspace in \(folder). Change to that folder, then run:

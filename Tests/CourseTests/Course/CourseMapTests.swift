@@ -138,7 +138,9 @@ struct CourseMapTests {
     try withLesson("") { checkout in
       var progress = Progress()
       let passed = ["A/a", "A/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }
-      progress.record(passed, of: Lesson.all[0], areAll: true, files: try checkout.checksum(of: Lesson.all[0]))
+      progress.record(
+        passed, of: Lesson.all[0], areAll: true, files: try checkout.checksum(of: Lesson.all[0]),
+        suite: try checkout.suiteChecksum(of: Lesson.all[0]))
       try checkout.save(progress)
       #expect(try lines(of: checkout).contains { $0.hasSuffix("  done") })
       try checkout.write("// better\n", to: "Labs/1-LeaderElection/A.swift")

@@ -13,7 +13,7 @@ struct ProgressTests {
   private func read(_ json: String) throws -> lab.Progress {
     try withCheckout(of: []) { checkout in
       try checkout.write(json, to: Progress.file)
-      return checkout.progress
+      return try checkout.progress
     }
   }
 
@@ -42,7 +42,7 @@ struct ProgressTests {
     #expect(try read(progress.json()) == progress)
   }
 
-  @Test("files of older and newer versions are read")
+  @Test("missing and unknown fields are accepted")
   func readsOthers() throws {
     let test = #"{"test": "A/a", "points": 2, "passed": true, "mood": "good"}"#
     for json in [#"{"lessons": {"1": [\#(test)]}}"#, #"{"lessons": {"1": [\#(test)]}, "diary": []}"#] {

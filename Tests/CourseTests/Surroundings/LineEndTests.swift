@@ -50,7 +50,7 @@ struct LineEndTests {
       #expect(printed.results.contains("  3. More:\n\n         a\n"))
       let progress = try checkout.text(of: Progress.file).replacing("\n", with: "\r\n")
       try checkout.write(progress, to: Progress.file)
-      #expect(checkout.progress.hintsShown(for: "1.1") == 3)
+      #expect(try checkout.progress.hintsShown(for: "1.1") == 3)
       let passages = try SolutionComparison(of: lesson, in: checkout).passages
       #expect(passages.map(\.own) == [["  return hole(\"1.1\", false)"]])
       #expect(passages.map(\.solution) == [["  return true"]])

@@ -44,12 +44,12 @@ struct LockTests {
 
   @Test("changes of the progress that come at the same time are all kept")
   func keepsProgress() throws {
-    try withCheckout(of: []) { checkout in
+    try withCheckout(of: []) { checkout throws in
       let context = Context(checkout: checkout, terminal: Printed().terminal)
       DispatchQueue.concurrentPerform(iterations: 20) { number in
         try? context.updateProgress { $0.recordHints(shown: 1, for: "1.\(number)") }
       }
-      #expect(checkout.progress.hintsShown(in: Lesson.all[0]).count == 20)
+      #expect(try checkout.progress.hintsShown(in: Lesson.all[0]).count == 20)
     }
   }
 }

@@ -1,0 +1,23 @@
+import Console
+import Course
+import Foundation
+
+extension Context {
+  /// Passes a command line to the checkout's own `lab` if the checkout is of another version, whose folders and formats
+  /// an installed `lab` does not know. Returns nil if the versions are the same.
+  func runOwnLabIfOtherVersion(_ words: [String]) throws -> ExitCode? {
+    guard let version = checkout.courseVersion, version != .current else { return nil }
+    let executable = Bundle.main.executableURL?.resolvingSymlinksInPath().path ?? ""
+    // Only a mix of two versions builds a `lab` that differs from its manifest. Running it again would never end.
+    guard !executable.hasPrefix(checkout.url(".build").resolvingSymlinksInPath().path + "/") else {
+      throw Problem.environment(
+        "Package.swift is of version \(version), but this lab was built from version \(CourseVersion.current); finish"
+          + " updating the checkout, then use `swift run lab`")
+    }
+    terminal.note("This checkout is version \(version) of RaftLabs, so `swift run lab` runs the command.")
+    let arguments = ["run", "--package-path", checkout.root.path, "lab"] + words
+    let child = Child(program: try Toolchain.find().swift, arguments: arguments, output: .terminal)
+    guard case .exited(let code) = try child.run() else { throw Interrupted() }
+    return ExitCode(code)
+  }
+}

@@ -1,0 +1,83 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Data of other versions")
+struct VersionTests {
+  private let lesson = Lesson.all[0]
+  private let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
+
+  /// Runs the body in a checkout with the tests of lesson 1, a lab without open holes, and this progress file.
+  private func withProgress(_ json: String, _ body: (Checkout) throws -> Void) throws {
+    try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { checkout in
+      for path in Checkout.own.files(below: lesson.testFolder) {
+        try checkout.write(Checkout.own.text(of: path), to: path)
+      }
+      try checkout.write(json, to: Progress.file)
+      try body(checkout)
+    }
+  }
+
+  @Test("progress of every version is read, and only points of the present tests count", arguments: [1, 2, 3])
+  func reads(version: Int) throws {
+    try withProgress(fixtures.text(of: "progress-\(version).json")) { checkout in
+      #expect(try checkout.progress.tests(of: lesson).map(\.test) == ["Quorums/majority", "LongRuns/faults"])
+      #expect(try checkout.progress.hintsShown(for: "1.1") == 2)
+      let standing = try Standing(of: lesson, in: checkout)
+      #expect(standing.earned == (version == 2 ? 5 : 0))
+      #expect((standing.state == .outdated) == (version != 2))
+    }
+  }
+
+  @Test("a correction of the tests makes earlier results outdated")
+  func outdates() throws {
+    try withProgress("{}") { checkout in
+      var progress = Progress()
+      let passed = TestResult(test: "Quorums/majority", title: "", points: 2, section: "")
+      progress.record([passed], of: lesson, areAll: true, suite: try checkout.suiteChecksum(of: lesson))
+      try checkout.save(progress)
+      #expect(CourseVersion(recordedIn: Data(try checkout.bytes(of: Progress.file))) == .current)
+      #expect(try Standing(of: lesson, in: checkout).earned == 2)
+      try checkout.write("// corrected", to: "\(lesson.testFolder)/Helper.swift")
+      let standing = try Standing(of: lesson, in: checkout)
+      #expect(standing.earned == 0)
+      #expect(standing.next == "the tests have changed since you ran them: `swift run lab test 1`")
+    }
+  }
+
+  @Test("progress of a newer version is refused as such, and is not overwritten")
+  func refusesNewer() throws {
+    let json = #"{"courseVersion": 99, "lessons": "in another shape"}"#
+    try withProgress(json) { checkout in
+      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let problem = try #require(throws: Problem.self) { try MapCommand().run(in: context) }
+      #expect(problem.message.hasPrefix(".progress.json is from a newer version of RaftLabs (99;"))
+      #expect(throws: problem) { try context.updateProgress { $0.begin(lesson) } }
+      #expect(try checkout.text(of: Progress.file) == json)
+    }
+  }
+
+  @Test("a damaged progress file is set aside before a new one is written")
+  func keepsDamaged() throws {
+    try withProgress("<<<<<<< HEAD") { checkout in
+      let printed = Printed()
+      try Context(checkout: checkout, terminal: printed.terminal).updateProgress { $0.begin(lesson) }
+      #expect(try checkout.text(of: ".replaced/progress/1/.progress.json") == "<<<<<<< HEAD")
+      #expect(printed.notes.contains("is damaged"))
+      #expect(try checkout.progress.hasBegun(lesson))
+    }
+  }
+
+  @Test("lab prints its version, and a submission records it")
+  func records() throws {
+    #expect(try Child.output(of: builtProgram("lab"), ["--version"]) == "RaftLabs \(CourseVersion.current)\n")
+    try withProgress("{}") { checkout in
+      let manifest = try SubmissionArchive(of: [lesson], in: checkout).manifest.json()
+      #expect(CourseVersion(recordedIn: Data(manifest.utf8)) == .current)
+    }
+  }
+}
