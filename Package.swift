@@ -7,334 +7,283 @@ import PackageDescription
 /// Set it to `[1]` to work on lesson 1 in an editor. The variable RAFTLABS_MINE (`RAFTLABS_MINE=1,2`) takes precedence.
 let mine: Set<Int> = []
 
-let lessons = 1...8
-let chosen = numbers(in: "RAFTLABS_MINE").map { Set($0) } ?? mine
+/// What a handout contains; nil in the full repository. `lab handout` writes this line.
+let handout: (solutions: Int, labs: Int)? = nil
 
-/// The lessons that are solved in open form: by a server of the student's own design, of which no test knows a part.
-let openLessons = numbers(in: "RAFTLABS_OPEN") ?? []
+/// Must equal `CourseVersion.current`. An installed `lab` reads it to recognize a checkout of another version.
+let courseVersion = 3
 
-/// The lessons whose tests are built, and what these stand on, and nothing else: `RAFTLABS_SUITES=3` is what lesson 3
-/// needs. Nil stands for the whole package.
-let suites = numbers(in: "RAFTLABS_SUITES")
+// MARK: Targets
 
-/// The targets that are built beside those suites: `RAFTLABS_ALSO=ClassroomTests,fuzz`.
-let also = Context.environment["RAFTLABS_ALSO"]?.components(separatedBy: ",") ?? []
+// A target's dependencies are one string of names.
 
-/// The lessons with which the demo and the quiz are built: `lab demo 1` needs no later lesson.
-let played = numbers(in: "RAFTLABS_PLAYED") ?? Array(lessons)
+/// Each lesson, with the modules that it uses besides `Vocabulary` and `Holes`.
+let course: [(name: String, uses: String)] = [
+  ("LeaderElection", ""),
+  ("LogReplication", "LeaderElection"),
+  ("Persistence", "LogReplication Bytes"),
+  ("Snapshots", "LeaderElection LogReplication Persistence"),
+  ("Membership", "LeaderElection LogReplication Persistence Snapshots"),
+  ("KeyValue", "LeaderElection LogReplication Persistence Snapshots Membership Bytes"),
+  ("Availability", "LeaderElection LogReplication Persistence Snapshots Membership"),
+  ("Reads", "LeaderElection Persistence Membership KeyValue Availability Bytes"),
+]
 
-func numbers(in variable: String) -> [Int]? {
-  Context.environment[variable].map { list in
-    list.split(separator: ",").map { word in
-      guard let number = Int(word), lessons.contains(number) else {
-        fatalError("\(variable) is a list of lessons, each of \(Array(lessons)), not \"\(list)\"")
-      }
-      return number
-    }
-  }
-}
+let lessons = course.map(\.name).joined(separator: " ")
+let simulation = "Checkers Simulator Vocabulary"
+let tooling = "Course Console"
+let toolTests = "CourseTestSupport Course Console"
 
-func isHere(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(Context.packageDirectory)/\(path)") }
+/// The lessons that the demo and the quiz are built with: `lab demo 1` needs no later lesson.
+let played = numbers(in: "RAFTLABS_PLAYED") ?? Array(1...(handout?.labs ?? course.count))
+let playedLessons = played.map { course[$0 - 1].name }.joined(separator: " ")
+let playedStore = played.contains(6) ? "KeyValue StoreHistory" : ""
+let unplayed = (1...course.count).filter { !played.contains($0) }.map { "Lesson\($0).swift" }
 
-/// What the grader builds: `judge` for the tests, whose servers run in another process, or `submission` for that
-/// process. Nil for everybody else.
-let grading = Context.environment["RAFTLABS_GRADING"]
+let folders: [String: [Target]] = [
+  "Sources": [
+    library("Vocabulary", "", path: "Vocabulary", Build.optimized)
+  ],
+  "Sources/Support": [
+    library("Bytes", "", Build.optimized),
+    library("Holes", "", Build.optimized),
+    library("Wire", "Vocabulary Bytes", Build.optimized),
+    library("Console", ""),
+    library("Digest", ""),
+  ],
+  "Sources/Simulation": [
+    library("Simulator", "Vocabulary", Build.optimized),
+    library("Linearizability", "", Build.optimized),
+    library("Checkers", "Linearizability Simulator Vocabulary", Build.optimized),
+    library("StoreHistory", "KeyValue Linearizability"),
+    library("Playground", "\(simulation) Holes"),
+    library(
+      "LessonPlaygrounds", "\(playedLessons) Playground Simulator Vocabulary", exclude: ["WebAssembly"] + unplayed),
+  ],
+  "Sources/Runtime": [
+    library("FileDisk", "Vocabulary"),
+    library("Cluster", "Persistence KeyValue Availability Reads FileDisk Wire Digest Vocabulary Bytes"),
+    program("raft", "\(lessons) Cluster FileDisk Linearizability Vocabulary Console"),
+    program("visits", "Cluster", embed: []),
+  ],
+  "Sources/CourseTools": [
+    library("Course", "Console"),
+    library("KnownBugs", tooling),
+    program("lab", "\(tooling) Digest", embed: []),
+    program("author", "\(tooling) KnownBugs", embed: [], exclude: ["Help"]),
+  ],
+  "Sources/Grading": [
+    library("ServerHost", "Wire Vocabulary Bytes Holes", Build.optimized),
+    library("RemoteServer", "ServerHost Wire Vocabulary Bytes Holes"),
+    program("grader", "\(tooling) Digest"),
+  ],
+  "Sources/Visualization": [
+    library("ServerTable", "\(simulation) Console"),
+    library("TerminalPlayer", "ServerTable Console"),
+    program(
+      "demo", "\(simulation) \(playedStore) LessonPlaygrounds TerminalPlayer ServerTable Linearizability Console",
+      Build.playing(played)),
+    program("quiz", "\(simulation) \(tooling) LessonPlaygrounds Playground", Build.playing(played)),
+    program(
+      "book", "\(lessons) \(simulation) \(tooling) LessonPlaygrounds Playground KnownBugs",
+      embed: ["help.txt", "style.css", "hunt.js"]),
+  ],
+  "Sources/Analysis": [
+    library("Topologies", "LogReplication Simulator Vocabulary"),
+    library("SeededRun", "Persistence Membership KeyValue Simulator Vocabulary", exclude: ["WebAssembly"]),
+    program("bench", "\(lessons) \(simulation) Linearizability Console"),
+    program("fuzz", "Cluster Wire Persistence Simulator Vocabulary Console"),
+    program("history", "\(tooling) Linearizability"),
+  ],
 
-/// Warnings are errors only in the project's own CI: a newer compiler must not stop a student or a dependent package.
-let strict: [SwiftSetting] = Context.environment["RAFTLABS_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
+  "Tests": [
+    library(
+      "LabSuite", "\(simulation) Playground TerminalPlayer ServerTable Holes \(Build.isJudge ? "RemoteServer" : "")",
+      Build.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard)
+  ],
+  "Tests/Support": [
+    library("CourseTestSupport", tooling),
+    library("HostConformance", "Vocabulary"),
+    tests("WireTests", "Wire Simulator Vocabulary Bytes"),
+  ],
+  "Tests/Simulation": [
+    tests(
+      "ClassroomTests",
+      "\(lessons) \(simulation) LabSuite HostConformance Topologies LessonPlaygrounds Playground Holes"),
+    tests("LinearizabilityTests", "Linearizability Checkers Simulator"),
+  ],
+  "Tests/Runtime": [
+    library("SimulatedSystem", "FileDisk"),
+    tests("FileDiskTests", "SimulatedSystem FileDisk Persistence LogReplication Simulator Vocabulary"),
+    tests(
+      "ClusterTests",
+      "\(lessons) \(simulation) \(toolTests) Cluster raft HostConformance SimulatedSystem FileDisk Bytes"
+        + " Linearizability Digest",
+      exclude: ["full-disk", "redis", "redis_compatibility.py", "Fixtures"]),
+  ],
+  "Tests/CourseTools": [
+    tests("CourseTests", "\(toolTests) lab", exclude: ["Fixtures"]),
+    tests("AuthorTests", "\(toolTests) author KnownBugs lab", exclude: ["Fixtures"]),
+  ],
+  "Tests/Grading": [
+    program(
+      "strange-submission", "ServerHost LeaderElection LogReplication Vocabulary", path: "StrangeSubmission", embed: []),
+    tests(
+      "RemoteServerTests",
+      "\(simulation) CourseTestSupport RemoteServer ServerHost submission-1 strange-submission"
+        + " LeaderElection LogReplication Persistence"),
+    tests("GraderTests", "\(toolTests) grader Digest", exclude: ["Fixtures", "teach-one-term.sh"]),
+  ],
+  "Tests/Visualization": [
+    tests("DemoTests", "\(simulation) \(toolTests) demo TerminalPlayer KeyValue StoreHistory Linearizability"),
+    tests("QuizTests", "\(toolTests) quiz"),
+    tests("BookTests", "\(toolTests) book Checkers KnownBugs"),
+    tests("ViewerTests", "\(simulation) \(toolTests) lab LessonPlaygrounds Playground KeyValue LogReplication"),
+  ],
+  "Tests/Analysis": [
+    program("embedded", "SeededRun Simulator", path: "Embedded", embed: [], exclude: ["check"]),
+    tests("HistoryTests", "\(toolTests) history Linearizability"),
+  ],
+]
 
-/// The programs that `lab` builds for speed, and the grader's, specialize the generic servers across modules, which
-/// makes reads 1.5 times as fast. They skip the run-time exclusivity checks, which the tests perform.
-let specialized: [SwiftSetting] =
-  Context.environment["RAFTLABS_PROGRAM"] == nil && grading == nil
-  ? []
-  : [.unsafeFlags(["-cross-module-optimization", "-enforce-exclusivity=unchecked"], .when(configuration: .release))]
-
-/// Debug flags must not depend on the command: all commands share `.build`, and other flags would recompile a module.
-let reference: [SwiftSetting] =
-  [.swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug))] + strict
-  + specialized
-
-/// The code that every simulated event passes through is optimized in debug builds too, with assertions. That makes it
-/// four times as slow to compile, so nothing else is. A debugger cannot show the variables of optimized code anyway.
-let optimized =
-  reference + [
-    .unsafeFlags(["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"], .when(configuration: .debug))
+/// A lesson's three targets: its module, its test suite, and the program that runs its servers for the grader.
+func targets(ofLesson number: Int) -> [Target] {
+  let (name, uses) = course[number - 1]
+  let folder = "\(number)-\(name)"
+  let isMine = numbers(in: "RAFTLABS_MINE")?.contains(number) ?? mine.contains(number)
+  let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
+  return [
+    // A student's files get no flags: they may have warnings, and a debugger can show their variables.
+    isMine || (handout != nil && !exists("Sources/\(name)"))
+      ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], [])
+      : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(name)", Build.optimized),
+    // The tests in `Parts` call the guided design's functions, which the open form does not have.
+    tests(
+      "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) LabSuite", path: "Tests/\(folder)",
+      exclude: Build.variant.contains("open-\(number)") ? ["Parts"] : []),
+    program("submission-\(number)", "\(name) \(uses) ServerHost", path: "Sources/submissions/\(number)", embed: []),
   ]
-
-/// A layer of Raft. A student's own files may come with warnings, the reference may not. Where there is no reference,
-/// as in what students are handed out, the files are the student's.
-func lesson(_ number: Int, _ name: String, on dependencies: [Target.Dependency]) -> Target {
-  chosen.contains(number) || !isHere("Sources/\(name)")
-    ? .target(name: name, dependencies: dependencies, path: "Labs/\(number)-\(name)", exclude: ["README.md"])
-    : .target(name: name, dependencies: dependencies, swiftSettings: optimized)
 }
 
-/// A program that `lab` builds when it is asked for. `lab help` prints the text of its `help.txt`, and so does the
-/// program.
-func program(_ name: String, on dependencies: [Target.Dependency], with texts: [String] = []) -> Target {
-  .executableTarget(
-    name: name, dependencies: dependencies, resources: (["help.txt"] + texts).map { .embedInCode($0) },
-    swiftSettings: reference + (["demo", "quiz"].contains(name) ? played.map { .define("LESSON_\($0)") } : []))
+// MARK: Package
+
+var all = (1...course.count).flatMap(targets(ofLesson:))
+for (folder, targets) in folders.sorted(by: { $0.key < $1.key }) {
+  for target in targets { target.path = "\(folder.split(separator: "/")[0])/\(target.path ?? target.name)" }
+  all += targets
 }
 
-/// The process that holds the servers of a submission while the grader plays the tests of a lesson.
-func submission(_ number: Int, on lessons: [Target.Dependency]) -> Target {
-  .executableTarget(
-    name: "submission-\(number)", dependencies: lessons + ["ServerHost"], path: "Sources/submissions/\(number)",
-    swiftSettings: reference)
+// A handout has only some of the folders. In the full repository, SwiftPM reports a missing folder as an error.
+if handout != nil {
+  let present = Set(all.filter { exists($0.path ?? "") }.map(\.name))
+  all = all.filter { needed(by: [$0.name], in: all).isSubset(of: present) }
 }
 
-/// The tests that grade a lesson. Those in the folder `Parts` call its parts by their names.
-func labSuite(_ number: Int, _ name: String, on others: [Target.Dependency] = []) -> Target {
-  .testTarget(
-    name: "\(name)Lab",
-    dependencies: [.byName(name: name), "LabSuite", "Checkers", "Simulator", "Vocabulary"] + others,
-    path: "Tests/\(number)-\(name)", exclude: openLessons.contains(number) ? ["Parts"] : [], swiftSettings: reference)
+// `RAFTLABS_SUITES=3` builds only the tests of lesson 3, and `RAFTLABS_ALSO=fuzz` adds other targets to them.
+if let suites = numbers(in: "RAFTLABS_SUITES") {
+  let roots = suites.map { Build.variant.contains("submission") ? "submission-\($0)" : "\(course[$0 - 1].name)Lab" }
+  let names = needed(by: roots + words(in: "RAFTLABS_ALSO"), in: all)
+  all = all.filter { names.contains($0.name) }
 }
 
-let layers: [Target] = [
-  lesson(1, "LeaderElection", on: ["Vocabulary", "Holes"]),
-  lesson(2, "LogReplication", on: ["LeaderElection", "Vocabulary", "Holes"]),
-  lesson(3, "Persistence", on: ["LogReplication", "Vocabulary", "Bytes", "Holes"]),
-  lesson(4, "Snapshots", on: ["Persistence", "LogReplication", "LeaderElection", "Vocabulary", "Holes"]),
-  lesson(5, "Membership", on: ["Snapshots", "Persistence", "LogReplication", "LeaderElection", "Vocabulary", "Holes"]),
-  lesson(
-    6, "KeyValue",
-    on: ["Membership", "Snapshots", "Persistence", "LogReplication", "LeaderElection", "Vocabulary", "Bytes", "Holes"]),
-  lesson(
-    7, "Availability",
-    on: ["Membership", "Snapshots", "Persistence", "LogReplication", "LeaderElection", "Vocabulary", "Holes"]),
-  lesson(
-    8, "Reads",
-    on: ["Availability", "KeyValue", "Membership", "Persistence", "LeaderElection", "Vocabulary", "Bytes", "Holes"]),
+let built = Set(all.map(\.name))
+let libraries: [(String, [String])] = [
+  ("RaftLessons", ["Vocabulary", "Bytes"] + course.prefix(handout?.labs ?? course.count).map(\.name)),
+  ("RaftSimulation", ["Vocabulary", "Simulator", "Checkers"]),
+  ("Linearizability", ["Linearizability"]),
+  ("RaftCluster", ["Vocabulary", "Cluster", "FileDisk"]),
 ]
 
-let playedLayers: [Target.Dependency] = played.map { .byName(name: layers[$0 - 1].name) }
-let playedStore: [Target.Dependency] = played.contains(6) ? ["KeyValue", "StoreHistory"] : []
-let playgroundsLeftOut = (1...layers.count).filter { !played.contains($0) }.map { "Lesson\($0).swift" }
+var products: [Product] = ["lab", "raft", "history"].filter(built.contains).map { .executable(name: $0, targets: [$0]) }
+for (name, modules) in libraries where built.isSuperset(of: modules) {
+  products.append(.library(name: name, targets: modules))
+}
 
-let surroundings: [Target] = [
-  .target(name: "Vocabulary", swiftSettings: optimized),
-  .target(name: "Bytes", swiftSettings: optimized),
-  .target(name: "Holes", swiftSettings: optimized),
-  .target(name: "Digest", swiftSettings: reference),
+let package = Package(name: "RaftLabs", platforms: [.macOS(.v15)], products: products, targets: all)
 
-  .target(name: "Simulator", dependencies: ["Vocabulary"], swiftSettings: optimized),
-  .target(name: "Linearizability", swiftSettings: optimized),
-  .target(
-    name: "Checkers", dependencies: ["Linearizability", "Simulator", "Vocabulary"], swiftSettings: optimized),
+// MARK: Compiler flags
 
-  .target(name: "StoreHistory", dependencies: ["KeyValue", "Linearizability"], swiftSettings: reference),
-  .target(name: "FileDisk", dependencies: ["Vocabulary"], swiftSettings: reference),
+enum Build {
+  /// The kind of build that `lab` or the grader asks for: see `Notes/environment.md`.
+  static let variant = Set(words(in: "RAFTLABS_VARIANT"))
+  static let isJudge = variant.contains("judge")
 
-  .target(name: "Topologies", dependencies: ["LogReplication", "Simulator", "Vocabulary"], swiftSettings: reference),
-  .target(
-    name: "Playground", dependencies: ["Checkers", "Simulator", "Vocabulary", "Holes"], swiftSettings: reference),
-  .target(
-    name: "ServerTable", dependencies: ["Checkers", "Simulator", "Vocabulary", "Console"], swiftSettings: reference),
-  .target(name: "TerminalPlayer", dependencies: ["ServerTable", "Console"], swiftSettings: reference),
-  .target(
-    name: "LessonPlaygrounds",
-    dependencies: ["Playground", "Simulator", "Vocabulary"] + playedLayers,
-    exclude: ["WebAssembly"] + playgroundsLeftOut, swiftSettings: reference),
-  .target(
-    name: "SeededRun", dependencies: ["KeyValue", "Membership", "Persistence", "Simulator", "Vocabulary"],
-    exclude: ["WebAssembly"], swiftSettings: reference),
-  .executableTarget(
-    name: "embedded", dependencies: ["SeededRun", "Simulator"], path: "Tests/Embedded", exclude: ["check"],
-    swiftSettings: reference),
-
-  .target(name: "Wire", dependencies: ["Vocabulary", "Bytes"], swiftSettings: optimized),
-  .target(
-    name: "Cluster",
-    dependencies: [
-      "Reads", "Availability", "KeyValue", "Persistence", "FileDisk", "Wire", "Digest", "Vocabulary", "Bytes",
-    ],
-    swiftSettings: reference),
-  .target(name: "ServerHost", dependencies: ["Wire", "Vocabulary", "Bytes", "Holes"], swiftSettings: optimized),
-  .target(
-    name: "RemoteServer", dependencies: ["ServerHost", "Wire", "Vocabulary", "Bytes", "Holes"],
-    swiftSettings: reference),
-  submission(1, on: ["LeaderElection"]),
-  submission(2, on: ["LogReplication"]),
-  submission(3, on: ["Persistence", "LogReplication"]),
-  submission(4, on: ["Snapshots", "Persistence"]),
-  submission(5, on: ["Membership", "Persistence"]),
-  submission(6, on: ["KeyValue", "Membership"]),
-  submission(7, on: ["Availability", "Persistence"]),
-  submission(8, on: ["Reads", "Availability", "KeyValue", "Persistence"]),
-
-  .target(name: "Console", swiftSettings: reference),
-  .target(name: "Course", dependencies: ["Console"], swiftSettings: reference),
-  .executableTarget(name: "lab", dependencies: ["Course", "Digest", "Console"], swiftSettings: reference),
-  program("grader", on: ["Course", "Digest", "Console"]),
-  .target(name: "KnownBugs", dependencies: ["Course", "Console"], swiftSettings: reference),
-  .executableTarget(
-    name: "author", dependencies: ["KnownBugs", "Course", "Console"], exclude: ["Help"], swiftSettings: reference),
-  program(
-    "bench",
-    on: [
-      "LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership", "KeyValue", "Availability", "Reads",
-      "Checkers", "Linearizability", "Simulator", "Vocabulary", "Console",
-    ]),
-  program(
-    "raft",
-    on: [
-      "Cluster", "Reads", "Availability", "KeyValue", "Membership", "Snapshots", "Persistence", "LogReplication",
-      "LeaderElection", "FileDisk", "Linearizability", "Vocabulary", "Console",
-    ]),
-  .executableTarget(name: "visits", dependencies: ["Cluster"], swiftSettings: reference),
-  program(
-    "book",
-    on: [
-      "LessonPlaygrounds", "Playground", "LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership",
-      "KeyValue", "Availability", "Reads", "Checkers", "Simulator", "Vocabulary", "KnownBugs", "Course", "Console",
-    ], with: ["style.css", "hunt.js"]),
-  program("quiz", on: ["LessonPlaygrounds", "Playground", "Checkers", "Simulator", "Vocabulary", "Course", "Console"]),
-  program("fuzz", on: ["Cluster", "Wire", "Persistence", "Simulator", "Vocabulary", "Console"]),
-  program("history", on: ["Linearizability", "Course", "Console"]),
-  program(
-    "demo",
-    on: [
-      "LessonPlaygrounds", "TerminalPlayer", "ServerTable", "Checkers", "Linearizability", "Simulator", "Vocabulary",
-      "Console",
+  /// Debug flags must not depend on the command: all commands share `.build`, and other flags would recompile a module.
+  static var standard: [SwiftSetting] {
+    var settings: [SwiftSetting] = [
+      .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
     ]
-      + playedStore),
-
-  .target(
-    name: "LabSuite",
-    dependencies: ["Playground", "TerminalPlayer", "ServerTable", "Checkers", "Simulator", "Vocabulary", "Holes"]
-      + (grading == "judge" ? ["RemoteServer"] : []), path: "Tests/LabSuite",
-    swiftSettings: reference + (grading == "judge" ? [.define("JUDGE")] : [])),
-  labSuite(1, "LeaderElection"),
-  labSuite(2, "LogReplication"),
-  labSuite(3, "Persistence"),
-  labSuite(4, "Snapshots"),
-  labSuite(5, "Membership"),
-  labSuite(6, "KeyValue", on: ["Membership", "Persistence", "Bytes", "StoreHistory", "Linearizability"]),
-  labSuite(7, "Availability", on: ["Membership", "Persistence"]),
-  labSuite(8, "Reads", on: ["Availability", "KeyValue", "Persistence", "StoreHistory", "Linearizability"]),
-  .target(
-    name: "HostConformance", dependencies: ["Vocabulary"], path: "Tests/HostConformance", swiftSettings: reference),
-  .testTarget(
-    name: "ClassroomTests",
-    dependencies: [
-      "LabSuite", "HostConformance", "Topologies", "LessonPlaygrounds", "Playground", "LeaderElection",
-      "LogReplication", "Persistence", "Snapshots", "Membership", "KeyValue", "Availability", "Reads", "Checkers",
-      "Simulator", "Vocabulary", "Holes",
-    ],
-    swiftSettings: reference),
-  .testTarget(name: "WireTests", dependencies: ["Wire", "Simulator", "Vocabulary", "Bytes"], swiftSettings: reference),
-  .executableTarget(
-    name: "strange-submission", dependencies: ["ServerHost", "LeaderElection", "LogReplication", "Vocabulary"],
-    path: "Tests/StrangeSubmission", swiftSettings: reference),
-  .testTarget(
-    name: "RemoteServerTests",
-    dependencies: [
-      "RemoteServer", "ServerHost", "submission-1", "strange-submission", "LeaderElection", "LogReplication",
-      "Persistence", "Checkers", "Simulator", "Vocabulary", "CourseTestSupport",
-    ],
-    swiftSettings: reference),
-  .testTarget(
-    name: "LinearizabilityTests", dependencies: ["Linearizability", "Checkers", "Simulator"],
-    swiftSettings: reference),
-  .target(
-    name: "SimulatedSystem", dependencies: ["FileDisk"], path: "Tests/SimulatedSystem", swiftSettings: reference),
-  .testTarget(
-    name: "FileDiskTests",
-    dependencies: ["SimulatedSystem", "FileDisk", "Persistence", "LogReplication", "Simulator", "Vocabulary"],
-    swiftSettings: reference),
-  .testTarget(
-    name: "ClusterTests",
-    dependencies: [
-      "Cluster", "raft", "HostConformance", "SimulatedSystem", "Reads", "Availability", "KeyValue", "Membership",
-      "Snapshots", "Persistence", "LogReplication", "LeaderElection", "FileDisk", "Simulator", "Vocabulary", "Bytes",
-      "Checkers", "Linearizability", "Digest", "Console", "CourseTestSupport",
-    ], exclude: ["full-disk", "redis", "redis_compatibility.py", "Fixtures"], swiftSettings: reference),
-  .target(
-    name: "CourseTestSupport", dependencies: ["Course", "Console"], path: "Tests/CourseTestSupport",
-    swiftSettings: reference),
-  .testTarget(
-    name: "CourseTests", dependencies: ["lab", "Course", "Console", "CourseTestSupport"], swiftSettings: reference),
-  .testTarget(
-    name: "ViewerTests",
-    dependencies: [
-      "lab", "LessonPlaygrounds", "Playground", "KeyValue", "LogReplication", "Checkers", "Simulator", "Vocabulary",
-      "Course", "Console", "CourseTestSupport",
-    ],
-    swiftSettings: reference),
-  .testTarget(
-    name: "BookTests", dependencies: ["book", "Checkers", "KnownBugs", "Course", "Console", "CourseTestSupport"],
-    swiftSettings: reference),
-  .testTarget(
-    name: "QuizTests", dependencies: ["quiz", "Course", "Console", "CourseTestSupport"], swiftSettings: reference),
-  .testTarget(
-    name: "AuthorTests", dependencies: ["author", "KnownBugs", "lab", "Course", "Console", "CourseTestSupport"],
-    swiftSettings: reference),
-  .testTarget(
-    name: "GraderTests", dependencies: ["grader", "Course", "Digest", "Console", "CourseTestSupport"],
-    exclude: ["Fixtures", "teach-one-term.sh"], swiftSettings: reference),
-  .testTarget(
-    name: "HistoryTests", dependencies: ["history", "Linearizability", "CourseTestSupport", "Console"],
-    swiftSettings: reference),
-  .testTarget(
-    name: "DemoTests",
-    dependencies: [
-      "demo", "TerminalPlayer", "KeyValue", "StoreHistory", "Checkers", "Linearizability", "Simulator", "Vocabulary",
-      "CourseTestSupport", "Console",
-    ],
-    swiftSettings: reference),
-]
-
-let course = layers + surroundings
-
-/// What is built: of the whole course that which is in this checkout, with all that it stands on.
-let present = course.filter { isHere($0.path ?? "\($0.isTest ? "Tests" : "Sources")/\($0.name)") }
-let here = present.filter { needed(by: [$0], of: course).isSubset(of: present.map(\.name)) }
-var targets = here
-if let suites {
-  let wanted = here.filter { target in
-    suites.contains { number in
-      grading == "submission"
-        ? target.name == "submission-\(number)" : target.path?.hasPrefix("Tests/\(number)-") ?? false
+    // Warnings are errors only in CI: a newer compiler must not stop a student or a dependent package.
+    if Context.environment["RAFTLABS_STRICT"] == "1" { settings.append(.treatAllWarnings(as: .error)) }
+    // Specializing the generic servers across modules makes reads 1.5 times as fast. The tests check exclusivity.
+    if isJudge || variant.contains("fast") {
+      let flags = ["-cross-module-optimization", "-enforce-exclusivity=unchecked"]
+      settings.append(.unsafeFlags(flags, .when(configuration: .release)))
     }
+    return settings
   }
-  let names = needed(by: wanted + here.filter { also.contains($0.name) }, of: here)
-  targets = here.filter { names.contains($0.name) }
+
+  /// The code that every simulated event passes through is optimized in debug builds too, with assertions. That makes
+  /// it four times as slow to compile, so nothing else is.
+  static var optimized: [SwiftSetting] {
+    let flags = ["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"]
+    return standard + [.unsafeFlags(flags, .when(configuration: .debug))]
+  }
+
+  static func playing(_ lessons: [Int]) -> [SwiftSetting] { standard + lessons.map { .define("LESSON_\($0)") } }
 }
 
-/// The names of targets, and of all that they stand on.
-func needed(by some: [Target], of all: [Target]) -> Set<String> {
+// MARK: Helpers
+
+func library(
+  _ name: String, _ uses: String, path: String? = nil, exclude: [String] = [],
+  _ settings: [SwiftSetting] = Build.standard
+) -> Target {
+  .target(name: name, dependencies: dependencies(uses), path: path, exclude: exclude, swiftSettings: settings)
+}
+
+func program(
+  _ name: String, _ uses: String, path: String? = nil, embed: [String] = ["help.txt"], exclude: [String] = [],
+  _ settings: [SwiftSetting] = Build.standard
+) -> Target {
+  .executableTarget(
+    name: name, dependencies: dependencies(uses), path: path, exclude: exclude,
+    resources: embed.map { .embedInCode($0) }, swiftSettings: settings)
+}
+
+func tests(_ name: String, _ uses: String, path: String? = nil, exclude: [String] = []) -> Target {
+  .testTarget(name: name, dependencies: dependencies(uses), path: path, exclude: exclude, swiftSettings: Build.standard)
+}
+
+func dependencies(_ names: String) -> [Target.Dependency] {
+  names.split(separator: " ").map { .byName(name: String($0)) }
+}
+
+/// The names of these targets and of all their dependencies.
+func needed(by roots: [String], in targets: [Target]) -> Set<String> {
   var names: Set<String> = []
-  var waiting = some
-  while let target = waiting.popLast() {
-    guard names.insert(target.name).inserted else { continue }
-    waiting += target.dependencies.compactMap { dependency in
-      if case .byNameItem(let name, _) = dependency { all.first { $0.name == name } } else { nil }
+  var waiting = roots
+  while let name = waiting.popLast() {
+    guard names.insert(name).inserted else { continue }
+    for case .byNameItem(let next, _) in targets.first(where: { $0.name == name })?.dependencies ?? [] {
+      waiting.append(next)
     }
   }
   return names
 }
 
-let built = Set(targets.map(\.name))
+func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(Context.packageDirectory)/\(path)") }
 
-/// A library of these modules, if this checkout has all of them.
-func library(_ name: String, of modules: [String]) -> [Product] {
-  built.isSuperset(of: modules) ? [.library(name: name, targets: modules)] : []
+func words(in variable: String) -> [String] {
+  Context.environment[variable]?.split(separator: ",").map(String.init) ?? []
 }
 
-let libraries = [
-  library("RaftLessons", of: ["Vocabulary", "Bytes"] + layers.prefix(lessons.count).map(\.name)),
-  library("RaftSimulation", of: ["Vocabulary", "Simulator", "Checkers"]),
-  library("Linearizability", of: ["Linearizability"]),
-  library("RaftCluster", of: ["Vocabulary", "Cluster", "FileDisk"]),
-]
-let executables: [Product] = ["lab", "raft", "history"].filter(built.contains)
-  .map { .executable(name: $0, targets: [$0]) }
-
-let package = Package(
-  name: "RaftLabs",
-  platforms: [.macOS(.v15)],
-  products: executables + libraries.joined(),
-  targets: targets)
+func numbers(in variable: String) -> [Int]? {
+  guard let list = Context.environment[variable] else { return nil }
+  return words(in: variable).map { word in
+    guard let number = Int(word), (1...course.count).contains(number) else {
+      fatalError("\(variable) is a list of lessons from 1 to \(course.count), not \"\(list)\"")
+    }
+    return number
+  }
+}

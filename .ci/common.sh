@@ -2,6 +2,10 @@
 # Helpers for the stages. Each stage starts in a copy of the checkout, with CI_WORK as an empty folder of its own.
 set -euo pipefail
 
+labs=(Labs/[0-9]*)
+# shellcheck disable=SC2034 # The stages use it.
+last_lesson=${#labs[@]}
+
 step() { printf '\n== %s\n' "$*"; }
 
 fail() {

@@ -11,7 +11,7 @@ swift run lab cut --check
 step "The demo runs to its end"
 swift run lab demo --plain
 
-for lesson in {1..8}; do
+for lesson in $(seq "$last_lesson"); do
   step "Lesson $lesson: the untouched lab compiles, passes no test, and names its first hole"
   expect 1 "Fill hole $lesson.1 first" swift run lab test "$lesson"
   if grep -E '^ *ok ' "$CI_WORK/output.txt"; then fail "these tests pass although nothing is written"; fi

@@ -15,7 +15,7 @@ expect 0 "built from your lesson 1" lab demo --plain
 lab start 1 --guided >/dev/null
 
 step "The untouched labs build on one another, and fail"
-(cd "$course" && lab handout "$handout" --labs 1-8 --update)
+(cd "$course" && lab handout "$handout" --labs "1-$last_lesson" --update)
 lab start 6 --early >/dev/null
 expect 1 "Fill hole 1.1 first" lab test 6
 

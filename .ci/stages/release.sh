@@ -2,7 +2,8 @@
 # Runs the simulator's tests, the lab suites on other seeds, and the fuzzer, all in a release build.
 source .ci/common.sh
 
-export RAFTLABS_SUITES=1,2,3,4,5,6,7,8 RAFTLABS_ALSO=ClassroomTests,LinearizabilityTests,fuzz
+RAFTLABS_SUITES=$(seq -s , "$last_lesson")
+export RAFTLABS_SUITES RAFTLABS_ALSO=ClassroomTests,LinearizabilityTests,fuzz
 options=(-c release -Xswiftc -enable-testing -debug-info-format none --scratch-path .build/release-tests)
 
 step "A seed gives the same run as in a debug build"

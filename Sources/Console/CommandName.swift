@@ -2,7 +2,8 @@ import Foundation
 
 /// How the user invoked a program that is both an executable product and a command of `lab`.
 package struct CommandName: Sendable {
-  /// The environment variable that `lab` sets for the programs it starts.
+  /// The environment variable that `lab` sets for the programs it starts. Its value is the option that chose their
+  /// servers, such as ` --mine`, or empty.
   package static let labVariable = "RAFTLABS_LAB"
 
   package static let raft = CommandName(product: "raft", labCommand: "cluster")

@@ -13,7 +13,7 @@ extension Lesson {
   package var openFolder: String { "\(labFolder)/Open" }
 
   /// The empty server with which the open form begins.
-  package var emptyServerFolder: String { "Sources/EmptyServers/\(number)-\(name)" }
+  package var emptyServerFolder: String { "\(Layout.folder(of: "EmptyServers"))/\(number)-\(name)" }
 
   /// Whether a file, named as in the student's folder, belongs to a form. What holds no design belongs to both: the
   /// handout, and what connects the lesson with others.

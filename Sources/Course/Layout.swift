@@ -1,5 +1,45 @@
 /// Maps each module to its folder. Code that needs a path below `Sources/` asks here.
+///
+/// `LayoutTests` compares the table with `Package.swift`.
 package enum Layout {
-  /// The folder of a module, or of a set of templates or scripts, relative to the package.
-  package static func folder(of name: String) -> String { "Sources/\(name)" }
+  /// The folder of each module, and of each set of templates, scripts or generated data, by its name.
+  package static let folders: [String: String] = groups.reduce(into: course) { folders, group in
+    for name in group.value { folders[name] = "Sources/\(name)" }
+  }
+
+  private static let course = Lesson.all.reduce(into: ["Vocabulary": "Sources/Vocabulary"]) { folders, lesson in
+    folders[lesson.name] = lesson.sourceFolder
+  }
+
+  private static let groups = [
+    "Analysis": ["bench", "fuzz", "history", "SeededRun", "Topologies"],
+    "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers", "Generated"],
+    "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
+    "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
+    "Simulation": ["Simulator", "Checkers", "Linearizability", "StoreHistory", "Playground", "LessonPlaygrounds"],
+    "Support": ["Bytes", "Holes", "Wire", "Console", "Digest"],
+    "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],
+  ]
+
+  /// The folder of a name that is in the table.
+  package static func folder(of name: String) -> String {
+    guard let folder = folders[name] else { preconditionFailure("\(name) is not in Layout.folders") }
+    return folder
+  }
+
+  /// The name of the folder in the table that contains a file.
+  package static func module(containing path: String) -> String? {
+    folders.first { path.hasPrefix($0.value + "/") }?.key
+  }
+
+  /// The path of a file that is named by its module, such as `Simulator/World.swift`; nil for an unknown module.
+  package static func path(of file: some StringProtocol) -> String? {
+    let module = file.prefix { $0 != "/" }
+    return folders[String(module)].map { $0 + file.dropFirst(module.count) }
+  }
+
+  /// The present path of a file or folder of version 2, in which `Sources/` had a folder for each module.
+  package static func path(fromVersion2 path: String) -> String {
+    path.hasPrefix("Sources/") ? self.path(of: path.dropFirst("Sources/".count)) ?? path : path
+  }
 }

@@ -1,6 +1,6 @@
 import Console
 
-/// A lesson of the course, and where its parts lie.
+/// A lesson of the course, and where its files are. `all` is the registry from which every tool learns the lessons.
 package struct Lesson: Hashable, Sendable {
   package let number: Int
   package let name: String
@@ -46,7 +46,7 @@ package struct Lesson: Hashable, Sendable {
   var testTarget: String { "\(name)Lab" }
   /// The program that holds a submission's servers while the grader plays the tests, and its folder.
   var submissionTarget: String { "submission-\(number)" }
-  package var submissionFolder: String { "Sources/submissions/\(number)" }
+  package var submissionFolder: String { "\(Layout.folder(of: "submissions"))/\(number)" }
 
   package static let all = [
     Lesson(

@@ -1,16 +1,15 @@
 import Console
 import Foundation
 
-/// A page for a browser that needs no network and no other file: the viewer in `Sources/Viewer`, with something to show
-/// in it.
+/// A self-contained web page: the scripts in the `Viewer` folder, and the data that they show.
 package struct ViewerPage {
   /// What the page shows.
   package enum Content {
     /// The lines of a run that was recorded.
     case run(String)
-    /// Two recordings of the same run, by other servers, as JSON: see `Sources/Viewer/page.js`.
+    /// Two recordings of the same run, by other servers, as JSON: see `Viewer/page.js`.
     case comparison(String)
-    /// Servers to play with, as JSON: see `Sources/Viewer/page.js`.
+    /// Servers to play with, as JSON: see `Viewer/page.js`.
     case servers(String)
   }
 
@@ -30,7 +29,7 @@ package struct ViewerPage {
     self.content = content
   }
 
-  private static let folder = "Sources/Viewer"
+  private static let folder = Layout.folder(of: "Viewer")
   /// In this order: each uses only those before it.
   private static let scripts = [
     "state.js", "run.js", "words.js", "diagram.js", "panel.js", "shiviz.js", "quiz.js", "viewer.js", "comparison.js",

@@ -18,7 +18,9 @@ package struct BrokenRun: Equatable, Sendable {
 
 extension BrokenRun {
   /// The file with the runs of a lesson.
-  package static func file(of lesson: Lesson) -> String { "Notes/runs/\(lesson.number).txt" }
+  package static func file(of lesson: Lesson) -> String { "\(folder)/\(lesson.number).txt" }
+
+  package static let folder = "Notes/runs"
 
   private static let heading = """
     # In each of these runs a known bug breaks a rule. `lab book` shows them; `lab bugs --all --write` makes them, and

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A known bug of the real cluster: of its host, its codec or its disk. Its files are named as seen from `Sources`.
+/// A known bug of the real cluster: of its host, its codec or its disk. Its files are named by their modules.
 package struct ClusterBug: Sendable {
   package static let folder = "Tests/Zoo/Cluster"
 
@@ -26,7 +26,7 @@ package struct ClusterBug: Sendable {
     guard let test = bug.test else { throw Problem.failed("there is no test: that is to catch it") }
     (self.bug, self.test) = (bug, test)
     texts = try bug.edits.reduce(into: [:]) { texts, edit in
-      let path = "Sources/\(edit.file)"
+      guard let path = Layout.path(of: edit.file) else { throw Problem.failed("\(edit.file) is in no module") }
       texts[path] = try edit.applied(to: texts[path] ?? checkout.text(of: path))
     }
   }

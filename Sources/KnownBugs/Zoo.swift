@@ -77,8 +77,10 @@ package struct Zoo: Sendable {
     return texts
   }
 
-  /// The path of a file that is named as seen from the lesson's sources: `Log.swift`, or `../Simulator/World.swift`.
+  /// The path of a file that is named as in a bug: `Log.swift` in the lesson, or `../Simulator/World.swift` in another
+  /// module.
   package func path(of file: String) -> String {
+    if file.hasPrefix("../"), let path = Layout.path(of: file.dropFirst(3)) { return path }
     var parts = lesson.sourceFolder.split(separator: "/")
     for part in file.split(separator: "/") {
       if part == ".." { _ = parts.popLast() } else { parts.append(part) }
@@ -93,7 +95,10 @@ package struct Zoo: Sendable {
       for path in copy.files(below: folder) where !checkout.exists(path) {
         try? FileManager.default.removeItem(at: copy.url(path))
       }
-      for path in checkout.files(below: folder) { try copy.bring(try checkout.text(of: path), to: path) }
+      // The suites read no fixtures, and some of these are not text.
+      for path in checkout.files(below: folder) where !path.contains("/Fixtures/") {
+        try copy.bring(try checkout.text(of: path), to: path)
+      }
     }
     try copy.bring(try checkout.text(of: "Package.swift"), to: "Package.swift")
     return copy

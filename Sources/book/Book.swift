@@ -28,7 +28,7 @@ struct Book {
       return try Room(name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
     }
     others = try Self.surroundings.map { folder, title in
-      try Room(name: "code-\(folder).html", title: title, folder: "Sources/\(folder)", in: checkout)
+      try Room(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
     notes = try checkout.files(below: "Notes").filter { $0.hasSuffix(".md") && $0.split(separator: "/").count == 2 }
       .map { Note(path: $0, text: try checkout.text(of: $0)) }

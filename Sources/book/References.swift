@@ -37,7 +37,9 @@ struct References {
         tests[lesson, default: [:]]["\(file.name.prefix { $0 != "." })/\(declaration.name)"] = address
       } else if declaration.isType, declaration.isOutermost, types[declaration.name] == nil {
         types[declaration.name] = address
-        if room.lesson != nil || file.path.hasPrefix("Sources/Vocabulary/") { taught.insert(declaration.name) }
+        if room.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {
+          taught.insert(declaration.name)
+        }
       }
     }
   }

@@ -8,7 +8,7 @@ let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
   let environment = ProcessInfo.processInfo.environment
   var options = try Options(parsing: words)
-  options.source = environment["RAFTLABS_SOURCE_OPTION", default: ""]
+  options.source = environment[CommandName.labVariable, default: ""]
   let manner = Manner(options, environment: environment, isTerminal: RawTerminal.isThere)
   return ExitCode(isGood: try Performance(options, on: terminal).play(as: manner))
 }

@@ -15,8 +15,7 @@ package func withCheckout<Result>(of files: [String], _ body: (Checkout) throws 
 extension Checkout {
   /// The checkout that the tests are a part of.
   package static let own = Checkout(
-    root: URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent())
+    root: URL(filePath: #filePath.components(separatedBy: "/Tests/").dropLast().joined(separator: "/Tests/")))
 }
 
 /// What a command prints.

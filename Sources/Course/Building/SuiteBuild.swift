@@ -71,8 +71,8 @@ package struct SuiteBuild: Sendable {
     environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
     environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
     let form = Checkout(root: package).form(of: lesson, from: source)
-    environment["RAFTLABS_OPEN"] = form == .open ? "\(lesson.number)" : ""
-    environment["RAFTLABS_GRADING"] = program?.rawValue
+    let variant = [form == .open ? "open-\(lesson.number)" : nil, program?.rawValue].compactMap(\.self)
+    environment["RAFTLABS_VARIANT"] = variant.joined(separator: ",")
     // The manifest's flags do not reach the test entry point that SwiftPM generates, which would index Foundation.
     environment["ADDITIONAL_SWIFT_DRIVER_FLAGS", default: ""] += " -index-ignore-system-modules"
     return environment

@@ -154,8 +154,10 @@ extension KnownMistakes {
 
   /// The file of a lesson's mistakes.
   package static func file(of lesson: Lesson, from origin: Origin) -> String {
-    "Notes/mistakes/\(lesson.number)-\(origin.rawValue).txt"
+    "\(folder)/\(lesson.number)-\(origin.rawValue).txt"
   }
+
+  package static let folder = "Notes/mistakes"
 
   /// What is known of a lesson. Nothing if there is no file.
   package init(of lesson: Lesson, in checkout: Checkout, from origins: [Origin] = Origin.allCases) throws {

@@ -33,7 +33,7 @@ enum ClassroomWorkflow {
               for lab in Labs/*/; do
                 lab=$(basename "$lab")
                 lesson=${lab%%-*}
-                for page in Sources/EmptyServers/"$lab"/*.swift; do
+                for page in \#(Layout.folder(of: "EmptyServers"))/"$lab"/*.swift; do
                   if cmp -s "$page" "Labs/$lab/$(basename "$page")"; then
                     say "| $lab | | | not begun |"
                     continue 2

@@ -68,7 +68,7 @@ struct Tool: Equatable, Sendable {
     )
   }
 
-  private var folder: String { "Sources/\(target)" }
+  private var folder: String { Layout.folder(of: target) }
 
   func isHere(_ checkout: Checkout) -> Bool { checkout.exists(folder) }
 
@@ -92,8 +92,7 @@ extension Tool {
   ) throws -> ExitCode {
     guard let program = try build(with: lineup, in: context) else { return ExitCode(isGood: false) }
     let settings = usesTerminal ? Self.terminalSettings : nil
-    let variables = environment(for: lineup)
-      .merging(["RAFTLABS_SOURCE_OPTION": source.option, CommandName.labVariable: "1"]) { $1 }
+    let variables = environment(for: lineup).merging([CommandName.labVariable: source.option]) { $1 }
     let child = Child(
       program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
       environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
@@ -112,7 +111,7 @@ extension Tool {
     var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = list(lineup?.own ?? [])
     environment["RAFTLABS_PLAYED"] = lineup.map { list($0.lesson.stack) }
-    environment["RAFTLABS_PROGRAM"] = isOptimized ? "1" : nil
+    environment["RAFTLABS_VARIANT"] = isOptimized ? "fast" : nil
     return environment
   }
 

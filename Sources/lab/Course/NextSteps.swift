@@ -51,7 +51,7 @@ struct NextSteps {
 
   /// The student's servers at work.
   private var demo: [String] {
-    guard checkout.exists("Sources/demo") else { return [] }
+    guard Tool.demo.isHere(checkout) else { return [] }
     let servers = "\(lesson.number)\(source.option)"
     return [
       "see your servers at work, and crash them: swift run lab demo \(servers)",

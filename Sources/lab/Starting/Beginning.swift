@@ -50,8 +50,8 @@ struct Beginning {
     let files = files.map(\.path).filter { $0.hasPrefix(lesson.openFolder) }
     return """
       The server is yours to design. The tests call what is declared in \(listed(files)), and nothing else: \
-      the comments there say what each function must do. Sources/Vocabulary has the messages and the effects. Add \
-      types and files as you like.
+      the comments there say what each function must do. \(Layout.folder(of: "Vocabulary")) has the messages and \
+      the effects. Add types and files as you like.
       """.wrapped()
   }
 

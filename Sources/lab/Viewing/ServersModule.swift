@@ -12,7 +12,8 @@ struct ServersModule {
   private static let exports = "begin order obey recorded recorded_length"
   /// The modules that do not depend on a lesson, lowest first.
   private static let surroundings = ["Vocabulary", "Bytes", "Holes", "Simulator", "Checkers", "Playground"]
-  private static let playgrounds = "Sources/LessonPlaygrounds"
+  private static let playgrounds = Layout.folder(of: "LessonPlaygrounds")
+  private static let script = "\(Layout.folder(of: "WebAssembly"))/build"
   /// The exit status of the build where the toolchain cannot make such modules.
   private static let missingPart: Int32 = 3
 
@@ -31,7 +32,7 @@ struct ServersModule {
       // An archive, and a repository that was made from one, may have lost the file's right to be executed.
       let script = Child(
         program: URL(filePath: "/usr/bin/env"),
-        arguments: ["bash", checkout.url("Sources/WebAssembly/build").path, folder.path, Self.exports] + modules,
+        arguments: ["bash", checkout.url(Self.script).path, folder.path, Self.exports] + modules,
         output: .file(log))
       var progress = BuildProgress(log: log, on: terminal)
       let ending = try progress.follow(script)
@@ -49,6 +50,6 @@ struct ServersModule {
     }
     let name = "Lesson\(lesson.number)"
     let exports = "\(name)=\(Self.playgrounds)/WebAssembly/Exports.swift,\(Self.playgrounds)/\(name).swift"
-    return Self.surroundings.map { "\($0)=Sources/\($0)" } + lessons + [exports]
+    return Self.surroundings.map { "\($0)=\(Layout.folder(of: $0))" } + lessons + [exports]
   }
 }

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Server pages of two lessons")
 struct PageComparisonTests {
-  private let checkout = Checkout(root: SourceTree.own.root)
+  private let checkout = Checkout.own
 
   private func compare(_ earlier: Int, _ later: Int) throws -> PageComparison {
     try PageComparison(

@@ -1,3 +1,4 @@
+import CourseTestSupport
 import Testing
 
 @testable import Course
@@ -7,6 +8,6 @@ import Testing
 struct SuitePointsTests {
   @Test("the points of a lesson add up to 100", arguments: Lesson.all)
   func areHundred(lesson: Lesson) {
-    #expect(Checkout(root: SourceTree.own.root).suiteSize(of: lesson).points == 100)
+    #expect(Checkout.own.suiteSize(of: lesson).points == 100)
   }
 }

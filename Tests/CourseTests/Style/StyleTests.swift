@@ -1,4 +1,5 @@
 import Console
+import CourseTestSupport
 import Foundation
 import Testing
 
@@ -7,62 +8,36 @@ import Testing
 /// Rules about the structure of the sources that neither the compiler nor the formatter checks.
 @Suite("Style")
 struct StyleTests {
-  private let tree = SourceTree.own
+  private let checkout = Checkout.own
 
-  private func expectNone(_ faults: [SourceTree.Fault]) {
-    guard !faults.isEmpty else { return }
-    Issue.record("\(faults.map(\.description).joined(separator: "\n"))")
-  }
-
-  private func sources() throws -> [SourceTree.File] {
-    let files = try tree.files(below: "Sources")
-    try #require(!files.isEmpty, "there are no sources in \(tree.root.path)")
-    return files
-  }
-
-  /// One fault for each line of the files that does not please.
-  private func faults(
-    in files: [SourceTree.File], _ complaint: (Substring, SourceTree.File) -> String?
-  ) -> [SourceTree.Fault] {
-    files.flatMap { file in
-      file.lines.enumerated().compactMap { number, line in
-        complaint(line, file).map { SourceTree.Fault(file: file.path, line: number + 1, message: $0) }
+  @Test("lessons import only earlier lessons and the vocabulary; the simulator and the tools import no lesson")
+  func layers() throws {
+    for layer in Array(Layers.closed.keys) + Layers.withoutLessons {
+      let files = try checkout.sources(in: Layout.folder(of: layer))
+      #expect(!files.isEmpty, "\(layer) has no sources")
+      for (path, text) in files {
+        let forbidden = text.lines.compactMap(Layers.module).filter { !Layers.allows(layer, toImport: $0) }
+        #expect(forbidden == [], "\(path) must not import these; see Notes/architecture.md")
       }
     }
   }
 
-  @Test("lessons import only earlier lessons and the vocabulary; the simulator and the tools import no lesson")
-  func layers() throws {
-    let files = try sources()
-    #expect(Set(files.map(\.layer)).isSuperset(of: Layers.closed.keys + Array(Layers.withoutLessons)))
-    expectNone(
-      faults(in: files) { line, file in
-        guard let module = Layers.module(importedBy: line), !Layers.allows(file.layer, toImport: module) else {
-          return nil
-        }
-        return "\(file.layer) must not import \(module); see Notes/architecture.md"
-      })
-  }
-
   @Test("no file has more than 400 lines")
   func fileLength() throws {
-    let long = try sources().filter { $0.lines.count > 400 }
-    expectNone(
-      long.map { SourceTree.Fault(file: $0.path, line: 401, message: "\($0.lines.count) lines; 400 are accepted") })
+    #expect(try checkout.sources(in: "Sources").filter { $0.text.lines.count > 400 }.map(\.path) == [])
   }
 
   @Test("every suite of a lesson is one of its chapters", arguments: Lesson.all)
   func chapters(lesson: Lesson) throws {
-    let files = try tree.files(below: lesson.testFolder)
+    let files = try checkout.sources(in: lesson.testFolder)
     let suites = files.flatMap { $0.text.matches(of: /@Suite\(.*\)\s+struct (\w+)/).map { String($0.1) } }
     #expect(Set(suites) == Set(lesson.chapters))
   }
 
   @Test("marks are well formed, and numbered without gaps", arguments: Lesson.all)
   func marks(lesson: Lesson) throws {
-    let files = try sources().filter { $0.path.hasPrefix(lesson.sourceFolder + "/") }
-    let faults = Cutter(lesson: lesson.number).faults(in: files.map { ($0.path, $0.text) })
-    expectNone(faults.map { SourceTree.Fault(file: $0.file, line: $0.line, message: $0.message) })
+    let faults = try LabFiles(lesson: lesson, checkout: checkout).faults()
+    #expect(faults.map { "\($0.file):\($0.line): \($0.message)" } == [])
   }
 }
 

@@ -1,0 +1,91 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+
+@Suite("Layout")
+struct LayoutTests {
+  private struct Manifest: Decodable {
+    struct Target: Decodable {
+      let name: String
+      let path: String
+    }
+
+    let targets: [Target]
+  }
+
+  private let checkout = Checkout.own
+
+  /// Runs `swift package COMMAND` with a build folder of its own.
+  private func swiftPackage(_ command: String, in package: Checkout) throws -> (isGood: Bool, output: String) {
+    try withCheckout(of: []) { scratch in
+      let options = ["--package-path", package.root.path, "--scratch-path", scratch.url("build").path]
+      let log = scratch.url("log")
+      let child = Child(
+        program: try Toolchain.find().swift, arguments: ["package"] + options + [command],
+        environment: PackageBuild.inheritedEnvironment, output: command == "describe" ? .file(log) : .result(log))
+      return (try child.run() == .exited(0), try scratch.text(of: "log"))
+    }
+  }
+
+  @Test("the lesson registry and the table of folders match Package.swift")
+  func matchesManifest() throws {
+    let json = try swiftPackage("dump-package", in: checkout).output
+    let targets = try JSONDecoder().decode(Manifest.self, from: Data(json.utf8)).targets
+    // A student may have set `mine`, which moves a lesson to `Labs/`.
+    let paths = targets.reduce(into: [String: String]()) { paths, target in
+      paths[target.name] = Lesson.all.first { $0.labFolder == target.path }?.sourceFolder ?? target.path
+    }
+    var expected = Layout.folders
+    for name in ["EmptyServers", "Generated", "submissions", "Viewer", "WebAssembly"] { expected[name] = nil }
+    for lesson in Lesson.all {
+      expected[lesson.submissionTarget] = lesson.submissionFolder
+      #expect(paths[lesson.testTarget] == lesson.testFolder)
+    }
+    #expect(paths.filter { $0.value.hasPrefix("Sources/") } == expected)
+    let tested = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }
+    let untested = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
+      !tested.contains(where: path.hasPrefix) && !path.contains(/\/(OtherDesigns|Dependent)\//)
+    }
+    #expect(untested == [], "these files belong to no target")
+    #expect(checkout.courseVersion == .current)
+  }
+
+  @Test("every source file is in a folder of the table")
+  func coversSources() {
+    #expect(checkout.files(below: "Sources").filter { Layout.module(containing: $0) == nil } == ["Sources/README.md"])
+  }
+
+  @Test("a missing folder is an error in the full repository", arguments: ["LeaderElection", "Cluster"])
+  func missingFolder(module: String) throws {
+    try withCheckout(of: []) { copy in
+      for name in ["Package.swift", "Sources", "Tests", "Labs"] {
+        try FileManager.default.copyItem(at: checkout.url(name), to: copy.url(name))
+      }
+      try copy.write(
+        checkout.text(of: "Package.swift").replacing(/let mine: .*/, with: "let mine: Set<Int> = []"),
+        to: "Package.swift")
+      try FileManager.default.removeItem(at: copy.url(Layout.folder(of: module)))
+      let (isGood, output) = try swiftPackage("describe", in: copy)
+      #expect(!isGood)
+      #expect(output.contains(Layout.folder(of: module)))
+    }
+  }
+
+  @Test("every path that a note, a lab or a source file mentions exists")
+  func mentionedPaths() throws {
+    let files = ["README.md"] + ["Notes", "Labs", "Sources", ".ci"].flatMap(checkout.files(below:))
+    // These files describe older layouts.
+    let exempt = ["formats.md", "Layout.swift", "CourseVersion.swift", "handout-2.json", "upgrade.sh", "solutions.sh"]
+    for file in files where !file.hasSuffix(".png") && !exempt.contains(where: file.hasSuffix) {
+      let lines = try checkout.text(of: file).lines.filter { line in
+        ["Sources/", "Tests/", "Notes/"].contains { line.containsBytes($0) }
+      }
+      let paths = lines.flatMap { $0.matches(of: /(?:^|[^\w\/])((?:Sources|Tests|Notes)(?:\/[\w+-]+)+(?:\.\w+)?)/) }
+      let missing = paths.map { String($0.1) }.filter { !checkout.exists($0) && !$0.contains(/\/N-|-$/) }
+      #expect(missing == [], "\(file)")
+    }
+  }
+}
