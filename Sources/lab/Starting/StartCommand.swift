@@ -48,7 +48,7 @@ struct StartCommand: Command {
     for own in checkout.ownLessons(for: lesson, .labs) {
       let pages = try checkout.pagesToCome(of: own)
       guard !pages.isEmpty else { continue }
-      if !isEarly { try requireEarlierLessons(in: checkout) }
+      if !isEarly { try requireEarlierLessons(in: context) }
       let standIns = try LessonFiles(of: own, in: checkout).files.filter { pages[$0.path] != nil }
       if let folder = try checkout.keep(standIns, of: own) {
         context.terminal.note("What you wrote into the empty server of lesson \(own.number) is in \(folder).")
@@ -58,14 +58,24 @@ struct StartCommand: Command {
     }
   }
 
-  private func requireEarlierLessons(in checkout: Checkout) throws {
+  private func requireEarlierLessons(in context: Context) throws {
+    let checkout = context.checkout
     for earlier in lesson.stack.dropLast() where checkout.withholds(earlier) && checkout.holds(earlier) {
-      let standing = try Standing(of: earlier, in: checkout)
+      var standing = try Standing(of: earlier, in: checkout)
       guard standing.passed.count < standing.testCount else { continue }
+      // The progress file stays on one computer, so a solved lesson may have no results here.
+      let isWritten = standing.hasBegun && standing.open.isEmpty && standing.missing.isEmpty && !standing.isBroken
+      if isWritten, standing.hasChanged || standing.tests.count < standing.testCount {
+        context.terminal.note("Lesson \(earlier.number) has no results for your present files, so its tests run first.")
+        if try Attempt(TestCommand(lesson: earlier), in: context).run().isGood { continue }
+        standing = try Standing(of: earlier, in: checkout)
+      }
       let state =
-        standing.tests.isEmpty || standing.hasChanged
-        ? "your present files are not tested yet"
-        : "\(standing.passed.count) of \(counted(standing.testCount, "test")) passed in the last run"
+        standing.isBroken
+        ? "it does not compile"
+        : standing.tests.isEmpty || standing.hasChanged
+          ? "your present files are not tested yet"
+          : "\(standing.passed.count) of \(counted(standing.testCount, "test")) passed in the last run"
       throw Problem.failed(
         "lesson \(earlier.number) comes first: \(state) (`swift run lab test \(earlier.number)`). The files of lesson"
           + " \(lesson.number) show parts of its solution; --early brings them now")
