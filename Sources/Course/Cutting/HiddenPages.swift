@@ -13,6 +13,9 @@ extension Lesson {
     "// Write nothing here yet: `swift run lab start \(number)` replaces this file."
   }
 
+  /// Whether a file is the empty server that stands in for a hidden one.
+  package func isPlaceholder(_ text: String) -> Bool { text.contains(standInMark) }
+
   /// Where a page is kept, and as what.
   package func hidden(_ path: String, _ text: String) -> (path: String, text: String) {
     ("\(hiddenFolder)\(path.dropFirst(labFolder.count)).base64", Data(text.utf8).base64EncodedString() + "\n")
@@ -40,7 +43,7 @@ extension Checkout {
   package func pagesToCome(of lesson: Lesson) throws -> [String: String] {
     guard isFolder(lesson.hiddenFolder), form(of: lesson) == .guided else { return [:] }
     return try hiddenPages(of: lesson).filter { path, _ in
-      try !exists(path) || text(of: path).contains(lesson.standInMark)
+      try !exists(path) || lesson.isPlaceholder(text(of: path))
     }
   }
 }

@@ -1,4 +1,6 @@
 import Course
+import Foundation
+import KnownBugs
 
 /// The repository that students are given: all its files, before any of them is written.
 struct Handout: Equatable {
@@ -14,26 +16,29 @@ struct Handout: Equatable {
   let last: Int
   /// The files, in the order of their paths.
   let files: [File]
+  /// The labs' Swift files by their paths, with no server hidden.
+  let cuts: [String: String]
 
-  /// Makes a handout of the course.
-  init(of course: Checkout, through: Int, last: Int = Lesson.all.count) throws {
-    let cuts = try Lesson.all.prefix(last).flatMap { lesson in
+  /// Makes a handout of the course. It hides the servers of the lessons after the first one that students solve, and
+  /// those of `hidden`.
+  init(of course: Checkout, through: Int, last: Int = Lesson.all.count, hidden: [Lesson] = []) throws {
+    var cuts: [String: String] = [:]
+    var files = try Lesson.all.prefix(last).flatMap { lesson in
       try LabFiles(lesson: lesson, checkout: course).cuts().flatMap { path, text in
-        lesson.number > through + 1 ? Self.hiding(path, text, of: lesson, in: course) : [File(path: path, text: text)]
+        cuts[path] = text
+        let isHidden = lesson.number > through + 1 || hidden.contains(lesson)
+        return isHidden ? Self.hiding(path, text, of: lesson, in: course) : [File(path: path, text: text)]
       }
     }
-    let contents = Contents(through: through, last: last)
-    let copies = try course.ownFiles().filter(contents.keep).map {
-      File(
-        path: $0, text: $0 == Self.package ? Self.package(for: last, try course.text(of: $0)) : try course.text(of: $0))
+    for path in try course.ownFiles().filter(Contents(through: through, last: last).keep) {
+      let text = try course.text(of: path)
+      files.append(File(path: path, text: path == Self.package ? Self.package(text, through, last) : text))
     }
     let readme = HandoutReadme(course: try course.text(of: "README.md"), through: through)
-    let own = [
-      File(path: "README.md", text: try readme.text),
-      File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text),
-    ]
-    (self.through, self.last) = (through, last)
-    files = (cuts + copies + own).sorted { $0.path < $1.path }
+    files.append(File(path: "README.md", text: try readme.text))
+    files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
+    (self.through, self.last, self.cuts) = (through, last, cuts)
+    self.files = files.sorted { $0.path < $1.path }
   }
 
   /// A file of a lesson that students begin after others. Its server repeats what these ask for, and is hidden until
@@ -44,10 +49,29 @@ struct Handout: Equatable {
   }
 
   static let package = "Package.swift"
+  /// Handouts of version 2 have no record. This one lists every file that any of them contained.
+  static let legacyRecord = "\(Layout.folder(of: "Generated"))/handout-2.json"
 
-  /// The package, which says how many lessons there are. Swift notices new ones only when this text is another one.
-  static func package(for last: Int, _ text: String) -> String {
-    text.replacing(/let lessons = 1\.\.\.\d+/, with: "let lessons = 1...\(last)")
+  /// A manifest that states what the handout contains. SwiftPM caches a manifest by its text, so it notices new folders
+  /// only if this line changes.
+  static func package(_ text: String, _ through: Int, _ last: Int) -> String {
+    text.replacing(/(let handout: .* = ).*/) { "\($0.1)(solutions: \(through), labs: \(last))" }
+  }
+
+  /// The checksum by which an update recognizes an unedited file. It ignores the manifest's settings.
+  static func checksum(of text: String, at path: String) -> String {
+    let text = path == package ? text.replacing(/\nlet (mine:|handout:|lessons = 1\.\.\.).*/, with: "") : text
+    return String(CRC32.of(Array(text.utf8)), radix: 16)
+  }
+
+  var record: HandoutRecord {
+    let checksums = files.map { file in
+      let texts = Set([file.text, cuts[file.path] ?? file.text])
+      return (file.path, texts.map { Self.checksum(of: $0, at: file.path) }.sorted().joined(separator: " "))
+    }
+    return HandoutRecord(
+      files: Dictionary(uniqueKeysWithValues: checksums),
+      labs: Dictionary(uniqueKeysWithValues: labs.map { ($0.path, Data($0.text.utf8)) }))
   }
 
   /// The lessons whose solutions students are given.
@@ -72,9 +96,9 @@ extension Handout.File {
 
 extension Lesson {
   /// Whether a file of the course is about this lesson alone.
-  fileprivate func owns(_ path: String) -> Bool {
+  func owns(_ path: String) -> Bool {
     [labFolder, testFolder, emptyServerFolder].contains { path.hasPrefix($0 + "/") }
-      || [note, hints].contains(path) || path.hasPrefix("Notes/mistakes/\(number)-")
+      || [note, hints].contains(path) || path.hasPrefix("\(KnownMistakes.folder)/\(number)-")
       || path.hasPrefix("Notes/stories/\(number)-")
   }
 }
@@ -86,33 +110,34 @@ extension Handout {
     let through: Int
     let last: Int
 
-    /// The grader, the tools of those who maintain the course, and the programs that measure and feed the solutions.
+    /// The grader, the authors' tools, and the modules that need the solutions.
     private static let programs: Set = [
       "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "KnownBugs", "Topologies",
       "author", "book", "bench", "fuzz", "visits",
     ]
-    /// Notes about these programs and for them, and the picture in the course's README.
+    /// The notes about those programs, and the picture in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "play.png",
-      "runs", "teaching.md", "gradebook.md",
+      "teaching.md", "gradebook.md", "formats.md", "environment.md",
     ]
-    /// What builds the course, and the README, in whose places a handout has its own.
+    /// A handout has its own workflow and README.
     private static let replaced: Set = [".ci", ".github", "README.md"]
 
     func keep(_ path: String) -> Bool {
       guard !Lesson.all.dropFirst(last).contains(where: { $0.owns(path) }) else { return false }
+      guard path != Handout.legacyRecord, !path.hasPrefix(BrokenRun.folder + "/") else { return false }
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {
-      case "Sources": !isWithheld(folders[1]) && !Self.programs.contains(folders[1])
+      case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
       case "Tests": folders[1] == "LabSuite" || Lesson.all.contains { $0.testFolder == "Tests/\(folders[1])" }
       case "Labs": folders.last == "README.md"
-      case "Notes": !Self.notes.contains(folders[1])
+      case "Notes": !folders.contains(where: Self.notes.contains)
       default: !Self.replaced.contains(folders[0])
       }
     }
 
-    private func isWithheld(_ module: String) -> Bool {
-      Lesson.all.contains { $0.name == module && $0.number > through }
+    private func isHandedOut(_ module: String) -> Bool {
+      !Self.programs.contains(module) && !Lesson.all.dropFirst(through).contains { $0.name == module }
     }
   }
 }

@@ -14,6 +14,8 @@ struct HandoutCommand: Equatable {
   var last: Int?
   /// Whether the folder is an earlier handout, in which students work.
   var isUpdate = false
+  /// Whether an update replaces edited code that the course has changed too.
+  var force = false
   var format = OutputFormat.text
 
   func run(in context: Context) throws -> Bool {
@@ -30,7 +32,8 @@ struct HandoutCommand: Equatable {
   /// Makes the handout, unless it shows a solution.
   func make(from course: Checkout) throws -> HandoutReport {
     let folder = try HandoutFolder(folder, outside: course)
-    let handout = try handout(of: course, through: through, last: last ?? Lesson.all.count)
+    try requireSolutions(in: course)
+    let handout = try Handout(of: course, through: through, last: last ?? Lesson.all.count)
     let report = HandoutReport(
       handout: handout, folder: folder.root.path, leaks: try leaks(of: course, in: handout),
       spoilers: try spoilers(of: course, in: handout))
@@ -38,22 +41,20 @@ struct HandoutCommand: Equatable {
     return report
   }
 
-  /// Adds the lessons that are new to a repository in which students work.
+  /// Brings a repository in which students work up to date, completely or not at all.
   func update(from course: Checkout) throws -> HandoutUpdate {
     let repository = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true).standardizedFileURL)
-    guard repository.exists(Handout.package), repository.exists("Labs"), !repository.exists("Sources/author") else {
-      throw Problem.usage("\(folder) is no handout; without --update `lab handout` makes one")
-    }
-    let given = Lesson.all.prefix { repository.exists($0.sourceFolder) }.count
-    let next = Lesson.all.first(where: repository.lacks)?.number ?? Lesson.all.count
-    let handout = try handout(of: course, through: max(given, through), last: last ?? next)
-    if let leak = try leaks(of: course, in: handout).first { throw Problem.failed(leak.message) }
-    return try HandoutUpdate(of: repository, with: handout)
-  }
-
-  private func handout(of course: Checkout, through: Int, last: Int) throws -> Handout {
+    try FileTransaction.undoInterrupted(in: repository)
+    let existing = try ExistingHandout(repository, named: folder, course: course)
+    let through = max(existing.through, through)
+    let last = max(last ?? min(existing.last + 1, Lesson.all.count), existing.last, through)
     try requireSolutions(in: course)
-    return try Handout(of: course, through: through, last: last)
+    let handout = try Handout(of: course, through: through, last: last, hidden: existing.hidden)
+    if let leak = try leaks(of: course, in: handout).first { throw Problem.failed(leak.message) }
+    let plan = try UpdatePlan(from: existing, to: handout)
+    guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
+    try FileTransaction(in: repository).apply(plan.changes)
+    return plan.report
   }
 
   /// A handout is cut out of all solutions, with marks that are correct.
@@ -97,7 +98,7 @@ struct HandoutCommand: Equatable {
 extension HandoutCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--update"], values: ["--through", "--labs", "--format"])
+      words, of: Self.name, flags: ["--update", "--force"], values: ["--through", "--labs", "--format"])
     guard let folder = arguments.operands.first, !folder.isEmpty else {
       throw Problem.usage("handout needs a new folder, as in `swift run lab handout ../raft-course`")
     }
@@ -108,6 +109,8 @@ extension HandoutCommand {
       throw Problem.usage("--through is the number of a lesson, 0 to \(Lesson.all.count), not \"\(through)\"")
     }
     isUpdate = arguments.has("--update")
+    force = arguments.has("--force")
+    guard isUpdate || !force else { throw Problem.usage("--force applies only to --update") }
     if let labs = try arguments.text("--labs").map(Self.range) {
       guard isUpdate || arguments.text("--through") == nil else {
         throw Problem.usage("--labs 3-4 includes the solutions of the lessons before; leave --through out")

@@ -25,5 +25,6 @@ struct HandoutFolder {
   func write(_ handout: Handout) throws {
     let repository = Checkout(root: try Checkout(root: root).makeFolder("."))
     for file in handout.files { try repository.write(file.text, to: file.path) }
+    try repository.write(handout.record.json() + "\n", to: HandoutRecord.file)
   }
 }

@@ -15,11 +15,11 @@ struct HandoutReport {
     return parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
+  private var paths: [String] { (handout.files.map(\.path) + [HandoutRecord.file]).sorted() }
+
   private var made: String {
-    let folders = Dictionary(grouping: handout.files.map(\.path).filter { $0.contains("/") }) {
-      $0.prefix { $0 != "/" }
-    }
-    let alone = handout.files.map(\.path).filter { !$0.contains("/") }
+    let folders = Dictionary(grouping: paths.filter { $0.contains("/") }) { $0.prefix { $0 != "/" } }
+    let alone = paths.filter { !$0.contains("/") }
     let rows = folders.sorted { $0.key < $1.key }.map { "  \("\($0)/".padded(to: 16)) \(counted($1.count, "file"))" }
     return (["Made a repository for students in \(folder):"] + rows + ["  \(alone.joined(separator: ", "))"])
       .joined(separator: "\n")
@@ -63,7 +63,7 @@ struct HandoutReport {
   /// The report for a program.
   var document: Document {
     Document(
-      folder: folder, isWritten: leaks.isEmpty, files: handout.files.map(\.path),
+      folder: folder, isWritten: leaks.isEmpty, files: paths,
       lessonsWithSolution: handout.given.map(\.number), lessonsWithout: handout.withheld.map(\.number), leaks: leaks,
       spoilers: spoilers)
   }

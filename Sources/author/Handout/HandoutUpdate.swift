@@ -1,51 +1,64 @@
 import Console
 import Course
 
-/// What `lab handout --update` has added to a repository in which students work: files that were not there. Of those
-/// that were there it changes one line, the number of lessons in the package.
+/// What `lab handout --update` changed in a repository, and what it left alone.
 struct HandoutUpdate: Encodable {
   let folder: String
-  /// The files, in the order of their paths.
-  let added: [String]
+  /// The folder in the repository for the other version of each `overwritten` or `outdated` file.
+  let backups: String
   /// The lessons that are new.
   let lessons: [Int]
   /// The lessons whose solutions are new.
   let solutions: [Int]
 
-  init(of repository: Checkout, with handout: Handout) throws {
-    let former = Lesson.all.filter(repository.holds)
-    solutions = handout.given.filter { !repository.exists($0.sourceFolder) }.map(\.number)
-    // Where a lab's folder is there, a file that is missing was removed by a student.
-    let new = handout.files.filter { file in
-      !repository.exists(file.path) && !former.contains { file.path.hasPrefix($0.labFolder + "/") }
-        && !Self.extendsModule(file.path, of: repository)
-    }
-    for file in new { try repository.write(file.text, to: file.path) }
-    let package = try repository.text(of: Handout.package)
-    let changed = Handout.package(for: max(handout.last, former.last?.number ?? 0), package)
-    if changed != package { try repository.write(changed, to: Handout.package) }
-    folder = repository.root.path
-    added = new.map(\.path)
-    lessons = Lesson.all.filter { repository.holds($0) && !former.contains($0) }.map(\.number)
-  }
+  var added: [String] = []
+  var replaced: [String] = []
+  var removed: [String] = []
+  /// The new path of each file that moved, by its old path.
+  var moved: [String: String] = [:]
+  /// The course's files that were edited or deleted in the repository, and stay that way.
+  var kept: [String] = []
+  /// The kept documents of which the course has a newer version.
+  var outdated: [String] = []
+  /// Edited code that the course has changed or removed too. It is replaced only with `--force`.
+  var overwritten: [String] = []
+  /// Lab files whose corrections were not applied, because they would affect a student's work.
+  var withheld: [String] = []
 
-  /// Whether a file belongs to a module that the repository already has. If the repository comes from an earlier
-  /// release, a new file would not compile with the module's other files.
-  private static func extendsModule(_ path: String, of repository: Checkout) -> Bool {
-    let folders = path.split(separator: "/").prefix(2)
-    guard path.hasSuffix(".swift"), folders.first != "Labs", folders.last != "EmptyServers" else { return false }
-    return repository.isFolder(folders.joined(separator: "/"))
-  }
-
-  /// The words for a person.
-  var text: String {
-    guard !added.isEmpty else { return "Nothing is new: \(folder) holds all of it." }
-    let news = lessons.map { "lesson \($0)" } + solutions.map { "the solution of lesson \($0)" }
-    return """
-      Added \(counted(added.count, "file")) to \(folder)\(news.isEmpty ? "" : ", with \(listed(news))").
-      No file of the students was changed.
-
-      Next: commit the new files there, and push them.
+  var refusal: Problem {
+    .failed(
       """
+      nothing was changed, because these files were edited in \(folder), and the course has changed them too:
+      \(overwritten.map { "  \($0)" }.joined(separator: "\n"))
+      With --force, the update replaces them and saves the edited files in \(backups)/edited.
+      """)
+  }
+
+  var text: String {
+    let counts = [
+      ("added", added.count), ("replaced", replaced.count), ("removed", removed.count), ("moved", moved.count),
+    ]
+    .filter { $0.1 > 0 }.map { "\($1) \($0)" }
+    let news = lessons.map { "lesson \($0)" } + solutions.map { "the solution of lesson \($0)" }
+    let summary = """
+      Updated \(folder)\(news.isEmpty ? "" : ", with \(listed(news))").
+      Files: \(counts.joined(separator: ", ")). No student's work was changed.
+      """
+    let sections = [
+      ("Added:", added), ("Replaced:", replaced), ("Removed:", removed), ("Moved:", movedFolders),
+      ("Kept as they were edited or deleted there:", kept.filter { !outdated.contains($0) }),
+      ("Kept as they were edited; the course's newer versions are in \(backups)/course:", outdated),
+      ("Replaced despite edits; the edited files are in \(backups)/edited:", overwritten),
+      ("Not corrected, because their labs hold work; `lab reset` installs the corrected files:", withheld),
+    ].filter { !$1.isEmpty }.map { title, paths in ([title] + paths.map { "  \($0)" }).joined(separator: "\n") }
+    let end =
+      counts.isEmpty ? ["\(folder) is up to date."] : [summary, "Next: commit the changes there, and push them."]
+    return (sections + end).joined(separator: "\n\n")
+  }
+
+  /// One line for each folder in `Sources/` or entry of `Notes/` that moved.
+  private var movedFolders: [String] {
+    Set(moved.keys.map { $0.split(separator: "/").prefix(2).joined(separator: "/") }).sorted()
+      .map { "\($0) -> \(Layout.path(fromVersion2: $0))" }
   }
 }

@@ -59,23 +59,21 @@ extension Checkout {
   func keep(_ files: [LessonFiles.File], of lesson: Lesson) throws -> String? {
     let own = files.filter { $0.state == .yours }
     guard !own.isEmpty else { return nil }
-    let base = ".replaced/\(lesson.number)-\(lesson.name)"
-    let number = (1...).first { !exists("\(base)/\($0)") } ?? 1
+    let folder = newBackupFolder(named: "\(lesson.number)-\(lesson.name)")
     for file in own {
-      let name = file.path.dropFirst(lesson.labFolder.count + 1)
-      try write(try text(of: file.path), to: "\(base)/\(number)/\(name)")
+      try write(try text(of: file.path), to: folder + file.path.dropFirst(lesson.labFolder.count))
     }
-    return "\(base)/\(number)"
+    return folder
   }
 }
 
-/// What the files of a lesson were at first: cut out of the solution, where it is here; where it is not, as git has
-/// them.
+/// What the files of a lesson were at first: cut from the solution if it is here, and otherwise as the handout's record
+/// or git has them.
 private struct FirstTexts {
   let lesson: Lesson
   let checkout: Checkout
 
-  /// The texts by their paths; none if neither the solution nor git is here.
+  /// The texts by their paths; none if they are unknown.
   func texts() throws -> [String: String] {
     let form = checkout.form(of: lesson)
     var texts = (checkout.exists(lesson.sourceFolder) ? try cut() : try handedOut()).filter { path, _ in
@@ -103,8 +101,9 @@ private struct FirstTexts {
     return Dictionary(uniqueKeysWithValues: try lab.cuts())
   }
 
-  /// The files of the commit that first had some of this lesson.
+  /// The files in the handout's record, or else those of the first commit that had this lesson.
   private func handedOut() throws -> [String: String] {
+    if let originals = try HandoutRecord(in: checkout)?.originals(of: lesson), !originals.isEmpty { return originals }
     let folder = lesson.labFolder
     let commits = try git?.answer(to: ["log", "-z", "--diff-filter=A", "--reverse", "--format=%H", "--", folder])
     guard let git, let first = commits?.first else { return [:] }

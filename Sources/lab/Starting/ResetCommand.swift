@@ -17,8 +17,8 @@ struct ResetCommand: Command {
     let files = try LessonFiles(of: lesson, in: checkout).files.filter { $0.path.hasSuffix(".swift") }
     guard files.contains(where: { $0.text != nil }) else {
       throw Problem.environment(
-        "the first texts of lesson \(lesson.number) are not known: neither \(lesson.sourceFolder) nor the"
-          + " git history of \(lesson.labFolder) is here")
+        "the original files of lesson \(lesson.number) are unknown: there is no \(lesson.sourceFolder), no"
+          + " \(HandoutRecord.file) and no git history of \(lesson.labFolder); download the course again")
     }
     let changed = try chosen(from: files).filter { $0.state != .untouched }
     guard !changed.isEmpty else {

@@ -45,7 +45,8 @@ struct HandoutByLabTests {
       #expect(problem.message.hasPrefix("lesson 1 comes first: your present files are not tested yet"))
 
       let tests = try handout.testNames(of: first).names.map { TestResult(test: $0, title: "", points: 1, section: "") }
-      try context.updateProgress { $0.record(tests, of: first, areAll: true) }
+      let suite = try handout.suiteChecksum(of: first)
+      try context.updateProgress { $0.record(tests, of: first, areAll: true, suite: suite) }
       #expect(try StartCommand(lesson: second).run(in: context))
       #expect(try handout.text(of: page) == whole)
       #expect(try LessonFiles(of: second, in: handout).files.first { $0.path == page }?.state == .untouched)
@@ -53,39 +54,6 @@ struct HandoutByLabTests {
     try withHandout(of: "1-2") { handout, context in
       #expect(try StartCommand(lesson: Lesson.all[1], isEarly: true).run(in: context))
       try context.require(Lesson.all[1], from: .labs)
-    }
-  }
-
-  @Test("an update adds the next lesson, and touches no file of the students")
-  func updates() throws {
-    try withHandout(of: "1") { handout, _ in
-      #expect(!handout.exists("Tests/2-LogReplication") && !handout.exists("Notes/2-log-replication.md"))
-      let gone = "Labs/1-LeaderElection/Quorum.swift"
-      try FileManager.default.removeItem(at: handout.url(gone))
-      try handout.write("my work", to: "Labs/1-LeaderElection/Election.swift")
-      try handout.write("my notes", to: "README.md")
-      let package = try handout.text(of: "Package.swift").replacing("Set<Int> = []", with: "Set<Int> = [1]")
-      try handout.write(package, to: "Package.swift")
-
-      let command = try HandoutCommand(parsing: [handout.root.path, "--labs", "1-2", "--update"])
-      #expect(try command.update(from: Self.course).lessons == [2])
-      #expect(handout.exists("Tests/2-LogReplication") && handout.exists("Labs/2-LogReplication/Log.swift"))
-      #expect(!handout.exists("Labs/3-Persistence") && !handout.exists(gone))
-      #expect(try handout.text(of: "Labs/1-LeaderElection/Election.swift") == "my work")
-      #expect(try handout.text(of: "README.md") == "my notes")
-      #expect(try handout.text(of: "Package.swift") == package.replacing("1...1", with: "1...2"))
-      #expect(try command.update(from: Self.course).added.isEmpty)
-    }
-  }
-
-  @Test("an update adds no file to a module that an earlier release has handed out")
-  func keepsModules() throws {
-    try withHandout(of: "1") { handout, _ in
-      let file = "Sources/lab/Workspace/InitCommand.swift"
-      try FileManager.default.removeItem(at: handout.url(file))
-      let command = try HandoutCommand(parsing: [handout.root.path, "--labs", "1-2", "--update"])
-      #expect(try command.update(from: Self.course).lessons == [2])
-      #expect(!handout.exists(file))
     }
   }
 

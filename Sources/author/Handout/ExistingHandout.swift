@@ -1,0 +1,81 @@
+import Console
+import Course
+
+/// A repository that was made from a handout, as an update finds it.
+///
+/// Paths are those of the present layout, also if the repository still has the layout of version 2.
+struct ExistingHandout {
+  let repository: Checkout
+  /// The last lesson whose solution it has; 0 for none.
+  let through: Int
+  /// The last lesson that it has.
+  let last: Int
+  /// The lessons that were handed out with a hidden server.
+  let hidden: [Lesson]
+  /// The checksums of what the course wrote, by path.
+  let checksums: [String: Set<String>]
+  /// Where each file that has to move is now, by its new path.
+  private let oldPaths: [String: String]
+
+  /// Refuses a folder that is not a handout, or whose version cannot be updated.
+  init(_ repository: Checkout, named name: String, course: Checkout) throws {
+    let hasAuthorTools = ["Sources/author", Layout.folder(of: "author"), "Tests/Zoo"].contains(where: repository.exists)
+    guard repository.exists(Handout.package), repository.exists("Labs"), !hasAuthorTools,
+      let version = repository.courseVersion
+    else { throw Problem.usage("\(name) is not a handout; without --update, `lab handout` makes one") }
+    let record = try Self.record(of: repository, named: name, version: version, course: course)
+    let move = version == .second ? Layout.path(fromVersion2:) : { $0 }
+    let files = ["Sources", "Notes"].flatMap(repository.files(below:))
+    let given = Lesson.all.prefix { lesson in files.contains { move($0).hasPrefix(lesson.sourceFolder + "/") } }
+    let absent = Lesson.all.filter { !repository.holds($0) }
+
+    self.repository = repository
+    through = given.count
+    last = Lesson.all.last(where: repository.holds)?.number ?? 0
+    hidden = Lesson.all.filter { repository.exists($0.hiddenFolder) }
+    checksums = record.files.reduce(into: [:]) { checksums, file in
+      let path = move(file.key)
+      if !absent.contains(where: { $0.owns(path) }) {
+        checksums[path] = Set(file.value.split(separator: " ").map(String.init))
+      }
+    }
+    oldPaths = files.reduce(into: [:]) { paths, old in
+      if !repository.exists(move(old)) { paths[move(old)] = old }
+    }
+  }
+
+  private static func record(
+    of repository: Checkout, named name: String, version: CourseVersion, course: Checkout
+  ) throws -> HandoutRecord {
+    guard version <= .current else { throw Problem.environment(version.refusal(of: name)) }
+    guard version != .first else {
+      throw Problem.failed(
+        """
+        \(name) is a handout of version 1 (release a69725d), and was not changed. Its labs have other files and holes,
+        so work in them cannot be carried over automatically. Either:
+          - finish the term with it: `lab grade` recognizes submissions of version 1; or
+          - make a new handout with `swift run lab handout NEW-DIR`, and have students move their code into its holes
+        """)
+    }
+    let (place, path) = version == .second ? (course, Handout.legacyRecord) : (repository, HandoutRecord.file)
+    guard let record = try HandoutRecord(in: place, at: path) else {
+      throw Problem.environment(
+        "\(place.url(path).path) is missing, so edited files cannot be recognized; restore it from git")
+    }
+    return record
+  }
+
+  /// The new paths of the files that have to move.
+  var movingPaths: some Sequence<String> { oldPaths.keys }
+
+  /// Where a file is now; nil if the repository does not have it.
+  func location(of path: String) -> String? { oldPaths[path] ?? (repository.exists(path) ? path : nil) }
+
+  /// The text of a file; nil if it is missing or is not text.
+  func text(of path: String) -> String? { location(of: path).flatMap { try? repository.text(of: $0) } }
+
+  /// Whether the course has written this text to the path before.
+  func isOriginal(_ text: String?, at path: String) -> Bool {
+    text.map { checksums[path]?.contains(Handout.checksum(of: $0, at: path)) == true } ?? false
+  }
+}

@@ -1,0 +1,230 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import author
+@testable import lab
+
+@Suite("Updating a handout")
+struct UpdateTests {
+  private let first = Lesson.all[0]
+  private let second = Lesson.all[1]
+  private let tool = "\(Layout.folder(of: "lab"))/main.swift"
+  private let test = "Tests/1-LeaderElection/Tests.swift"
+
+  private static func code(_ hole: String, given: String = "// given") -> String {
+    "\(given)\nfunc f() {\n  // hole \(hole)\n  solve()\n  // end of hole \(hole)\n}\n"
+  }
+
+  /// Runs the body with a small course, and with a handout of its first two labs.
+  private func withHandout(_ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
+    try withCheckout(of: []) { place in
+      let (course, handout) = (Checkout(root: place.url("course")), Checkout(root: place.url("handout")))
+      for lesson in Lesson.all {
+        try course.write(Self.code("\(lesson.number).1"), to: "\(lesson.sourceFolder)/A.swift")
+        try course.write(Self.code("\(lesson.number).2"), to: "\(lesson.sourceFolder)/Server.swift")
+        try course.write("| \(lesson.number).1 | |\n| \(lesson.number).2 | |\n", to: lesson.handout)
+        try course.write("// empty\n", to: "\(lesson.emptyServerFolder)/Server.swift")
+        try course.write("// tests\n", to: "\(lesson.testFolder)/Tests.swift")
+        try course.write("hints\n", to: lesson.hints)
+      }
+      for path in ["Package.swift", ".gitignore", Handout.legacyRecord] {
+        try course.write(Checkout.own.text(of: path), to: path)
+      }
+      try course.write("// tool\n", to: tool)
+      try course.write("// obsolete\n", to: "\(Layout.folder(of: "lab"))/Old/Old.swift")
+      try course.write(HandoutReadme.sections.map { "## \($0)\n" }.joined(separator: "\n"), to: "README.md")
+      _ = try HandoutCommand(parsing: [handout.root.path, "--labs", "1-2"]).make(from: course)
+      try body(course, handout)
+    }
+  }
+
+  private func update(_ handout: Checkout, from course: Checkout, _ words: String...) throws -> HandoutUpdate {
+    let labs = words.contains("--labs") ? [] : ["--labs", "1-2"]
+    return try HandoutCommand(parsing: [handout.root.path, "--update"] + labs + words).update(from: course)
+  }
+
+  /// Every file and folder, with its contents.
+  private func contents(of folder: Checkout) -> [String: String] {
+    Dictionary(uniqueKeysWithValues: folder.entries(in: "").map { ($0, (try? folder.text(of: $0)) ?? "") })
+  }
+
+  @Test("an untouched handout becomes the same as a new one, and every change is listed")
+  func corrects() throws {
+    try withHandout { course, handout in
+      #expect(try update(handout, from: course).text.hasSuffix("is up to date."))
+      try course.write("// corrected\n", to: test)
+      try course.write(Self.code("1.1", given: "// corrected"), to: "\(first.sourceFolder)/A.swift")
+      try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
+      let obsolete = "\(Layout.folder(of: "lab"))/Old/Old.swift"
+      try FileManager.default.removeItem(at: course.url(obsolete))
+
+      let report = try update(handout, from: course, "--labs", "1-3")
+      #expect(report.lessons == [3] && report.removed == [obsolete])
+      #expect(
+        Set(report.replaced) == [
+          test, "Package.swift", "\(first.labFolder)/A.swift", "\(second.hiddenFolder)/Server.swift.base64",
+        ])
+      #expect(report.text.contains("Removed:\n  \(obsolete)\n"))
+      let fresh = Checkout(root: course.url("../fresh").standardized)
+      _ = try HandoutCommand(parsing: [fresh.root.path, "--labs", "1-3"]).make(from: course)
+      #expect(contents(of: handout) == contents(of: fresh))
+    }
+  }
+
+  @Test("a student's work, deletions and settings stay")
+  func keepsWork() throws {
+    try withHandout { course, handout in
+      try handout.write("my work", to: "\(first.labFolder)/A.swift")
+      try handout.write("my helper", to: "\(first.labFolder)/Mine.swift")
+      try FileManager.default.removeItem(at: handout.url("\(second.labFolder)/A.swift"))
+      let package = try handout.text(of: "Package.swift").replacing(/let mine.*/, with: "let mine: Set<Int> = [1]")
+      try handout.write(package, to: "Package.swift")
+      try course.write(course.text(of: "Package.swift") + "// corrected\n", to: "Package.swift")
+      try course.write(Self.code("1.2", given: "// corrected"), to: "\(first.sourceFolder)/Server.swift")
+
+      #expect(try update(handout, from: course).withheld == [])
+      #expect(try handout.text(of: "\(first.labFolder)/A.swift") == "my work")
+      #expect(try handout.text(of: "\(first.labFolder)/Mine.swift") == "my helper")
+      #expect(try handout.text(of: "\(first.labFolder)/Server.swift").hasPrefix("// corrected"))
+      #expect(!handout.exists("\(second.labFolder)/A.swift"))
+      #expect(try handout.text(of: "Package.swift") == package + "// corrected\n")
+    }
+  }
+
+  @Test("a lab's corrections are withheld together if one affects work, until `lab reset` installs them")
+  func withholds() throws {
+    try withHandout { course, handout in
+      let paths = ["A", "Server"].map { "\(first.labFolder)/\($0).swift" }
+      try handout.write("my work", to: paths[0])
+      let server = try handout.text(of: paths[1])
+      try course.write(Self.code("1.1", given: "// corrected"), to: "\(first.sourceFolder)/A.swift")
+      try course.write(Self.code("1.2", given: "// corrected"), to: "\(first.sourceFolder)/Server.swift")
+      try course.write("// new\n", to: "\(first.sourceFolder)/New.swift")
+      for _ in 1...2 {
+        #expect(try update(handout, from: course).withheld == paths)
+        #expect(try paths.map(handout.text) == ["my work", server])
+      }
+      #expect(handout.exists("\(first.labFolder)/New.swift"))
+
+      #expect(try ResetCommand(lesson: first).run(in: Context(checkout: handout, terminal: Printed().terminal)))
+      for path in paths { #expect(try handout.text(of: path).hasPrefix("// corrected")) }
+      #expect(try update(handout, from: course).withheld == [])
+    }
+  }
+
+  @Test("a revealed server stays revealed, and a lab in open form gets no guided file")
+  func keepsState() throws {
+    try withHandout { course, handout in
+      let context = Context(checkout: handout, terminal: Printed().terminal)
+      #expect(try StartCommand(lesson: second, isEarly: true).run(in: context))
+      try FormChange(lesson: first, checkout: handout).make(.open)
+      try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
+      try course.write("// new\n", to: "\(first.sourceFolder)/New.swift")
+      _ = try update(handout, from: course)
+      #expect(try handout.text(of: "\(second.labFolder)/Server.swift").hasPrefix("// corrected"))
+      #expect(handout.files(in: first.labFolder, endingIn: ".swift") == [])
+    }
+  }
+
+  @Test("an instructor's edits stay unless the course has changed the same code, which needs --force")
+  func keepsEdits() throws {
+    try withHandout { course, handout in
+      for path in [test, tool, "README.md"] { try handout.write("edited", to: path) }
+      try FileManager.default.removeItem(at: handout.url(first.hints))
+      try course.write(course.text(of: "README.md") + "corrected\n", to: "README.md")
+      let report = try update(handout, from: course)
+      #expect(Set(report.kept) == [test, tool, "README.md", first.hints] && report.outdated == ["README.md"])
+      #expect(try [test, tool, "README.md"].map(handout.text) == ["edited", "edited", "edited"])
+      #expect(try handout.text(of: "\(report.backups)/course/README.md").contains("corrected"))
+      #expect(!handout.exists(first.hints))
+
+      try course.write("// corrected\n", to: test)
+      let before = contents(of: handout)
+      let problem = try #require(throws: Problem.self) { try update(handout, from: course, "--labs", "3") }
+      #expect(problem.message.contains("\n  \(test)\nWith --force"))
+      #expect(contents(of: handout) == before)
+
+      let forced = try update(handout, from: course, "--force")
+      #expect(try handout.text(of: test) == "// corrected\n")
+      #expect(try handout.text(of: tool) == "edited")
+      #expect(try handout.text(of: "\(forced.backups)/edited/\(test)") == "edited")
+    }
+  }
+
+  @Test("an update that fails or is killed halfway changes nothing")
+  func isAtomic() throws {
+    try withHandout { course, handout in
+      try course.write("// corrected\n", to: test)
+      try handout.write("in the way of a folder", to: Lesson.all[2].testFolder)
+      let before = contents(of: handout)
+      let problem = try #require(throws: Problem.self) { try update(handout, from: course, "--labs", "3") }
+      #expect(problem.message.hasPrefix("nothing was changed"))
+      #expect(contents(of: handout) == before)
+
+      let changes: [String: FileTransaction.Change] = [
+        test: .write("half"), tool: .remove, "New/file": .write("half"), "README.md": .write("never installed"),
+      ]
+      let killed = FileTransaction(in: handout)
+      try killed.stage(changes)
+      for (path, change) in changes where path != "README.md" { try killed.install(change, at: path) }
+      try FileTransaction.undoInterrupted(in: handout)
+      #expect(contents(of: handout) == before)
+    }
+  }
+
+  @Test("a handout of version 2 moves to the present layout, with the instructor's files")
+  func migrates() throws {
+    try withHandout { course, handout in
+      try FileManager.default.removeItem(at: handout.root)
+      let fixture = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures/handout-2").standardized)
+      for path in fixture.files(below: "") {
+        try handout.write(fixture.text(of: path), to: String(path.dropLast(".txt".count)))
+      }
+      try handout.write("my work", to: "\(first.labFolder)/Election.swift")
+      try handout.write("// the instructor's", to: "Sources/lab/Extra.swift")
+      // The manifest is too long for a fixture, so this one counts as edited.
+      try handout.write("let lessons = 1...1\n", to: "Package.swift")
+      #expect(handout.courseVersion == .second)
+
+      let report = try update(handout, from: course, "--force")
+      #expect(report.overwritten == ["Package.swift"] && report.lessons == [2])
+      #expect(report.removed == ["Sources/Course/CRC32.swift"])
+      #expect(try handout.text(of: tool) == "// tool\n")
+      #expect(try handout.text(of: "\(Layout.folder(of: "lab"))/Extra.swift") == "// the instructor's")
+      #expect(try handout.text(of: "\(first.labFolder)/Election.swift") == "my work")
+      #expect(handout.files(below: "Sources").allSatisfy { Layout.module(containing: $0) != nil })
+      #expect(handout.courseVersion == .current)
+    }
+  }
+
+  @Test("a handout of version 1 or of a newer version is refused unchanged, with the reason")
+  func refusesVersions() throws {
+    try withHandout { course, handout in
+      func refusal() throws -> String {
+        let before = contents(of: handout)
+        let problem = try #require(throws: Problem.self) { try update(handout, from: course, "--labs", "3") }
+        #expect(contents(of: handout) == before)
+        return problem.message
+      }
+      try handout.write(#"{"courseVersion": 99, "files": 7}"#, to: HandoutRecord.file)
+      #expect(try refusal().contains("from a newer version of RaftLabs (99;"))
+      try handout.write("let courseVersion = 100\n", to: "Package.swift")
+      #expect(try refusal().contains("from a newer version of RaftLabs (100;"))
+      try handout.write("let lessons = 1...6\n", to: "Package.swift")
+      try handout.write("", to: "Sources/Seal/main.swift")
+      #expect(try refusal().contains("make a new handout"))
+    }
+  }
+
+  @Test("the record of a version 3 handout is read")
+  func readsRecord() throws {
+    let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
+    let record = try #require(try HandoutRecord(in: fixtures, at: "handout-3.json"))
+    let path = "\(first.labFolder)/A.swift"
+    #expect(record.originals(of: first) == [path: "hole(\"1.1\")\n"])
+    #expect(record.files[path] == Handout.checksum(of: "hole(\"1.1\")\n", at: path))
+  }
+}
