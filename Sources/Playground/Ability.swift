@@ -9,10 +9,21 @@ public struct Ability<Server: RaftServer>: Sendable {
 
   /// The first word of the order.
   let verb: String
-  let request: Request
+  /// Makes the request, and returns the server's answer in words if there is one.
+  let request: @Sendable (inout CheckedCluster<Server>, ServerID, String) throws(Violation) -> String?
 
   /// An ability that is used by orders like `verb S2 value`.
   public init(_ verb: String, request: @escaping Request) {
+    self.init(answering: verb) { cluster, id, value throws(Violation) in
+      try request(&cluster, id, value)
+      return nil
+    }
+  }
+
+  private init(
+    answering verb: String,
+    request: @escaping @Sendable (inout CheckedCluster<Server>, ServerID, String) throws(Violation) -> String?
+  ) {
     self.verb = verb
     self.request = request
   }
@@ -21,8 +32,8 @@ public struct Ability<Server: RaftServer>: Sendable {
 extension Ability where Server: ReplicatedLog {
   /// Proposes a command.
   public static var propose: Ability {
-    Ability("propose") { cluster, id, value throws(Violation) in
-      _ = try cluster.propose(Array(value.utf8), to: id)
+    Ability(answering: "propose") { cluster, id, value throws(Violation) in
+      try cluster.propose(Array(value.utf8), to: id)?.description
     }
   }
 }
@@ -53,8 +64,9 @@ extension Ability where Server: Reconfigurable {
 extension Ability where Server: LeadershipTransferring {
   /// Asks the leader to transfer its leadership to a server.
   public static var lead: Ability {
-    Ability("lead") { cluster, id, _ throws(Violation) in
-      if let leader = cluster.leader { _ = try cluster.transferLeadership(to: id, at: leader) }
+    Ability(answering: "lead") { cluster, id, _ throws(Violation) in
+      guard let leader = cluster.leader else { return nil }
+      return try cluster.transferLeadership(to: id, at: leader)?.description
     }
   }
 }

@@ -6,7 +6,7 @@ extension CheckedCluster {
   /// Whether an order can be carried out now.
   func canCarryOut(_ order: Order, _ abilities: [Ability<Server>]) -> Bool {
     switch order {
-    case .step, .run: true
+    case .step, .run, .heal: true
     case .deliver(let messages), .copy(let messages): !arriving(messages).isEmpty
     case .lose(let messages): !onTheirWay(messages).isEmpty
     case .fire(let timer, let id): running.contains(id) && simulation.world.deadline(of: timer, at: id) != nil
@@ -15,11 +15,13 @@ extension CheckedCluster {
     case .startAll: running != servers
     case .start(let id, _): servers.subtracting(running).contains(id)
     case .isolate(let id), .connect(let id): servers.contains(id)
+    case .partition(let side, _): servers.isSuperset(of: side)
     }
   }
 
-  /// Carries out an order that can be carried out now.
-  mutating func carryOut(_ order: Order, _ abilities: [Ability<Server>]) throws(Violation) {
+  /// Carries out an order that can be carried out now, and returns the server's answer if there is one.
+  mutating func carryOut(_ order: Order, _ abilities: [Ability<Server>]) throws(Violation) -> String? {
+    var answer: String?
     switch order {
     case .step: try step(until: .distantFuture)
     case .run(let duration): try run(for: duration)
@@ -37,8 +39,19 @@ extension CheckedCluster {
       try start(id)
     case .isolate(let id): isolate(id)
     case .connect(let id): simulation.world.reconnect(id)
+    case .partition(let side, let clients): partition(side, with: clients)
+    case .heal: simulation.world.heal()
     case .request(let verb, let id, let value):
-      for ability in abilities where ability.verb == verb { try ability.request(&self, id, value) }
+      for ability in abilities where ability.verb == verb { answer = try ability.request(&self, id, value) }
+    }
+    return answer
+  }
+
+  private mutating func partition(_ side: ServerSet, with clients: [ClientID]) {
+    let others = servers.subtracting(side)
+    partition(side, from: others)
+    for client in simulation.clients.ids {
+      simulation.world.cutOff(client, from: clients.contains(client) ? others : side)
     }
   }
 

@@ -1,7 +1,7 @@
 import Vocabulary
 
 /// What a person asks of a playground, in words: `step`, `deliver S1 S2`, `fire S1 election`, `propose S2 x`.
-enum Order: Hashable, Sendable {
+package enum Order: Hashable, Sendable {
   /// Let the next event happen.
   case step
   /// Let this much time pass.
@@ -26,11 +26,15 @@ enum Order: Hashable, Sendable {
   case isolate(ServerID)
   /// Make the cut links of a server work again.
   case connect(ServerID)
+  /// Split the network in two, with these servers and clients on one side. Only a key gives it; it has no text form.
+  case partition(ServerSet, with: [ClientID])
+  /// Repair all links, clocks and disks. Only a key gives it; it has no text form.
+  case heal
   /// What only servers of some lessons can be asked for.
   case request(String, ServerID, value: String)
 
   /// Messages that are on their way.
-  enum Messages: Hashable, Sendable {
+  package enum Messages: Hashable, Sendable {
     /// All of them, and those that are sent because of them.
     case all
     /// The one with this number.
@@ -40,7 +44,7 @@ enum Order: Hashable, Sendable {
   }
 
   /// The order that a text names, or nil if it names none.
-  init?(_ text: String) {
+  package init?(_ text: String) {
     let words = text.split(separator: " ").map { String($0) }
     guard let verb = words.first else { return nil }
     let objects = words.dropFirst()

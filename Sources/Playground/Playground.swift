@@ -8,8 +8,8 @@ import Vocabulary
 /// The same seed and the same orders give the same run, in a browser and in a test.
 public struct Playground<Server: RaftServer>: Sendable {
   /// The cluster that is played with.
-  public private(set) var cluster: CheckedCluster<Server>
-  private let abilities: [Ability<Server>]
+  public package(set) var cluster: CheckedCluster<Server>
+  package let abilities: [Ability<Server>]
   /// The rule that was broken. Then nothing goes on.
   public private(set) var violation: Violation?
 
@@ -44,6 +44,11 @@ public struct Playground<Server: RaftServer>: Sendable {
   @discardableResult
   public mutating func obey(_ text: String, times: Int = 1) -> Int {
     guard let order = Order(text) else { return 0 }
+    return obey(order, times: times)
+  }
+
+  /// Carries out a parsed order this many times, or until it cannot be carried out. Returns how often it was.
+  package mutating func obey(_ order: Order, times: Int = 1) -> Int {
     var done = 0
     while done < times, violation == nil, cluster.canCarryOut(order, abilities) {
       carryOut(order)
@@ -51,6 +56,14 @@ public struct Playground<Server: RaftServer>: Sendable {
       done += 1
     }
     return done
+  }
+
+  /// Carries out an order if that is possible now, and returns the server's answer if there is one.
+  ///
+  /// Unlike `obey`, it throws a violation to the caller instead of recording it.
+  @discardableResult
+  package mutating func perform(_ order: Order) throws(Violation) -> String? {
+    cluster.canCarryOut(order, abilities) ? try cluster.carryOut(order, abilities) : nil
   }
 
   /// The first words of the orders that only these servers understand.
@@ -69,7 +82,7 @@ public struct Playground<Server: RaftServer>: Sendable {
 
   private mutating func carryOut(_ order: Order) {
     do throws(Violation) {
-      try cluster.carryOut(order, abilities)
+      _ = try cluster.carryOut(order, abilities)
     } catch {
       violation = error
       cluster.trace?.recording?.fail(with: error)

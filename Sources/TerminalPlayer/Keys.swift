@@ -14,6 +14,15 @@ package enum Key: Hashable, Sendable {
   case orders
 }
 
+extension Key {
+  /// The key that a typed line names: a server's number, or a single character.
+  package init?(typed line: String) {
+    let character = line.utf8.count == 1 ? line.utf8.first : nil
+    guard let key = Int(line).map(Key.server) ?? character.flatMap(KeyParser.key) else { return nil }
+    self = key
+  }
+}
+
 /// Makes keys of the bytes that a terminal sends. An arrow is three bytes, which may come in several pieces.
 struct KeyParser: Hashable, Sendable {
   private enum State: Hashable {
@@ -44,7 +53,7 @@ struct KeyParser: Hashable, Sendable {
     return nil
   }
 
-  private static func key(_ byte: UInt8) -> Key? {
+  fileprivate static func key(_ byte: UInt8) -> Key? {
     switch byte {
     case UInt8(ascii: " "): .pause
     case UInt8(ascii: "n"): .step

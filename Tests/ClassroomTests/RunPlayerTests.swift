@@ -63,7 +63,7 @@ struct RunPlayerTests {
     #expect(player.obey("run 1000").contains(" leader "))
     #expect(player.obey("p").contains("a client proposes"))
     #expect(player.obey("c").contains("the network is cut"))
-    #expect(player.obey("c").contains("again"))
+    #expect(player.obey("c").contains("everything heals"))
     #expect(player.obey("w").contains("is paused"))
     #expect(player.obey("dance") == "That cannot be done now, or is no order.")
     #expect(player.obey("to 0").contains("the events 1 to"))

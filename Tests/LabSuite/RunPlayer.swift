@@ -36,7 +36,7 @@ struct RunPlayer<Server: RaftServer> {
     playground = Playground(from: scenario.film(of: run, until: branch).cluster, abilities: abilities)
   }
 
-  private var cluster: CheckedCluster<Server> { playground.cluster }
+  var cluster: CheckedCluster<Server> { playground.cluster }
 
   /// The number of events so far.
   private var place: Int { cluster.coverage.events }
@@ -65,8 +65,9 @@ struct RunPlayer<Server: RaftServer> {
     } else if broken?.moment != nil {
       return "A rule is broken, so nothing goes on from here. Go back, as in `to \(max(1, length - 1))`."
     } else {
-      let done = orders(for: line).map { playground.obey($0) }
-      guard done.contains(where: { $0 > 0 }) else { return "That cannot be done now, or is no order." }
+      guard let order = order(for: line), playground.obey(order) > 0 else {
+        return "That cannot be done now, or is no order."
+      }
       isOwn = true
     }
     return picture(after: known)
@@ -78,27 +79,10 @@ struct RunPlayer<Server: RaftServer> {
     (isOwn, branch) = (false, event)
   }
 
-  /// The orders that a key stands for, as in `lab demo`. Anything else is an order itself.
-  private func orders(for key: String) -> [String] {
-    let leader = cluster.leader
-    switch key {
-    case "": return ["step"]
-    case "c" where !cutOff.isEmpty: return cutOff.map { "connect \($0)" }
-    case "c": return leader.map { ["isolate \($0)"] } ?? []
-    case "w": return leader.map { ["pause \($0)"] } ?? []
-    case "p": return leader.map { ["propose \($0) x"] } ?? []
-    default:
-      guard let id = Int(key).flatMap({ ServerID(exactly: $0) }) else { return [key] }
-      return [cluster.running.contains(id) ? "crash \(id)" : "start \(id)"]
-    }
-  }
-
-  /// Servers that have to be connected again, so that every link works.
-  private var cutOff: [ServerID] {
-    let network = cluster.simulation.world.network
-    return cluster.servers.filter { one in
-      cluster.servers.contains { $0 > one && (network[one, $0].isCut || network[$0, one].isCut) }
-    }
+  /// The order for a key or a typed line. An empty line plays the next event.
+  private func order(for line: String) -> Order? {
+    if let key = Key(typed: line) { return key.order(in: cluster, proposing: "x") }
+    return line.isEmpty ? .step : Order(line)
   }
 
   // MARK: Words
@@ -125,13 +109,10 @@ struct RunPlayer<Server: RaftServer> {
     """
     \(scenario.test) with \(run.servers == 1 ? "1 server" : "\(run.servers) servers") and seed \(run.seed).
 
-      Return       the next event
-      to 40        back, or on, to event 40 of the test's run
-      1, 2, …      crash that server, or start it again
-      c            cut the leader off; mend all links
-      w            have the leader stand still for two election timeouts
-      p            propose a command
-      q            end
+      Return     play the next event
+      to 40      go back or forward to event 40 of the test's run
+    \(Key.help)
+      q          quit
 
     You can also give each order that is listed in Notes/pages.md: `deliver S1 S2`, `fire S3 election`.
 
@@ -222,8 +203,8 @@ extension RunPlayer: Playable {
       ("s", isAtEnd ? "first event" : "last event"), ("q", "end"),
     ]
     let faults = [
-      ("1-\(min(9, run.servers))", "crash"), ("c", cutOff.isEmpty ? "cut" : "heal"), ("w", "halt"), ("p", "write"),
-      (":", "type orders"),
+      ("1-\(min(9, run.servers))", "crash"), ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "halt"),
+      ("p", "write"), (":", "type orders"),
     ]
     return [Line(keys: moves), Line(keys: faults)]
   }
