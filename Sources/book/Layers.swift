@@ -5,15 +5,17 @@ import Course
 struct Layers {
   var lit: Lesson?
 
-  /// From the top down. What stands side by side does not know of each other.
-  private static let order: [[Int]] = [[8], [6, 7], [5], [4], [3], [2], [1]]
+  /// The rows from the bottom up. A lesson shares a row with the lessons that it does not depend on.
+  private static let rows = Lesson.all.reduce(into: [[Lesson]]()) { rows, lesson in
+    if rows.last?.contains(where: lesson.stack.contains) ?? true { rows.append([]) }
+    rows[rows.count - 1].append(lesson)
+  }
 
   var markup: Markup {
-    let rows = Self.order.flatMap { row in
-      row.map { number -> Markup in
-        let lesson = Lesson.all[number - 1]
+    let rows = Self.rows.reversed().flatMap { row in
+      row.map { lesson -> Markup in
         let kinds = (row.count == 1 ? "broad " : "") + (lesson == lit ? "lit" : "")
-        return "<a class=\"\(kinds)\" href=\"\(lesson.page)\">\(number)  \(lesson.title)</a>"
+        return "<a class=\"\(kinds)\" href=\"\(lesson.page)\">\(lesson.number)  \(lesson.title)</a>"
       }
     }
     return """

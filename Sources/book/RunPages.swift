@@ -21,7 +21,8 @@ struct RunPages {
     }
     stories = try checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().compactMap { path in
       let text = try checkout.text(of: path)
-      guard let story = Story(text), let played = story.played() else { return nil }
+      guard let story = Story(text) else { return nil }
+      let played = try story.played()
       let name = path.split(separator: "/").last?.dropLast(".md".count) ?? ""
       let title = Note(path: path, text: text).title
       return StoryPage(lesson: story.lesson, text: text, page: try page("run-\(name).html", title, played.recording))

@@ -24,40 +24,17 @@ struct Moment {
   private static let pause = 12
 
   /// What happens in a few runs of a lesson's servers.
-  static func moments(ofLesson number: Int, seed: UInt64) -> [Moment] {
-    (0..<UInt64(runs)).flatMap { run in
+  static func moments(ofLesson number: Int, seed: UInt64) throws -> [Moment] {
+    let lesson = try LessonServers(lesson: number)
+    return (0..<UInt64(runs)).flatMap { run -> [Moment] in
       let seed = seed &* UInt64(runs) &+ run
-      switch number {
-      #if LESSON_2
-        case 2: return moments(seed, Playground<Lesson2Server>.ofLesson)
-      #endif
-      #if LESSON_3
-        case 3: return moments(seed, Playground<Lesson3Server>.ofLesson)
-      #endif
-      #if LESSON_4
-        case 4: return moments(seed, Playground<Lesson4Server>.ofLesson)
-      #endif
-      #if LESSON_5
-        case 5: return moments(seed, Playground<Lesson5Server>.ofLesson)
-      #endif
-      #if LESSON_6
-        case 6: return moments(seed, Playground<Lesson6Server>.ofLesson)
-      #endif
-      #if LESSON_7
-        case 7: return moments(seed, Playground<Lesson7Server>.ofLesson)
-      #endif
-      #if LESSON_8
-        case 8: return moments(seed, Playground<Lesson8Server>.ofLesson)
-      #endif
-      default: return moments(seed, Playground<Lesson1Server>.ofLesson)
-      }
+      let playground = lesson.playground(servers: servers, seed: seed, trace: Trace(servers: servers))
+      return moments(in: playground, seed: seed)
     }
   }
 
-  private static func moments<Server>(
-    _ seed: UInt64, _ make: (Int, UInt64, Trace) -> Playground<Server>
-  ) -> [Moment] {
-    var playground = make(servers, seed, Trace(servers: servers))
+  private static func moments(in playground: some AnyPlayground, seed: UInt64) -> [Moment] {
+    var playground = playground
     var random = Random(seed: seed)
     var views: [ServerID: ServerView] = [:]
     var moments: [Moment] = []
@@ -89,9 +66,7 @@ struct Moment {
   }
 
   /// Crashes, cuts and heals, and now and then asks for what these servers can do.
-  private static func interfere<Server>(
-    with playground: inout Playground<Server>, _ number: Int, _ random: inout Random
-  ) {
+  private static func interfere(with playground: inout some AnyPlayground, _ number: Int, _ random: inout Random) {
     let id = "S\(random.below(UInt64(servers)) + 1)"
     let leader = playground.cluster.leader.map { "\($0)" } ?? id
     let verbs = playground.verbs

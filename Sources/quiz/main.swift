@@ -13,7 +13,7 @@ Program(name: "lab", help: help).run { words, terminal in
   let lesson = try Lesson.named(word)
   let rounds = Rounds(of: lesson, in: try Context.current(terminal).checkout)
   let seed = try arguments.number("--seed", atLeast: 1) ?? rounds.next
-  let quiz = Quiz(lesson: lesson, seed: seed)
+  let quiz = try Quiz(lesson: lesson, seed: seed)
   try terminal.say("Lesson \(lesson.number), round \(seed). \(rounds.summary)")
   let right = try quiz.play(on: terminal) { readLine() }
   if let right { try rounds.add(Rounds.Round(seed: seed, right: right, of: quiz.questions.count)) }

@@ -1,3 +1,5 @@
+import Console
+import Course
 import Foundation
 import Testing
 
@@ -17,7 +19,7 @@ struct StoryTests {
     let file = Self.folder.appending(path: name)
     let text = try String(contentsOf: file, encoding: .utf8).replacing("\r\n", with: "\n")
     let story = try #require(Story(text), "say whose servers play: Lesson 1, 3 servers, seed 1.")
-    let told = try #require(story.played(), "there is no lesson \(story.lesson)").text
+    let told = try story.played().text
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
       try told.write(to: file, atomically: true, encoding: .utf8)
     } else {
@@ -28,6 +30,13 @@ struct StoryTests {
 
   @Test("each lesson has a story")
   func lessons() {
-    #expect(Set(Self.names.compactMap(\.first?.wholeNumberValue)) == Set(1...8))
+    #expect(Set(Self.names.compactMap { Int($0.prefix(while: \.isNumber)) }) == Set(Lesson.all.map(\.number)))
+  }
+
+  @Test("a story for a lesson that does not exist is an error", arguments: [0, Lesson.all.count + 1])
+  func unknownLesson(number: Int) throws {
+    let story = try #require(Story("Lesson \(number), 3 servers, seed 1."))
+    let problem = try #require(throws: Problem.self) { try story.played() }
+    #expect(problem.message.hasSuffix("without the servers of lesson \(number)"))
   }
 }

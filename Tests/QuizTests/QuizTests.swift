@@ -8,9 +8,9 @@ import Testing
 @Suite("The quiz")
 struct QuizTests {
   @Test("each round asks eight different questions, and some are about the lesson", arguments: Lesson.all)
-  func questions(lesson: Lesson) {
+  func questions(lesson: Lesson) throws {
     for seed in 1...3 as ClosedRange<UInt64> {
-      let questions = Quiz(lesson: lesson, seed: seed).questions
+      let questions = try Quiz(lesson: lesson, seed: seed).questions
       #expect(questions.count == Quiz.size)
       #expect(questions.count { $0.topic.lesson == lesson.number } > 1)
       #expect(Set(questions.map(\.text)).count == Quiz.size)
@@ -23,7 +23,7 @@ struct QuizTests {
 
   @Test("right answers are counted, and what is no answer is asked again")
   func play() throws {
-    let quiz = Quiz(lesson: Lesson.all[0], seed: 1)
+    let quiz = try Quiz(lesson: Lesson.all[0], seed: 1)
     let printed = Printed()
     var answers = quiz.questions.flatMap { question in
       ["9", "yes"] + [question.answers.firstIndex(of: question.right).map { "\($0 + 1)" } ?? ""]

@@ -1,0 +1,25 @@
+import Checkers
+import Playground
+import Simulator
+import Vocabulary
+
+/// A `Playground` whose server type is chosen at run time. `Playground` documents the requirements.
+package protocol AnyPlayground: Sendable {
+  associatedtype Server: RaftServer
+
+  var cluster: CheckedCluster<Server> { get set }
+  var violation: Violation? { get }
+  var verbs: [String] { get }
+
+  @discardableResult mutating func obey(_ text: String, times: Int) -> Int
+  @discardableResult mutating func perform(_ order: Order) throws(Violation) -> String?
+  mutating func next() -> Step?
+}
+
+extension Playground: AnyPlayground {}
+
+extension AnyPlayground {
+  /// Carries out an order once. Returns 1, or 0 if it cannot be carried out.
+  @discardableResult
+  package mutating func obey(_ text: String) -> Int { obey(text, times: 1) }
+}
