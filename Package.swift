@@ -58,7 +58,8 @@ let folders: [String: [Target]] = [
     library("StoreHistory", "KeyValue Linearizability"),
     library("Playground", "\(simulation) Holes"),
     library(
-      "LessonPlaygrounds", "\(playedLessons) Playground Simulator Vocabulary", exclude: ["WebAssembly"] + unplayed),
+      "LessonPlaygrounds", "\(playedLessons) \(simulation) Playground Console", exclude: ["WebAssembly"] + unplayed,
+      Build.playing(played)),
   ],
   "Sources/Runtime": [
     library("FileDisk", "Vocabulary"),
@@ -79,11 +80,12 @@ let folders: [String: [Target]] = [
   ],
   "Sources/Visualization": [
     library("ServerTable", "\(simulation) Console"),
-    library("TerminalPlayer", "ServerTable Console"),
+    library("TerminalPlayer", "Playground ServerTable Console"),
     program(
-      "demo", "\(simulation) \(playedStore) LessonPlaygrounds TerminalPlayer ServerTable Linearizability Console",
+      "demo",
+      "\(simulation) \(tooling) \(playedStore) LessonPlaygrounds Playground TerminalPlayer ServerTable Linearizability",
       Build.playing(played)),
-    program("quiz", "\(simulation) \(tooling) LessonPlaygrounds Playground", Build.playing(played)),
+    program("quiz", "\(simulation) \(tooling) LessonPlaygrounds Playground"),
     program(
       "book", "\(lessons) \(simulation) \(tooling) LessonPlaygrounds Playground KnownBugs",
       embed: ["help.txt", "style.css", "hunt.js"]),
@@ -135,7 +137,7 @@ let folders: [String: [Target]] = [
     tests("GraderTests", "\(toolTests) grader Digest", exclude: ["Fixtures", "teach-one-term.sh"]),
   ],
   "Tests/Visualization": [
-    tests("DemoTests", "\(simulation) \(toolTests) demo TerminalPlayer KeyValue StoreHistory Linearizability"),
+    tests("DemoTests", "\(simulation) \(toolTests) demo LabSuite TerminalPlayer KeyValue StoreHistory Linearizability"),
     tests("QuizTests", "\(toolTests) quiz"),
     tests("BookTests", "\(toolTests) book Checkers KnownBugs"),
     tests("ViewerTests", "\(simulation) \(toolTests) lab LessonPlaygrounds Playground KeyValue LogReplication"),

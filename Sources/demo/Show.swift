@@ -29,7 +29,7 @@ struct Show: Sendable {
   init(_ scenes: [Scene], of lesson: Int, servers: Int, seed: UInt64, trace: Trace? = nil) throws {
     self.seed = seed
     self.scenes = scenes
-    stage = Stage(Cast(servers: servers), of: lesson, seed: seed, trace: trace)
+    stage = try Stage(Cast(servers: servers), of: lesson, seed: seed, trace: trace)
     try begin()
   }
 

@@ -1,6 +1,8 @@
 import Checkers
+import Course
 import CourseTestSupport
 import Foundation
+import LessonPlaygrounds
 import Simulator
 import Testing
 import Vocabulary
@@ -10,11 +12,13 @@ import Vocabulary
 
 @Suite("The demo of a lesson")
 struct LessonTests {
+  private static let lessons = Lesson.all.map(\.number)
+
   private func tour(of lesson: Int, servers: Int = 5, seed: UInt64 = 1) throws -> Show {
     try Show(Scene.tour(of: lesson), of: lesson, servers: servers, seed: seed)
   }
 
-  @Test("each lesson's servers are played to a good end, with whatever number of servers", arguments: 1...8, 3...7)
+  @Test("each lesson's servers are played to a good end, with whatever number of servers", arguments: lessons, 3...7)
   func tours(lesson: Int, servers: Int) throws {
     var show = try tour(of: lesson, servers: servers, seed: 5)
     while !show.isOver {
@@ -29,7 +33,7 @@ struct LessonTests {
     #expect(long.map(\.text) == [])
   }
 
-  @Test("a server that comes back deposes the leader, unless it asked before its elections", arguments: 1...8)
+  @Test("a server that comes back deposes the leader, unless it asked before its elections", arguments: lessons)
   func comeback(lesson: Int) throws {
     var show = try tour(of: lesson)
     while show.scene.title != "It comes back" { try show.skip() }
@@ -37,7 +41,7 @@ struct LessonTests {
     let term = try #require(show.stage.cluster.status(leader)).term
     try show.skip()
     let after = try #require(show.stage.cluster.leader.flatMap { show.stage.cluster.status($0) })
-    #expect((after.term == term) == (lesson >= 7))
+    #expect((after.term == term) == (try LessonServers(lesson: lesson).features.contains(.preVote)))
   }
 
   @Test("lesson 7's leadership goes to the server that was named")
@@ -67,14 +71,14 @@ struct LessonTests {
     var show = try Show(.crash, servers: 5, seed: 3)
     try show.skip()
     let leader = try #require(show.stage.cluster.leader)
-    try show.improvise { try $0.toggle(leader) }
+    try show.improvise { try $0.press(.server(leader.number)) }
     #expect(show.scene.title == "Your turn" && !show.stage.cluster.running.contains(leader))
     try show.play(for: .seconds(30))
     #expect(show.scene.title == "Your turn" && show.stage.cluster.leader != leader)
-    try show.improvise { $0.toggleCut() }
-    #expect(show.stage.isCut)
+    try show.improvise { try $0.press(.cut) }
+    #expect(show.stage.cluster.isPartitioned)
     try show.skip()
-    #expect(show.scene.title == "Clients write and read" && !show.stage.isCut)
+    #expect(show.scene.title == "Clients write and read" && !show.stage.cluster.isPartitioned)
     #expect(show.stage.cluster.running.contains(leader))
     while !show.isOver { try show.skip() }
     #expect(Verdict(on: show.stage.cluster).isGood)
@@ -95,7 +99,7 @@ struct LessonTests {
     while show.place < 2 { try show.skip() }
     for (title, words) in [("The leader crashes", "the leader, is down"), ("The server restarts", "none restarts")] {
       let leader = try #require(show.stage.cluster.leader)
-      try show.improvise { try $0.toggle(leader) }
+      try show.improvise { try $0.press(.server(leader.number)) }
       try show.skip()
       #expect(show.scene.title == title)
       #expect(show.caption.contains(words), "\(show.caption)")
@@ -109,27 +113,21 @@ struct LessonTests {
     #expect(Frame(of: show, at: Pace()).lines.last?.text.contains("p call") == true)
     for _ in 1...5 {
       #expect(show.stage.notes.last?.kind == .scene)
-      try show.improvise { try $0.propose() }
+      try show.improvise { try $0.press(.propose) }
       try show.play(for: .milliseconds(1))
     }
     #expect(show.stage.notes.last?.text == "no client can make a call: all wait for a result")
   }
 
-  @Test("whatever is done to a cluster, no rule is broken, and it recovers", arguments: 1...8, 1...4)
+  @Test("whatever is done to a cluster, no rule is broken, and it recovers", arguments: lessons, 1...4)
   func anything(lesson: Int, seed: Int) throws {
     var show = try Show([.free], of: lesson, servers: 5, seed: UInt64(seed))
     var random = Random(seed: UInt64(seed))
     try show.improvise { try $0.start($0.cast.founders) }
     for _ in 1...60 {
       try show.play(for: .milliseconds(Int(random.number(in: 1...400))))
-      try show.improvise { stage in
-        switch random.below(4) {
-        case 0: try stage.toggle(ServerID(Int(random.number(in: 1...9))))
-        case 1: stage.toggleCut()
-        case 2: stage.stallLeader()
-        default: try stage.propose()
-        }
-      }
+      let keys: [Key] = [.server(Int(random.number(in: 1...9))), .cut, .stall, .propose]
+      try show.press(keys[Int(random.below(4))])
     }
     try show.improvise { try $0.heal() }
     try show.play(for: .seconds(3))

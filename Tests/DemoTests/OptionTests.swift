@@ -1,4 +1,5 @@
 import Console
+import Course
 import Testing
 
 @testable import demo
@@ -29,7 +30,8 @@ struct OptionTests {
   @Test(
     "other options are refused in one line that says what is accepted",
     arguments: [
-      ("fast", "the number of a lesson, from 1 to 8, or nothing, not \"fast\""), ("9", "from 1 to 8"),
+      ("fast", "the number of a lesson, from 1 to \(Lesson.all.count), or nothing, not \"fast\""),
+      ("\(Lesson.all.count + 1)", "from 1 to \(Lesson.all.count)"),
       ("1 2", "does not know what to do with \"2\""), ("1 --story crash", "leave out the 1, or the story"),
       ("--spede 2", "it takes --plain, --story, --servers, --seed, --speed, --record, --format; did you mean --speed?"),
       ("--speed", "--speed needs a value"), ("--speed fast", "1/10"), ("--speed 1/0", "1/10"), ("--speed 0", "1/10"),

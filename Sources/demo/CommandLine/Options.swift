@@ -1,4 +1,5 @@
 import Console
+import Course
 import TerminalPlayer
 
 /// What the command line asks for.
@@ -50,11 +51,10 @@ extension Options {
     format = try arguments.format()
   }
 
-  private static let lessons = 1...8
-
   private static func lesson(_ word: String) throws -> Int {
-    guard let number = Int(word), lessons.contains(number) else {
-      throw Problem.usage("demo takes the number of a lesson, from 1 to 8, or nothing, not \"\(word)\"")
+    guard let number = Int(word), Lesson.all.contains(where: { $0.number == number }) else {
+      throw Problem.usage(
+        "demo takes the number of a lesson, from 1 to \(Lesson.all.count), or nothing, not \"\(word)\"")
     }
     return number
   }

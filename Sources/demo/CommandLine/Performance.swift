@@ -49,7 +49,7 @@ struct Performance {
     guard let lesson = options.lesson else {
       return try Show(options.story, servers: options.servers, seed: options.seed, trace: trace)
     }
-    let scenes = Scene.tour(of: lesson) + (manner.hasKeyboard ? [.free] : [])
+    let scenes = try Scene.tour(of: lesson) + (manner.hasKeyboard ? [.free] : [])
     return try Show(scenes, of: lesson, servers: options.servers, seed: options.seed, trace: trace)
   }
 

@@ -1,4 +1,5 @@
 import Console
+import LessonPlaygrounds
 import ServerTable
 import Simulator
 import TerminalPlayer
@@ -12,7 +13,7 @@ struct Frame {
   let size: Size
 
   var stage: Stage { show.stage }
-  var cluster: any PlayedCluster { stage.cluster }
+  var cluster: any AnyPlayground { stage.cluster }
   /// The servers that have a line.
   let servers: ServerSet
   /// Which of them can communicate.
@@ -42,9 +43,9 @@ struct Frame {
   /// The width of the lines.
   var width: Int { max(size.columns, Size.least.columns) }
 
-  private func table(of cluster: some PlayedCluster) -> [Line] {
+  private func table(of cluster: some AnyPlayground) -> [Line] {
     ServerTable(
-      of: cluster.checked, servers, lastSeen: stage.lastSeen, newcomers: stage.cast.newcomers, columns: width
+      of: cluster.cluster, servers, lastSeen: stage.lastSeen, newcomers: stage.cast.newcomers, columns: width
     ).lines
   }
 
@@ -105,7 +106,7 @@ struct Frame {
     let call = cluster.clients.isEmpty ? "write" : "call"
     let pairs = [
       ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("+-", "pace"), ("s", "next"), (digits, "crash"),
-      ("c", stage.isCut ? "heal" : "cut"), ("w", "halt"), ("p", call), ("q", "end"),
+      ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "halt"), ("p", call), ("q", "end"),
     ]
     return Line(keys: pairs)
   }

@@ -9,10 +9,7 @@ extension Show: Playable {
     case .nextScene: try skip()
     // The story goes on if there is no such server.
     case .server(let number) where !stage.shown.contains(ServerID(number)): break
-    case .server(let number): try improvise { try $0.toggle(ServerID(number)) }
-    case .cut: try improvise { $0.toggleCut() }
-    case .stall: try improvise { $0.stallLeader() }
-    case .propose: try improvise { try $0.propose() }
+    case .server, .cut, .stall, .propose: try improvise { try $0.press(key) }
     case .back, .orders, .pause, .faster, .slower, .end: break
     }
   }

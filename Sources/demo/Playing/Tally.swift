@@ -1,12 +1,13 @@
 import Console
+import LessonPlaygrounds
 import Simulator
 import Vocabulary
 
 /// The run so far in numbers.
 struct Tally {
-  private let cluster: any PlayedCluster
+  private let cluster: any AnyPlayground
 
-  init(of cluster: any PlayedCluster) {
+  init(of cluster: any AnyPlayground) {
     self.cluster = cluster
   }
 

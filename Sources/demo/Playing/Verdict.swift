@@ -1,5 +1,6 @@
 import Checkers
 import Console
+import LessonPlaygrounds
 import Linearizability
 
 /// The verdict of the linearizability checker on all calls.
@@ -9,8 +10,8 @@ struct Verdict {
 
   /// Decides whether all calls are linearizable. A command that was refused was not executed; one without an answer may
   /// have been. Without clients the verdict is that no event broke a rule.
-  init(on cluster: any PlayedCluster) {
-    guard let history = cluster.history else {
+  init(on cluster: any AnyPlayground) {
+    guard let history = cluster.store?.history else {
       self.init(isGood: true, text: "no event broke a rule of Raft")
       return
     }

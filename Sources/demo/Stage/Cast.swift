@@ -1,11 +1,21 @@
+import LessonPlaygrounds
+import Simulator
 import Vocabulary
 
 /// The servers of a story: the members at the beginning, and those that are added later.
 struct Cast: Hashable, Sendable {
   /// The numbers of members at the beginning. More would not fit on a small terminal.
   static let sizes = 3...7
-  /// The number of clients.
-  static let clients = 4
+
+  /// Slow enough to see a message in flight, and fast enough that no heartbeat is late.
+  private static let link = Link(latency: .milliseconds(3) ... .milliseconds(9))
+
+  /// Logs are compacted after about forty entries. A client retries after 100 ms, backs off to 200 ms, and gives up
+  /// after nine attempts.
+  private static let settings = Settings(
+    snapshots: SnapshotSettings(interval: 2000, chunkSize: 256),
+    service: ServiceSettings(
+      retry: .milliseconds(70) ... .milliseconds(130), longestRetry: .milliseconds(200), attempts: 9))
 
   let founders: ServerSet
   let newcomers: ServerSet
@@ -18,6 +28,11 @@ struct Cast: Hashable, Sendable {
   }
 
   var everyone: ServerSet { founders.union(newcomers) }
+
+  /// The cluster that the demo runs.
+  var setup: LessonServers.Setup {
+    .init(servers: everyone.count, voters: founders, clients: 4, settings: Self.settings, link: Self.link)
+  }
 
   /// The most members that can be cut off so that the others have a majority.
   var minority: Int { (founders.count - 1) / 2 }

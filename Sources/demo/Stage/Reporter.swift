@@ -1,4 +1,5 @@
 import Checkers
+import LessonPlaygrounds
 import Simulator
 import Vocabulary
 
@@ -18,7 +19,7 @@ struct Reporter: Sendable {
   private var compacted = Index.zero
 
   /// The notes about a step.
-  mutating func notes(of step: Step, in cluster: any PlayedCluster) -> [Note] {
+  mutating func notes(of step: Step, in cluster: any AnyPlayground) -> [Note] {
     var lines: [Note] = []
     func add(_ kind: Note.Kind, _ text: String?) {
       if let text { lines.append(Note(time: step.time, kind: kind, text: text)) }
@@ -69,7 +70,7 @@ struct Reporter: Sendable {
   // MARK: Logs
 
   /// Another leader's entries have overwritten a follower's last entry.
-  private func overwriting(in step: Step, _ cluster: any PlayedCluster) -> String? {
+  private func overwriting(in step: Step, _ cluster: any AnyPlayground) -> String? {
     guard case .message(.appendEntries, let leader) = step.event, let before = step.before, let after = step.after,
       before.last.index > after.base.index, before.last != after.last
     else { return nil }
@@ -91,7 +92,7 @@ struct Reporter: Sendable {
 
   // MARK: Configurations
 
-  private mutating func configurations(in cluster: any PlayedCluster) -> [String] {
+  private mutating func configurations(in cluster: any AnyPlayground) -> [String] {
     let committed = cluster.committed
     guard committed.count > seenEntries else { return [] }
     defer { seenEntries = committed.count }
@@ -105,7 +106,7 @@ struct Reporter: Sendable {
   // MARK: Calls
 
   /// The notes about calls that have ended.
-  mutating func notesOnCalls(in cluster: any PlayedCluster) -> [Note] {
+  mutating func notesOnCalls(in cluster: any AnyPlayground) -> [Note] {
     let calls = cluster.calls
     openCalls += seenCalls..<calls.count
     seenCalls = calls.count
@@ -118,7 +119,7 @@ struct Reporter: Sendable {
     return notes.sorted { $0.time < $1.time }
   }
 
-  private func words(for call: Call, in cluster: any PlayedCluster) -> String? {
+  private func words(for call: Call, in cluster: any AnyPlayground) -> String? {
     let subject = "\(call.client)'s \(cluster.request(of: call))"
     let time = call.time(until: call.start)
     switch call.outcome {

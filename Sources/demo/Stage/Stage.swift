@@ -1,11 +1,13 @@
 import Checkers
+import LessonPlaygrounds
+import Playground
 import Simulator
 import Vocabulary
 
 /// The cluster, its users, and the notes about both. A scene of a story acts on a stage.
 struct Stage: Sendable {
   let cast: Cast
-  var cluster: any PlayedCluster
+  var cluster: any AnyPlayground
   var users: Users
   /// The notes so far, the latest last.
   private(set) var notes: [Note] = []
@@ -17,9 +19,9 @@ struct Stage: Sendable {
   var proposed = 0
   private var reporter = Reporter()
 
-  init(_ cast: Cast, of lesson: Int, seed: UInt64, trace: Trace? = nil) {
+  init(_ cast: Cast, of lesson: Int, seed: UInt64, trace: Trace? = nil) throws {
     self.cast = cast
-    cluster = cast.cluster(of: lesson, seed: seed, trace: trace)
+    cluster = try LessonServers(lesson: lesson).playground(cast.setup, seed: seed, trace: trace)
     users = Users(cluster.clients.count, seed: ~seed)
     lastSeen = Array(repeating: nil, count: cast.everyone.count)
   }
@@ -45,8 +47,12 @@ struct Stage: Sendable {
       see(step)
       return .step(step)
     }
-    guard let (client, command) = users.takeCall(at: cluster.now, becoming: cluster.calls.count) else { return nil }
-    return .call(cluster.call(command, by: client))
+    let place = cluster.calls.count
+    guard let (client, input) = users.takeCall(at: cluster.now, becoming: place),
+      let command = cluster.store?.command(for: input)
+    else { return nil }
+    cluster.call(command, by: client)
+    return .call(place)
   }
 
   /// Responses that clients received meanwhile are looked at with the next step of a server, and never at an `end`: the
@@ -68,7 +74,7 @@ struct Stage: Sendable {
 
   mutating func start(_ group: ServerSet) throws {
     for id in group.subtracting(cluster.running) {
-      try cluster.start(id)
+      try cluster.perform(.start(id, holding: []))
       lastSeen[id.number - 1] = cluster.status(id)
     }
     note(.fault, "\(group.words) \(group.count == 1 ? "starts" : "start")")
@@ -76,57 +82,53 @@ struct Stage: Sendable {
 
   /// Starts servers that do not know the cluster.
   mutating func startBlank(_ group: ServerSet) throws {
+    guard var store = cluster.store else { return try start(group) }
     for id in group {
-      try cluster.startBlank(id)
-      lastSeen[id.number - 1] = cluster.status(id)
+      try store.startBlank(id)
+      lastSeen[id.number - 1] = store.status(id)
     }
+    cluster = store
     note(.fault, "\(group.words) \(group.count == 1 ? "starts" : "start") with empty disks")
   }
 
   mutating func crash(_ id: ServerID) throws {
-    try cluster.crash(id)
+    try cluster.perform(.crash(id, afterEffects: nil))
     note(.fault, "\(id) crashes")
   }
 
   /// Shuts down servers that are not members any more.
   mutating func switchOff(_ group: ServerSet) throws {
-    for id in group { try cluster.crash(id) }
+    for id in group { try cluster.perform(.crash(id, afterEffects: nil)) }
     gone.formUnion(group)
     note(.fault, "\(group.words) \(group.count == 1 ? "is" : "are") shut down")
   }
 
   /// Cuts the network in two. Each client is on one side.
-  mutating func cut(_ side: ServerSet, with clients: [ClientID]) {
-    let others = cluster.servers.subtracting(side)
-    cluster.changeWorld { $0.partition(side, from: others) }
-    for client in cluster.clients {
-      cluster.changeWorld { $0.cutOff(client, from: clients.contains(client) ? others : side) }
-    }
-    note(.fault, "the network is cut between \(side) and \(others.intersection(shown))")
+  mutating func cut(_ side: ServerSet, with clients: [ClientID]) throws {
+    try cluster.perform(.partition(side, with: clients))
+    note(.fault, "the network is cut between \(side) and \(shown.subtracting(side))")
   }
 
   /// Makes all links bad: this many of a hundred messages are lost, duplicated, and delayed.
   mutating func spoilLinks(percent: Int) {
-    cluster.changeWorld { world in
-      world.network.changeAll { link in
-        link.loss = Double(percent) / 100
-        link.duplication = Double(percent) / 100
-        link.delay = Double(percent) / 100
-        link.longestDelay = .milliseconds(100)
-      }
+    cluster.world.network.changeAll { link in
+      link.loss = Double(percent) / 100
+      link.duplication = Double(percent) / 100
+      link.delay = Double(percent) / 100
+      link.longestDelay = .milliseconds(100)
     }
     note(.fault, "of a hundred messages \(percent) are lost, \(percent) duplicated, \(percent) delayed")
   }
 
   /// Makes everything work again, and starts the members that are down.
   mutating func heal() throws {
-    healLinks()
+    try healLinks()
     let down = members.subtracting(cluster.running)
     if !down.isEmpty { try start(down) }
   }
 
-  mutating func healLinks() {
-    cluster.changeWorld { $0.heal() }
+  mutating func healLinks() throws {
+    try cluster.perform(.heal)
     note(.fault, "all links work")
   }
 
@@ -137,14 +139,16 @@ struct Stage: Sendable {
   /// Requests a membership change.
   mutating func change(to voters: ServerSet, at leader: ServerID) throws {
     note(.change, "an administrator requests of \(leader): the voters \(Configuration(voters: voters).words)")
-    let answer = try cluster.change(.replace(with: voters), at: leader)
+    var store = cluster.store
+    let answer = try store?.change(.replace(with: voters), at: leader)
+    cluster = store ?? cluster
     note(.change, "\(leader) answers: \(answer?.description ?? "nothing")")
   }
 
   /// Requests a leadership transfer.
   mutating func transfer(from leader: ServerID, to target: ServerID) throws {
     note(.change, "an administrator asks \(leader) to hand the leadership to \(target)")
-    if let answer = try cluster.transferLeadership(to: target, at: leader) {
+    if let answer = try cluster.perform(.request("lead", target, value: "")) {
       note(.change, "\(leader) answers: \(answer)")
     }
   }
@@ -153,12 +157,7 @@ struct Stage: Sendable {
 /// What a scene asks of the stage.
 extension Stage {
   /// The voters of the latest configuration that was committed.
-  var members: ServerSet {
-    for entry in cluster.committed.reversed() {
-      if case .configuration(let configuration) = entry.content { return configuration.voters }
-    }
-    return cast.founders
-  }
+  var members: ServerSet { cluster.committedVoters }
 
   /// Whether all of these servers follow one of them, and that one has committed an entry of its own term.
   func isSettled(_ group: ServerSet) -> Bool {

@@ -1,3 +1,4 @@
+import LessonPlaygrounds
 import Linearizability
 import Simulator
 import Vocabulary
@@ -29,14 +30,14 @@ extension KeyValueModel.Output {
   }
 }
 
-extension PlayedCluster {
+extension AnyPlayground {
   /// The command of a call in a few words.
-  func request(of call: Call) -> String { input(of: call)?.words ?? "no command" }
+  func request(of call: Call) -> String { store?.input(of: call).words ?? "no command" }
 
   /// The outcome of a call in a few words.
   func answer(to call: Call) -> String {
     switch call.outcome {
-    case .done: output(of: call)?.words ?? "no result"
+    case .done: store?.output(of: call)?.words ?? "no result"
     case .refused: "refused"
     case .unknown: "unknown"
     case nil: "no response yet"

@@ -1,3 +1,4 @@
+import LessonPlaygrounds
 import Linearizability
 import Simulator
 import Vocabulary
@@ -54,7 +55,7 @@ struct Users: Sendable {
   }
 
   /// Looks which calls have ended.
-  mutating func look(at cluster: any PlayedCluster) {
+  mutating func look(at cluster: any AnyPlayground) {
     let calls = cluster.calls
     for place in users.indices {
       guard let open = users[place].open, let end = calls[open].end else { continue }
@@ -78,9 +79,9 @@ struct Users: Sendable {
     users[place].due = now + .nanoseconds(random.nanoseconds(in: Self.pause))
   }
 
-  private mutating func noteValue(readBy call: Call, of cluster: any PlayedCluster) {
-    guard case .get(let key)? = cluster.input(of: call), case .value(let value)? = cluster.output(of: call),
-      let place = Self.keys.firstIndex(of: key)
+  private mutating func noteValue(readBy call: Call, of cluster: any AnyPlayground) {
+    guard let store = cluster.store, case .get(let key) = store.input(of: call),
+      case .value(let value)? = store.output(of: call), let place = Self.keys.firstIndex(of: key)
     else { return }
     known[place] = value
   }

@@ -1,19 +1,25 @@
+import LessonPlaygrounds
+import TerminalPlayer
 import Vocabulary
 
 /// The scenes in which any lesson's servers are played. Lesson 1's have no log, and hardly a scene speaks of one.
 extension Scene {
-  static func tour(of lesson: Int) -> [Scene] {
-    let logs = lesson > 1 ? [replication] : []
-    let availability = lesson == 7 ? [transfer] : []
-    return [start] + logs + [crash, restart, isolation, lesson < 7 ? comeback : comebackWithPreVote]
-      + availability + [lesson < 8 ? partition : partitionOfReaders, healing]
+  /// The scenes that show what a lesson's servers can do.
+  static func tour(of lesson: Int) throws -> [Scene] {
+    let servers = try LessonServers(lesson: lesson)
+    var scenes = [start]
+    // Every ability needs a log.
+    if !servers.verbs.isEmpty { scenes.append(replication) }
+    scenes += [crash, restart, isolation, servers.features.contains(.preVote) ? comebackWithPreVote : comeback]
+    if servers.verbs.contains("lead") { scenes.append(transfer) }
+    return scenes + [servers.features.contains(.readIndex) ? partitionOfReaders : partition, healing]
   }
 
   /// The scene in which the user decides what happens. It ends when the user wants it to.
   static let free = Scene("Your turn", "you decide", for: .zero, isOpen: true) { _ in
     """
-    A digit crashes that server, or starts it again; c cuts the leader off, and heals the network; w has the leader \
-    stand still; p sends the cluster a command. What becomes of the leader, the terms and the logs?
+    A digit crashes or restarts that server, c partitions or heals the network, w pauses the leader, and p submits \
+    a command. What happens to the leader, the terms and the logs?
     """
   }
 
@@ -30,7 +36,7 @@ extension Scene {
   private static let replication = Scene(
     "The leader takes commands", "§5.3", for: .milliseconds(200), until: { $0.areEqual($0.members) }
   ) { stage in
-    if stage.cluster.clients.isEmpty { try stage.propose(3) } else { stage.beginCalls() }
+    if stage.cluster.clients.isEmpty { for _ in 1...3 { try stage.press(.propose) } } else { stage.beginCalls() }
     return """
       The leader appends each command to its log, and sends it to the others. When a majority holds an entry, it is \
       committed. The next message tells the followers.
@@ -61,7 +67,7 @@ extension Scene {
     guard let leader = stage.cluster.leader, let follower = stage.members.subtracting([leader]).min() else {
       return "There is no leader, and so no follower."
     }
-    stage.cut([follower], with: [])
+    try stage.cut([follower], with: [])
     return """
       \(follower) receives no heartbeats, and cannot know why. It would be elected if it could reach a majority. The \
       others do not miss it.
@@ -104,8 +110,8 @@ extension Scene {
   private static let partition = Scene(
     "The leader is cut off", "§5.2", for: .milliseconds(600), until: { $0.cluster.agree($0.majoritySide) }
   ) { stage in
-    stage.toggleCut()
-    try stage.propose()
+    try stage.press(.cut)
+    try stage.press(.propose)
     return """
       The leader of the smaller side can commit nothing. The larger side elects another one, in a newer term. Two \
       servers may lead at a time, but never in the same term.
@@ -116,7 +122,7 @@ extension Scene {
     "The leader is cut off, with two readers", "thesis §6.4", for: .milliseconds(600),
     until: { $0.cluster.agree($0.majoritySide) }
   ) { stage in
-    stage.toggleCut()
+    try stage.press(.cut)
     return """
       C1 and C2 reach only the old leader's side, whose store is out of date as soon as the others write. No quorum \
       confirms that it still leads, so it does not answer their reads.

@@ -56,7 +56,7 @@ extension Story {
       stage in
       guard let leader = stage.cluster.leader else { return "There is no leader, and the network stays whole." }
       let side = stage.members.subtracting([leader]).first(stage.cast.minority - 1).union([leader])
-      stage.cut(side, with: [1, 2])
+      try stage.cut(side, with: [1, 2])
       return """
         \(leader) leads the smaller side, \(side), and does not know it. It can append the commands of C1 and C2 to \
         its log, but not commit them. The other side, a majority, elects a leader in a newer term and goes on.

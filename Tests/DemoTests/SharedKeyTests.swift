@@ -1,0 +1,71 @@
+import Checkers
+import LessonPlaygrounds
+import Playground
+import Simulator
+import TerminalPlayer
+import Testing
+import Vocabulary
+
+@testable import LabSuite
+@testable import demo
+
+@Suite("Keys in the demo and in a replay")
+struct SharedKeyTests {
+  /// What keys did to a cluster of five. The two runs may elect different leaders, so it names no server.
+  struct Effect: Equatable {
+    var running = 5
+    /// How many servers the leader can reach, including itself.
+    var reachable = 5
+    var pauses = 0
+    var appended = 0
+  }
+
+  private static let cases: [(keys: [Key], effect: Effect)] = [
+    ([.server(2)], Effect(running: 4)),
+    ([.server(2), .server(2)], Effect()),
+    ([.server(9)], Effect()),
+    ([.cut], Effect(reachable: 2)),
+    ([.cut, .cut], Effect()),
+    ([.stall], Effect(pauses: 1)),
+    ([.propose], Effect(appended: 1)),
+  ]
+
+  @Test("a key has the same effect in both", arguments: cases)
+  func sameEffect(keys: [Key], expected: Effect) throws {
+    var show = try Show(Scene.tour(of: 2), of: 2, servers: 5, seed: 1)
+    try show.skip()
+    let inDemo = try effect(of: keys, on: show) {
+      try #require($0.stage.cluster as? Playground<Lesson2Server>).cluster
+    }
+
+    let scenario = Scenario<Lesson2Server>(
+      test: "Tests/example", voters: nil, absent: [], settings: Settings(), link: Link()
+    ) { try $0.awaitLeader() }
+    var replay = RunPlayer(scenario, Run(servers: 5, seed: 1), abilities: [.propose])
+    replay.press(.nextScene)
+    let inReplay = try effect(of: keys, on: replay) { $0.cluster }
+
+    #expect(inDemo == expected)
+    #expect(inReplay == expected)
+  }
+
+  @Test("the demo's help describes the keys as a replay does")
+  func sameHelp() {
+    #expect(String(decoding: PackageResources.help_txt, as: UTF8.self).contains(Key.help))
+  }
+
+  private func effect<Subject: Playable>(
+    of keys: [Key], on subject: Subject, cluster: (Subject) throws -> CheckedCluster<Lesson2Server>
+  ) throws -> Effect {
+    var subject = subject
+    let before = try cluster(subject)
+    let leader = try #require(before.leader)
+    for key in keys { try subject.press(key) }
+    let after = try cluster(subject)
+    let network = after.simulation.world.network
+    return Effect(
+      running: after.running.count,
+      reachable: before.running.count { $0 == leader || !network[leader, $0].isCut },
+      pauses: after.coverage[.pause], appended: after.log(leader).count - before.log(leader).count)
+  }
+}
