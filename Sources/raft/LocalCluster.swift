@@ -24,7 +24,7 @@ struct LocalCluster {
     wanted = try arguments.number("--servers", atLeast: 1, atMost: LocalFolders.maxServers)
     groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
     killInterval = try arguments.number("--kill-every", atLeast: 1, unit: "s")
-    lesson = try arguments.number("--lesson", atLeast: 1, atMost: 8) ?? 8
+    lesson = try Serving.lesson(in: arguments)
     trustsFolder = arguments.has("--trust-folder")
     data = arguments.text("--data")
     password = try arguments.password().map { ($0, arguments.text("--password-file") ?? "") }

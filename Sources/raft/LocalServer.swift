@@ -15,7 +15,7 @@ final class LocalServer {
   /// How many groups the process has a server of.
   var groups = 1
   /// The lesson of whose servers it runs one.
-  var lesson = 8
+  var lesson = Serving.lastLesson
   /// Whether it waits to be added to a cluster.
   var isJoining = false
   var trustsFolder = false

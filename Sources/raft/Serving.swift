@@ -13,6 +13,9 @@ import Vocabulary
 
 /// `lab cluster serve`: one server, in this process, until the process ends.
 struct Serving {
+  /// The last lesson that `run` has a server for, and the default for `--lesson`.
+  static let lastLesson = 8
+
   private let plan: NodePlan
   /// Whether the process ends with the one that has started it.
   private let endsWithParent: Bool
@@ -30,7 +33,7 @@ struct Serving {
     guard let number: Int = try arguments.number("--id", atLeast: 1, atMost: 64) else {
       throw Problem.usage("cluster serve needs --id, the number of this server")
     }
-    let lesson = try arguments.number("--lesson", atLeast: 1, atMost: 8) ?? 8
+    let lesson = try Self.lesson(in: arguments)
     let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
     let spareDelay: Int = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? 0
     let password = try arguments.password()
@@ -56,6 +59,11 @@ struct Serving {
     }
   }
 
+  /// The value of `--lesson`.
+  static func lesson(in arguments: Arguments) throws -> Int {
+    try arguments.number("--lesson", atLeast: 1, atMost: lastLesson) ?? lastLesson
+  }
+
   func run(on terminal: Terminal) throws {
     if endsWithParent { Thread.detachNewThread(endWithInput) }
     switch plan.lesson {
@@ -64,7 +72,8 @@ struct Serving {
     case 4: try serve(WithStore<WithoutTransfers<WithoutChanges<CompactingServer>>>.self, terminal)
     case 5, 6: try serve(WithStore<WithoutTransfers<ReconfigurableServer>>.self, terminal)
     case 7: try serve(WithStore<AvailableServer>.self, terminal)
-    default: try serve(Durable<ReadingServer<Batched<CountingStore>, AvailableServer>>.self, terminal)
+    case 8: try serve(Durable<ReadingServer<Batched<CountingStore>, AvailableServer>>.self, terminal)
+    default: throw Problem.environment("this program was built without the servers of lesson \(plan.lesson)")
     }
   }
 
