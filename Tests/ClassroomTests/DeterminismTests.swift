@@ -7,13 +7,14 @@ import Vocabulary
 
 /// The same seed gives the same run: twice in a process, in another process, in debug and in release, on every machine.
 ///
-/// The digests below are recorded. After a change that is meant to change runs or the words of a trace, print the new
-/// ones with `RAFTLABS_RECORD=1 swift test --filter DeterminismTests`, and look at them before you write them down.
+/// The digests below are golden values. After a deliberate change to runs or to the text of a trace,
+/// `RAFTLABS_TELL=1 swift test --filter DeterminismTests` writes the new ones into this file.
 @Suite("Determinism")
 struct DeterminismTests {
   private static let recorded: [UInt64: String] = [
     1: "328fad09d412e2d2", 2: "81008a595eb03bbd", 3: "0f35413c61d309b8",
   ]
+  private static let isUpdating = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1"
 
   /// Plays five seconds under faults and two without, with everything that the simulator can do.
   private static func digest(seed: UInt64) throws -> String {
@@ -30,16 +31,21 @@ struct DeterminismTests {
     return cluster.trace?.digest.description ?? ""
   }
 
-  @Test("a run is what it was when it was recorded", arguments: recorded.keys.sorted())
-  func likeRecorded(seed: UInt64) throws {
-    let digest = try Self.digest(seed: seed)
-    if ProcessInfo.processInfo.environment["RAFTLABS_RECORD"] != nil { return print("    \(seed): \"\(digest)\",") }
-    #expect(digest == Self.recorded[seed])
+  @Test("a run is what it was when it was recorded")
+  func likeRecorded() throws {
+    for (seed, recorded) in Self.recorded.sorted(by: <) {
+      let digest = try Self.digest(seed: seed)
+      if Self.isUpdating {
+        let source = try String(contentsOfFile: #filePath, encoding: .utf8)
+        try source.replacing(recorded, with: digest).write(toFile: #filePath, atomically: true, encoding: .utf8)
+      } else {
+        #expect(digest == recorded, "seed \(seed)")
+      }
+    }
   }
 
-  @Test("a run is the same in another process")
+  @Test("a run is the same in another process", .disabled(if: isUpdating, "the digests are being rewritten"))
   func likeInAnotherProcess() async {
-    guard ProcessInfo.processInfo.environment["RAFTLABS_RECORD"] == nil else { return }
     await #expect(processExitsWith: .success) {
       for seed in DeterminismTests.recorded.keys.sorted() {
         let digest = try DeterminismTests.digest(seed: seed)
