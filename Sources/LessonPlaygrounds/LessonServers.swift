@@ -1,4 +1,3 @@
-import Checkers
 import Console
 import Playground
 import Simulator
@@ -7,36 +6,21 @@ import Vocabulary
 /// The servers of a lesson, selected by its number. The demo, the quiz and the book create their playgrounds here.
 ///
 /// A WebAssembly module contains a single lesson, and is built without this file.
-package struct LessonServers: Sendable {
+package struct LessonServers {
   /// Behaviour that a narrator needs to know about, and that the playground's abilities do not reveal.
-  package enum Feature: Sendable {
+  package enum Feature {
     /// A server asks whether it could win before it starts an election (thesis §9.6).
     case preVote
     /// Reads bypass the log (thesis §6.4).
     case readIndex
   }
 
-  /// A cluster other than the lesson's default one.
-  package struct Setup {
-    let servers: Int
-    let voters: ServerSet
-    let clients: Int
-    let settings: Settings
-    let link: Link
-
-    /// `voters` is the initial configuration. `clients` is ignored if the servers offer no service.
-    package init(servers: Int, voters: ServerSet, clients: Int, settings: Settings, link: Link) {
-      (self.servers, self.voters, self.clients, self.settings, self.link) = (servers, voters, clients, settings, link)
-    }
-  }
-
-  /// The verbs of the lesson's abilities.
-  package let verbs: [String]
   package let features: Set<Feature>
   /// What a transcript should include because the lesson is about it.
   package let details: Trace.Details
-  private let makeDefault: @Sendable (Int, UInt64, Trace) -> any AnyPlayground
-  private let makeCustom: @Sendable (Setup, UInt64, Trace?) -> any AnyPlayground
+  /// Creates a client of these servers. Nil if they offer no service.
+  package let makeClient: ((ServerSet, ServiceSettings) -> any ServiceClient)?
+  private let make: (Int, UInt64, Trace) -> any AnyPlayground
 
   /// Looks up a lesson.
   ///
@@ -72,32 +56,17 @@ package struct LessonServers: Sendable {
   }
 
   private init<Server>(
-    _ make: @escaping @Sendable (Int, UInt64, Trace) -> Playground<Server>, features: Set<Feature> = [],
-    details: Trace.Details = [], client: (@Sendable (ServerSet, ServiceSettings) -> Server.Client)? = nil
+    _ make: @escaping (Int, UInt64, Trace) -> Playground<Server>, features: Set<Feature> = [],
+    details: Trace.Details = [], client: ((ServerSet, ServiceSettings) -> Server.Client)? = nil
   ) {
-    // The default playground is the only place that lists the lesson's abilities.
-    let sample = make(1, 0, Trace(servers: 1))
-    verbs = sample.verbs
+    self.make = make
     self.features = features
     self.details = details
-    makeDefault = make
-    makeCustom = { setup, seed, trace in
-      var cluster = CheckedCluster<Server>(
-        of: setup.servers, voters: setup.voters, settings: setup.settings, link: setup.link, seed: seed, trace: trace)
-      if let client = client?(setup.voters, setup.settings.service) {
-        cluster.simulation.add(Array(repeating: client, count: setup.clients))
-      }
-      return Playground(from: cluster, abilities: sample.abilities)
-    }
+    makeClient = client
   }
 
-  /// The playground that the lesson's web page runs. All servers are down.
-  package func playground(servers count: Int, seed: UInt64, trace: Trace) -> any AnyPlayground {
-    makeDefault(count, seed, trace)
-  }
-
-  /// A playground with the same abilities on a different cluster. All servers are down.
-  package func playground(_ setup: Setup, seed: UInt64, trace: Trace?) -> any AnyPlayground {
-    makeCustom(setup, seed, trace)
+  /// A playground with the lesson's abilities. All servers are down.
+  package func playground(servers count: Int = 1, seed: UInt64 = 1, trace: Trace? = nil) -> any AnyPlayground {
+    make(count, seed, trace ?? Trace(servers: count))
   }
 }

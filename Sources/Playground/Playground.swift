@@ -9,7 +9,7 @@ import Vocabulary
 public struct Playground<Server: RaftServer>: Sendable {
   /// The cluster that is played with.
   public package(set) var cluster: CheckedCluster<Server>
-  package let abilities: [Ability<Server>]
+  private let abilities: [Ability<Server>]
   /// The rule that was broken. Then nothing goes on.
   public private(set) var violation: Violation?
 

@@ -28,8 +28,7 @@ struct Moment {
     let lesson = try LessonServers(lesson: number)
     return (0..<UInt64(runs)).flatMap { run -> [Moment] in
       let seed = seed &* UInt64(runs) &+ run
-      let playground = lesson.playground(servers: servers, seed: seed, trace: Trace(servers: servers))
-      return moments(in: playground, seed: seed)
+      return moments(in: lesson.playground(servers: servers, seed: seed), seed: seed)
     }
   }
 

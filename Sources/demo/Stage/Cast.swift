@@ -1,3 +1,4 @@
+import Checkers
 import LessonPlaygrounds
 import Simulator
 import Vocabulary
@@ -29,9 +30,18 @@ struct Cast: Hashable, Sendable {
 
   var everyone: ServerSet { founders.union(newcomers) }
 
-  /// The cluster that the demo runs.
-  var setup: LessonServers.Setup {
-    .init(servers: everyone.count, voters: founders, clients: 4, settings: Self.settings, link: Self.link)
+  /// A lesson's playground with this cast as its cluster, and four clients if the lesson has any.
+  func playground(of lesson: LessonServers, seed: UInt64, trace: Trace?) -> any AnyPlayground {
+    func configured<Base: AnyPlayground>(_ base: Base) -> any AnyPlayground {
+      var playground = base
+      playground.cluster = CheckedCluster(
+        of: everyone.count, voters: founders, settings: Self.settings, link: Self.link, seed: seed, trace: trace)
+      if let client = lesson.makeClient?(founders, Self.settings.service) as? Base.Server.Client {
+        playground.cluster.simulation.add(Array(repeating: client, count: 4))
+      }
+      return playground
+    }
+    return configured(lesson.playground())
   }
 
   /// The most members that can be cut off so that the others have a majority.

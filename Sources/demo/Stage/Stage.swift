@@ -21,7 +21,7 @@ struct Stage: Sendable {
 
   init(_ cast: Cast, of lesson: Int, seed: UInt64, trace: Trace? = nil) throws {
     self.cast = cast
-    cluster = try LessonServers(lesson: lesson).playground(cast.setup, seed: seed, trace: trace)
+    cluster = cast.playground(of: try LessonServers(lesson: lesson), seed: seed, trace: trace)
     users = Users(cluster.clients.count, seed: ~seed)
     lastSeen = Array(repeating: nil, count: cast.everyone.count)
   }

@@ -7,11 +7,12 @@ extension Scene {
   /// The scenes that show what a lesson's servers can do.
   static func tour(of lesson: Int) throws -> [Scene] {
     let servers = try LessonServers(lesson: lesson)
+    let verbs = servers.playground().verbs
     var scenes = [start]
     // Every ability needs a log.
-    if !servers.verbs.isEmpty { scenes.append(replication) }
+    if !verbs.isEmpty { scenes.append(replication) }
     scenes += [crash, restart, isolation, servers.features.contains(.preVote) ? comebackWithPreVote : comeback]
-    if servers.verbs.contains("lead") { scenes.append(transfer) }
+    if verbs.contains("lead") { scenes.append(transfer) }
     return scenes + [servers.features.contains(.readIndex) ? partitionOfReaders : partition, healing]
   }
 
