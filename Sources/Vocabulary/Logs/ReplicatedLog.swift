@@ -5,9 +5,23 @@ public protocol ReplicatedLog: RaftServer {
   /// An accepted command is not committed yet: the leader may be deposed first. It is committed when an entry is
   /// applied *at the position that was returned*. If another entry is applied at that index, the command is lost.
   mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect])
+
+  /// Converts the commands and the snapshot from a journal in format 1 to the encoding that this server uses.
+  ///
+  /// `Durable` calls it before it rewrites such a journal. All servers must convert the same entry to the same bytes.
+  ///
+  /// - Throws: `BootFailure`, if the state cannot be converted. The journal is unchanged then.
+  static func upgradeFormat1(_ state: PersistentState, settings: Settings) throws(BootFailure) -> PersistentState
 }
 
 extension ReplicatedLog {
+  /// A server that does not interpret commands or snapshots has nothing to convert.
+  public static func upgradeFormat1(
+    _ state: PersistentState, settings: Settings
+  ) throws(BootFailure) -> PersistentState {
+    state
+  }
+
   /// Appends a command to the log, if the server leads in this term.
   ///
   /// A caller that has decided something as the leader of one term must not propose it as the leader of a later one:
