@@ -27,6 +27,13 @@ extension ReadingServer {
     handle { service in service.resetPeers(to: voters) }
   }
 
+  /// Converts the commands and the snapshot from a journal in format 1.
+  public static func upgradeFormat1(
+    _ state: PersistentState, settings: Settings
+  ) throws(BootFailure) -> PersistentState {
+    try ServiceServer<Machine, Server>.upgradeFormat1(state, settings: settings)
+  }
+
   /// The state machine is part of the server.
   public static var holdsStateMachine: Bool { true }
   /// Whether the server inside writes to its disk.
