@@ -41,6 +41,14 @@ struct SurvivorTests {
     #expect(throws: Problem.self) { try Survivors(parsing: "file: A.swift\n- a\n* b\nwhy: c\n") }
   }
 
+  @Test("an entry with an asterisk explains every edit of its file, and of no other")
+  func wholeFile() throws {
+    let survivors = try Survivors(parsing: "file: A.swift\n- *\nwhy: other tests cover it\n")
+    let mutation = try #require(mutants.first).mutation
+    #expect(survivors.reason(for: mutation, in: "A.swift") == "other tests cover it")
+    #expect(survivors.reason(for: mutation, in: "B.swift") == nil)
+  }
+
   @Test("all is well when each survivor is explained, and each explanation is about a survivor")
   func compares() throws {
     let survivors = try Survivors(parsing: text)

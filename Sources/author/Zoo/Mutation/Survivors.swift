@@ -7,6 +7,8 @@ import Course
 ///     - guard index > base.index else { return }
 ///     + guard index >= base.index else { return }
 ///     why: the base is never asked for: `entries(after:)` is the only caller.
+///
+/// An entry whose only edit is `- *` explains all survivors in its file.
 struct Survivors: Equatable {
   /// One mutation, and the reason.
   struct Entry: Equatable {
@@ -16,7 +18,7 @@ struct Survivors: Equatable {
     let why: String
 
     func explains(_ mutation: Mutation, in file: String) -> Bool {
-      self.file == file && before == mutation.before && after == mutation.after
+      self.file == file && (before == ["*"] || (before == mutation.before && after == mutation.after))
     }
   }
 
