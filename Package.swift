@@ -116,7 +116,7 @@ let folders: [String: [Target]] = [
   ],
   "Tests/Runtime": [
     library("SimulatedSystem", "FileDisk"),
-    tests("FileDiskTests", "SimulatedSystem FileDisk Persistence LogReplication Simulator Vocabulary"),
+    tests("FileDiskTests", "\(lessons) SimulatedSystem FileDisk Simulator Vocabulary"),
     tests(
       "ClusterTests",
       "\(lessons) \(simulation) \(toolTests) Cluster raft HostConformance SimulatedSystem FileDisk Bytes"

@@ -16,22 +16,39 @@ public struct Recovery: Hashable, Sendable {
   public private(set) var state = PersistentState()
   /// The journal, to which the server appends from now on.
   public private(set) var journal = Journal()
-  /// The writes that cut off a torn tail. They come before every other write.
+  /// The writes that cut off a torn tail, or that upgrade the file. They come before every other write. The last write
+  /// of an upgrade is a rename, which needs a sync before it as well as after it.
   public private(set) var repair: [DiskWrite] = []
+  /// Whether the file has an older format, so that `repair` replaces it with a file in the current one.
+  private(set) var isUpgrade = false
 
   /// Reads a journal.
   ///
   /// Frame after frame is read, and its record is replayed, up to the end of the file or a torn tail.
   ///
   /// - Parameter bytes: the whole file, or nil if there is none: the server starts for the first time.
-  /// - Throws: `CorruptJournal`, with the place of the first frame that is wrong, and the reason.
+  /// - Throws: `CorruptJournal`, with the place of the first frame that is wrong and the reason, or with the version of
+  ///   a format that is too new.
   public init(of bytes: [UInt8]?) throws(CorruptJournal) {
     let bytes = bytes ?? []
+    if let old = Format1Journal(bytes) {
+      upgrade(to: try old.state())
+      return
+    }
     let scan = Scan(bytes)
     var place = try scan.signatureEnd()
     hole("3.6")
     journal = Journal(length: place)
     if place < bytes.count { repair = [.cut(Journal.file, to: place)] }
+  }
+
+  /// Makes the repair replace the file with a journal in the current format that holds `newState`.
+  mutating func upgrade(to newState: PersistentState) {
+    state = newState
+    isUpgrade = true
+    repair = journal.replace(with: SavedState.allRecords(of: newState)).compactMap { effect in
+      if case .write(let write) = effect { write } else { nil }
+    }
   }
 }
 
@@ -48,6 +65,7 @@ package struct Scan {
   package func signatureEnd() throws(CorruptJournal) -> Int {
     let arrived = zip(bytes, Journal.signature).prefix { $0 == $1 }.count
     guard arrived < Journal.signature.count else { return arrived }
+    if let version = Journal.newerVersion(of: bytes) { throw CorruptJournal(newerVersion: version) }
     guard isZero(from: arrived) else {
       throw CorruptJournal(at: 0, "the file does not begin with a journal's signature")
     }
@@ -94,7 +112,7 @@ extension PersistentState {
   private var end: Index { base.index.advanced(by: entries.count) }
 }
 
-/// A journal holds bytes that no server wrote.
+/// A journal cannot be read: it holds bytes that no server wrote, or a newer release wrote it.
 public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
   /// The file.
   public let file = Journal.file
@@ -102,18 +120,34 @@ public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
   public let offset: Int
   /// What is wrong with it.
   public let reason: String
+  /// The version of the file's format, if it is too new for this release. Nil if the file is damaged.
+  private let newerVersion: Int?
 
   init(at offset: Int, _ reason: String) {
     self.offset = offset
     self.reason = reason
+    newerVersion = nil
+  }
+
+  init(newerVersion: Int) {
+    offset = 0
+    reason = "it has format \(newerVersion), and this release reads up to format \(Journal.version)"
+    self.newerVersion = newerVersion
   }
 
   /// What is wrong, where, and what to do.
   public var description: String {
-    """
-    The file "\(file)" is damaged at byte \(offset): \(reason). The votes and entries that this server acknowledged \
-    are no longer known, so it must not start. Restore the file from a copy that is as new, or remove the server from \
-    the cluster and add it under another identifier. Do not delete the file: a server without its vote can vote twice.
-    """
+    guard newerVersion == nil else {
+      return """
+        The file "\(file)" was written by a newer version of RaftLabs: \(reason). Start the server with the newer \
+        version. Do not delete the file: a server without its vote can vote twice.
+        """
+    }
+    return """
+      The file "\(file)" is damaged at byte \(offset): \(reason). The votes and entries that this server acknowledged \
+      are no longer known, so it must not start. Restore the file from a copy that is as new, or remove the server \
+      from the cluster and add it under another identifier. Do not delete the file: a server without its vote can \
+      vote twice.
+      """
   }
 }

@@ -19,23 +19,25 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   /// Starts a server from its journal: first the log, the term and the vote are recovered; then the inner server starts
   /// as a follower. What is committed it learns from its leader.
   ///
-  /// The first effects repair the journal and are synced, if it has a torn tail. Then comes what the start itself
-  /// changes, and then the inner server's effects.
+  /// The first effects repair the journal and are synced, if it has a torn tail or an older format. Then comes what the
+  /// start itself changes, and then the inner server's effects.
   ///
   /// - Throws: `BootFailure` with the description of a `CorruptJournal`, if the journal cannot be read.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Durable, [Effect]) {
-    let recovery: Recovery
+    var recovery: Recovery
     do throws(CorruptJournal) {
-      recovery = try Recovery(of: disk.files[Journal.file])
+      recovery = try Recovery(of: Format1Journal.padded(disk.files[Journal.file]))
     } catch {
       throw BootFailure(error.description)
     }
+    if recovery.isUpgrade { recovery.upgrade(to: try Server.upgradeFormat1(recovery.state, settings: settings)) }
     let (server, effects) = try Server.boot(
       id, in: configuration, settings: settings, from: DiskImage(kept: recovery.state))
     var durable = Durable(server: server, journal: recovery.journal, saved: SavedState(recovery.state))
-    let repair = repairing(recovery.repair)
+    // An upgrade ends with a rename, which must not reach the disk before the file that it renames.
+    let repair = repairing(recovery.repair.dropLast()) + repairing(recovery.repair.suffix(1))
     let allEffects = repair + durable.saving(before: effects)
     return (durable, allEffects)
   }

@@ -63,6 +63,8 @@ struct JournalFuzzer {
   private mutating func drawInput() -> [UInt8] {
     guard !random.chance(0.05) else { return drawBytes(below: 64) }
     var bytes = seeds[Int(random.below(UInt64(seeds.count)))]
+    // No checksum covers the signature, so the reader of another format gets valid frames with surprising records.
+    if !bytes.isEmpty, random.chance(0.3) { bytes[7] = UInt8(ascii: random.chance(0.9) ? "1" : "3") }
     for _ in 0..<random.below(4) { mutate(&bytes) }
     return bytes
   }

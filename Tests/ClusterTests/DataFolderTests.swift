@@ -111,6 +111,34 @@ struct DataFolderTests {
 
   // MARK: Stored formats
 
+  @Test("a journal in a newer format is refused as newer, not as damaged", arguments: ["journal", "shared"])
+  func newerJournal(file: String) throws {
+    let cluster = try usedCluster()
+    // A start moves the shared writes into the journals.
+    try cluster.start(1)
+    cluster.kill(1)
+    if file == "journal" { try Data().write(to: cluster.folder(of: 1).appending(path: "shared")) }
+    try Data("RaftLab3 and records".utf8).write(to: cluster.folder(of: 1).appending(path: file))
+    let reason = try refusal(cluster)
+    #expect(reason.contains("\"\(file)\" was written by a newer version") && !reason.contains("damaged"), "\(reason)")
+  }
+
+  @Test("a folder with only a journal in format 1 is upgraded if it is trusted")
+  func format1Journal() throws {
+    let cluster = try TestCluster(of: 1, starts: false)
+    let journal = cluster.folder(of: 1).appending(path: "journal")
+    try FileManager.default.createDirectory(at: cluster.folder(of: 1), withIntermediateDirectories: true)
+    // The first frame of the example in Notes/journal-format.md: term 3, with a vote for S2.
+    let frame: [UInt8] = [10, 0, 0, 0, 0x59, 0x4b, 0xd6, 0xdb, 1, 3, 0, 0, 0, 0, 0, 0, 0, 2, 0x07, 0xdb, 0xaf, 0xc1]
+    try Data("RaftLab1".utf8 + frame).write(to: journal)
+    try cluster.start(1) { $0.trustsFolder = true }
+    #expect(try cluster.ask(1, "SET a upgraded") == "+OK")
+    cluster.kill(1)
+    #expect(try Data(contentsOf: journal).starts(with: "RaftLab2".utf8 + frame))
+    try cluster.start(1)
+    #expect(try cluster.ask(1, "GET a") == "upgraded")
+  }
+
   /// Three stopped servers with two groups, in the folders of a fixture.
   private func cluster(of format: Int) throws -> TestCluster {
     let cluster = try TestCluster(of: 3, groups: 2, starts: false) { $0.settings.election = NodePlan.settings.election }

@@ -1,0 +1,132 @@
+import FileDisk
+import Membership
+import Persistence
+import Simulator
+import Testing
+import Vocabulary
+
+@Suite("Journal formats")
+struct JournalFormatTests {
+  private typealias Server = Durable<ReconfigurableServer>
+
+  private let states = JournalFixtures.states()
+  private let boundaries = JournalFixtures.format1Boundaries
+
+  /// Starts S3, which is a voter in all configurations of the fixtures.
+  private func boot(from files: [String: [UInt8]]) throws(BootFailure) -> (server: Server, effects: [Effect]) {
+    try Server.boot(3, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage(files: files))
+  }
+
+  @Test("the example of the first release is read")
+  func example() throws {
+    let expected = PersistentState(term: 3, vote: 2, entries: [Entry(term: 3, .noop)])
+    #expect(try Recovery(of: JournalFixtures.format1Example).state == expected)
+  }
+
+  @Test("a journal in format 2 is read, and not rewritten")
+  func format2() throws {
+    let recovery = try Recovery(of: JournalFixtures.format2)
+    #expect(recovery.state == JournalFixtures.states(learners: [5]).last)
+    #expect(recovery.repair.isEmpty)
+  }
+
+  @Test("a server upgrades a journal in format 1, appends to it, and restarts")
+  func format1() throws {
+    try withTemporaryFolder { folder in
+      var disk = try FileDisk(folder: folder)
+      try disk.perform(.bytes(JournalFixtures.format1, of: Journal.file, at: 0))
+      var (server, effects) = try boot(from: try disk.files())
+      #expect(server.persistent == states.last)
+      effects += server.timerFired(.election)
+      try disk.perform(effects)
+
+      let files = try disk.files()
+      #expect(Array(files.keys) == [Journal.file])
+      #expect(files[Journal.file]?.starts(with: "RaftLab2".utf8) == true)
+      let restarted = try boot(from: files)
+      #expect(restarted.server.status.term == 4 && restarted.server.persistent == server.persistent)
+      #expect(!restarted.effects.contains(.sync))
+    }
+  }
+
+  @Test("a torn tail in format 1 is dropped at any byte", arguments: [0, 1, 100])
+  func torn(zeros: Int) throws {
+    try #require(boundaries.last == JournalFixtures.format1.count)
+    for length in 0...JournalFixtures.format1.count {
+      let files = [Journal.file: JournalFixtures.format1.prefix(length) + [UInt8](repeating: 0, count: zeros)]
+      let expected = states[boundaries.lastIndex { $0 <= length } ?? 0]
+      var disk = MemoryDisk(DiskImage(files: files.mapValues(Array.init)))
+      var (server, effects) = try boot(from: disk.files())
+      #expect(server.persistent == expected, "cut to \(length) bytes")
+      effects += server.timerFired(.election)
+      try disk.perform(effects)
+      #expect(try boot(from: disk.files()).server.persistent == server.persistent, "cut to \(length) bytes")
+    }
+  }
+
+  @Test("a flipped bit in format 1 is reported as damage at the offset of its frame")
+  func flipped() throws {
+    for bit in 64..<(8 * JournalFixtures.format1.count) {
+      var bytes = JournalFixtures.format1
+      bytes[bit / 8] ^= 1 << UInt8(bit % 8)
+      let error = try #require(throws: CorruptJournal.self) { try Recovery(of: bytes) }
+      #expect(error.offset == boundaries.last { $0 <= bit / 8 })
+      #expect(error.description.contains("is damaged"))
+    }
+  }
+
+  @Test("a record that is invalid in format 1 is damage, although its checksums match")
+  func invalidRecord() throws {
+    var journal = try Recovery(of: nil).journal
+    var disk = MemoryDisk()
+    let gap = Record.append([Entry(term: 1, .noop)], after: 7)
+    let write = journal.append([.term(1, vote: nil), gap])
+    try disk.perform(try #require(write))
+    try disk.perform(.bytes(Array("RaftLab1".utf8), of: Journal.file, at: 0))
+    #expect(#expect(throws: CorruptJournal.self) { try Recovery(of: disk.files()[Journal.file]) }?.offset == 30)
+  }
+
+  @Test("a crash at any point of the upgrade loses nothing")
+  func crashes() throws {
+    let leftover = JournalFixtures.format2 + JournalFixtures.format2
+    let files = [Journal.file: JournalFixtures.format1 + [9, 0, 0], Journal.newFile: leftover]
+    let effects = try boot(from: files).effects
+    var random = Random(seed: 1)
+    for count in 0...effects.count {
+      for _ in 1...50 {
+        var disk = MemoryDisk(DiskImage(files: files))
+        (disk.faults.forgetsAnyWrite, disk.faults.tearsWrites) = (true, true)
+        try disk.perform(Array(effects.prefix(count)))
+        disk.crash(keeping: PersistentState(), &random)
+        let restarted = try boot(from: disk.files())
+        try #require(restarted.server.persistent == states.last, "after \(effects.prefix(count))")
+        try disk.perform(restarted.effects)
+        let upgraded = try Recovery(of: disk.files()[Journal.file])
+        try #require(upgraded.state == states.last && upgraded.repair.isEmpty, "after \(effects.prefix(count))")
+      }
+    }
+  }
+
+  @Test("a newer format is refused as newer, not as damaged", arguments: 3...9, [0, 40])
+  func newer(version: Int, length: Int) throws {
+    let bytes = Array("RaftLab\(version)".utf8) + [UInt8](repeating: 7, count: length)
+    let message = try #require(throws: BootFailure.self) { try boot(from: [Journal.file: bytes]) }.description
+    #expect(message.contains("newer version") && message.contains("format \(version)") && !message.contains("damaged"))
+  }
+
+  @Test("a signature of no version is damage", arguments: ["RaftLab0", "RaftLab:", "RaftLob3"])
+  func unknown(signature: String) throws {
+    let error = try #require(throws: CorruptJournal.self) { try Recovery(of: Array(signature.utf8)) }
+    #expect(error.description.contains("damaged at byte 0"))
+  }
+}
+
+extension Disk {
+  /// Performs the writes and syncs among a server's effects.
+  mutating func perform(_ effects: [Effect]) throws {
+    for effect in effects {
+      if case .write(let write) = effect { try perform(write) }
+      if case .sync = effect { try sync() }
+    }
+  }
+}
