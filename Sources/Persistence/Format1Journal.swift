@@ -26,25 +26,39 @@ struct Format1Journal {
     bytes == signature ? signature + [0] : bytes
   }
 
-  /// The state that the journal describes, without its torn tail.
+  /// The state that the journal describes, without its torn tail. `Recovery` reads a copy in the current format.
   func state() throws(CorruptJournal) -> PersistentState {
-    var state = PersistentState()
+    var copy = Journal.signature
+    // A damaged frame is reported at its offset in the original file.
+    var originalOffsets: [Int: Int] = [:]
     var offset = Self.signature.count
     while let record = try scan.frame(at: offset) {
-      try Self.apply(record, at: offset, to: &state)
+      originalOffsets[copy.count] = offset
+      copy += try Self.frame(converting: record, from: offset, to: copy.count)
       offset += Journal.headerLength + record.count + Journal.checksumLength
     }
-    return state
+    do throws(CorruptJournal) {
+      return try Recovery(of: copy).state
+    } catch {
+      throw CorruptJournal(at: originalOffsets[error.offset] ?? 0, error.reason)
+    }
   }
 
-  private static func apply(
-    _ record: ArraySlice<UInt8>, at offset: Int, to state: inout PersistentState
-  ) throws(CorruptJournal) {
+  private static func frame(
+    converting record: ArraySlice<UInt8>, from offset: Int, to newOffset: Int
+  ) throws(CorruptJournal) -> [UInt8] {
+    let converted: [UInt8]
     do throws(Undecodable) {
-      try state.replay(try Record(decoding: try addingLearners(to: record)[...]))
+      converted = try addingLearners(to: record)
     } catch {
       throw CorruptJournal(at: offset, error.description)
     }
+    var frame: [UInt8] = []
+    frame.append(number: UInt32(converted.count))
+    frame.append(number: Journal.headerChecksum(ofLength: UInt32(converted.count), at: newOffset))
+    frame += converted
+    frame.append(number: Journal.checksum(of: converted[...], at: newOffset))
+    return frame
   }
 
   // MARK: Records
