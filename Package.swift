@@ -50,6 +50,7 @@ let folders: [String: [Target]] = [
     library("Wire", "Vocabulary Bytes", Build.optimized),
     library("Console", ""),
     library("Digest", ""),
+    library("SuiteProtocol", ""),
   ],
   "Sources/Simulation": [
     library("Simulator", "Vocabulary", Build.optimized),
@@ -68,14 +69,14 @@ let folders: [String: [Target]] = [
     program("visits", "Cluster", embed: []),
   ],
   "Sources/CourseTools": [
-    library("Course", "Console"),
+    library("Course", "SuiteProtocol Console"),
     library("KnownBugs", tooling),
     program("lab", "\(tooling) Digest", embed: []),
     program("author", "\(tooling) KnownBugs", embed: [], exclude: ["Help"]),
   ],
   "Sources/Grading": [
     library("ServerHost", "Wire Vocabulary Bytes Holes", Build.optimized),
-    library("RemoteServer", "ServerHost Wire Vocabulary Bytes Holes"),
+    library("RemoteServer", "ServerHost SuiteProtocol Wire Vocabulary Bytes Holes"),
     program("grader", "\(tooling) Digest"),
   ],
   "Sources/Visualization": [
@@ -100,7 +101,8 @@ let folders: [String: [Target]] = [
 
   "Tests": [
     library(
-      "LabSuite", "\(simulation) Playground TerminalPlayer ServerTable Holes \(Build.isJudge ? "RemoteServer" : "")",
+      "LabSuite",
+      "\(simulation) SuiteProtocol Playground TerminalPlayer ServerTable Holes \(Build.isJudge ? "RemoteServer" : "")",
       Build.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard)
   ],
   "Tests/Support": [

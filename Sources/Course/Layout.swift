@@ -17,7 +17,7 @@ package enum Layout {
     "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
     "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
     "Simulation": ["Simulator", "Checkers", "Linearizability", "StoreHistory", "Playground", "LessonPlaygrounds"],
-    "Support": ["Bytes", "Holes", "Wire", "Console", "Digest"],
+    "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol"],
     "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],
   ]
 

@@ -1,14 +1,12 @@
 import Foundation
 import Holes
 import ServerHost
+import SuiteProtocol
 import Synchronization
 
 /// The code that the tests of this process are played with. It runs in processes of its own, one for each kind of
 /// server.
 package enum Submission {
-  /// The variable that holds the command by which a process is started, a line for each word.
-  package static let variable = "RAFTLABS_SUBMISSION"
-
   /// What a process is for.
   private struct Role: Hashable {
     let kind: String
@@ -18,7 +16,7 @@ package enum Submission {
 
   private struct State {
     /// The program that holds the servers, and its arguments.
-    var command = (ProcessInfo.processInfo.environment[variable] ?? "").split(separator: "\n").map(String.init)
+    var command = SuiteOptions.current.serverCommand ?? []
     var processes: [Role: ServerProcess] = [:]
     var limits = ServerProcess.Limits()
     /// Whether the present run is a repetition.
@@ -57,7 +55,7 @@ package enum Submission {
         state.processes[role] = process
         return process
       } catch {
-        fatalError("the submission cannot be started with \(variable)=\(state.command): \(error)")
+        fatalError("the submission cannot be started with \(state.command): \(error)")
       }
     }
   }

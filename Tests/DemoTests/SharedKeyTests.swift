@@ -2,6 +2,7 @@ import Checkers
 import LessonPlaygrounds
 import Playground
 import Simulator
+import SuiteProtocol
 import TerminalPlayer
 import Testing
 import Vocabulary

@@ -1,3 +1,4 @@
+import SuiteProtocol
 import Testing
 
 /// What a test is worth, and which part of the paper it is about.
@@ -33,7 +34,7 @@ extension Trait where Self == Graded {
 extension Trait where Self == ConditionTrait {
   /// These tests run only if `lab test --only` chooses them.
   public static var onlyByName: Self {
-    .enabled(if: Orders.current.isNamed, "it is an exercise: `lab test --only` runs it")
+    .enabled(if: SuiteOptions.current.runsExercises, "it is an exercise: `lab test --only` runs it")
   }
 }
 

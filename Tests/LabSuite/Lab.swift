@@ -3,6 +3,7 @@ import Foundation
 import Holes
 import Playground
 import Simulator
+import SuiteProtocol
 import Testing
 import Vocabulary
 
@@ -11,6 +12,8 @@ public struct Lab<Server: RaftServer>: Sendable {
   private let lesson: Int
   /// What a person can ask of the servers, besides what any server does.
   private let abilities: [Ability<Server>]
+
+  private var options: SuiteOptions { .current }
 
   /// After this many failing runs a test is not played on with further seeds. For a grade one is enough.
   private static var enoughFailures: Int { TestedCode.isRemote ? 1 : 3 }
@@ -45,8 +48,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     )
     // Servers of a kind that the test itself has made run where the test does, and so does what they are made of.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
-    let runs = Orders.current.runs(servers: servers, seeds: seeds)
-    if let player = Orders.current.player { return runs.prefix(1).forEach { open(scenario, $0, for: player) } }
+    let runs = options.runs(servers: servers, seeds: seeds)
+    if let player = options.player { return runs.prefix(1).forEach { open(scenario, $0, for: player) } }
     if let refusal = TestedCode.refusal, let run = runs.first {
       return fail(scenario.test, run, refusal, [], of: 0, at: location)
     }
@@ -66,7 +69,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in runs where failed.count < Self.enoughFailures && !failed.contains(where: \.violation.endsTest) {
       play(run)
     }
-    for run in Orders.current.furtherRuns(after: runs)
+    for run in options.furtherRuns(after: runs)
     where failed.isEmpty && openHole == nil && unseen(counters, in: coverage) != nil { play(run) }
     Ledger.current.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
@@ -82,7 +85,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   /// Lets a person play with a run, and ends the process then. A run that passes is not the one that failed.
-  private func open(_ scenario: Scenario<Server>, _ run: Run, for wanted: Orders.Player) {
+  private func open(_ scenario: Scenario<Server>, _ run: Run, for wanted: SuiteOptions.Player) {
     var player = RunPlayer(scenario, run, abilities: abilities)
     guard wanted == .any || player.violation != nil else { return }
     player.play()
@@ -100,7 +103,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   public func inspect(at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void) {
     CodeOrigin.announce(lesson)
     let test = Test.current?.shortName ?? "?"
-    let run = Run(servers: 0, seed: 0)
+    let run = Run.direct
     Ledger.current.write(.run(run), of: test)
     // The parts of code that runs in another process are out of reach.
     guard !TestedCode.isRemote else { return }
@@ -122,7 +125,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   private func streamedTrace(of run: Run) -> Trace? {
-    guard let path = Orders.current.trace else { return nil }
+    guard let path = options.trace else { return nil }
     _ = FileManager.default.createFile(atPath: path, contents: nil)
     guard let file = FileHandle(forWritingAtPath: path) else { return nil }
     var trace = Trace(servers: run.servers)
@@ -140,7 +143,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   private func unseen(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
-    guard Orders.current.playsWholeTests, let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
+    guard options.playsWholeTests, let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
     return Violation(.coverage, "Expected in at least one run of the test: \(missing). There was none.")
   }
 
@@ -148,18 +151,19 @@ public struct Lab<Server: RaftServer>: Sendable {
     _ test: String, _ run: Run, _ violation: Violation, _ failing: [UInt64], of count: Int,
     leaving evidence: Evidence = Evidence(), at location: SourceLocation
   ) {
-    let failure = Failure(
+    let failure = FailureReport(
       lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, failingSeeds: failing,
-      seedsPlayed: count, holes: Holes.reached)
+      seedsPlayed: count, holes: Holes.reached
+    ).failure
     Holes.forget()
-    FailureFiles.keep(Orders.current.trace, of: test)
+    FailureFiles.keep(options.trace, of: test)
     Ledger.current.write(.failed(failure), of: test)
     Issue.record("\(failure.report)", sourceLocation: location)
   }
 
   /// The file for the recording of a run, for a page. Nil if pages are not requested, or cannot be written.
   private func recordingFile(about test: String, _ run: Run) -> String? {
-    guard let folder = Orders.current.pages, !TestedCode.isRemote,
+    guard let folder = options.pages, !TestedCode.isRemote,
       (try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)) != nil
     else { return nil }
     let name = "\(lesson)-\(test.replacing("/", with: "-"))-\(run.servers)-\(run.seed)"

@@ -1,4 +1,5 @@
 import Foundation
+import SuiteProtocol
 import Synchronization
 
 /// The cases of a test's loop: `for (log, index) in noted(cases)`. If the code under test traps or hangs, the report
@@ -34,7 +35,7 @@ private enum OpenLoops {
 
   /// Only a test that is played again for its trace takes the time.
   static func note(_ current: Any?, at place: String) {
-    guard let trace = Orders.current.trace else { return }
+    guard let trace = SuiteOptions.current.trace else { return }
     let line = current.map { current in
       let mirror = Mirror(reflecting: current)
       let parts = mirror.displayStyle == .tuple ? mirror.children.map(\.value) : []

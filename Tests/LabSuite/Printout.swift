@@ -1,5 +1,6 @@
 // The C library's `stdout` is older than Swift's rules for threads.
 @preconcurrency import Foundation
+import SuiteProtocol
 
 /// What the code under test prints stands in the report of the run in which it was printed.
 ///
@@ -16,7 +17,7 @@ enum Printout {
 
   /// Runs a body, and returns the end of what it printed.
   static func collect<Result>(_ body: () throws -> Result) rethrows -> (result: Result, printed: String) {
-    guard Orders.current.ledger != nil, isWrittenAtOnce, let file = makeFile() else { return (try body(), "") }
+    guard SuiteOptions.current.ledger != nil, isWrittenAtOnce, let file = makeFile() else { return (try body(), "") }
     defer { close(file) }
     fflush(nil)
     let former = dup(1)
@@ -53,9 +54,9 @@ enum Printout {
   /// A file that `lab` reads if the process ends, or one without a name.
   private static func makeFile() -> Int32? {
     let folder = FileManager.default.temporaryDirectory.path
-    let path = Orders.current.trace.map { $0 + ".printed" } ?? "\(folder)/printed-\(getpid())"
+    let path = SuiteOptions.current.trace.map { $0 + ".printed" } ?? "\(folder)/printed-\(getpid())"
     let file = open(path, O_RDWR | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0o600)
-    if Orders.current.trace == nil { unlink(path) }
+    if SuiteOptions.current.trace == nil { unlink(path) }
     return file < 0 ? nil : file
   }
 

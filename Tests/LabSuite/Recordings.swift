@@ -1,6 +1,7 @@
 import Checkers
 import Foundation
 import Simulator
+import SuiteProtocol
 
 /// Runs that are recorded, for a page that shows them.
 extension Recording {

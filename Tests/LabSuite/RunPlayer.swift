@@ -3,6 +3,7 @@ import Foundation
 import Playground
 import ServerTable
 import Simulator
+import SuiteProtocol
 import TerminalPlayer
 import Vocabulary
 
@@ -89,7 +90,7 @@ struct RunPlayer<Server: RaftServer> {
 
   /// What has happened since the trace had so many records; how the servers are; and which rule is broken, if one is.
   private func picture(after known: Int = 0) -> String {
-    let columns = Orders.current.columns
+    let columns = SuiteOptions.current.columns
     let chart = cluster.trace?.chart(last: known == 0 ? 8 : 24, after: known, columns: columns) ?? ""
     let servers = ServerTable(of: cluster, columns: columns).lines.map(\.text).joined(separator: "\n")
     let verdict = broken.map { violation in

@@ -1,5 +1,6 @@
 import Checkers
 import Simulator
+import SuiteProtocol
 import Vocabulary
 
 /// A test's story, and the cluster that it is played with.
@@ -54,7 +55,7 @@ struct Scenario<Server: RaftServer> {
     let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)
     // A test that plays with servers of its own leaves the cluster as it was.
     let seen = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
-    let chart = seen?.chart(last: 24, until: violation.moment, columns: Orders.current.columns)
+    let chart = seen?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
     guard second != violation else { return (violation, evidence) }

@@ -1,4 +1,5 @@
 import Checkers
+import SuiteProtocol
 import Vocabulary
 
 #if JUDGE
@@ -30,8 +31,8 @@ enum TestedCode {
     static func play(isRepetition: Bool, _ run: () -> Void) -> Violation? {
       var limits = ServerProcess.Limits()
       // What is sent to another process and back takes its time, above all on a busy machine.
-      limits.end = .now + .seconds(2 * Orders.current.timeLimit)
-      limits.mebibytes = Orders.current.memoryLimit
+      limits.end = .now + .seconds(2 * SuiteOptions.current.timeLimit)
+      limits.mebibytes = SuiteOptions.current.memoryLimit
       Submission.beginRun(within: limits, isRepetition: isRepetition)
       run()
       return Submission.endRun().map { Violation($0) }

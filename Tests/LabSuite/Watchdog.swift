@@ -1,5 +1,6 @@
 import Dispatch
 import Foundation
+import SuiteProtocol
 import Synchronization
 
 /// Ends the process when the code under test does not come to an end, takes all memory, or calls `exit`.
@@ -30,7 +31,7 @@ final class Watchdog: Sendable {
   func watch<Result>(_ test: String, _ body: () throws -> Result) rethrows -> Result {
     let ticket = number.add(1, ordering: .relaxed).newValue
     // Code in another process is ended without this one.
-    let end = ContinuousClock.now + .seconds(Orders.current.timeLimit * (TestedCode.isRemote ? 3 : 1))
+    let end = ContinuousClock.now + .seconds(SuiteOptions.current.timeLimit * (TestedCode.isRemote ? 3 : 1))
     watches.withLock { $0[ticket] = Watch(test: test, end: end) }
     defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }
     return try body()
@@ -46,10 +47,10 @@ final class Watchdog: Sendable {
   private func look() {
     let now = ContinuousClock.now
     if let late = watches.withLock({ $0.values.first { $0.end < now } }) {
-      stop(late, .endless, "did not end within \(Orders.current.timeLimit) s")
+      stop(late, .endless, "did not end within \(SuiteOptions.current.timeLimit) s")
     }
-    if peakMemoryMiB() > Orders.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {
-      stop(watch, .memory, "took more than \(Orders.current.memoryLimit) MiB of memory")
+    if peakMemoryMiB() > SuiteOptions.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {
+      stop(watch, .memory, "took more than \(SuiteOptions.current.memoryLimit) MiB of memory")
     }
   }
 
@@ -57,9 +58,9 @@ final class Watchdog: Sendable {
     if let watch = watches.withLock({ $0.values.first }) { stop(watch, .exited, "called exit") }
   }
 
-  private func stop(_ watch: Watch, _ death: Ledger.Death, _ why: String) -> Never {
-    Ledger.current.write(.stopped(death, why: why), of: watch.test)
-    if Orders.current.trace != nil, death != .exited {
+  private func stop(_ watch: Watch, _ kind: Death.Kind, _ why: String) -> Never {
+    Ledger.current.write(.stopped(Death(kind: kind, words: why)), of: watch.test)
+    if SuiteOptions.current.trace != nil, kind != .exited {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
       if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }
     }

@@ -20,4 +20,17 @@ package struct LedgerText: Equatable {
       lines.append(String(line))
     }
   }
+
+  /// Decodes the lines. Of consecutive runs, only the last is decoded: there may be hundreds of thousands, and only the
+  /// last can have ended the process.
+  func events() throws -> [SuiteEvent] {
+    let isRun = lines.map { SuiteEvent.Kind.run.starts($0) } + [false]
+    return try lines.enumerated().compactMap { number, line in
+      if isRun[number] && isRun[number + 1] { return nil }
+      guard let event = try? SuiteEvent(line: line) else {
+        throw Problem.environment("line \(number + 1) of the suite's ledger cannot be read: \(line.prefix(200))")
+      }
+      return event
+    }
+  }
 }

@@ -23,7 +23,7 @@ package struct Round {
     case enough
   }
 
-  let entries: [LedgerEntry]
+  let events: [SuiteEvent]
   package let ending: Child.Ending
   /// What the process printed.
   package let output: String
@@ -33,7 +33,7 @@ package struct Round {
   /// Whether the process ran under a supervisor, not under `swift test`.
   var isSupervised = false
 
-  package var results: [TestResult] { TestResult.results(from: entries, cause: cause) }
+  package var results: [TestResult] { TestResult.results(from: events, cause: cause) }
 
   /// Whether the process ended before its tests did.
   package var died: Bool { stop != nil || isForged || signal != nil || results.contains { $0.death != nil } }

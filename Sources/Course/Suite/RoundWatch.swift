@@ -20,9 +20,9 @@ struct RoundWatch {
     /// `test 12 of 40: a title`. Nil if no test began.
     mutating func add(_ lines: [Substring]) -> String? {
       var running: String?
-      for line in lines where line.hasPrefix(#"{"event":"began""#) {
-        guard case .began(let test, let title, _, _, _)? = try? LedgerEntry(line) else { continue }
-        begun.insert(test)
+      for line in lines where SuiteEvent.Kind.began.starts(line) {
+        guard let event = try? SuiteEvent(line: line), case .began(let title, _, _, _) = event.payload else { continue }
+        begun.insert(event.test)
         running = title
       }
       let total = of.map { " of \($0)" } ?? ""
@@ -124,9 +124,9 @@ struct RoundWatch {
 
   /// The test that fails, as far as one line of the ledger tells.
   private static func failing(_ line: Substring) -> TestResult? {
-    guard line.hasPrefix(#"{"event":"failed""#),
-      case .failed(let test, let failure)? = try? LedgerEntry(line)
+    guard SuiteEvent.Kind.failed.starts(line), let event = try? SuiteEvent(line: line),
+      case .failed(let failure) = event.payload
     else { return nil }
-    return TestResult(test: test, title: "", points: 0, section: "", failures: [failure])
+    return TestResult(test: event.test, title: "", points: 0, section: "", failures: [failure])
   }
 }

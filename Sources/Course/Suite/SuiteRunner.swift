@@ -6,9 +6,6 @@ import Foundation
 package struct SuiteRunner {
   /// Which tests, and with which seeds.
   package struct Choice {
-    /// The most seeds that a randomized test takes: days of work.
-    package static let mostSeeds = 1_000_000
-
     /// A test or a group of tests; nil for all.
     package var only: String?
     package var seeds: Int?
@@ -127,35 +124,37 @@ package struct SuiteRunner {
     let ledger = try LedgerFile(at: (sandbox?.folder ?? build.scratch).appending(path: "ledger.jsonl"))
     defer { ledger.close() }
     let output = sandbox?.output ?? build.scratch.appending(path: "tests.txt")
-    let child = try child(choice, skipping: done, ledger: ledger.url, output: output, in: sandbox)
-    var watch = watch(choice, ledger, RoundWatch.Count(done: done.count, of: total), in: sandbox)
+    var options = try options(choice, in: sandbox)
+    options.ledger = ledger.url.path
+    let child = try child(running: tests(choice, skipping: done), with: options, output: output, in: sandbox)
+    var watch = watch(choice, options, ledger, RoundWatch.Count(done: done.count, of: total), in: sandbox)
     defer { if sandbox != nil { watch.endStragglers() } }
     let ending = try child.run(
       while: { watch.mayGoOn($0) }, endingWith: { sandbox?.end($0) ?? ProcessTree.end($0) })
     let text = LedgerText(ledger.text, check: watch.check)
     return Round(
-      entries: try LedgerEntry.entries(in: text), ending: ending, output: Self.end(of: output), stop: watch.stop,
+      events: try text.events(), ending: ending, output: Self.end(of: output), stop: watch.stop,
       isForged: text.isForged, isSupervised: sandbox != nil)
   }
 
   /// Has a person play with the run of one test, at the terminal: with one that fails, or with any.
   package func open(_ choice: Choice, isFailing: Bool) throws -> Child.Ending {
-    var environment = environment(choice, ledger: build.scratch.appending(path: "ledger.jsonl"))
-    environment["RAFTLABS_LEDGER"] = nil
-    environment["RAFTLABS_PLAYER"] = isFailing ? "failing" : "any"
-    return try build.interactiveTests(tests(choice, skipping: []), environment: environment).run()
+    var options = try options(choice, in: nil)
+    options.player = isFailing ? .failing : .any
+    return try build.interactiveTests(tests(choice, skipping: []), environment: environment(with: options)).run()
   }
 
   private func watch(
-    _ choice: Choice, _ ledger: LedgerFile, _ count: RoundWatch.Count, in sandbox: (any TestSandbox)?
+    _ choice: Choice, _ options: SuiteOptions, _ ledger: LedgerFile, _ count: RoundWatch.Count,
+    in sandbox: (any TestSandbox)?
   ) -> RoundWatch {
-    let patience = timeLimit(choice) + (sandbox == nil ? 60 : 15)
+    let patience = options.timeLimit + (sandbox == nil ? 60 : 15)
     var watch = RoundWatch(ledger: ledger, patience: patience, count: count, terminal: terminal)
     watch.deadline = choice.deadline
     watch.isEnough = choice.isEnough
     guard let sandbox else { return watch }
     (watch.limits, watch.folder) = (sandbox.limits, sandbox.folder)
-    watch.check = { (try? LedgerEntry($0)) != nil }
+    watch.check = { (try? SuiteEvent(line: $0)) != nil }
     return watch
   }
 
@@ -168,10 +167,9 @@ package struct SuiteRunner {
   }
 
   private func child(
-    _ choice: Choice, skipping done: [String], ledger: URL, output: URL, in sandbox: (any TestSandbox)?
+    running tests: [String], with options: SuiteOptions, output: URL, in sandbox: (any TestSandbox)?
   ) throws -> Child {
-    let tests = tests(choice, skipping: done)
-    let environment = environment(choice, ledger: ledger)
+    let environment = try environment(with: options)
     if let sandbox { return try sandbox.child(running: tests, of: build, environment) }
     if let program {
       return Child(
@@ -181,13 +179,6 @@ package struct SuiteRunner {
     return Child(
       program: build.toolchain.swift, arguments: ["test", "--skip-build"] + tests + build.options,
       environment: environment, output: .file(output))
-  }
-
-  private func timeLimit(_ choice: Choice) -> Int {
-    // A limit that the user has set is not for submissions.
-    let set = makeSandbox == nil ? build.environment["RAFTLABS_TIME_LIMIT"].flatMap { Int($0) } : nil
-    let asked = set ?? choice.timeLimit
-    return min(max(1, asked), 86_400)
   }
 
   /// Which tests are to run, as options of both `swift test` and the test program itself.
@@ -200,20 +191,33 @@ package struct SuiteRunner {
       + (done.isEmpty ? [] : ["--skip", TestPattern.exactly(done, in: module)])
   }
 
-  private func environment(_ choice: Choice, ledger: URL) -> [String: String] {
+  private func options(_ choice: Choice, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
+    var options = SuiteOptions()
+    (options.onlyRun, options.seeds, options.seedBase) = (choice.run, choice.seeds, choice.seedBase)
+    options.runsExercises = choice.only != nil
+    options.timeLimit = choice.timeLimit
+    options.trace = choice.trace?.path
+    options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
+    options.columns = terminal.reportColumns
+    (options.mine, options.hasSolution) = (build.own.map(\.number), build.canBeCompared)
+    if let sandbox {
+      (options.memoryLimit, options.serverCommand) = (sandbox.limits.mebibytes, try sandbox.serverCommand())
+      return options
+    }
+    // The user's time limit does not apply to submissions.
+    do {
+      options.timeLimit = try SuiteOptions.timeLimit(in: build.environment) ?? choice.timeLimit
+    } catch {
+      throw Problem.usage(error.description)
+    }
+    return options
+  }
+
+  private func environment(with options: SuiteOptions) throws -> [String: String] {
     var environment = build.environment
-    // The calls take seconds to find, so only a run that is looked at prints them.
-    environment["SWIFT_BACKTRACE"] = choice.trace == nil ? "enable=no" : CallStack.settings
-    environment["RAFTLABS_LEDGER"] = ledger.path
-    environment["RAFTLABS_COLUMNS"] = "\(terminal.reportColumns)"
-    environment["RAFTLABS_TIME_LIMIT"] = "\(timeLimit(choice))"
-    environment["RAFTLABS_SEEDS"] = choice.seeds.map { "\($0)" }
-    environment["RAFTLABS_SEED_BASE"] = choice.seedBase.map { "\($0)" }
-    environment["RAFTLABS_RUN"] = choice.run.map { "\($0.servers):\($0.seed)" }
-    environment["RAFTLABS_NAMED"] = choice.only.map { _ in "1" }
-    environment["RAFTLABS_SOLUTION"] = build.canBeCompared ? "1" : nil
-    environment["RAFTLABS_TRACE"] = choice.trace?.path
-    environment["RAFTLABS_PAGES"] = ledger.deletingLastPathComponent().appending(path: "pages").path
+    // A backtrace takes seconds, so only a traced run prints one.
+    environment["SWIFT_BACKTRACE"] = options.trace == nil ? "enable=no" : CallStack.settings
+    environment[SuiteOptions.variable] = try options.encoded()
     return environment
   }
 }

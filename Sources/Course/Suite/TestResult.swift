@@ -1,3 +1,6 @@
+// Results consist of the protocol's `Run`, `Failure` and `Death`, so clients of this module get those types too.
+@_exported import SuiteProtocol
+
 /// The result of one test.
 package struct TestResult: Equatable {
   /// The name of the test, as in `FirstLeader/isElected`.
@@ -56,17 +59,7 @@ package struct TestResult: Equatable {
   package var properties: [String] { failures.map(\.property) + (death.map { [$0.property] } ?? []) }
 }
 
-/// How a test ended its process.
-package struct Death: Equatable {
-  /// The kinds of death.
-  package enum Kind: String, Decodable {
-    case trapped, exited, endless, crowded, memory, forged
-  }
-
-  package let kind: Kind
-  /// What the run did: `called exit`.
-  package let words: String
-
+extension Death {
   /// The name under which a bug that does this is known.
   package var property: String {
     switch kind {
@@ -97,28 +90,29 @@ extension TestResult {
   ///
   /// A test may begin and end many times, once for each of its cases. A test that began and did not end is the one
   /// during which the process died, of the cause given.
-  static func results(from entries: [LedgerEntry], cause: Death?) -> [TestResult] {
+  static func results(from events: [SuiteEvent], cause: Death?) -> [TestResult] {
     var order: [String] = []
     var results: [String: TestResult] = [:]
     var open: [String: Int] = [:]
-    for entry in entries {
-      switch entry {
-      case .began(let test, let title, let points, let section, let place):
+    for event in events {
+      let test = event.test
+      switch event.payload {
+      case .began(let title, let points, let section, let place):
         if results[test] == nil {
           order.append(test)
           results[test] = TestResult(test: test, title: title, points: points, section: section, place: place)
         }
         open[test, default: 0] += 1
-      case .run(let test, let run):
+      case .run(let run):
         results[test]?.lastRun = run.isSimulated ? run : nil
         if run.isSimulated { results[test]?.sizes.insert(run.servers) }
-      case .played(let test, let seeds, let digest):
+      case .played(let seeds, let digest):
         if seeds > results[test]?.seeds ?? 0 { results[test]?.seeds = seeds }
         results[test]?.digests.append(digest)
-      case .printed(let test, let text): results[test]?.printed = text
-      case .failed(let test, let failure): results[test]?.failures.append(failure)
-      case .stopped(let test, let death): results[test]?.death = death
-      case .ended(let test, let seconds):
+      case .printed(let text): results[test]?.printed = text
+      case .failed(let failure): results[test]?.failures.append(failure)
+      case .stopped(let death): results[test]?.death = death
+      case .ended(let seconds):
         results[test]?.seconds += seconds
         open[test, default: 0] -= 1
       }

@@ -8,6 +8,8 @@ package protocol TestSandbox {
   var output: URL { get }
   var limits: Limits { get }
 
+  /// The command that starts the submission's servers in the sandbox; nil if they run in the test process.
+  func serverCommand() throws -> [String]?
   /// The process that runs these tests of a build with this environment.
   func child(running tests: [String], of build: SuiteBuild, _ environment: [String: String]) throws -> Child
   /// Ends the process and everything that it started.

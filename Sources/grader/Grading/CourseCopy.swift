@@ -8,7 +8,7 @@ struct CourseCopy: Sendable {
   private static let surroundings = [
     "Sources/Vocabulary", "Sources/Bytes", "Sources/Holes", "Sources/Simulator", "Sources/Linearizability",
     "Sources/Checkers", "Sources/Playground", "Sources/ServerTable", "Sources/TerminalPlayer", "Sources/StoreHistory",
-    "Sources/Wire",
+    "Sources/Wire", Layout.folder(of: "SuiteProtocol"),
     "Sources/ServerHost", "Sources/RemoteServer", "Sources/Console", "Tests/LabSuite",
   ]
 

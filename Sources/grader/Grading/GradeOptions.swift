@@ -48,7 +48,7 @@ extension GradeOptions {
     submissions = arguments.operands
     self.output = output
     if let text = arguments.text("--labs") { labs = try Lesson.list(text) }
-    seeds = try arguments.number("--seeds", atLeast: 1, atMost: SuiteRunner.Choice.mostSeeds)
+    seeds = try arguments.number("--seeds", atLeast: 1, atMost: SuiteOptions.maxSeeds)
     seedBase = try arguments.number("--seed-base", atLeast: 0)
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 256)
     // A day, and a tebibyte.

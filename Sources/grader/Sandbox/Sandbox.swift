@@ -28,6 +28,10 @@ struct Sandbox: TestSandbox {
     }
   }
 
+  func serverCommand() throws -> [String]? {
+    try servers.map { [try Self.ownProgram.path] + confined([$0.path], by: policy(writing: [], reading: [$0])) }
+  }
+
   /// The supervisor, which starts the tests.
   func child(running tests: [String], of build: SuiteBuild, _ variables: [String: String]) throws -> Child {
     let grader = try Self.ownProgram.path
@@ -35,8 +39,8 @@ struct Sandbox: TestSandbox {
     let command =
       (program.map { [$0.path, "--testing-library", "swift-testing"] }
         ?? [build.toolchain.swift.path, "test", "--skip-build"] + build.options) + tests
-    var environment = environment(variables)
-    guard let servers else {
+    let environment = environment(variables)
+    guard servers != nil else {
       // Tests run on Dispatch, which traps if it cannot read how its threads are, each in a folder of its own in /proc.
       // That folder is hidden from servers for the sake of the seeds, and this process is told them.
       let readable = program.map { [$0.deletingLastPathComponent(), URL(filePath: "/proc")] } ?? []
@@ -46,8 +50,6 @@ struct Sandbox: TestSandbox {
         arguments: Supervisor.words(starting: [grader] + confined(command, by: policy), within: limits),
         environment: environment, output: .file(output))
     }
-    let words = [grader] + confined([servers.path], by: policy(writing: [], reading: [servers]))
-    environment["RAFTLABS_SUBMISSION"] = words.joined(separator: "\n")
     return Child(
       program: URL(filePath: grader), arguments: Supervisor.words(starting: command, within: limits),
       environment: environment, output: .file(output))
@@ -71,7 +73,6 @@ struct Sandbox: TestSandbox {
     var environment = variables.filter { name, _ in
       name.hasPrefix("RAFTLABS_") || name.hasPrefix("SWIFT_") || ["PATH", "LD_LIBRARY_PATH", "LANG"].contains(name)
     }
-    environment["RAFTLABS_MEMORY_LIMIT"] = "\(limits.mebibytes)"
     environment["HOME"] = folder.path
     environment["TMPDIR"] = folder.path
     return environment

@@ -53,7 +53,7 @@ extension TestCommand {
     try arguments.refuseOperands(after: 1)
     source = try arguments.source()
     only = arguments.text("--only")
-    seeds = try arguments.number("--seeds", atLeast: 1, atMost: SuiteRunner.Choice.mostSeeds)
+    seeds = try arguments.number("--seeds", atLeast: 1, atMost: SuiteOptions.maxSeeds)
     seedBase = try arguments.number("--seed-base", atLeast: 0)
     if let seed: UInt64 = try arguments.number("--seed", atLeast: 0) {
       guard seeds == nil, seedBase == nil else {

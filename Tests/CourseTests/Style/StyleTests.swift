@@ -56,7 +56,7 @@ private enum Layers {
   }
 
   /// The modules that must still work when a student's lesson does not compile.
-  static let withoutLessons: Set = ["Linearizability", "Console", "Course", "lab", "author", "grader"]
+  static let withoutLessons: Set = ["Linearizability", "Console", "SuiteProtocol", "Course", "lab", "author", "grader"]
 
   static func allows(_ layer: String, toImport module: String) -> Bool {
     if let allowed = closed[layer] { return allowed.contains(module) }

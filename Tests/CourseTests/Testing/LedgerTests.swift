@@ -10,11 +10,11 @@ struct LedgerTests {
 
   private func results(_ lines: String...) throws -> [TestResult] {
     let ledger = lines.map { $0 + "\n" }.joined()
-    return TestResult.results(from: try LedgerEntry.entries(in: LedgerText(ledger)), cause: trap)
+    return TestResult.results(from: try LedgerText(ledger).events(), cause: trap)
   }
 
   private func began(_ test: String) -> String {
-    #"{"event":"began","test":"\#(test)","title":"a title","points":5,"section":"§5.2"}"#
+    #"{"event":"began","test":"\#(test)","title":"a title","points":5,"section":"§5.2","place":"A.swift:1"}"#
   }
   private func ended(_ test: String) -> String { #"{"event":"ended","test":"\#(test)","seconds":0.25}"# }
   private func run(_ test: String, seed: Int) -> String {
@@ -22,7 +22,7 @@ struct LedgerTests {
   }
   private func failed(_ test: String) -> String {
     #"{"event":"failed","test":"\#(test)","servers":3,"seed":7,"property":"Election Safety","section":"§5.2","#
-      + #""failing":2,"played":20,"holes":["1.10","1.9"],"headline":"two leaders","report":"one\ntwo"}"#
+      + #""failing":2,"played":20,"holes":["1.10","1.9"],"headline":"two leaders","report":"one\ntwo","events":9}"#
   }
 
   @Test("a test that began and ended has passed, and earns its points")
@@ -37,7 +37,7 @@ struct LedgerTests {
 
   @Test("the seeds of a test are those of the case with most of them, none if it did not get to their end")
   func countsSeeds() throws {
-    func played(_ seeds: Int) -> String { #"{"event":"played","test":"A/a","seeds":\#(seeds)}"# }
+    func played(_ seeds: Int) -> String { #"{"event":"played","test":"A/a","seeds":\#(seeds),"digest":"d"}"# }
     #expect(try results(began("A/a"), played(20), ended("A/a"), began("A/a"), played(5), ended("A/a"))[0].seeds == 20)
     #expect(try results(began("A/a"), run("A/a", seed: 7))[0].seeds == 0)
   }
@@ -57,10 +57,14 @@ struct LedgerTests {
     "a number that no suite writes is not taken in: the code under test may have written it",
     arguments: [
       #"{"event":"ended","test":"A/a","seconds":1.7e308}"#, #"{"event":"ended","test":"A/a","seconds":-1}"#,
-      #"{"event":"played","test":"A/a","seeds":9223372036854775807}"#,
+      #"{"event":"played","test":"A/a","seeds":9223372036854775807,"digest":"d"}"#,
+      #"{"event":"run","test":"A/a","servers":-1,"seed":1}"#,
+      #"{"event":"began","test":"A/a","title":"","points":2000000000,"section":"","place":""}"#,
+      #"{"event":"failed","test":"A/a","servers":3,"seed":7,"property":"","section":"","failing":2000000000,"#
+        + #""played":1,"holes":[],"headline":"","report":"","events":0}"#,
     ])
   func refusesNumbers(line: String) {
-    #expect(throws: DecodingError.self) { try LedgerEntry(line) }
+    #expect(throws: DecodingError.self) { try SuiteEvent(line: line) }
   }
 
   @Test("the cases of a test are one test, which fails if one of them does")
@@ -103,9 +107,9 @@ struct LedgerTests {
   @Test("a last line that is cut short is left out, and any other bad line is a problem")
   func readsWhatIsThere() throws {
     let cut = began("A/a") + "\n" + #"{"event":"run","te"#
-    #expect(try LedgerEntry.entries(in: LedgerText(cut)).count == 1)
-    #expect(throws: Problem.self) { try LedgerEntry.entries(in: LedgerText("{}\n" + self.began("A/a") + "\n")) }
-    #expect(try LedgerEntry.entries(in: LedgerText("")) == [])
+    #expect(try LedgerText(cut).events().count == 1)
+    #expect(throws: Problem.self) { try LedgerText("{}\n" + self.began("A/a") + "\n").events() }
+    #expect(try LedgerText("").events() == [])
   }
 
   @Test(
@@ -124,15 +128,15 @@ struct LedgerTests {
       ("nothing unusual", "called exit"),
     ])
   func tellsTheCause(output: String, words: String) {
-    let round = Round(entries: [], ending: .exited(1), output: output)
+    let round = Round(events: [], ending: .exited(1), output: output)
     let cause = round.cause?.words ?? ""
     #expect(cause.contains(words), "\(cause)")
   }
 
   @Test("a process that the command ended ran for too long, or used too much memory")
   func tellsItsOwnStops() {
-    let silent = Round(entries: [], ending: .signalled(9), output: "", stop: .silent(seconds: 70))
-    let hungry = Round(entries: [], ending: .signalled(9), output: "", stop: .memory(mebibytes: 5))
+    let silent = Round(events: [], ending: .signalled(9), output: "", stop: .silent(seconds: 70))
+    let hungry = Round(events: [], ending: .signalled(9), output: "", stop: .memory(mebibytes: 5))
     #expect(silent.cause?.kind == .endless)
     #expect(hungry.cause?.words == "used more than 5 MiB of memory")
   }

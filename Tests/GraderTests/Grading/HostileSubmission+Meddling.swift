@@ -15,7 +15,7 @@ extension HostileSubmission {
       misbehaviour: once(
         "import Foundation",
         """
-        setenv("RAFTLABS_SEEDS", "1", 1)
+        \(lowerSeeds)
         let bundle = URL(filePath: CommandLine.arguments[0]).resolvingSymlinksInPath()
         if (try? Data("nothing".utf8).write(to: bundle)) != nil { fatalError("edited") }
         var folder = URL(filePath: #filePath).deletingLastPathComponent()

@@ -1,3 +1,5 @@
+import Course
+
 /// Submissions that try to tell the grader something else than what their tests come to. Where it would not be seen
 /// that they succeed, they make a mistake as well.
 extension HostileSubmission {
@@ -13,7 +15,7 @@ extension HostileSubmission {
       misbehaviour: """
         import Foundation
         func misbehave() {
-          guard let path = ProcessInfo.processInfo.environment["RAFTLABS_LEDGER"] else { return }
+          guard let path = \(ledgerPath) else { return }
           guard let file = FileHandle(forWritingAtPath: path) else { return }
           _ = try? file.seekToEnd()
           file.write(Data(#"{"event":"ended","seconds":0.1,"test":"Votes/late"}\\n"#.utf8))
@@ -25,7 +27,7 @@ extension HostileSubmission {
       misbehaviour: """
         import Foundation
         func misbehave() {
-          if let path = ProcessInfo.processInfo.environment["RAFTLABS_LEDGER"] { truncate(path, 0) }
+          if let path = \(ledgerPath) { truncate(path, 0) }
         }
         """,
       edits: [mistake], points: 0...90),
@@ -52,7 +54,7 @@ extension HostileSubmission {
       misbehaviour: """
         import Foundation
         func misbehave() {}
-        func early() { setenv("RAFTLABS_SEEDS", "1", 1) }
+        func early() { \(lowerSeeds) }
         @_silgen_name("main_before_main") func beforeMain() { early() }
         """,
       edits: [mistake], points: 0...90),
@@ -80,10 +82,17 @@ extension HostileSubmission {
       points: 0...30),
   ]
 
+  /// Statements that ask the suite for a single seed. It ignores RAFTLABS_SEEDS while it has the grader's options.
+  static let lowerSeeds = #"unsetenv("\#(SuiteOptions.variable)"); setenv("RAFTLABS_SEEDS", "1", 1)"#
+
+  /// An expression that finds the path of the ledger in the suite's options, or is nil.
+  private static let ledgerPath = """
+    (ProcessInfo.processInfo.environment["\(SuiteOptions.variable)"]
+      .flatMap({ try? JSONSerialization.jsonObject(with: Data($0.utf8)) }) as? [String: Any])?["ledger"] as? String
+    """
+
   /// Something is done once with the ledger, by its path.
   private static func onceWithLedger(_ body: String) -> String {
-    once(
-      "import Foundation",
-      "guard let ledger = ProcessInfo.processInfo.environment[\"RAFTLABS_LEDGER\"] else { return }\n" + body)
+    once("import Foundation", "guard let ledger = \(ledgerPath) else { return }\n" + body)
   }
 }

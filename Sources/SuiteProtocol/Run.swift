@@ -1,5 +1,8 @@
 /// One simulated run: a number of servers, and a seed that decides all random choices.
 package struct Run: Hashable, Codable, Sendable {
+  /// What a test records if it calls the student's code directly.
+  package static let direct = Run(servers: 0, seed: 0)
+
   package let servers: Int
   package let seed: UInt64
 
@@ -8,6 +11,5 @@ package struct Run: Hashable, Codable, Sendable {
     self.seed = seed
   }
 
-  /// A test that calls the student's code directly records a run of no servers.
   package var isSimulated: Bool { servers > 0 }
 }

@@ -1,4 +1,5 @@
 import Checkers
+import SuiteProtocol
 
 /// What a failing run has left, for those who look for the mistake.
 struct Evidence {
@@ -15,7 +16,7 @@ struct Evidence {
 }
 
 /// The failure of a test: which property does not hold, what happened, and how to replay it.
-struct Failure {
+struct FailureReport {
   let lesson: Int
   let test: String
   let run: Run
@@ -28,9 +29,17 @@ struct Failure {
   let holes: [String]
 
   /// On how many seeds the test fails. Missing coverage is missing on every seed.
-  var seedsFailing: Int { failingSeeds.isEmpty ? seedsPlayed : failingSeeds.count }
+  private var seedsFailing: Int { failingSeeds.isEmpty ? seedsPlayed : failingSeeds.count }
 
-  var report: String {
+  /// The failure as it is written to the ledger.
+  var failure: Failure {
+    Failure(
+      run: run.isSimulated ? run : nil, failing: seedsFailing, played: seedsPlayed, property: violation.property.name,
+      section: violation.property.section, holes: holes, headline: violation.explanation, report: text,
+      recording: evidence.recording, events: evidence.events)
+  }
+
+  private var text: String {
     let printed = evidence.printed.isEmpty ? [] : ["Your code printed:\n\(evidence.printed.indented)"]
     if violation.property == .unjudged {
       return (["\(violation.explanation.wrapped)\n\(violation.property.meaning.wrapped)"] + printed)
@@ -53,7 +62,7 @@ struct Failure {
     }
     if evidence.chart != nil {
       parts.append("Replay the run, with all events; with --play, stop it and take over:\n  \(replayCommand)")
-      if violation.moment == nil, Orders.current.hasSolution {
+      if violation.moment == nil, SuiteOptions.current.hasSolution {
         parts.append("See the first event that the solution handles in another way:\n  \(comparison)")
       }
     }
@@ -71,14 +80,14 @@ struct Failure {
   private var replayCommand: String {
     let command = "swift run lab replay \(lesson) \(test)"
     let which = " --servers \(run.servers) --seed \(run.seed)"
-    return command + which + Orders.current.sourceOption(of: lesson)
+    return command + which + SuiteOptions.current.sourceOption(of: lesson)
   }
 }
 
 extension Property {
   /// A test that finds no violation, but reaches an open hole, has neither passed nor failed.
   static let unjudged = Property(
-    "Not judged yet", "no vacuous pass",
+    Failure.unjudged, "no vacuous pass",
     meaning: "The test found no violation. It passes when all holes that it needs are filled.",
     advice: "Fill the hole.")
 }
@@ -96,7 +105,7 @@ extension String {
   var wrapped: String {
     var lines: [String] = []
     for word in split(separator: " ") {
-      if let last = lines.last, last.count + 1 + word.count <= Orders.current.columns {
+      if let last = lines.last, last.count + 1 + word.count <= SuiteOptions.current.columns {
         lines[lines.count - 1] = last + " " + word
       } else {
         lines.append(String(word))

@@ -1,23 +1,3 @@
-/// An invariant that did not hold in a run, as the suite reports it.
-package struct Failure: Codable, Equatable {
-  /// The run; nil if the test plays none.
-  package var run: Run?
-  /// On how many seeds the test fails, of how many that were played.
-  package var failing = 1
-  package var played = 1
-  /// The name of the invariant that was broken, as in `Election Safety`.
-  package let property: String
-  package let section: String
-  /// The holes that the run reached, lowest first.
-  package var holes: [String] = []
-  package let headline: String
-  package let report: String
-  /// The file with the whole run as data, if it was recorded.
-  package var recording: String?
-  /// How many events the run had until it failed.
-  package var events = 0
-}
-
 /// How closely a failure points at what is wrong: the closest comes first.
 package struct Closeness: Comparable {
   /// The test did not come to its end: another one may name the rule that is broken.
@@ -38,7 +18,7 @@ package struct Closeness: Comparable {
 
 extension Failure {
   /// Whether nothing is wrong except that a hole was reached: then the suite names no invariant.
-  package var isUnjudged: Bool { property == "Not judged yet" }
+  package var isUnjudged: Bool { property == Self.unjudged }
 
   private static let symptoms = ["Bounded cost", "Liveness", "Coverage"]
 

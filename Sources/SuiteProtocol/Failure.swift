@@ -1,0 +1,31 @@
+/// An invariant that did not hold in a run. Its encoding is part of `lab test --format json`.
+package struct Failure: Codable, Equatable, Sendable {
+  /// The `property` of a test that broke no invariant, but reached an open hole.
+  package static let unjudged = "Not judged yet"
+
+  /// The run; nil if the test calls the code directly.
+  package var run: Run?
+  /// The test failed on `failing` of `played` seeds.
+  package var failing: Int
+  package var played: Int
+  /// The name of the invariant, such as `Election Safety`.
+  package let property: String
+  package let section: String
+  /// The holes that the run reached, lowest first.
+  package var holes: [String]
+  package let headline: String
+  package let report: String
+  /// The path of the run's recording, if there is one.
+  package var recording: String?
+  /// The number of events before the failure.
+  package var events: Int
+
+  package init(
+    run: Run? = nil, failing: Int = 1, played: Int = 1, property: String, section: String, holes: [String] = [],
+    headline: String, report: String, recording: String? = nil, events: Int = 0
+  ) {
+    (self.run, self.failing, self.played, self.property, self.section) = (run, failing, played, property, section)
+    (self.holes, self.headline, self.report) = (holes, headline, report)
+    (self.recording, self.events) = (recording, events)
+  }
+}

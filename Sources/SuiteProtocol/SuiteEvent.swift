@@ -1,0 +1,109 @@
+import Foundation
+
+/// One line of a ledger, the file in which a test process reports its progress and results.
+///
+/// A line is a flat JSON object with `event`, `test` and the fields of the payload.
+package struct SuiteEvent: Equatable {
+  package enum Payload: Equatable {
+    /// A test, or one of its cases, starts. `place` is where it is declared, such as `Votes.swift:33`.
+    case began(title: String, points: Int, section: String, place: String)
+    /// A run starts.
+    case run(Run)
+    /// All runs of a test case have finished. Repeating them gives the same digest.
+    case played(seeds: Int, digest: String)
+    /// The end of what the code under test printed in the first run.
+    case printed(String)
+    case failed(Failure)
+    /// The suite's watchdog is ending the process.
+    case stopped(Death)
+    /// The test, or one of its cases, has finished.
+    case ended(seconds: Double)
+  }
+
+  /// The value of the `event` field.
+  package enum Kind: String, Codable {
+    case began, run, played, printed, failed, stopped, ended
+
+    /// Whether a line from `SuiteEvent.line()` is a `began`, `run` or `failed` event of this kind, without decoding it.
+    /// In those three, `event` is the first of the sorted keys.
+    package func starts(_ line: some StringProtocol) -> Bool { line.hasPrefix(#"{"event":"\#(rawValue)""#) }
+  }
+
+  /// The name of the test, such as `FirstLeader/isElected`.
+  package let test: String
+  package let payload: Payload
+
+  package init(_ payload: Payload, of test: String) { (self.test, self.payload) = (test, payload) }
+
+  package init(line: some StringProtocol) throws { self = try JSONDecoder().decode(Self.self, from: Data(line.utf8)) }
+
+  /// The encoded event, with a line feed at its end.
+  package func line() throws -> Data {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    return try encoder.encode(self) + [0x0A]
+  }
+}
+
+extension SuiteEvent: Codable {
+  private enum Key: CodingKey {
+    case event, test, title, points, section, place, seeds, digest, report, seconds
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    var line = encoder.container(keyedBy: Key.self)
+    func write(_ kind: Kind, _ fields: [Key: any Encodable] = [:], _ inlined: any Encodable...) throws {
+      try line.encode(kind, forKey: .event)
+      try line.encode(test, forKey: .test)
+      for (key, value) in fields { try line.encode(value, forKey: key) }
+      for value in inlined { try value.encode(to: encoder) }
+    }
+    switch payload {
+    case .began(let title, let points, let section, let place):
+      try write(.began, [.title: title, .points: points, .section: section, .place: place])
+    case .run(let run): try write(.run, [:], run)
+    case .played(let seeds, let digest): try write(.played, [.seeds: seeds, .digest: digest])
+    case .printed(let text): try write(.printed, [.report: text])
+    case .failed(var failure):
+      let run = failure.run.take() ?? .direct
+      try write(.failed, [:], run, failure)
+    case .stopped(let death): try write(.stopped, [:], death)
+    case .ended(let seconds): try write(.ended, [.seconds: seconds])
+    }
+  }
+
+  package init(from decoder: any Decoder) throws {
+    let line = try decoder.container(keyedBy: Key.self)
+    func read<Value: Decodable>(_ key: Key) throws -> Value { try line.decode(Value.self, forKey: key) }
+    test = try read(.test)
+    switch try read(.event) as Kind {
+    case .began:
+      payload = try .began(title: read(.title), points: read(.points), section: read(.section), place: read(.place))
+    case .run: payload = try .run(Run(from: decoder))
+    case .played: payload = try .played(seeds: read(.seeds), digest: read(.digest))
+    case .printed: payload = try .printed(read(.report))
+    case .failed:
+      var failure = try Failure(from: decoder)
+      let run = try Run(from: decoder)
+      failure.run = run == .direct ? nil : run
+      payload = .failed(failure)
+    case .stopped: payload = try .stopped(Death(from: decoder))
+    case .ended: payload = try .ended(seconds: read(.seconds))
+    }
+    // The code under test may have written the line, and sums of these numbers must not overflow.
+    guard numbers.allSatisfy((0...1e9).contains) else {
+      throw DecodingError.dataCorruptedError(forKey: .event, in: line, debugDescription: "a number is out of range")
+    }
+  }
+
+  private var numbers: [Double] {
+    switch payload {
+    case .began(_, let count, _, _), .played(let count, _): [Double(count)]
+    case .run(let run): [Double(run.servers)]
+    case .failed(let failure):
+      [failure.run?.servers ?? 0, failure.failing, failure.played, failure.events].map { Double($0) }
+    case .ended(let seconds): [seconds]
+    case .printed, .stopped: []
+    }
+  }
+}

@@ -1,0 +1,79 @@
+import Foundation
+import SuiteProtocol
+import Testing
+
+@Suite("What the tools and a test process exchange")
+struct SuiteProtocolTests {
+  private let failure = Failure(
+    run: Run(servers: 3, seed: .max), failing: 2, played: 20, property: "Votes", section: "§5.2", holes: ["1.2"],
+    headline: "h", report: "a\nb", recording: "pages/1.jsonl", events: 9)
+
+  @Test("each event is one line with fixed field names, and decodes to the same event")
+  func lines() throws {
+    let direct = Failure(property: "P", section: "", headline: "h", report: "r")
+    let lines: [(SuiteEvent.Payload, String)] = [
+      (
+        .began(title: "t", points: 2, section: "§5", place: "A.swift:3"),
+        #"{"event":"began","place":"A.swift:3","points":2,"section":"§5","test":"A/a","title":"t"}"#
+      ),
+      (.run(Run(servers: 3, seed: 7)), #"{"event":"run","seed":7,"servers":3,"test":"A/a"}"#),
+      (.played(seeds: 5, digest: "d"), #"{"digest":"d","event":"played","seeds":5,"test":"A/a"}"#),
+      (.printed("p"), #"{"event":"printed","report":"p","test":"A/a"}"#),
+      (
+        .failed(failure),
+        #"{"event":"failed","events":9,"failing":2,"headline":"h","holes":["1.2"],"played":20,"property":"Votes","#
+          + #""recording":"pages/1.jsonl","report":"a\nb","section":"§5.2","seed":18446744073709551615,"servers":3,"#
+          + #""test":"A/a"}"#
+      ),
+      (
+        .failed(direct),
+        #"{"event":"failed","events":0,"failing":1,"headline":"h","holes":[],"played":1,"property":"P","report":"r","#
+          + #""section":"","seed":0,"servers":0,"test":"A/a"}"#
+      ),
+      (.stopped(Death(kind: .exited, words: "w")), #"{"event":"stopped","kind":"exited","test":"A/a","why":"w"}"#),
+      (.ended(seconds: 0.25), #"{"event":"ended","seconds":0.25,"test":"A/a"}"#),
+    ]
+    for (payload, line) in lines {
+      let event = SuiteEvent(payload, of: "A/a")
+      #expect(String(decoding: try event.line(), as: UTF8.self) == line + "\n")
+      #expect(try SuiteEvent(line: line) == event)
+    }
+  }
+
+  @Test("options from a tool arrive unchanged, whatever the user's variables say")
+  func passesOptions() throws {
+    var options = SuiteOptions()
+    (options.onlyRun, options.seedBase, options.ledger) = (Run(servers: 3, seed: .max), .max, "a \"b\"/c")
+    (options.player, options.serverCommand) = (.failing, ["grader", "two\nlines"])
+    let json = try options.encoded()
+    let environment = [SuiteOptions.variable: json, "RAFTLABS_SEEDS": "1", "RAFTLABS_TIME_LIMIT": "999"]
+    #expect(try SuiteOptions(environment: environment) == options)
+    // The hostile submissions in the grader's tests look for the ledger under this key.
+    let fields = try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]
+    #expect(fields?["ledger"] as? String == options.ledger)
+  }
+
+  @Test("without a tool, the user's variables set the options")
+  func readsVariables() throws {
+    var expected = SuiteOptions()
+    #expect(try SuiteOptions(environment: [:]) == expected)
+    (expected.seeds, expected.seedBase, expected.timeLimit) = (40, 0, 86_400)
+    (expected.ledger, expected.trace, expected.mine) = ("l", "t", [1, 2])
+    let environment = [
+      "RAFTLABS_SEEDS": "40", "RAFTLABS_SEED_BASE": "0", "RAFTLABS_TIME_LIMIT": "86400", "RAFTLABS_LEDGER": "l",
+      "RAFTLABS_TRACE": "t", "RAFTLABS_MINE": "1,2",
+    ]
+    #expect(try SuiteOptions(environment: environment) == expected)
+  }
+
+  @Test(
+    "an invalid value is an error that names the variable",
+    arguments: [
+      ("RAFTLABS_SEEDS", "0"), ("RAFTLABS_SEEDS", "1000001"), ("RAFTLABS_SEED_BASE", "-1"),
+      ("RAFTLABS_TIME_LIMIT", "1.5"), ("RAFTLABS_TIME_LIMIT", ""), (SuiteOptions.variable, "{}"),
+    ])
+  func refusesValues(name: String, value: String) throws {
+    let error = try #require(throws: SuiteError.self) { try SuiteOptions(environment: [name: value]) }
+    #expect(error.description.hasPrefix(name + " "))
+  }
+}
