@@ -164,7 +164,7 @@ func targets(ofLesson number: Int) -> [Target] {
     // The tests in `Parts` call the guided design's functions, which the open form does not have.
     tests(
       "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) LabSuite", path: "Tests/\(folder)",
-      exclude: Build.variant.contains("open-\(number)") ? ["Parts"] : []),
+      exclude: ["points.txt", Build.variant.contains("open-\(number)") ? "Parts" : "Parts/points.txt"]),
     program("submission-\(number)", "\(name) \(uses) ServerHost", path: "Sources/submissions/\(number)", embed: []),
   ]
 }

@@ -21,6 +21,8 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
   package var seedBase: UInt64?
   /// Whether the tests were selected by name, in which case exercises run too.
   package var runsExercises = false
+  /// What each test is worth; nil to read the `PointsTable` next to its source file.
+  package var points: [String: Int]?
   /// The wall-clock limit of one run, in seconds.
   package var timeLimit = 10
   /// The memory limit of the process, in MiB.

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Bad networks")
 struct BadNetworks {
-  @Test("A leader whose messages are all lost is replaced", .graded(1, "§5.1"), arguments: [3, 5])
+  @Test("A leader whose messages are all lost is replaced", .graded("§5.1"), arguments: [3, 5])
   func sendsNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition) { cluster in
       let old = try cluster.awaitLeader()
@@ -18,7 +18,7 @@ struct BadNetworks {
     }
   }
 
-  @Test("A leader that receives nothing, and whose heartbeats arrive, goes on leading", .graded(1, "§5.2"))
+  @Test("A leader that receives nothing, and whose heartbeats arrive, goes on leading", .graded("§5.2"))
   func receivesNothing() {
     lab.examine(servers: 3, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
@@ -29,7 +29,7 @@ struct BadNetworks {
 
   @Test(
     "A follower that receives nothing starts elections; when it receives messages again, a leader stays",
-    .graded(1, "§5.2"), arguments: [3, 5])
+    .graded("§5.2"), arguments: [3, 5])
   func followerReceivesNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition, .election) { cluster in
       let leader = try cluster.awaitLeader()
@@ -42,7 +42,7 @@ struct BadNetworks {
     }
   }
 
-  @Test("Two servers without a link between them follow a third", .graded(1, "§5.2"))
+  @Test("Two servers without a link between them follow a third", .graded("§5.2"))
   func partial() {
     lab.examine(servers: 3, seeds: 10, covering: .partition) { cluster in
       cluster.partition([1], from: [3])
@@ -54,7 +54,7 @@ struct BadNetworks {
     }
   }
 
-  @Test("A leader that is paused does not lead beside its successor", .graded(1, "§5.1"))
+  @Test("A leader that is paused does not lead beside its successor", .graded("§5.1"))
   func pause() {
     lab.examine(servers: 3, seeds: 10, covering: .pause) { cluster in
       for _ in 1...3 {
@@ -68,7 +68,7 @@ struct BadNetworks {
     }
   }
 
-  @Test("A third of all messages is lost, and many are late or duplicate", .graded(1, "§5.2"), arguments: [3, 5])
+  @Test("A third of all messages is lost, and many are late or duplicate", .graded("§5.2"), arguments: [3, 5])
   func lossy(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .lostMessage, .duplicateMessage, .reorderedMessage) { cluster in
       cluster.world { world in

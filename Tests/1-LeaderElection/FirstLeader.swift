@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("The first leader")
 struct FirstLeader {
-  @Test("A cluster of any size elects a leader", .graded(2, "§5.2"), arguments: [1, 2, 3, 4, 5, 7])
+  @Test("A cluster of any size elects a leader", .graded("§5.2"), arguments: [1, 2, 3, 4, 5, 7])
   func isElected(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .election, .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -18,7 +18,7 @@ struct FirstLeader {
     }
   }
 
-  @Test("The only server of a cluster leads within one election timeout", .graded(1, "§5.2"))
+  @Test("The only server of a cluster leads within one election timeout", .graded("§5.2"))
   func alone() {
     lab.examine(servers: 1, covering: .electedLeader) { cluster in
       try cluster.awaitLeader(within: cluster.simulation.settings.election.timeout.upperBound)
@@ -29,7 +29,7 @@ struct FirstLeader {
     }
   }
 
-  @Test("The election timer starts an election, and every other server's vote is requested", .graded(1, "§5.2"))
+  @Test("The election timer starts an election, and every other server's vote is requested", .graded("§5.2"))
   func requestsVotes() {
     lab.examine(servers: 5) { cluster in
       for term: Term in [1, 2] {
@@ -49,7 +49,7 @@ struct FirstLeader {
     }
   }
 
-  @Test("A candidate leads with the votes of a majority", .graded(1, "§5.2"), arguments: [2, 3, 4, 5, 7])
+  @Test("A candidate leads with the votes of a majority", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func needsMajority(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
       try cluster.campaign(1)
@@ -62,7 +62,7 @@ struct FirstLeader {
     }
   }
 
-  @Test("A new leader sends heartbeats at once, to every other server", .graded(1, "§5.2"), arguments: [3, 5])
+  @Test("A new leader sends heartbeats at once, to every other server", .graded("§5.2"), arguments: [3, 5])
   func sendsAtOnce(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
       try expectHeartbeatsAtOnce(&cluster)
@@ -101,7 +101,7 @@ struct FirstLeader {
     throw Violation(.liveness, "S1 has all votes, and does not lead.")
   }
 
-  @Test("No server starts another election before the first heartbeat arrives", .graded(1, "§5.2"))
+  @Test("No server starts another election before the first heartbeat arrives", .graded("§5.2"))
   func slowHeartbeats() {
     let rare = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(140)))
     lab.examine(servers: 5, seeds: 20, settings: rare, covering: .electedLeader) { cluster in
@@ -114,7 +114,7 @@ struct FirstLeader {
   }
 
   @Test(
-    "An election costs a request, a reply and a heartbeat for each other server", .graded(1, "§5.2"),
+    "An election costs a request, a reply and a heartbeat for each other server", .graded("§5.2"),
     arguments: [3, 5, 7])
   func cost(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in

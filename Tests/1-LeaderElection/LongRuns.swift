@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Long runs")
 struct LongRuns {
-  @Test("In half a minute without faults there is no second election", .graded(1, "§5.2"), arguments: [3, 5])
+  @Test("In half a minute without faults there is no second election", .graded("§5.2"), arguments: [3, 5])
   func healthy(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
       try cluster.awaitLeader()
@@ -15,7 +15,7 @@ struct LongRuns {
     }
   }
 
-  @Test("Many elections under a random mix of faults", .graded(3, "§5.2, §5.6"), arguments: [2, 3, 4, 5, 7])
+  @Test("Many elections under a random mix of faults", .graded("§5.2, §5.6"), arguments: [2, 3, 4, 5, 7])
   func faults(servers: Int) {
     lab.examine(
       servers: servers, seeds: 12,
@@ -32,7 +32,7 @@ struct LongRuns {
     }
   }
 
-  @Test("The same seed gives the same run", .graded(1, "§2"), arguments: [5])
+  @Test("The same seed gives the same run", .graded("§2"), arguments: [5])
   func repeatable(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash) { cluster in
       var copy = cluster

@@ -40,7 +40,7 @@ struct NewerTerms {
   }
 
   @Test(
-    "A leader that receives a newer term steps down, whatever the message is", .graded(2, "§5.1"), arguments: kinds)
+    "A leader that receives a newer term steps down, whatever the message is", .graded("§5.1"), arguments: kinds)
   func leader(kind: Message.Kind) {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
@@ -56,7 +56,7 @@ struct NewerTerms {
     }
   }
 
-  @Test("A candidate and a follower become followers in a newer term", .graded(1, "§5.1"), arguments: kinds)
+  @Test("A candidate and a follower become followers in a newer term", .graded("§5.1"), arguments: kinds)
   func others(kind: Message.Kind) {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(1)
@@ -71,7 +71,7 @@ struct NewerTerms {
     }
   }
 
-  @Test("A candidate follows the leader of its own term", .graded(1, "§5.2"))
+  @Test("A candidate follows the leader of its own term", .graded("§5.2"))
   func candidate() {
     lab.examine(servers: 3, seeds: 5) { cluster in
       try cluster.campaign(3)
@@ -87,7 +87,7 @@ struct NewerTerms {
     }
   }
 
-  @Test("A candidate does not follow the leader of an older term", .graded(1, "§5.2"))
+  @Test("A candidate does not follow the leader of an older term", .graded("§5.2"))
   func formerLeader() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for _ in 1...3 { try cluster.campaign(1) }
@@ -101,7 +101,7 @@ struct NewerTerms {
     }
   }
 
-  @Test("A leader refuses a late candidate of its own term, and goes on leading", .graded(1, "§5.2"))
+  @Test("A leader refuses a late candidate of its own term, and goes on leading", .graded("§5.2"))
   func lateCandidate() {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(2)
@@ -118,7 +118,7 @@ struct NewerTerms {
 
   @Test(
     "A follower ignores a heartbeat timer and timers of later lessons; of later lessons' messages only the term counts",
-    .graded(1, "§5.1"))
+    .graded("§5.1"))
   func laterLessons() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
@@ -152,7 +152,7 @@ struct NewerTerms {
     }
   }
 
-  @Test("A reply echoes the number of its request", .graded(1, "Figure 2, AppendEntries RPC"))
+  @Test("A reply echoes the number of its request", .graded("Figure 2, AppendEntries RPC"))
   func echoesNumber() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
@@ -170,7 +170,7 @@ struct NewerTerms {
     }
   }
 
-  @Test("A former leader steps down one round trip after its links are repaired", .graded(1, "§5.1"))
+  @Test("A former leader steps down one round trip after its links are repaired", .graded("§5.1"))
   func partitionedLeader() {
     lab.examine(servers: 3, seeds: 5, covering: .partition) { cluster in
       let old = try cluster.awaitLeader()

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("After the first leader")
 struct Reelection {
-  @Test("A crashed leader is replaced, and follows after its restart", .graded(2, "§5.2"), arguments: [3, 4, 5, 7])
+  @Test("A crashed leader is replaced, and follows after its restart", .graded("§5.2"), arguments: [3, 4, 5, 7])
   func crash(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .restart) { cluster in
       let first = try cluster.awaitLeader()
@@ -21,7 +21,7 @@ struct Reelection {
     }
   }
 
-  @Test("Ten leaders crash one after another, and each is replaced", .graded(1, "§5.2"))
+  @Test("Ten leaders crash one after another, and each is replaced", .graded("§5.2"))
   func again() {
     lab.examine(servers: 5, seeds: 5, covering: .crash) { cluster in
       for _ in 1...10 {
@@ -34,7 +34,7 @@ struct Reelection {
   }
 
   @Test(
-    "A partitioned leader is replaced, and steps down when the partition heals", .graded(1, "§5.1"), arguments: [3, 5])
+    "A partitioned leader is replaced, and steps down when the partition heals", .graded("§5.1"), arguments: [3, 5])
   func partitionedLeader(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition) { cluster in
       let old = try cluster.awaitLeader()
@@ -48,7 +48,7 @@ struct Reelection {
     }
   }
 
-  @Test("Without a quorum there is no leader; with one there is", .graded(2, "§5.2"), arguments: [2, 3, 4, 5, 7])
+  @Test("Without a quorum there is no leader; with one there is", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func quorum(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .election) { cluster in
       let leader = try cluster.awaitLeader()
@@ -60,7 +60,7 @@ struct Reelection {
     }
   }
 
-  @Test("Half of a cluster elects no leader", .graded(1, "§5.2"), arguments: [2, 4, 6])
+  @Test("Half of a cluster elects no leader", .graded("§5.2"), arguments: [2, 4, 6])
   func half(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition, .election) { cluster in
       let half = ServerSet(first: servers / 2)
@@ -71,7 +71,7 @@ struct Reelection {
     }
   }
 
-  @Test("In a partition the majority has a leader", .graded(1, "§5.2, §5.6"))
+  @Test("In a partition the majority has a leader", .graded("§5.2, §5.6"))
   func partition() {
     lab.examine(servers: 5, seeds: 10, covering: .partition) { cluster in
       try cluster.awaitLeader()

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Restarts")
 struct Restarts {
-  @Test("A voter does not vote again in the same term after a restart", .graded(2, "§5.2"))
+  @Test("A voter does not vote again in the same term after a restart", .graded("§5.2"))
   func voter() {
     lab.examine(servers: 5, covering: .crash, .restart) { cluster in
       try cluster.campaign(1)
@@ -21,7 +21,7 @@ struct Restarts {
     }
   }
 
-  @Test("A candidate's vote for itself survives a restart", .graded(1, "§5.2"))
+  @Test("A candidate's vote for itself survives a restart", .graded("§5.2"))
   func candidate() {
     lab.examine(servers: 3, covering: .crash) { cluster in
       try cluster.campaign(1)
@@ -37,7 +37,7 @@ struct Restarts {
     }
   }
 
-  @Test("A restarted leader is a follower in its term", .graded(1, "§5.2"))
+  @Test("A restarted leader is a follower in its term", .graded("§5.2"))
   func leader() {
     lab.examine(servers: 3, seeds: 5, covering: .crash) { cluster in
       let leader = try cluster.awaitLeader()
@@ -52,7 +52,7 @@ struct Restarts {
   }
 
   @Test(
-    "After a crash of all servers the next leader is elected in a newer term", .graded(1, "§5.2"), arguments: [1, 3, 5])
+    "After a crash of all servers the next leader is elected in a newer term", .graded("§5.2"), arguments: [1, 3, 5])
   func all(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       for _ in 1...3 {
@@ -69,7 +69,7 @@ struct Restarts {
     }
   }
 
-  @Test("A crash between any two effects breaks no rule", .graded(1, "§5.2"), arguments: [3])
+  @Test("A crash between any two effects breaks no rule", .graded("§5.2"), arguments: [3])
   func anyEffect(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .crash) { cluster in
       let victim = ServerID(Int(cluster.simulation.world.random.below(UInt64(servers))) + 1)

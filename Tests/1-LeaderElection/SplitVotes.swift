@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Split votes")
 struct SplitVotes {
   @Test(
-    "After a split vote one candidate times out first and wins", .graded(2, "§5.2"), arguments: [2, 3, 4, 5, 7])
+    "After a split vote one candidate times out first and wins", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func ends(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .splitVote, .electedLeader) { cluster in
       for id in cluster.servers { try cluster.campaign(id) }
@@ -21,7 +21,7 @@ struct SplitVotes {
     }
   }
 
-  @Test("The next election is in the next term, in which every server has a vote again", .graded(1, "§5.2"))
+  @Test("The next election is in the next term, in which every server has a vote again", .graded("§5.2"))
   func nextTerm() {
     lab.examine(servers: 3, covering: .splitVote) { cluster in
       for id in cluster.servers { try cluster.campaign(id) }
@@ -42,7 +42,7 @@ struct SplitVotes {
     }
   }
 
-  @Test("A narrow range of election timeouts still elects a leader", .graded(1, "§5.2, §9.3"))
+  @Test("A narrow range of election timeouts still elects a leader", .graded("§5.2, §9.3"))
   func narrow() {
     let narrow = Settings(election: ElectionSettings(timeout: .milliseconds(150) ... .milliseconds(170)))
     lab.examine(servers: 5, seeds: 10, settings: narrow, covering: .electedLeader) { cluster in

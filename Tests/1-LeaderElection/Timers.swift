@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Timers")
 struct Timers {
-  @Test("A granted vote restarts the election timer, a refused one does not", .graded(2, "§5.2, Figure 2"))
+  @Test("A granted vote restarts the election timer, a refused one does not", .graded("§5.2, Figure 2"))
   func votes() {
     lab.examine(servers: 5, absent: [2, 3, 4, 5], covering: .refusedVote) { cluster in
       let granted = try cluster.hand(cluster.request(of: 1), from: 2, to: 1)
@@ -28,7 +28,7 @@ struct Timers {
     }
   }
 
-  @Test("Repeated requests of a candidate that is refused do not delay an election", .graded(1, "§5.2"))
+  @Test("Repeated requests of a candidate that is refused do not delay an election", .graded("§5.2"))
   func refusedCandidate() {
     lab.examine(servers: 3, seeds: 5, absent: [2, 3], covering: .refusedVote, .election) { cluster in
       try cluster.hand(cluster.heartbeat(of: 9), from: 2, to: 1)
@@ -42,7 +42,7 @@ struct Timers {
     }
   }
 
-  @Test("The leader of the term restarts the election timer, a former leader does not", .graded(2, "§5.2, Figure 2"))
+  @Test("The leader of the term restarts the election timer, a former leader does not", .graded("§5.2, Figure 2"))
   func heartbeats() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for number in 1...2 {
@@ -64,7 +64,7 @@ struct Timers {
     }
   }
 
-  @Test("Replies do not restart a follower's election timer", .graded(1, "§5.2, Figure 2"))
+  @Test("Replies do not restart a follower's election timer", .graded("§5.2, Figure 2"))
   func replies() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
@@ -87,7 +87,7 @@ struct Timers {
     }
   }
 
-  @Test("Every election timeout is drawn from the whole range of the settings", .graded(1, "§5.2"))
+  @Test("Every election timeout is drawn from the whole range of the settings", .graded("§5.2"))
   func range() {
     // The checker compares the range of every election timeout with the settings.
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(200) ... .milliseconds(350)))
@@ -102,7 +102,7 @@ struct Timers {
     }
   }
 
-  @Test("A candidate's election timer runs, and a leader's does not", .graded(1, "§5.2"))
+  @Test("A candidate's election timer runs, and a leader's does not", .graded("§5.2"))
   func roles() {
     lab.examine(servers: 3, covering: .electedLeader) { cluster in
       let step = try cluster.campaign(1)
@@ -127,7 +127,7 @@ struct Timers {
     }
   }
 
-  @Test("No message restarts a candidate's election timer", .graded(1, "§5.2, Figure 2"))
+  @Test("No message restarts a candidate's election timer", .graded("§5.2, Figure 2"))
   func election() {
     lab.examine(servers: 5, covering: .refusedVote) { cluster in
       try cluster.campaign(1)
@@ -145,7 +145,7 @@ struct Timers {
     }
   }
 
-  @Test("A leader sends heartbeats once in every interval", .graded(1, "§5.2"), arguments: [20, 50, 100])
+  @Test("A leader sends heartbeats once in every interval", .graded("§5.2"), arguments: [20, 50, 100])
   func pace(milliseconds: Int) {
     let settings = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(milliseconds)))
     lab.examine(servers: 3, seeds: 3, settings: settings, covering: .electedLeader) { cluster in
@@ -165,7 +165,7 @@ struct Timers {
     }
   }
 
-  @Test("A deposed leader sends no more heartbeats", .graded(1, "§5.1"))
+  @Test("A deposed leader sends no more heartbeats", .graded("§5.1"))
   func deposed() {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Votes on an unreliable network")
 struct Votes {
-  @Test("A vote that arrives twice is one vote", .graded(1, "§5.2"))
+  @Test("A vote that arrives twice is one vote", .graded("§5.2"))
   func duplicated() {
     lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
       try cluster.campaign(1)
@@ -20,7 +20,7 @@ struct Votes {
     }
   }
 
-  @Test("A request that arrives twice receives the same reply, and is one vote", .graded(1, "§5.2"))
+  @Test("A request that arrives twice receives the same reply, and is one vote", .graded("§5.2"))
   func requestedTwice() {
     lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
       try cluster.campaign(1)
@@ -38,7 +38,7 @@ struct Votes {
     }
   }
 
-  @Test("A vote of an earlier election does not count in this one", .graded(2, "§5.2"))
+  @Test("A vote of an earlier election does not count in this one", .graded("§5.2"))
   func late() {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(1)
@@ -54,7 +54,7 @@ struct Votes {
     }
   }
 
-  @Test("Votes may arrive in any order, and after the election", .graded(1, "§5.2"))
+  @Test("Votes may arrive in any order, and after the election", .graded("§5.2"))
   func reordered() {
     lab.examine(servers: 5, covering: .reorderedMessage) { cluster in
       try cluster.campaign(1)
@@ -80,7 +80,7 @@ struct Votes {
     }
   }
 
-  @Test("Two candidates of a term do not share a voter", .graded(1, "§5.2"))
+  @Test("Two candidates of a term do not share a voter", .graded("§5.2"))
   func contested() {
     lab.examine(servers: 3, covering: .refusedVote) { cluster in
       try cluster.campaign(1)
@@ -98,7 +98,7 @@ struct Votes {
     }
   }
 
-  @Test("A message of the leader does not clear the vote", .graded(1, "§5.2"))
+  @Test("A message of the leader does not clear the vote", .graded("§5.2"))
   func remembered() {
     lab.examine(servers: 5) { cluster in
       try cluster.campaign(4)
@@ -118,7 +118,7 @@ struct Votes {
     }
   }
 
-  @Test("A candidate of an older term is refused, and learns the newer term from the reply", .graded(1, "§5.1"))
+  @Test("A candidate of an older term is refused, and learns the newer term from the reply", .graded("§5.1"))
   func outdated() {
     lab.examine(servers: 3, absent: [2, 3], covering: .refusedVote) { cluster in
       try cluster.hand(cluster.heartbeat(of: 5), from: 2, to: 1)
@@ -138,7 +138,7 @@ struct Votes {
     }
   }
 
-  @Test("Another election makes up for lost requests", .graded(1, "§5.2"), arguments: [2, 3, 5])
+  @Test("Another election makes up for lost requests", .graded("§5.2"), arguments: [2, 3, 5])
   func lost(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .lostMessage) { cluster in
       for round: Term in [1, 2, 3] {

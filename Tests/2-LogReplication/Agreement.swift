@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Agreement")
 struct Agreement {
-  @Test("A new leader appends a no-op entry first, and commits it", .graded(1, "§8"), arguments: 1...7)
+  @Test("A new leader appends a no-op entry first, and commits it", .graded("§8"), arguments: 1...7)
   func beginsWithNoop(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -24,7 +24,7 @@ struct Agreement {
   }
 
   @Test(
-    "A new leader sends its first entry at once, and no earlier one", .graded(1, "§5.2, §8"),
+    "A new leader sends its first entry at once, and no earlier one", .graded("§5.2, §8"),
     arguments: [3, 5])
   func firstEntryIsSent(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), link: inOrder) { cluster in
@@ -51,7 +51,7 @@ struct Agreement {
   }
 
   @Test(
-    "Proposed commands are committed and applied by all servers, in order", .graded(2, "§5.3"), arguments: 1...7)
+    "Proposed commands are committed and applied by all servers, in order", .graded("§5.3"), arguments: 1...7)
   func basic(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       for number in 1...10 { try cluster.commit(command(number)) }
@@ -68,7 +68,7 @@ struct Agreement {
     }
   }
 
-  @Test("A bare majority commits an entry", .graded(1, "§5.3"), arguments: [2, 3, 4, 5, 7])
+  @Test("A bare majority commits an entry", .graded("§5.3"), arguments: [2, 3, 4, 5, 7])
   func bareMajority(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -79,7 +79,7 @@ struct Agreement {
   }
 
   @Test(
-    "Without a majority no entry is committed; with one all are", .graded(1, "§5.3"),
+    "Without a majority no entry is committed; with one all are", .graded("§5.3"),
     arguments: [2, 3, 4, 5])
   func noQuorum(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader, .partition) { cluster in
@@ -98,7 +98,7 @@ struct Agreement {
     }
   }
 
-  @Test("The only voter leads again after a newer term, with a no-op of its new term", .graded(1, "§5.2, §8"))
+  @Test("The only voter leads again after a newer term, with a no-op of its new term", .graded("§5.2, §8"))
   func leadsAgain() {
     lab.examine(servers: 2, voters: [1], absent: [2], covering: .electedLeader) { cluster in
       try cluster.accept(command("a"), by: 1)
@@ -117,7 +117,7 @@ struct Agreement {
     }
   }
 
-  @Test("Without a leader a server refuses commands, and appends nothing", .graded(1, "§8"))
+  @Test("Without a leader a server refuses commands, and appends nothing", .graded("§8"))
   func refuses() {
     lab.examine(servers: 3) { cluster in
       for story in ["a follower", "a candidate"] {
@@ -138,7 +138,7 @@ struct Agreement {
   }
 
   @Test(
-    "Only the leader accepts commands; the other servers name the leader they know", .graded(1, "§8"),
+    "Only the leader accepts commands; the other servers name the leader they know", .graded("§8"),
     arguments: [3, 5])
   func proposals(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
@@ -173,7 +173,7 @@ struct Agreement {
   }
 
   @Test(
-    "A hundred commands that are proposed at once are committed, each at its position", .graded(1, "§5.3"),
+    "A hundred commands that are proposed at once are committed, each at its position", .graded("§5.3"),
     arguments: [3, 5])
   func concurrent(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
@@ -189,7 +189,7 @@ struct Agreement {
   }
 
   @Test(
-    "A command is applied by all servers although no other command follows", .graded(1, "§5.3"), arguments: [2, 3, 5])
+    "A command is applied by all servers although no other command follows", .graded("§5.3"), arguments: [2, 3, 5])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Bad networks")
 struct BadNetworks {
-  @Test("A third of all messages is lost, and many are late or duplicate", .graded(1, "§5.3"), arguments: [3, 5])
+  @Test("A third of all messages is lost, and many are late or duplicate", .graded("§5.3"), arguments: [3, 5])
   func lossy(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .lostMessage, .duplicateMessage, .reorderedMessage) { cluster in
       cluster.world { world in
@@ -26,7 +26,7 @@ struct BadNetworks {
   }
 
   @Test(
-    "A follower that receives nothing for a while catches up afterwards", .graded(1, "§5.3"),
+    "A follower that receives nothing for a while catches up afterwards", .graded("§5.3"),
     arguments: [3, 5])
   func followerReceivesNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
@@ -42,7 +42,7 @@ struct BadNetworks {
   }
 
   @Test(
-    "A leader that receives no replies commits nothing", .graded(1, "§5.3"),
+    "A leader that receives no replies commits nothing", .graded("§5.3"),
     arguments: [3, 5])
   func leaderReceivesNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
@@ -60,7 +60,7 @@ struct BadNetworks {
   }
 
   @Test(
-    "In a partition the majority commits, and after it all logs are the same", .graded(1, "§5.3"), arguments: [3, 4, 5])
+    "In a partition the majority commits, and after it all logs are the same", .graded("§5.3"), arguments: [3, 4, 5])
   func partition(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       try cluster.commit(command("before"))

@@ -19,7 +19,7 @@ struct Elections {
 
   @Test(
     "A vote is granted to a candidate whose log is at least as up-to-date, and the voter's log becomes the same",
-    .graded(1, "§5.4.1"), arguments: 0..<8)
+    .graded("§5.4.1"), arguments: 0..<8)
   func upToDate(row: Int) {
     let (voter, candidate, grants, why) = Self.cases[row]
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
@@ -46,7 +46,7 @@ struct Elections {
     }
   }
 
-  @Test("A vote depends on the ends of the logs, not on the commit index", .graded(1, "§5.4.1"))
+  @Test("A vote depends on the ends of the logs, not on the commit index", .graded("§5.4.1"))
   func notCommitIndex() {
     lab.examine(servers: 3, link: inOrder, covering: .crash) { cluster in
       try cluster.elect(1, with: [2])
@@ -74,7 +74,7 @@ struct Elections {
   }
 
   @Test(
-    "Entries that a partitioned leader could not commit are not committed later", .graded(1, "§5.3, §5.4.1"),
+    "Entries that a partitioned leader could not commit are not committed later", .graded("§5.3, §5.4.1"),
     arguments: [3, 5])
   func rejoin(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition, .electedLeader) { cluster in
@@ -103,7 +103,7 @@ struct Elections {
   }
 
   @Test(
-    "Leaders crash one after another, and no committed entry is lost", .graded(1, "§5.4"), arguments: [3, 4, 5])
+    "Leaders crash one after another, and no committed entry is lost", .graded("§5.4"), arguments: [3, 4, 5])
   func successors(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       for round in 1...5 {

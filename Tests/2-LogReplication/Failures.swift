@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Failures")
 struct Failures {
   @Test(
-    "Followers are partitioned one after another, until there is no majority", .graded(1, "§5.3"), arguments: [3, 5])
+    "Followers are partitioned one after another, until there is no majority", .graded("§5.3"), arguments: [3, 5])
   func followers(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
@@ -31,7 +31,7 @@ struct Failures {
     }
   }
 
-  @Test("A follower receives all entries that it missed during a partition", .graded(1, "§5.3"), arguments: [3, 5])
+  @Test("A follower receives all entries that it missed during a partition", .graded("§5.3"), arguments: [3, 5])
   func returning(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
@@ -45,7 +45,7 @@ struct Failures {
   }
 
   @Test(
-    "A restarted follower has its log, and receives the entries that it missed", .graded(1, "§5.3"),
+    "A restarted follower has its log, and receives the entries that it missed", .graded("§5.3"),
     arguments: [2, 3, 5])
   func restarts(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
@@ -63,7 +63,7 @@ struct Failures {
   }
 
   @Test(
-    "After a crash of all servers every committed entry is applied again", .graded(1, "§5.3, §8"),
+    "After a crash of all servers every committed entry is applied again", .graded("§5.3, §8"),
     arguments: [1, 2, 3, 5])
   func all(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
@@ -83,7 +83,7 @@ struct Failures {
     }
   }
 
-  @Test("A crash between any two effects loses no acknowledged entry", .graded(1, "§5.3"), arguments: [3])
+  @Test("A crash between any two effects loses no acknowledged entry", .graded("§5.3"), arguments: [3])
   func anyEffect(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .crash, .restart) { cluster in
       try cluster.commit(command("first"))
@@ -101,7 +101,7 @@ struct Failures {
     }
   }
 
-  @Test("A slow state machine delays no replication", .graded(1, "§5.3"), arguments: [1, 3])
+  @Test("A slow state machine delays no replication", .graded("§5.3"), arguments: [1, 3])
   func slowApplier(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()

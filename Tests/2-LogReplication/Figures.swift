@@ -20,7 +20,7 @@ struct Figures {
   private static let leader: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 
   @Test(
-    "Figure 7: each follower's log becomes the same as the leader's", .graded(1, "§5.3, Figure 7"), arguments: 0..<6)
+    "Figure 7: each follower's log becomes the same as the leader's", .graded("§5.3, Figure 7"), arguments: 0..<6)
   func figure7(follower: Int) {
     let (name, terms) = Self.followers[follower]
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
@@ -46,7 +46,7 @@ struct Figures {
     }
   }
 
-  @Test("Figure 7: all six followers at once, on a network with latencies", .graded(1, "§5.3, Figure 7"))
+  @Test("Figure 7: all six followers at once, on a network with latencies", .graded("§5.3, Figure 7"))
   func figure7Together() {
     lab.examine(servers: 7, seeds: 10, absent: ServerSet(first: 7)) { cluster in
       try cluster.start(1, holding: Self.leader, term: 7)
@@ -99,7 +99,7 @@ struct Figures {
 
   @Test(
     "Figure 8 (c), (d): an entry of an earlier term that a majority holds is not committed, and may be overwritten",
-    .graded(2, "§5.4.2, Figure 8"))
+    .graded("§5.4.2, Figure 8"))
   func figure8Lost() {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
       cluster in
@@ -129,7 +129,7 @@ struct Figures {
 
   @Test(
     "Figure 8 (e): a majority holds an entry of the leader's own term, so all entries before it are committed and stay",
-    .graded(1, "§5.4.2, Figure 8"))
+    .graded("§5.4.2, Figure 8"))
   func figure8Kept() {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
       cluster in

@@ -8,7 +8,7 @@ import Vocabulary
 /// Requests and replies that are late, duplicate, reordered, or of another leadership.
 @Suite("Late replies")
 struct LateReplies {
-  @Test("A reply acknowledges the entries of its request, not those that the leader appended since", .graded(1, "§5.3"))
+  @Test("A reply acknowledges the entries of its request, not those that the leader appended since", .graded("§5.3"))
   func appendedSince() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -30,7 +30,7 @@ struct LateReplies {
     }
   }
 
-  @Test("Replies arrive in reverse order, and twice", .graded(1, "§5.3"))
+  @Test("Replies arrive in reverse order, and twice", .graded("§5.3"))
   func reversed() {
     lab.examine(servers: 3, link: inOrder, covering: .reorderedMessage) { cluster in
       try cluster.elect(1, with: [2])
@@ -50,7 +50,7 @@ struct LateReplies {
     }
   }
 
-  @Test("Requests arrive in reverse order, and twice", .graded(1, "§5.3"))
+  @Test("Requests arrive in reverse order, and twice", .graded("§5.3"))
   func reversedRequests() {
     lab.examine(servers: 3, link: inOrder, covering: .reorderedMessage, .duplicateMessage) { cluster in
       try cluster.elect(1, with: [2])
@@ -73,7 +73,7 @@ struct LateReplies {
     }
   }
 
-  @Test("A late conflict about an acknowledged entry changes nothing", .graded(1, "§5.3"))
+  @Test("A late conflict about an acknowledged entry changes nothing", .graded("§5.3"))
   func lateConflict() {
     lab.examine(servers: 3, link: inOrder, covering: .duplicateMessage) { cluster in
       try cluster.elect(1, with: [2])
@@ -100,7 +100,7 @@ struct LateReplies {
     }
   }
 
-  @Test("After repeated conflicts with an empty log nextIndex is 1, and not less", .graded(1, "§5.3"))
+  @Test("After repeated conflicts with an empty log nextIndex is 1, and not less", .graded("§5.3"))
   func emptyLog() {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       try cluster.start(1, holding: [1, 1, 1])
@@ -120,7 +120,7 @@ struct LateReplies {
     }
   }
 
-  @Test("A refusal of a newer term ends the leadership, and nothing more is sent", .graded(1, "§5.1, §5.3"))
+  @Test("A refusal of a newer term ends the leadership, and nothing more is sent", .graded("§5.1, §5.3"))
   func newerTerm() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -135,7 +135,7 @@ struct LateReplies {
     }
   }
 
-  @Test("A refusal of the leader's own term changes nothing", .graded(1, "§5.3"))
+  @Test("A refusal of the leader's own term changes nothing", .graded("§5.3"))
   func refused() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -155,7 +155,7 @@ struct LateReplies {
     }
   }
 
-  @Test("A new leadership starts with matchIndex 0 for every follower", .graded(1, "§5.3, Figure 2"))
+  @Test("A new leadership starts with matchIndex 0 for every follower", .graded("§5.3, Figure 2"))
   func newLeadership() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -180,7 +180,7 @@ struct LateReplies {
     }
   }
 
-  @Test("Replies to an earlier leadership of the same server do not count", .graded(1, "§5.3"))
+  @Test("Replies to an earlier leadership of the same server do not count", .graded("§5.3"))
   func earlierLeadership() {
     lab.examine(servers: 5, link: inOrder) { cluster in
       try cluster.elect(1, with: [2, 3])
@@ -205,7 +205,7 @@ struct LateReplies {
     }
   }
 
-  @Test("A request in flight keeps the entries that it was sent with", .graded(1, "§5.3"))
+  @Test("A request in flight keeps the entries that it was sent with", .graded("§5.3"))
   func messagesStay() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [3])

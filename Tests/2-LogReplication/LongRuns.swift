@@ -15,7 +15,7 @@ struct LongRuns {
     for id in [cluster.leader ?? someServer, someServer] { _ = try cluster.propose(command(number), to: id) }
   }
 
-  @Test("Commands under a random mix of faults", .graded(3, "§5.3, §5.4"), arguments: 1...7)
+  @Test("Commands under a random mix of faults", .graded("§5.3, §5.4"), arguments: 1...7)
   func faults(servers: Int) {
     lab.examine(servers: servers, seeds: 15, covering: .election, .electedLeader, .crash, .restart, .pause) { cluster in
       let faults = cluster.simulation.world.drawFaults()
@@ -28,7 +28,7 @@ struct LongRuns {
     }
   }
 
-  @Test("Leaders crash or are partitioned, one after another", .graded(1, "§5.4.2, Figure 8"), arguments: [5])
+  @Test("Leaders crash or are partitioned, one after another", .graded("§5.4.2, Figure 8"), arguments: [5])
   func churn(servers: Int) {
     lab.examine(servers: servers, seeds: 15, covering: .crash, .partition) { cluster in
       cluster.world { $0.network.changeAll { $0.delay = 0.1 } }
@@ -45,7 +45,7 @@ struct LongRuns {
     }
   }
 
-  @Test("The same seed gives the same run", .graded(1, "§2"), arguments: [5])
+  @Test("The same seed gives the same run", .graded("§2"), arguments: [5])
   func repeatable(servers: Int) {
     lab.examine(servers: servers, seeds: 3) { cluster in
       var copy = cluster

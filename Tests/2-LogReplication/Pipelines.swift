@@ -15,7 +15,7 @@ struct Pipelines {
   }
 
   @Test(
-    "The next request is sent before the last one is acknowledged, up to the window", .graded(1, "§5.3"),
+    "The next request is sent before the last one is acknowledged, up to the window", .graded("§5.3"),
     arguments: [1, 2, 4])
   func window(width: Int) {
     lab.examine(servers: 3, settings: Settings(replication: ReplicationSettings(window: width)), link: inOrder) {
@@ -41,7 +41,7 @@ struct Pipelines {
     }
   }
 
-  @Test("A request carries no more than the settings allow", .graded(1, "§5.3"), arguments: [1, 3, 100])
+  @Test("A request carries no more than the settings allow", .graded("§5.3"), arguments: [1, 3, 100])
   func batches(entries: Int) {
     let settings = Settings(
       replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: entries, bytes: 2000), window: 2))
@@ -71,7 +71,7 @@ struct Pipelines {
     }
   }
 
-  @Test("Each command is sent to each follower once", .graded(1, "§5.3"), arguments: [3, 5])
+  @Test("Each command is sent to each follower once", .graded("§5.3"), arguments: [3, 5])
   func bytes(servers: Int) {
     lab.examine(servers: servers, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -93,7 +93,7 @@ struct Pipelines {
     }
   }
 
-  @Test("Every request of a leader has a number of its own", .graded(1, "Figure 2, AppendEntries RPC"))
+  @Test("Every request of a leader has a number of its own", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -109,7 +109,7 @@ struct Pipelines {
     }
   }
 
-  @Test("A burst of commands takes few requests", .graded(1, "§5.3"))
+  @Test("A burst of commands takes few requests", .graded("§5.3"))
   func burst() {
     lab.examine(servers: 3, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -122,7 +122,7 @@ struct Pipelines {
   }
 
   @Test(
-    "A single command costs a request and a reply for each follower", .graded(1, "§5.3"), arguments: [2, 3, 5, 7])
+    "A single command costs a request and a reply for each follower", .graded("§5.3"), arguments: [2, 3, 5, 7])
   func single(servers: Int) {
     lab.examine(servers: servers, link: inOrder) { cluster in
       let others = cluster.servers.subtracting([1])
@@ -144,7 +144,7 @@ struct Pipelines {
     }
   }
 
-  @Test("An idle leader sends heartbeats only", .graded(1, "§5.2"), arguments: [3, 5])
+  @Test("An idle leader sends heartbeats only", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))

@@ -24,7 +24,7 @@ struct Receiver {
 
   @Test(
     "A request whose previous position the log does not contain conflicts, and changes nothing",
-    .graded(1, "§5.3, Figure 2"))
+    .graded("§5.3, Figure 2"))
   func gap() {
     examine([1, 1]) { cluster in
       for previous in [at(1, 3), at(2, 2), at(1, 9), at(2, 1)] {
@@ -39,7 +39,7 @@ struct Receiver {
     }
   }
 
-  @Test("The hint of a conflict rules out a whole term", .graded(1, "§5.3, end"))
+  @Test("The hint of a conflict rules out a whole term", .graded("§5.3, end"))
   func hint() {
     examine([1, 1, 2, 2, 3, 3]) { cluster in
       let cases: [(previous: LogPosition, hint: LogPosition)] = [
@@ -61,7 +61,7 @@ struct Receiver {
     }
   }
 
-  @Test("A conflicting entry is removed, with all that follow it", .graded(1, "§5.3, Figure 2"))
+  @Test("A conflicting entry is removed, with all that follow it", .graded("§5.3, Figure 2"))
   func conflict() {
     examine([1, 1, 1, 1]) { cluster in
       try cluster.hand(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 1, to: 2)
@@ -71,7 +71,7 @@ struct Receiver {
     }
   }
 
-  @Test("A late request changes nothing, however short it is", .graded(1, "§5.3, Figure 2"))
+  @Test("A late request changes nothing, however short it is", .graded("§5.3, Figure 2"))
   func old() {
     examine([1]) { cluster in
       let first = cluster.append(entries([2], after: 1), after: at(1, 1), of: 2)
@@ -84,7 +84,7 @@ struct Receiver {
     }
   }
 
-  @Test("A leader of an older term is refused, and its entries are not stored", .graded(1, "§5.1, Figure 2"))
+  @Test("A leader of an older term is refused, and its entries are not stored", .graded("§5.1, Figure 2"))
   func deposed() {
     examine([1, 1], term: 3) { cluster in
       let step = try cluster.hand(
@@ -102,7 +102,7 @@ struct Receiver {
   }
 
   @Test(
-    "The commit index follows the leader's, but not beyond the last entry of the request", .graded(1, "§5.3, Figure 2"))
+    "The commit index follows the leader's, but not beyond the last entry of the request", .graded("§5.3, Figure 2"))
   func commitIndex() {
     examine([1, 1, 1, 1]) { cluster in
       let stages: [(message: Message, committed: Index)] = [
@@ -123,7 +123,7 @@ struct Receiver {
     }
   }
 
-  @Test("A reply echoes the number of its request, whatever the outcome is", .graded(1, "Figure 2, AppendEntries RPC"))
+  @Test("A reply echoes the number of its request, whatever the outcome is", .graded("Figure 2, AppendEntries RPC"))
   func echoesNumber() {
     examine([1, 1], term: 2) { cluster in
       let requests: [(previous: LogPosition, term: Term)] = [(at(1, 2), 2), (at(1, 9), 2), (at(1, 2), 1)]
@@ -146,7 +146,7 @@ struct Receiver {
 
   @Test(
     "Messages with impossible contents change nothing, and neither do timers that are not a follower's",
-    .graded(1, "§5.3"))
+    .graded("§5.3"))
   func impossible() {
     examine([1, 1]) { cluster in
       let far = LogPosition(term: 1, index: Index(.max))

@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Repair")
 struct Repair {
   @Test(
-    "A log is repaired with one conflict per term that differs, not per entry", .graded(1, "§5.3, end"),
+    "A log is repaired with one conflict per term that differs, not per entry", .graded("§5.3, end"),
     arguments: [1, 4, 10])
   func perTerm(terms: Int) {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
@@ -41,7 +41,7 @@ struct Repair {
     }
   }
 
-  @Test("A follower that lacks a thousand entries receives them in few requests", .graded(1, "§5.3"))
+  @Test("A follower that lacks a thousand entries receives them in few requests", .graded("§5.3"))
   func farBehind() {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       try cluster.start(1, holding: Array(repeating: 1, count: 1000))
@@ -64,7 +64,7 @@ struct Repair {
     }
   }
 
-  @Test("Heartbeats repair lost requests, also when no command follows", .graded(1, "§5.3"), arguments: [2, 3, 5])
+  @Test("Heartbeats repair lost requests, also when no command follows", .graded("§5.3"), arguments: [2, 3, 5])
   func idleRepair(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader, .lostMessage) { cluster in
       let leader = try cluster.awaitLeader()
@@ -86,7 +86,7 @@ struct Repair {
     }
   }
 
-  @Test("Lost replies do not stop the replication", .graded(1, "§5.3"))
+  @Test("Lost replies do not stop the replication", .graded("§5.3"))
   func lostReplies() {
     lab.examine(servers: 2, seeds: 5, link: inOrder, covering: .electedLeader, .lostMessage) { cluster in
       let leader = try cluster.awaitLeader()
@@ -101,7 +101,7 @@ struct Repair {
     }
   }
 
-  @Test("Long conflicting logs are repaired fast, on a network", .graded(1, "§5.3, end"))
+  @Test("Long conflicting logs are repaired fast, on a network", .graded("§5.3, end"))
   func longConflicts() {
     lab.examine(servers: 5, seeds: 5, covering: .partition, .electedLeader) { cluster in
       for round in 1...3 {

@@ -29,7 +29,7 @@ struct Crashes {
   }
 
   @Test(
-    "A crash of any server after any number of effects loses no vote and no acknowledged entry", .graded(4, "Figure 2"),
+    "A crash of any server after any number of effects loses no vote and no acknowledged entry", .graded("Figure 2"),
     arguments: [1, 2, 3])
   func anywhere(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), covering: .crash, .restart) { cluster in
@@ -47,7 +47,7 @@ struct Crashes {
     }
   }
 
-  @Test("A crash may leave any part of the writes that were not synced", .graded(2, "Figure 2"), arguments: [1, 3])
+  @Test("A crash may leave any part of the writes that were not synced", .graded("Figure 2"), arguments: [1, 3])
   func disks(servers: Int) {
     lab.examine(servers: servers, seeds: 30, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
@@ -70,7 +70,7 @@ struct Crashes {
   }
 
   @Test(
-    "A server starts from whatever a crash left of a write, and goes on", .graded(1, "Figure 2"),
+    "A server starts from whatever a crash left of a write, and goes on", .graded("Figure 2"),
     arguments: [[1], [1, 2, 3]] as [ServerSet], [false, true])
   func everyPart(voters: ServerSet, endsInZeros: Bool) {
     lab.examine(servers: voters.count, absent: voters) { _ in
@@ -146,7 +146,7 @@ struct Crashes {
     return found
   }
 
-  @Test("A server whose disk fails stops, and sends nothing more", .graded(3, "Figure 2"), arguments: [1, 3])
+  @Test("A server whose disk fails stops, and sends nothing more", .graded("Figure 2"), arguments: [1, 3])
   func failures(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), covering: .crash) { cluster in
       for operations in 0..<16 {
@@ -163,7 +163,7 @@ struct Crashes {
     }
   }
 
-  @Test("A server with a corrupt journal does not start", .graded(2, "braft: recovery"))
+  @Test("A server with a corrupt journal does not start", .graded("braft: recovery"))
   func damage() {
     lab.examine(servers: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }

@@ -23,7 +23,7 @@ struct LongRuns {
   private func draw(_ cluster: inout Cluster) -> Bool { cluster.simulation.world.random.chance(0.5) }
 
   @Test(
-    "Commands under a random mix of faults, with disks that lose writes that were not synced", .graded(4, "Figure 2"),
+    "Commands under a random mix of faults, with disks that lose writes that were not synced", .graded("Figure 2"),
     arguments: 1...7)
   func faults(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .election, .electedLeader, .crash, .restart) { cluster in
@@ -41,7 +41,7 @@ struct LongRuns {
   }
 
   @Test(
-    "Leaders crash one after another before their entries are replicated", .graded(3, "§5.4.2, Figure 8"),
+    "Leaders crash one after another before their entries are replicated", .graded("§5.4.2, Figure 8"),
     arguments: [5])
   func figure8(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .restart) { cluster in

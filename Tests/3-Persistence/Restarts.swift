@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Restarts")
 struct Restarts {
   @Test(
-    "Every server restarts, one after another, with its term and its log", .graded(2, "Figure 2"),
+    "Every server restarts, one after another, with its term and its log", .graded("Figure 2"),
     arguments: [2, 3, 5])
   func oneByOne(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
@@ -29,7 +29,7 @@ struct Restarts {
   }
 
   @Test(
-    "A minority crashes together, and restarts while the majority commits", .graded(2, "Figure 2"),
+    "A minority crashes together, and restarts while the majority commits", .graded("Figure 2"),
     arguments: [3, 5, 7])
   func some(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
@@ -46,7 +46,7 @@ struct Restarts {
   }
 
   @Test(
-    "All servers crash, three times, and no committed entry is lost", .graded(2, "Figure 2"),
+    "All servers crash, three times, and no committed entry is lost", .graded("Figure 2"),
     arguments: 1...7)
   func all(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
@@ -64,7 +64,7 @@ struct Restarts {
     }
   }
 
-  @Test("After a restart of all servers one of them starts an election", .graded(2, "§5.2"), arguments: [1, 3])
+  @Test("After a restart of all servers one of them starts an election", .graded("§5.2"), arguments: [1, 3])
   func timers(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       try cluster.commit(command("a"))
@@ -75,7 +75,7 @@ struct Restarts {
     }
   }
 
-  @Test("A vote survives a crash", .graded(2, "Figure 2"), arguments: [false, true])
+  @Test("A vote survives a crash", .graded("Figure 2"), arguments: [false, true])
   func vote(knowsTerm: Bool) {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // In a term that the server is in already, the vote is all that changes.
@@ -93,7 +93,7 @@ struct Restarts {
     }
   }
 
-  @Test("A term without a vote and without an entry survives a crash", .graded(2, "Figure 2"))
+  @Test("A term without a vote and without an entry survives a crash", .graded("Figure 2"))
   func term() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
@@ -109,7 +109,7 @@ struct Restarts {
     }
   }
 
-  @Test("Acknowledged entries survive a crash, overwritten ones do not return", .graded(3, "Figure 2, §5.3"))
+  @Test("Acknowledged entries survive a crash, overwritten ones do not return", .graded("Figure 2, §5.3"))
   func truncation() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       try cluster.hand(cluster.append(entries([1, 1, 1, 1]), after: .origin, of: 1), from: 1, to: 2)
@@ -134,7 +134,7 @@ struct Restarts {
 
   @Test(
     "After a restart the entries are applied again from the first, since the state machine is empty",
-    .graded(2, "Figure 2, volatile state"), arguments: [1, 3])
+    .graded("Figure 2, volatile state"), arguments: [1, 3])
   func appliedAgain(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }

@@ -36,7 +36,7 @@ struct Writes {
     )
   }
 
-  @Test("A vote is synced before the reply; a refusal writes nothing", .graded(2, "Figure 2"))
+  @Test("A vote is synced before the reply; a refusal writes nothing", .graded("Figure 2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let first = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
@@ -50,14 +50,14 @@ struct Writes {
     }
   }
 
-  @Test("A candidate's term and vote are synced before its requests", .graded(2, "Figure 2"))
+  @Test("A candidate's term and vote are synced before its requests", .graded("Figure 2"))
   func candidates() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       try expectWrittenFirst(try cluster.campaign(1), "An election starts", records: true)
     }
   }
 
-  @Test("Entries are synced before they are acknowledged, and written once", .graded(2, "Figure 2"))
+  @Test("Entries are synced before they are acknowledged, and written once", .graded("Figure 2"))
   func entriesFirst() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let two = cluster.append(entries([1, 1]), after: .origin, of: 1)
@@ -76,7 +76,7 @@ struct Writes {
   }
 
   @Test(
-    "A leader's own entries are synced before it sends or applies them", .graded(3, "Figure 2"), arguments: [1, 3])
+    "A leader's own entries are synced before it sends or applies them", .graded("Figure 2"), arguments: [1, 3])
   func ownEntries(servers: Int) {
     lab.examine(servers: servers, link: inOrder) { cluster in
       if servers > 1 { try cluster.elect(1, with: [2]) }
@@ -104,7 +104,7 @@ struct Writes {
     }
   }
 
-  @Test("An idle cluster writes nothing", .graded(2, "Figure 2"), arguments: [1, 3])
+  @Test("An idle cluster writes nothing", .graded("Figure 2"), arguments: [1, 3])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))

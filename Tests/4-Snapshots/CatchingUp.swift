@@ -26,7 +26,7 @@ struct CatchingUp {
   }
 
   @Test(
-    "A follower that needs a snapshot catches up under load", .graded(2, "§7; consul #6186"),
+    "A follower that needs a snapshot catches up under load", .graded("§7; consul #6186"),
     arguments: [16, 64, 256], [100, 1000])
   func underLoad(chunks: Int, absence: Int) {
     lab.examine(servers: 3, settings: onRequest, link: link, covering: .installedSnapshot) { cluster in
@@ -51,7 +51,7 @@ struct CatchingUp {
     }
   }
 
-  @Test("A follower that goes down while it receives a snapshot does not keep the log long", .graded(1, "§7"))
+  @Test("A follower that goes down while it receives a snapshot does not keep the log long", .graded("§7"))
   func goesDown() {
     lab.examine(servers: 3, seeds: 2, settings: onRequest, link: link) { cluster in
       let leader = try cluster.awaitLeader()

@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: a server compacts its own log (§7).
 @Suite("Compacting")
 struct Compacting {
-  @Test("Logs are compacted again and again, and the cluster goes on", .graded(1, "§7"), arguments: [1, 2, 3, 5])
+  @Test("Logs are compacted again and again, and the cluster goes on", .graded("§7"), arguments: [1, 2, 3, 5])
   func basic(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: onRequest, covering: .compaction) { cluster in
       for round in 1...3 {
@@ -30,7 +30,7 @@ struct Compacting {
     }
   }
 
-  @Test("A snapshot that is outdated, or beyond the commit index, is refused", .graded(1, "§7"))
+  @Test("A snapshot that is outdated, or beyond the commit index, is refused", .graded("§7"))
   func refusals() {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -57,7 +57,7 @@ struct Compacting {
   }
 
   @Test(
-    "Every server asks for snapshots, whether it leads or not, and no log grows", .graded(1, "§7"), arguments: [1, 3])
+    "Every server asks for snapshots, whether it leads or not, and no log grows", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
     lab.examine(servers: servers, seeds: 2, settings: often, covering: .snapshot, .compaction) { cluster in
       for number in 1...150 {
@@ -86,7 +86,7 @@ struct Compacting {
   }
 
   @Test(
-    "The next snapshot is due after the interval, or after as many bytes as the latest one has", .graded(1, "§7"),
+    "The next snapshot is due after the interval, or after as many bytes as the latest one has", .graded("§7"),
     arguments: [20, 30], [0, 100, 400])
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
@@ -112,7 +112,7 @@ struct Compacting {
     }
   }
 
-  @Test("A snapshot is requested after the entries that it replaces", .graded(1, "§7"))
+  @Test("A snapshot is requested after the entries that it replaces", .graded("§7"))
   func request() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var server = try lab.start(1, in: Configuration(voters: [1]), settings: often).server
@@ -141,7 +141,7 @@ struct Compacting {
     }
   }
 
-  @Test("Entries that a restart finds in the log count for the next snapshot", .graded(1, "§7"))
+  @Test("Entries that a restart finds in the log count for the next snapshot", .graded("§7"))
   func restart() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let kept = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
@@ -160,7 +160,7 @@ struct Compacting {
     }
   }
 
-  @Test("Without an interval a server asks for no snapshot", .graded(1, "§7"))
+  @Test("Without an interval a server asks for no snapshot", .graded("§7"))
   func never() {
     lab.examine(servers: 3, settings: onRequest) { cluster in
       for number in 1...30 { try cluster.commit(command(number)) }
@@ -172,7 +172,7 @@ struct Compacting {
     }
   }
 
-  @Test("A server whose snapshot is never taken asks again", .graded(1, "§7"))
+  @Test("A server whose snapshot is never taken asks again", .graded("§7"))
   func again() {
     lab.examine(servers: 3, settings: often, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -197,7 +197,7 @@ struct Compacting {
     }
   }
 
-  @Test("Entries that a slow state machine has not applied yet stay in the log", .graded(1, "§7"), arguments: [1, 3])
+  @Test("Entries that a slow state machine has not applied yet stay in the log", .graded("§7"), arguments: [1, 3])
   func waiting(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: often, covering: .compaction, .restart) { cluster in
       for id in cluster.servers {
@@ -236,7 +236,7 @@ struct Compacting {
     }
   }
 
-  @Test("A request before, at, or after the base is no conflict, and removes nothing", .graded(1, "§7; braft"))
+  @Test("A request before, at, or after the base is no conflict, and removes nothing", .graded("§7; braft"))
   func late() {
     follow { cluster in
       for previous in Index(0)...6 {
@@ -267,7 +267,7 @@ struct Compacting {
   }
 
   @Test(
-    "A request that ends before the base commits nothing after it", .graded(1, "Figure 2, AppendEntries (5); §7"))
+    "A request that ends before the base commits nothing after it", .graded("Figure 2, AppendEntries (5); §7"))
   func lateCommit() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
@@ -287,7 +287,7 @@ struct Compacting {
     }
   }
 
-  @Test("A request that reaches beyond the base stores its new entries", .graded(1, "§7"))
+  @Test("A request that reaches beyond the base stores its new entries", .graded("§7"))
   func over() {
     follow { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
@@ -303,7 +303,7 @@ struct Compacting {
     }
   }
 
-  @Test("A server without an entry votes by its base", .graded(1, "§5.4.1, §7"))
+  @Test("A server without an entry votes by its base", .graded("§5.4.1, §7"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)

@@ -31,7 +31,7 @@ struct Installing {
       "\(story). Expected from S2: \"\(outcome)\". It replies \"\(step.installation?.description ?? "nothing")\".")
   }
 
-  @Test("A follower with an empty log installs the snapshot", .graded(1, "§7, Figure 13"))
+  @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
   func whole() {
     examine { cluster, chunks in
       try expect(
@@ -53,7 +53,7 @@ struct Installing {
     }
   }
 
-  @Test("Chunks arrive twice, in another order, and too early", .graded(2, "Figure 13"))
+  @Test("Chunks arrive twice, in another order, and too early", .graded("Figure 13"))
   func disorder() {
     examine { cluster, chunks in
       let orders = [[1, 0, 0, 2, 1, 0, 1, 2], [2, 2, 1, 0, 1, 1, 2], [0, 2, 1, 0, 2]]
@@ -67,7 +67,7 @@ struct Installing {
     }
   }
 
-  @Test("A former leader's chunks are refused, and do not restart the election timer", .graded(1, "§5.1, Figure 13"))
+  @Test("A former leader's chunks are refused, and do not restart the election timer", .graded("§5.1, Figure 13"))
   func oldTerm() {
     examine { cluster, chunks in
       try cluster.hand(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
@@ -82,7 +82,7 @@ struct Installing {
     }
   }
 
-  @Test("A newer term is adopted with a chunk", .graded(1, "§5.1"))
+  @Test("A newer term is adopted with a chunk", .graded("§5.1"))
   func newTerm() {
     examine { cluster, _ in
       try cluster.hand(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
@@ -95,7 +95,7 @@ struct Installing {
     }
   }
 
-  @Test("Every chunk of the current leader restarts the election timer", .graded(1, "§5.2; Figure 13, caption"))
+  @Test("Every chunk of the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
     examine { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
@@ -107,7 +107,7 @@ struct Installing {
     }
   }
 
-  @Test("A follower that holds the snapshot's last entry keeps the entries after it", .graded(2, "§7, Figure 13 (6)"))
+  @Test("A follower that holds the snapshot's last entry keeps the entries after it", .graded("§7, Figure 13 (6)"))
   func suffix() {
     examine([1, 1, 1, 1, 1, 1, 1], committed: 2) { cluster, chunks in
       let step = try cluster.hand(chunks[0], from: 1, to: 2)
@@ -128,7 +128,7 @@ struct Installing {
     }
   }
 
-  @Test("A state machine never goes back to an older snapshot", .graded(2, "§7"), arguments: [5, 6, 7])
+  @Test("A state machine never goes back to an older snapshot", .graded("§7"), arguments: [5, 6, 7])
   func back(committed: Int) {
     examine([1, 1, 1, 1, 1, 1, 1], committed: Index(UInt64(committed))) { cluster, chunks in
       for chunk in chunks {
@@ -154,7 +154,7 @@ struct Installing {
     }
   }
 
-  @Test("A snapshot replaces all entries of a log that conflicts with it", .graded(2, "§7, Figure 13 (7)"))
+  @Test("A snapshot replaces all entries of a log that conflicts with it", .graded("§7, Figure 13 (7)"))
   func conflict() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
@@ -170,7 +170,7 @@ struct Installing {
     }
   }
 
-  @Test("The chunks of two leaders are not put together", .graded(1, "Figure 13"))
+  @Test("The chunks of two leaders are not put together", .graded("Figure 13"))
   func half() {
     examine { cluster, chunks in
       try cluster.hand(chunks[0], from: 1, to: 2)
@@ -189,7 +189,7 @@ struct Installing {
     }
   }
 
-  @Test("The chunks of two snapshots are not put together", .graded(1, "Figure 13"))
+  @Test("The chunks of two snapshots are not put together", .graded("Figure 13"))
   func two() {
     examine { cluster, old in
       try cluster.hand(cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
@@ -210,7 +210,7 @@ struct Installing {
     }
   }
 
-  @Test("A slow state machine restores the snapshot after the entries before it", .graded(1, "§7"))
+  @Test("A slow state machine restores the snapshot after the entries before it", .graded("§7"))
   func slow() {
     examine { cluster, _ in
       cluster.world { $0.setApplyTime(.milliseconds(30) ... .milliseconds(30), of: 2) }
@@ -230,7 +230,7 @@ struct Installing {
     }
   }
 
-  @Test("A half-received snapshot does not outlive its leader", .graded(1, "Figure 13"))
+  @Test("A half-received snapshot does not outlive its leader", .graded("Figure 13"))
   func leaderIsGone() {
     examine { cluster, chunks in
       guard let fresh = cluster.simulation.server(2) else { return }

@@ -9,7 +9,7 @@ import Vocabulary
 /// Behaviour tests: long random runs.
 @Suite("Long runs")
 struct LongRuns {
-  @Test("Commands and snapshots under a random mix of faults", .graded(2, "§7"), arguments: 1...7)
+  @Test("Commands and snapshots under a random mix of faults", .graded("§7"), arguments: 1...7)
   func faults(servers: Int) {
     durableLab.examine(servers: servers, seeds: 8, settings: often, covering: .crash, .restart, .compaction) {
       cluster in
@@ -41,7 +41,7 @@ struct LongRuns {
     cluster.simulation.world.random.chance(0.5)
   }
 
-  @Test("Servers that were down need a snapshot", .graded(2, "§7"), arguments: [3, 5])
+  @Test("Servers that were down need a snapshot", .graded("§7"), arguments: [3, 5])
   func comingAndGoing(servers: Int) {
     durableLab.examine(
       servers: servers, seeds: 6, settings: often, covering: .crash, .restart, .installedSnapshot

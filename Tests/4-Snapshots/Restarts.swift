@@ -29,7 +29,7 @@ struct Restarts {
     }
   }
 
-  @Test("A server that starts from a snapshot restores its state machine first", .graded(1, "§7, Figure 13 (8)"))
+  @Test("A server that starts from a snapshot restores its state machine first", .graded("§7, Figure 13 (8)"))
   func start() {
     lab.examine(servers: 1, absent: [1]) { _ in
       for voters: ServerSet in [[1], [1, 2, 3]] {
@@ -69,7 +69,7 @@ struct Restarts {
     }
   }
 
-  @Test("A restart finds the snapshot and the entries after it, again and again", .graded(2, "§7"), arguments: [1, 3])
+  @Test("A restart finds the snapshot and the entries after it, again and again", .graded("§7"), arguments: [1, 3])
   func generations(servers: Int) {
     durableLab.examine(servers: servers, seeds: 3, settings: onRequest, covering: .restart, .compaction) { cluster in
       for round in 1...3 {
@@ -88,7 +88,7 @@ struct Restarts {
     }
   }
 
-  @Test("A rewritten journal holds the term and the vote", .graded(1, "Figure 2, §7"))
+  @Test("A rewritten journal holds the term and the vote", .graded("Figure 2, §7"))
   func vote() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .restart) { cluster in
       try cluster.start(2)
@@ -134,7 +134,7 @@ struct Restarts {
   }
 
   @Test(
-    "A crash between any two effects of any server loses nothing", .graded(2, "Figure 2, §7"), arguments: [1, 3])
+    "A crash between any two effects of any server loses nothing", .graded("Figure 2, §7"), arguments: [1, 3])
   func anywhere(servers: Int) {
     durableLab.examine(
       servers: servers, absent: ServerSet(first: servers), settings: onRequest, covering: .crash, .restart, .compaction
@@ -153,7 +153,7 @@ struct Restarts {
   }
 
   @Test(
-    "A crash between any two effects of a compaction loses nothing", .graded(2, "Figure 2, §7"),
+    "A crash between any two effects of a compaction loses nothing", .graded("Figure 2, §7"),
     arguments: [1, 2, 3, 4])
   func compaction(seed: Int) {
     durableLab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .crash, .restart) { cluster in
@@ -196,7 +196,7 @@ struct Restarts {
   }
 
   @Test(
-    "A crash between any two effects of an installation loses nothing that was acknowledged", .graded(2, "Figure 2, §7")
+    "A crash between any two effects of an installation loses nothing that was acknowledged", .graded("Figure 2, §7")
   )
   func installation() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .crash, .restart) { cluster in
@@ -219,7 +219,7 @@ struct Restarts {
     }
   }
 
-  @Test("After a compaction only new records are written", .graded(1, "Figure 2, §7"))
+  @Test("After a compaction only new records are written", .graded("Figure 2, §7"))
   func cost() {
     durableLab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }

@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: a leader sends its snapshot to followers that are too far behind for its log (§7).
 @Suite("Sending")
 struct Sending {
-  @Test("A follower that was cut off receives the snapshot, and then the log", .graded(1, "§7"), arguments: [3, 4, 5])
+  @Test("A follower that was cut off receives the snapshot, and then the log", .graded("§7"), arguments: [3, 4, 5])
   func behind(servers: Int) {
     lab.examine(servers: servers, seeds: 5, settings: onRequest, covering: .compaction, .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -21,7 +21,7 @@ struct Sending {
     }
   }
 
-  @Test("A follower that holds what the snapshot replaces is sent none", .graded(1, "§7"))
+  @Test("A follower that holds what the snapshot replaces is sent none", .graded("§7"))
   func ahead() {
     lab.examine(servers: 3, seeds: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
@@ -39,7 +39,7 @@ struct Sending {
     }
   }
 
-  @Test("A follower that lacks a single compacted entry receives the snapshot", .graded(1, "§7"))
+  @Test("A follower that lacks a single compacted entry receives the snapshot", .graded("§7"))
   func boundary() {
     for missing in 0...2 {
       lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
@@ -82,7 +82,7 @@ struct Sending {
     cluster.inFlight(.installSnapshot).filter { $0.sender == leader }
   }
 
-  @Test("Chunks have the size that the settings say", .graded(1, "Figure 13"), arguments: [0, 1, 16, 1000])
+  @Test("Chunks have the size that the settings say", .graded("Figure 13"), arguments: [0, 1, 16, 1000])
   func chunkSize(setting: Int) {
     begin(settings: Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: setting))) { cluster in
       let size = cluster.state(1)?.snapshot?.data.count ?? 0
@@ -109,7 +109,7 @@ struct Sending {
     try cluster.deliver(.installSnapshotReply, from: 3, to: 1)
   }
 
-  @Test("A leader keeps what follows a snapshot until the follower has it, unless that is too much", .graded(1, "§7"))
+  @Test("A leader keeps what follows a snapshot until the follower has it, unless that is too much", .graded("§7"))
   func compactionWaits() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 200))
     begin(settings: settings) { cluster in
@@ -128,7 +128,7 @@ struct Sending {
     }
   }
 
-  @Test("A leader that learns of a newer term sends no snapshot", .graded(1, "§5.1, §7"))
+  @Test("A leader that learns of a newer term sends no snapshot", .graded("§5.1, §7"))
   func deposed() {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -142,7 +142,7 @@ struct Sending {
     }
   }
 
-  @Test("After the last chunk the log takes over at once", .graded(1, "§7"))
+  @Test("After the last chunk the log takes over at once", .graded("§7"))
   func takesOver() {
     begin { cluster in
       for _ in 1...3 { try sendChunk(&cluster) }
@@ -161,7 +161,7 @@ struct Sending {
     }
   }
 
-  @Test("A later leadership does not continue the transfers of an earlier one", .graded(1, "§7"))
+  @Test("A later leadership does not continue the transfers of an earlier one", .graded("§7"))
   func forgets() {
     begin { cluster in
       try cluster.elect(2, with: [3])
@@ -176,7 +176,7 @@ struct Sending {
     }
   }
 
-  @Test("Several followers receive a snapshot at a time, and heartbeats go on", .graded(1, "§7"), arguments: [5, 7])
+  @Test("Several followers receive a snapshot at a time, and heartbeats go on", .graded("§7"), arguments: [5, 7])
   func several(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: onRequest, link: inOrder, covering: .installedSnapshot) {
       cluster in
@@ -203,7 +203,7 @@ struct Sending {
     }
   }
 
-  @Test("A lost chunk or reply does not stop a transfer", .graded(1, "§5.1, §7"), arguments: [0, 1, 2])
+  @Test("A lost chunk or reply does not stop a transfer", .graded("§5.1, §7"), arguments: [0, 1, 2])
   func lost(number: Int) {
     for kind in [Message.Kind.installSnapshot, .installSnapshotReply] {
       lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .lostMessage, .installedSnapshot) {
@@ -224,7 +224,7 @@ struct Sending {
     }
   }
 
-  @Test("The follower crashes in the middle of a transfer", .graded(1, "§7"))
+  @Test("The follower crashes in the middle of a transfer", .graded("§7"))
   func followerCrashes() {
     lab.examine(servers: 3, seeds: 5, settings: onRequest, covering: .restart, .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -241,7 +241,7 @@ struct Sending {
     }
   }
 
-  @Test("The leader changes in the middle of a transfer", .graded(1, "§7"), arguments: [3, 5])
+  @Test("The leader changes in the middle of a transfer", .graded("§7"), arguments: [3, 5])
   func leaderChanges(servers: Int) {
     lab.examine(servers: servers, seeds: 5, settings: onRequest, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -261,7 +261,7 @@ struct Sending {
     }
   }
 
-  @Test("A transfer is completed although the leader takes newer snapshots", .graded(2, "§7"))
+  @Test("A transfer is completed although the leader takes newer snapshots", .graded("§7"))
   func newerSnapshots() {
     // No log is too small to be compacted, so compaction does not wait for the follower.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 0))
@@ -294,7 +294,7 @@ struct Sending {
     }
   }
 
-  @Test("Snapshots arrive although messages are lost, duplicated and delayed", .graded(2, "§7"), arguments: [3, 5])
+  @Test("Snapshots arrive although messages are lost, duplicated and delayed", .graded("§7"), arguments: [3, 5])
   func badLinks(servers: Int) {
     lab.examine(
       servers: servers, seeds: 10, settings: onRequest, covering: .installedSnapshot, .lostMessage, .duplicateMessage
@@ -321,7 +321,7 @@ struct Sending {
     }
   }
 
-  @Test("A snapshot of 64 MiB passes a slow link without an election", .graded(2, "§7"))
+  @Test("A snapshot of 64 MiB passes a slow link without an election", .graded("§7"))
   func slowLink() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 18))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in

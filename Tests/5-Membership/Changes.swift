@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: membership changes without faults (§6).
 @Suite("Changes")
 struct Changes {
-  @Test("From one server to three, to five, and back", .graded(1, "§6"))
+  @Test("From one server to three, to five, and back", .graded("§6"))
   func growAndShrink() {
     lab.examine(servers: 5, voters: [1], seeds: 5, covering: .committedConfiguration) { cluster in
       for target: ServerSet in [[1, 2, 3], [1, 2, 3, 4, 5], [3, 4, 5], [4]] {
@@ -20,7 +20,7 @@ struct Changes {
   }
 
   @Test(
-    "One server after another is added and removed, by both methods", .graded(1, "§6, thesis §4.1"), arguments: [1, 2])
+    "One server after another is added and removed, by both methods", .graded("§6, thesis §4.1"), arguments: [1, 2])
   func oneByOne(method: Int) {
     lab.examine(
       servers: 5, voters: [1], seeds: 3, settings: method == 1 ? Settings() : oneAtATime,
@@ -42,7 +42,7 @@ struct Changes {
     }
   }
 
-  @Test("All servers are replaced in one change", .graded(1, "§6"))
+  @Test("All servers are replaced in one change", .graded("§6"))
   func replaceAll() {
     lab.examine(servers: 6, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration) { cluster in
       for number in 1...5 { try cluster.commit(command(number), by: [1, 2, 3]) }
@@ -54,7 +54,7 @@ struct Changes {
     }
   }
 
-  @Test("An even number of voters, and changes between even and odd", .graded(1, "§6"))
+  @Test("An even number of voters, and changes between even and odd", .graded("§6"))
   func even() {
     lab.examine(servers: 6, voters: [1, 2], seeds: 3, covering: .committedConfiguration) { cluster in
       for target: ServerSet in [[1, 2, 3, 4], [3, 4], [1, 2, 3, 4, 5, 6], [5, 6]] {
@@ -65,7 +65,7 @@ struct Changes {
     }
   }
 
-  @Test("A server that has crashed is replaced by one that runs", .graded(1, "§6"))
+  @Test("A server that has crashed is replaced by one that runs", .graded("§6"))
   func removeCrashed() {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration, .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -81,7 +81,7 @@ struct Changes {
     }
   }
 
-  @Test("Removing a follower changes no leader", .graded(1, "§6"))
+  @Test("Removing a follower changes no leader", .graded("§6"))
   func followers() {
     lab.examine(servers: 5, seeds: 3, covering: .committedConfiguration) { cluster in
       var target = cluster.servers
@@ -99,7 +99,7 @@ struct Changes {
     }
   }
 
-  @Test("A change passes through C_old,new to C_new, and is announced", .graded(1, "§6, Figure 11"))
+  @Test("A change passes through C_old,new to C_new, and is announced", .graded("§6, Figure 11"))
   func steps() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -127,7 +127,7 @@ struct Changes {
     }
   }
 
-  @Test("A single server is added in one step", .graded(1, "Thesis §4.1"))
+  @Test("A single server is added in one step", .graded("Thesis §4.1"))
   func singleStep() {
     lab.examine(servers: 4, voters: [1, 2, 3], settings: oneAtATime, link: inOrder, covering: .committedConfiguration) {
       cluster in

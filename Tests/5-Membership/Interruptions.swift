@@ -9,7 +9,7 @@ import Vocabulary
 @Suite("Interruptions")
 struct Interruptions {
   @Test(
-    "The leader crashes between any two effects of a change", .graded(1, "§6"),
+    "The leader crashes between any two effects of a change", .graded("§6"),
     arguments: [1, 2, 3])
   func everywhere(story: Int) {
     let (from, to): (ServerSet, ServerSet) = [
@@ -41,7 +41,7 @@ struct Interruptions {
     }
   }
 
-  @Test("The leader changes after each configuration, and the change is made once", .graded(1, "§6"))
+  @Test("The leader changes after each configuration, and the change is made once", .graded("§6"))
   func leaders() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -65,7 +65,7 @@ struct Interruptions {
   }
 
   @Test(
-    "A new leader continues a change when it has committed an entry of its own term, and not before", .graded(1, "§6"))
+    "A new leader continues a change when it has committed an entry of its own term, and not before", .graded("§6"))
   func found() {
     lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
       let both = joint([1, 2, 3], [2, 3])
@@ -93,7 +93,7 @@ struct Interruptions {
     }
   }
 
-  @Test("A leader accepts no change before the one that it found is made", .graded(1, "§6"))
+  @Test("A leader accepts no change before the one that it found is made", .graded("§6"))
   func foundAndRequested() {
     lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
       func expect(_ expected: ChangeAnswer, _ story: String) throws {
@@ -121,7 +121,7 @@ struct Interruptions {
     }
   }
 
-  @Test("A change that reaches no quorum is overwritten, and undone", .graded(1, "§6"))
+  @Test("A change that reaches no quorum is overwritten, and undone", .graded("§6"))
   func undone() {
     for method in [Settings(), oneAtATime] {
       lab.examine(servers: 4, voters: [1, 2, 3], settings: method, link: inOrder) { cluster in
@@ -171,7 +171,7 @@ struct Interruptions {
     }
   }
 
-  @Test("The removed servers are shut down as soon as C_old,new is committed", .graded(1, "§6"))
+  @Test("The removed servers are shut down as soon as C_old,new is committed", .graded("§6"))
   func leaving() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .crash, .committedConfiguration) { cluster in
       try cluster.elect(3, with: [1])
@@ -193,7 +193,7 @@ struct Interruptions {
 
   @Test(
     "The bug of 2015: two leaders begin two changes whose majorities do not overlap",
-    .graded(1, "Thesis §4.1, erratum of 2015"))
+    .graded("Thesis §4.1, erratum of 2015"))
   func erratum() {
     lab.examine(servers: 5, voters: [1, 2, 3, 4], settings: oneAtATime, link: inOrder) { cluster in
       try cluster.elect(1, with: [2, 3])

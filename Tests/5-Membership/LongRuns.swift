@@ -22,7 +22,7 @@ struct LongRuns {
     return .replace(with: target)
   }
 
-  @Test("Random changes under a random mix of faults", .graded(1, "§6"), arguments: [3, 4, 5, 7])
+  @Test("Random changes under a random mix of faults", .graded("§6"), arguments: [3, 4, 5, 7])
   func changes(servers: Int) {
     for isSingle in [false, true] {
       let settings = Settings(
@@ -86,7 +86,7 @@ struct LongRuns {
     return voters.allSatisfy { cluster.commitIndex($0) == end && cluster.log($0).count == cluster.log(leader).count }
   }
 
-  @Test("Leaders are deposed again and again while the membership changes", .graded(1, "§6"), arguments: [5])
+  @Test("Leaders are deposed again and again while the membership changes", .graded("§6"), arguments: [5])
   func churn(servers: Int) {
     durableLab.examine(
       servers: servers, voters: [1, 2, 3], seeds: 10, settings: compacting, covering: .committedConfiguration,

@@ -20,7 +20,7 @@ struct NewServers {
     }
   }
 
-  @Test("A change first sends the log to the new servers, which do not vote yet", .graded(1, "§6; thesis §4.2.1"))
+  @Test("A change first sends the log to the new servers, which do not vote yet", .graded("§6; thesis §4.2.1"))
   func begins() {
     lead { cluster in
       try cluster.begin(.add(4), at: 1)
@@ -34,7 +34,7 @@ struct NewServers {
 
   @Test(
     "When the new servers have caught up, C_old,new is appended; one that is too slow is given up",
-    .graded(1, "§6, Figure 11"))
+    .graded("§6, Figure 11"))
   func caughtUp() {
     lead { cluster in
       try cluster.begin(.add(4), at: 1)
@@ -62,7 +62,7 @@ struct NewServers {
     }
   }
 
-  @Test("A new server has to hold the leader's log, not only what is committed", .graded(1, "Thesis §4.2.1"))
+  @Test("A new server has to hold the leader's log, not only what is committed", .graded("Thesis §4.2.1"))
   func uncommitted() {
     lead(settings: oneEntry) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
@@ -83,7 +83,7 @@ struct NewServers {
     }
   }
 
-  @Test("A server that does not exist, or does not run, is not added", .graded(1, "Thesis §4.2.1"), arguments: [1, 2])
+  @Test("A server that does not exist, or does not run, is not added", .graded("Thesis §4.2.1"), arguments: [1, 2])
   func absent(method: Int) {
     lab.examine(
       servers: 5, voters: [1, 2, 3], absent: [4], settings: method == 1 ? Settings() : oneAtATime
@@ -109,7 +109,7 @@ struct NewServers {
 
   /// The test plays S4, which holds the first entries, and refuses every other request as a conflict.
   @Test(
-    "A new server that replies and makes no progress is given up", .graded(1, "Thesis §4.2.1"),
+    "A new server that replies and makes no progress is given up", .graded("Thesis §4.2.1"),
     arguments: [0, 1] as [Index])
   func stuck(held: Index) {
     lead(absent: [4]) { cluster in
@@ -138,7 +138,7 @@ struct NewServers {
 
   @Test(
     "While a new server receives a long log, the cluster goes on, also without one of its voters",
-    .graded(1, "Thesis §4.2.1"))
+    .graded("Thesis §4.2.1"))
   func availability() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 20), window: 1))
     lab.examine(servers: 4, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .committedConfiguration) {
@@ -163,7 +163,7 @@ struct NewServers {
     }
   }
 
-  @Test("A server that catches up neither starts elections nor counts", .graded(1, "Thesis §4.2.1"))
+  @Test("A server that catches up neither starts elections nor counts", .graded("Thesis §4.2.1"))
   func learners() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -192,7 +192,7 @@ struct NewServers {
     }
   }
 
-  @Test("A server that is removed and added again is replicated to from the start", .graded(1, "Thesis §4.2.1"))
+  @Test("A server that is removed and added again is replicated to from the start", .graded("Thesis §4.2.1"))
   func addedAgain() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .committedConfiguration) { cluster in
@@ -232,7 +232,7 @@ struct NewServers {
     }
   }
 
-  @Test("A new server receives a snapshot if the log begins after it", .graded(1, "§6, §7"))
+  @Test("A new server receives a snapshot if the log begins after it", .graded("§6, §7"))
   func snapshot() {
     lab.examine(
       servers: 5, voters: [1, 2, 3], seeds: 3, settings: compacting, covering: .committedConfiguration,
@@ -245,7 +245,7 @@ struct NewServers {
     }
   }
 
-  @Test("A new server that receives a large snapshot is not given up", .graded(1, "Thesis §4.2.1"))
+  @Test("A new server that receives a large snapshot is not given up", .graded("Thesis §4.2.1"))
   func largeSnapshot() {
     let settings = Settings(
       snapshots: SnapshotSettings(interval: nil, chunkSize: 16), membership: MembershipSettings(patience: 5))
@@ -271,7 +271,7 @@ struct NewServers {
     }
   }
 
-  @Test("A new server that needs a snapshot is added although new commands never stop", .graded(1, "Thesis §4.2.1, §7"))
+  @Test("A new server that needs a snapshot is added although new commands never stop", .graded("Thesis §4.2.1, §7"))
   func underLoad() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     let link = Link(latency: .milliseconds(5) ... .milliseconds(5))

@@ -9,7 +9,7 @@ import Vocabulary
 @Suite("Removed leaders")
 struct RemovedLeaders {
   @Test(
-    "A leader that is removed leads until that is committed, and no longer", .graded(1, "§6, thesis §4.2.2"),
+    "A leader that is removed leads until that is committed, and no longer", .graded("§6, thesis §4.2.2"),
     arguments: [2, 3, 4, 5])
   func itself(servers: Int) {
     for method in [Settings(), oneAtATime] {
@@ -35,7 +35,7 @@ struct RemovedLeaders {
 
   @Test(
     "A removed leader steps down in its own term when C_new is committed, and announces that",
-    .graded(1, "§6, Figure 11"))
+    .graded("§6, Figure 11"))
   func stepsDown() {
     for method in [Settings(), oneAtATime] {
       lab.examine(servers: 3, settings: method, link: inOrder) { cluster in
@@ -59,7 +59,7 @@ struct RemovedLeaders {
     }
   }
 
-  @Test("A leader outside C_new does not count itself", .graded(1, "§6, thesis §4.2.2"))
+  @Test("A leader outside C_new does not count itself", .graded("§6, thesis §4.2.2"))
   func counting() {
     lab.examine(servers: 6, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -93,7 +93,7 @@ struct RemovedLeaders {
   }
 
   @Test(
-    "Of two servers, the leader is removed and crashes at any moment", .graded(1, "Thesis §4.2.2"), arguments: 0...12)
+    "Of two servers, the leader is removed and crashes at any moment", .graded("Thesis §4.2.2"), arguments: 0...12)
   func two(effects: Int) {
     for method in [Settings(), oneAtATime] {
       lab.examine(servers: 2, settings: method, link: inOrder, covering: .crash) { cluster in

@@ -9,7 +9,7 @@ import Vocabulary
 @Suite("Removed servers")
 struct RemovedServers {
   @Test(
-    "A removed server that does not know of its removal deposes no leader", .graded(1, "§6, thesis §4.2.3"),
+    "A removed server that does not know of its removal deposes no leader", .graded("§6, thesis §4.2.3"),
     arguments: [3, 4, 5])
   func removed(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .committedConfiguration, .ignoredCandidate) { cluster in
@@ -46,7 +46,7 @@ struct RemovedServers {
       advice: "For how long does the leader replicate to a removed server, and from when is that counted?")
   }
 
-  @Test("A removed server receives its removal, and starts no election", .graded(1, "§6"), arguments: [1, 2])
+  @Test("A removed server receives its removal, and starts no election", .graded("§6"), arguments: [1, 2])
   func told(method: Int) {
     lab.examine(
       servers: 4, seeds: 3, settings: method == 1 ? Settings() : oneAtATime, covering: .committedConfiguration
@@ -76,7 +76,7 @@ struct RemovedServers {
     }
   }
 
-  @Test("A removed server receives its removal, however long it takes to commit", .graded(1, "§6"), arguments: [1, 2])
+  @Test("A removed server receives its removal, however long it takes to commit", .graded("§6"), arguments: [1, 2])
   func toldLate(method: Int) {
     lab.examine(
       servers: 4, settings: method == 1 ? Settings() : oneAtATime, link: inOrder, covering: .committedConfiguration
@@ -96,7 +96,7 @@ struct RemovedServers {
     }
   }
 
-  @Test("A removed server is not replicated to for ever", .graded(1, "§6"))
+  @Test("A removed server is not replicated to for ever", .graded("§6"))
   func leak() {
     lab.examine(servers: 4, seeds: 2, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -117,7 +117,7 @@ struct RemovedServers {
     }
   }
 
-  @Test("A server whose removal a snapshot holds is not replicated to again", .graded(1, "§6, §7"))
+  @Test("A server whose removal a snapshot holds is not replicated to again", .graded("§6, §7"))
   func compacted() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
     lab.examine(servers: 5, settings: onRequest, link: inOrder, covering: .committedConfiguration, .compaction) {

@@ -21,7 +21,7 @@ struct Requests {
   }
 
   @Test(
-    "A leader accepts a change and replicates to the new server; every other server names the leader", .graded(1, "§6"))
+    "A leader accepts a change and replicates to the new server; every other server names the leader", .graded("§6"))
   func accepted() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var leader = try server(1, voters([1]))
@@ -45,7 +45,7 @@ struct Requests {
     }
   }
 
-  @Test("A request that makes no sense is refused, and changes nothing", .graded(1, "§6"))
+  @Test("A request that makes no sense is refused, and changes nothing", .graded("§6"))
   func nonsense() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       try expect(try cluster.change(.add(4), at: 2), .refused(.notLeader(nil)), .add(4), 2)
@@ -69,7 +69,7 @@ struct Requests {
 
   @Test(
     "A leader accepts no change before it has committed an entry of its term",
-    .graded(1, "Thesis §4.1, erratum of 2015"))
+    .graded("Thesis §4.1, erratum of 2015"))
   func early() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -79,7 +79,7 @@ struct Requests {
     }
   }
 
-  @Test("A second change is refused until the first is made", .graded(1, "§6"))
+  @Test("A second change is refused until the first is made", .graded("§6"))
   func overlapping() {
     for method in [Settings(), oneAtATime] {
       lab.examine(servers: 5, voters: [1, 2, 3], settings: method, link: inOrder, covering: .committedConfiguration) {
@@ -100,7 +100,7 @@ struct Requests {
     }
   }
 
-  @Test("A leader that is deposed in the middle of a change announces that", .graded(1, "§6"))
+  @Test("A leader that is deposed in the middle of a change announces that", .graded("§6"))
   func deposed() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -116,7 +116,7 @@ struct Requests {
     }
   }
 
-  @Test("A later leadership does not continue the catch-up of an earlier one", .graded(1, "§6"))
+  @Test("A later leadership does not continue the catch-up of an earlier one", .graded("§6"))
   func again() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [4], link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()

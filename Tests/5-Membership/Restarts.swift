@@ -23,7 +23,7 @@ struct Restarts {
     }
   }
 
-  @Test("The log's configuration comes first, then the snapshot's, then the one of the start", .graded(1, "§6, braft"))
+  @Test("The log's configuration comes first, then the snapshot's, then the one of the start", .graded("§6, braft"))
   func precedence() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
     durableLab.examine(
@@ -48,7 +48,7 @@ struct Restarts {
   }
 
   @Test(
-    "A snapshot holds the configuration as of its last entry, not as of the log's end", .graded(1, "§6, §7"),
+    "A snapshot holds the configuration as of its last entry, not as of the log's end", .graded("§6, §7"),
     arguments: 0...6)
   func older(entry: Int) {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 64))
@@ -67,7 +67,7 @@ struct Restarts {
     }
   }
 
-  @Test("All servers crash in the middle of a change, and it is made or undone", .graded(1, "§6"), arguments: [1, 2])
+  @Test("All servers crash in the middle of a change, and it is made or undone", .graded("§6"), arguments: [1, 2])
   func middle(method: Int) {
     durableLab.examine(
       servers: 5, voters: [1, 2, 3], seeds: 12, settings: method == 1 ? Settings() : oneAtATime, covering: .restart
@@ -88,7 +88,7 @@ struct Restarts {
 
   @Test(
     "A majority is lost for good, and an administrator declares the rest to be the cluster",
-    .graded(1, "braft: reset_peers"),
+    .graded("braft: reset_peers"),
     arguments: [0, 1]
   )
   func lastResort(seconds: Int) {
@@ -126,7 +126,7 @@ struct Restarts {
     }
   }
 
-  @Test("A single survivor declares itself to be the cluster", .graded(1, "braft: reset_peers"))
+  @Test("A single survivor declares itself to be the cluster", .graded("braft: reset_peers"))
   func soleSurvivor() {
     durableLab.examine(servers: 3, seeds: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
@@ -142,7 +142,7 @@ struct Restarts {
 
   @Test(
     "A server starts with the configuration of its log, or else of its snapshot, or else of the start",
-    .graded(1, "§6, §7"))
+    .graded("§6, §7"))
   func start() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let given = voters([1, 2, 3])
@@ -170,7 +170,7 @@ struct Restarts {
     }
   }
 
-  @Test("A declared configuration is of a new term, and is followed by an election", .graded(1, "braft: reset_peers"))
+  @Test("A declared configuration is of a new term, and is followed by an election", .graded("braft: reset_peers"))
   func declared() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 4, .configuration(voters([1, 2, 3]))), Entry(term: 4, .command([1]))]
@@ -205,7 +205,7 @@ struct Restarts {
     }
   }
 
-  @Test("A cluster of one writes down its configuration, which is in force for its own entry", .graded(1, "§6"))
+  @Test("A cluster of one writes down its configuration, which is in force for its own entry", .graded("§6"))
   func alone() {
     lab.examine(servers: 1, covering: .committedConfiguration) { cluster in
       try require(

@@ -10,7 +10,7 @@ import Vocabulary
 @Suite("Leader stickiness")
 struct Stickiness {
   @Test(
-    "A server that belongs to no cluster and holds no entry ignores RequestVote", .graded(1, "Thesis §11.7.2"))
+    "A server that belongs to no cluster and holds no entry ignores RequestVote", .graded("Thesis §11.7.2"))
   func blank() {
     lab.examine(servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
@@ -32,7 +32,7 @@ struct Stickiness {
     }
   }
 
-  @Test("A voter that has received no message of a leader votes", .graded(1, "§5.2"))
+  @Test("A voter that has received no message of a leader votes", .graded("§5.2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
@@ -44,7 +44,7 @@ struct Stickiness {
   }
 
   @Test(
-    "A server ignores RequestVote for the minimum election timeout after its leader's message", .graded(1, "§6"),
+    "A server ignores RequestVote for the minimum election timeout after its leader's message", .graded("§6"),
     arguments: ["AppendEntries", "InstallSnapshot"])
   func sticky(message: String) {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
@@ -78,7 +78,7 @@ struct Stickiness {
     }
   }
 
-  @Test("A former leader's message does not make a server sticky", .graded(1, "§6: a current leader"))
+  @Test("A former leader's message does not make a server sticky", .graded("§6: a current leader"))
   func formerLeader() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
@@ -93,7 +93,7 @@ struct Stickiness {
     }
   }
 
-  @Test("A leader ignores RequestVote, and steps down for a newer leader", .graded(1, "§6, §5.1"))
+  @Test("A leader ignores RequestVote, and steps down for a newer leader", .graded("§6, §5.1"))
   func leader() {
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.elect(1, with: [2])

@@ -9,7 +9,7 @@ import Vocabulary
 /// Behaviour tests: elections and commitment by two majorities, and by different configurations (§6).
 @Suite("Votes")
 struct Votes {
-  @Test("In C_old,new a leader needs a majority of both groups", .graded(1, "§6"))
+  @Test("In C_old,new a leader needs a majority of both groups", .graded("§6"))
   func elections() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .election) { cluster in
       try cluster.elect(3, with: [1])
@@ -33,7 +33,7 @@ struct Votes {
     }
   }
 
-  @Test("In C_old,new an entry needs a majority of both groups to be committed", .graded(1, "§6"), arguments: [1, 2])
+  @Test("In C_old,new an entry needs a majority of both groups to be committed", .graded("§6"), arguments: [1, 2])
   func commitment(side: Int) {
     lab.examine(servers: 7, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(3, with: [1])
@@ -64,7 +64,7 @@ struct Votes {
 
   @Test(
     "A server with an older configuration votes for a candidate with a newer one",
-    .graded(1, "§6, thesis §4.2.2"))
+    .graded("§6, thesis §4.2.2"))
   func different() {
     lab.examine(servers: 3, voters: [1], link: inOrder, covering: .committedConfiguration) { cluster in
       try cluster.awaitReadiness()
@@ -84,7 +84,7 @@ struct Votes {
     }
   }
 
-  @Test("A server whose election timer runs out starts an election only if it may", .graded(1, "Thesis §4.2.2"))
+  @Test("A server whose election timer runs out starts an election only if it may", .graded("Thesis §4.2.2"))
   func electionTimer() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
@@ -119,7 +119,7 @@ struct Votes {
     }
   }
 
-  @Test("A server outside its own configuration votes", .graded(1, "Thesis §4.2.2"))
+  @Test("A server outside its own configuration votes", .graded("Thesis §4.2.2"))
   func outside() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
@@ -136,7 +136,7 @@ struct Votes {
     }
   }
 
-  @Test("A candidate outside the voter's configuration receives its vote", .graded(1, "§6; thesis §4.2.2"))
+  @Test("A candidate outside the voter's configuration receives its vote", .graded("§6; thesis §4.2.2"))
   func foreignCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: inOrder) { cluster in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]
@@ -157,7 +157,7 @@ struct Votes {
   }
 
   @Test(
-    "Partitions along and across C_old and C_new, at any moment of a change", .graded(1, "§6"), arguments: [1, 2, 3, 4])
+    "Partitions along and across C_old and C_new, at any moment of a change", .graded("§6"), arguments: [1, 2, 3, 4])
   func partitions(story: Int) {
     let sides: [ServerSet] = [[1, 2], [1, 4], [1, 2, 3], [3]]
     lab.examine(servers: 5, voters: [1, 2, 3], covering: .partition) { cluster in

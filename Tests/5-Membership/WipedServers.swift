@@ -11,7 +11,7 @@ import Vocabulary
 struct WipedServers {
   @Test(
     "A server without its disk neither votes nor starts elections until it holds an entry",
-    .graded(1, "RethinkDB #5289"))
+    .graded("RethinkDB #5289"))
   func wiped() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
       try cluster.elect(1, with: [2])
@@ -37,7 +37,7 @@ struct WipedServers {
     }
   }
 
-  @Test("A server without its disk is removed, and added again", .graded(1, "Thesis §11.7.2"))
+  @Test("A server without its disk is removed, and added again", .graded("Thesis §11.7.2"))
   func removedAndAdded() {
     lab.examine(servers: 3, seeds: 3, covering: .committedConfiguration) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
@@ -68,7 +68,7 @@ struct WipedServers {
   /// S1 leads. S3 acknowledges four entries, and its last reply is delayed. Meanwhile S3 is removed, loses its disk,
   /// and is added again, all in one term. Then the reply arrives.
   @Test(
-    "A reply from before a server lost its disk says nothing about its new log", .graded(1, "etcd #21178"),
+    "A reply from before a server lost its disk says nothing about its new log", .graded("etcd #21178"),
     arguments: [true, false])
   func lateReply(isSingle: Bool) {
     lab.examine(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
@@ -108,7 +108,7 @@ struct WipedServers {
 
   /// The same by chance: nothing is injected, but a third of all messages is delayed by up to a second.
   @Test(
-    "A server is removed, loses its disk, and is added again, while messages are delayed", .graded(1, "etcd #21178"))
+    "A server is removed, loses its disk, and is added again, while messages are delayed", .graded("etcd #21178"))
   func delays() {
     lab.examine(servers: 3, seeds: 40, covering: .committedConfiguration, .reorderedMessage) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
@@ -144,7 +144,7 @@ struct WipedServers {
   }
 
   @Test(
-    "A leader that learns that a voter lost its disk starts over with it", .graded(1, "§5.3; thesis §11.7.2"),
+    "A leader that learns that a voter lost its disk starts over with it", .graded("§5.3; thesis §11.7.2"),
     arguments: [true, false])
   func startsOver(isCompacted: Bool) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))

@@ -64,7 +64,7 @@ struct Calls {
     return (client, second.request)
   }
 
-  @Test("All tries of a call are the same request", .graded(1, "§8, thesis §6.3"))
+  @Test("All tries of a call are the same request", .graded("§8, thesis §6.3"))
   func retries() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -87,7 +87,7 @@ struct Calls {
     }
   }
 
-  @Test("A second call begins when the first has ended", .graded(1, "§8"))
+  @Test("A second call begins when the first has ended", .graded("§8"))
   func order() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -120,7 +120,7 @@ struct Calls {
     }
   }
 
-  @Test("A call is sent to the server that has answered the call before", .graded(1, "thesis §6.2"))
+  @Test("A call is sent to the server that has answered the call before", .graded("thesis §6.2"))
   func sameServer() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -149,7 +149,7 @@ struct Calls {
     return asked
   }
 
-  @Test("In a round every server is asked once, however many others name it", .graded(1, "thesis §6.2"))
+  @Test("In a round every server is asked once, however many others name it", .graded("thesis §6.2"))
   func rounds() {
     lab.inspect {
       var client = client()
@@ -177,7 +177,7 @@ struct Calls {
     }
   }
 
-  @Test("A client waits for longer with each try, up to a limit", .graded(1, "§8"))
+  @Test("A client waits for longer with each try, up to a limit", .graded("§8"))
   func backoff() {
     lab.inspect {
       let settings = ServiceSettings(
@@ -208,7 +208,7 @@ struct Calls {
     }
   }
 
-  @Test("A hint is followed at once, and a client does not run in circles", .graded(1, "thesis §6.2"))
+  @Test("A hint is followed at once, and a client does not run in circles", .graded("thesis §6.2"))
   func hints() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -234,7 +234,7 @@ struct Calls {
     }
   }
 
-  @Test("A late response of one server does not count for another", .graded(1, "thesis §6.2"))
+  @Test("A late response of one server does not count for another", .graded("thesis §6.2"))
   func lateResponses() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -251,7 +251,7 @@ struct Calls {
     }
   }
 
-  @Test("An outcome that is not known is reported as unknown, and the call is not made again", .graded(1, "§8"))
+  @Test("An outcome that is not known is reported as unknown, and the call is not made again", .graded("§8"))
   func unknown() {
     lab.inspect {
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
@@ -289,7 +289,7 @@ struct Calls {
     }
   }
 
-  @Test("A result that was not kept ends the call as unknown", .graded(1, "lesson 6"))
+  @Test("A result that was not kept ends the call as unknown", .graded("lesson 6"))
   func resultNotKept() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -307,7 +307,7 @@ struct Calls {
     }
   }
 
-  @Test("A command that was never sent was not executed", .graded(1, "§8"))
+  @Test("A command that was never sent was not executed", .graded("§8"))
   func neverSent() {
     lab.inspect {
       var client = client(ServiceSettings(attempts: 1))
@@ -321,7 +321,7 @@ struct Calls {
     }
   }
 
-  @Test("A refusal is reported, and a busy server is asked again", .graded(1, "lesson 6"))
+  @Test("A refusal is reported, and a busy server is asked again", .graded("lesson 6"))
   func refusals() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -345,7 +345,7 @@ struct Calls {
     }
   }
 
-  @Test("A client follows the cluster", .graded(1, "§6"))
+  @Test("A client follows the cluster", .graded("§6"))
   func members() {
     lab.inspect {
       var newcomer = Client(of: [1])
@@ -379,7 +379,7 @@ struct Calls {
     }
   }
 
-  @Test("If no member responds, former members are tried", .graded(1, "§6"))
+  @Test("If no member responds, former members are tried", .graded("§6"))
   func formerMembers() {
     lab.inspect {
       var (client, call) = try openCall()

@@ -8,7 +8,7 @@ import Vocabulary
 /// Clients and servers together, without faults.
 @Suite("Clients")
 struct ClientStories {
-  @Test("One client", .graded(1, "§8"), arguments: [1, 2, 3, 5])
+  @Test("One client", .graded("§8"), arguments: [1, 2, 3, 5])
   func one(servers: Int) {
     lab.examine(servers: servers, covering: .completedCall) { cluster in
       cluster.addClients(1)
@@ -24,7 +24,7 @@ struct ClientStories {
     }
   }
 
-  @Test("Many clients append to one value, and each append is there once, in its client's order", .graded(1, "§8"))
+  @Test("Many clients append to one value, and each append is there once, in its client's order", .graded("§8"))
   func many() {
     lab.examine(servers: 5, seeds: 2, covering: .completedCall) { cluster in
       cluster.addClients(8)
@@ -51,7 +51,7 @@ struct ClientStories {
     }
   }
 
-  @Test("A client completes more than sixty calls in a second", .graded(1, "§8"))
+  @Test("A client completes more than sixty calls in a second", .graded("§8"))
   func speed() {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(1)
@@ -68,7 +68,7 @@ struct ClientStories {
     }
   }
 
-  @Test("Twenty clients complete a thousand calls in a second", .graded(1, "§8"))
+  @Test("Twenty clients complete a thousand calls in a second", .graded("§8"))
   func throughput() {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(20)
@@ -86,7 +86,7 @@ struct ClientStories {
   }
 
   @Test(
-    "A client that does not know the leader finds it with few requests", .graded(1, "thesis §6.2"),
+    "A client that does not know the leader finds it with few requests", .graded("thesis §6.2"),
     arguments: [3, 5, 7])
   func search(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .completedCall) { cluster in

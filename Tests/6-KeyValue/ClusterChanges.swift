@@ -8,7 +8,7 @@ import Vocabulary
 /// Clients of a cluster whose membership changes.
 @Suite("Cluster changes")
 struct ClusterChanges {
-  @Test("All servers are replaced while clients write, and the clients follow", .graded(1, "§6, §8"))
+  @Test("All servers are replaced while clients write, and the clients follow", .graded("§6, §8"))
   func replaced() {
     durableLab.examine(
       servers: 6, voters: [1, 2, 3], seeds: 2, settings: compacting,
@@ -31,7 +31,7 @@ struct ClusterChanges {
     }
   }
 
-  @Test("The leader is removed again and again while clients write", .graded(1, "§6, §8"))
+  @Test("The leader is removed again and again while clients write", .graded("§6, §8"))
   func removedLeaders() {
     durableLab.examine(servers: 5, seeds: 2, covering: .completedCall, .committedConfiguration) { cluster in
       cluster.addClients(2)

@@ -10,7 +10,7 @@ import Vocabulary
 @Suite("Deposed leaders")
 struct DeposedLeaders {
   @Test(
-    "A leader that is cut off answers nothing, and does not answer with another leader's entry", .graded(1, "§8"))
+    "A leader that is cut off answers nothing, and does not answer with another leader's entry", .graded("§8"))
   func overwritten() {
     lab.examine(servers: 3, seeds: 3) { cluster in
       let old = try cluster.awaitLeader()
@@ -75,7 +75,7 @@ struct DeposedLeaders {
   }
 
   @Test(
-    "A deposed leader answers the requests that the next leader has committed, and fails the others", .graded(1, "§8"))
+    "A deposed leader answers the requests that the next leader has committed, and fails the others", .graded("§8"))
   func committedByTheNext() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       // S2 has the entries 2 and 3. One message says that they are committed, and that S2 leads.
@@ -86,7 +86,7 @@ struct DeposedLeaders {
     }
   }
 
-  @Test("One message can depose a leader and commit entries at the indexes of pending requests", .graded(1, "§8"))
+  @Test("One message can depose a leader and commit entries at the indexes of pending requests", .graded("§8"))
   func atOnce() {
     lab.inspect {
       // The entries that overwrite them are older. They have the same numbers, but are other clients'.
@@ -100,7 +100,7 @@ struct DeposedLeaders {
   }
 
   @Test(
-    "Pending requests fail when the leadership is lost, even if nothing is committed at their indexes", .graded(1, "§8")
+    "Pending requests fail when the leadership is lost, even if nothing is committed at their indexes", .graded("§8")
   )
   func failed() {
     lab.examine(servers: 3, seeds: 3) { cluster in
@@ -127,7 +127,7 @@ struct DeposedLeaders {
     }
   }
 
-  @Test("A leader that leads again does not answer with entries of another leader", .graded(1, "§8"))
+  @Test("A leader that leads again does not answer with entries of another leader", .graded("§8"))
   func again() {
     lab.examine(servers: 3, seeds: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -149,7 +149,7 @@ struct DeposedLeaders {
     }
   }
 
-  @Test("A stale leader answers no reads", .graded(1, "§8, thesis §6.4"))
+  @Test("A stale leader answers no reads", .graded("§8, thesis §6.4"))
   func staleReads() {
     lab.examine(servers: 5, seeds: 5) { cluster in
       let old = try cluster.awaitLeader()

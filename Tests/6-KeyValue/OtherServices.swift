@@ -42,7 +42,7 @@ struct OtherServices {
   private let lab = Lab<LockServer>(lesson: 6)
   private let durableLab = Lab<Durable<LockServer>>(lesson: 6)
 
-  @Test("A lock has one owner, also after all servers have crashed", .graded(1, "Figure 1"))
+  @Test("A lock has one owner, also after all servers have crashed", .graded("Figure 1"))
   func lock() {
     durableLab.examine(servers: 3, seeds: 3, covering: .completedCall, .crash) { cluster in
       cluster.add((1...4).map { _ in Client(of: [1, 2, 3]) })
@@ -75,7 +75,7 @@ struct OtherServices {
     }
   }
 
-  @Test("The state machine observes leaders, committed configurations and snapshots", .graded(1, "lesson 6"))
+  @Test("The state machine observes leaders, committed configurations and snapshots", .graded("lesson 6"))
   func events() {
     lab.examine(servers: 3, voters: [1, 2, 3], seeds: 2) { cluster in
       let old = try cluster.awaitLeader()
@@ -141,7 +141,7 @@ struct OtherServices {
     }
   }
 
-  @Test("A server that receives a snapshot it cannot read has failed, and serves no more", .graded(1, "§7, lesson 6"))
+  @Test("A server that receives a snapshot it cannot read has failed, and serves no more", .graded("§7, lesson 6"))
   func failure() {
     lab.inspect {
       var (server, _) = try ScriptedService.boot(
@@ -196,7 +196,7 @@ struct OtherServices {
       advice: failing)
   }
 
-  @Test("The service asks the server inside only by its protocol", .graded(1, "lesson 6"))
+  @Test("The service asks the server inside only by its protocol", .graded("lesson 6"))
   func anyServer() {
     lab.inspect {
       var server = try ScriptedService.leader()
@@ -253,7 +253,7 @@ struct OtherServices {
       advice: "`holdsStateMachine` is true. `compactsLog` and `writesToDisk` are those of the server inside.")
   }
 
-  @Test("A request is answered when its entry is committed, by whatever event", .graded(1, "lesson 6"))
+  @Test("A request is answered when its entry is committed, by whatever event", .graded("lesson 6"))
   func anyEvent() {
     lab.inspect {
       var server = try ScriptedService.leader()
@@ -279,7 +279,7 @@ struct OtherServices {
     }
   }
 
-  @Test("The entries before a snapshot are applied first, and then the snapshot replaces the state", .graded(1, "§7"))
+  @Test("The entries before a snapshot are applied first, and then the snapshot replaces the state", .graded("§7"))
   func snapshot() {
     lab.inspect {
       var server = try ScriptedService.leader()

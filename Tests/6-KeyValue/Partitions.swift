@@ -10,7 +10,7 @@ import Vocabulary
 struct Partitions {
   @Test(
     "The majority goes on, the minority answers nothing, and all calls complete when the network heals",
-    .graded(1, "§8"))
+    .graded("§8"))
   func minority() {
     lab.examine(servers: 5, seeds: 5, covering: .completedCall, .partition) { cluster in
       cluster.addClients(2)
@@ -40,7 +40,7 @@ struct Partitions {
 
   @Test(
     "The call of a client that reaches one follower only completes when it reaches the others",
-    .graded(1, "thesis §6.2"))
+    .graded("thesis §6.2"))
   func oneServer() {
     lab.examine(servers: 3, seeds: 3, covering: .completedCall, .redirect) { cluster in
       cluster.addClients(1)
@@ -58,7 +58,7 @@ struct Partitions {
   }
 
   @Test(
-    "Followers that name an unreachable leader do not delay a client", .graded(1, "thesis §6.2"), arguments: [5, 7])
+    "Followers that name an unreachable leader do not delay a client", .graded("thesis §6.2"), arguments: [5, 7])
   func unreachableLeader(servers: Int) {
     lab.examine(servers: servers, seeds: 4, covering: .completedCall, .redirect, .partition) { cluster in
       cluster.addClients(1)
@@ -76,7 +76,7 @@ struct Partitions {
     }
   }
 
-  @Test("A lost response is sent again, and the command is not executed again", .graded(1, "§8"))
+  @Test("A lost response is sent again, and the command is not executed again", .graded("§8"))
   func lostResponses() {
     lab.examine(servers: 3, seeds: 3, covering: .completedCall, .retry) { cluster in
       cluster.addClients(1)
@@ -94,7 +94,7 @@ struct Partitions {
     }
   }
 
-  @Test("Leaders are cut off again and again while clients write", .graded(1, "§8"))
+  @Test("Leaders are cut off again and again while clients write", .graded("§8"))
   func churn() {
     lab.examine(servers: 5, seeds: 3, covering: .completedCall, .partition, .retry, .redirect) { cluster in
       cluster.addClients(3)
@@ -112,7 +112,7 @@ struct Partitions {
     }
   }
 
-  @Test("A network that loses, duplicates and delays messages", .graded(1, "§8"), arguments: [3, 5])
+  @Test("A network that loses, duplicates and delays messages", .graded("§8"), arguments: [3, 5])
   func unreliable(servers: Int) {
     lab.examine(
       servers: servers, seeds: 5, covering: .completedCall, .retry, .duplicateMessage, .lostMessage, .reorderedMessage

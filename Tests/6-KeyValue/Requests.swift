@@ -9,7 +9,7 @@ import Vocabulary
 /// How a server handles requests.
 @Suite("Requests")
 struct Requests {
-  @Test("A leader answers when the command is applied, and not before", .graded(1, "§8"), arguments: [1, 3, 5])
+  @Test("A leader answers when the command is applied, and not before", .graded("§8"), arguments: [1, 3, 5])
   func applied(servers: Int) {
     lab.examine(servers: servers) { cluster in
       let leader = try cluster.awaitLeader()
@@ -40,7 +40,7 @@ struct Requests {
     }
   }
 
-  @Test("A read sees all commands before it in the log", .graded(1, "§8, thesis §6.4"))
+  @Test("A read sees all commands before it in the log", .graded("§8, thesis §6.4"))
   func readsInOrder() {
     lab.examine(servers: 3, seeds: 2) { cluster in
       let leader = try cluster.awaitLeader()
@@ -60,7 +60,7 @@ struct Requests {
     }
   }
 
-  @Test("A server that does not lead names the leader, and appends nothing to its log", .graded(1, "thesis §6.2"))
+  @Test("A server that does not lead names the leader, and appends nothing to its log", .graded("thesis §6.2"))
   func redirection() {
     lab.examine(servers: 3) { cluster in
       try cluster.send(.open, number: 1, to: 2)
@@ -88,7 +88,7 @@ struct Requests {
       "\(story), so the answer should be \(words(expected)). It is \(words(answers)).")
   }
 
-  @Test("A response carries the members of the cluster, also that of a follower", .graded(1, "thesis §6.1"))
+  @Test("A response carries the members of the cluster, also that of a follower", .graded("thesis §6.1"))
   func members() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -108,7 +108,7 @@ struct Requests {
   }
 
   @Test(
-    "A command that is too long or invalid is refused with a reason, and is not in the log", .graded(1, "lesson 6"))
+    "A command that is too long or invalid is refused with a reason, and is not in the log", .graded("lesson 6"))
   func limits() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -140,7 +140,7 @@ struct Requests {
     }
   }
 
-  @Test("When too many requests are pending, the next is answered with \"busy\"", .graded(1, "lesson 6"))
+  @Test("When too many requests are pending, the next is answered with \"busy\"", .graded("lesson 6"))
   func busy() {
     let settings = Settings(service: ServiceSettings(pendingRequests: 3))
     lab.examine(servers: 3, settings: settings) { cluster in
@@ -176,7 +176,7 @@ struct Requests {
     }
   }
 
-  @Test("A request that arrives again while it is pending is one entry and one answer", .graded(1, "§8"))
+  @Test("A request that arrives again while it is pending is one entry and one answer", .graded("§8"))
   func twice() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       let leader = try cluster.awaitLeader()
@@ -211,7 +211,7 @@ struct Requests {
     }
   }
 
-  @Test("A command of a session that does not exist is answered, and not executed", .graded(1, "thesis §6.3"))
+  @Test("A command of a session that does not exist is answered, and not executed", .graded("thesis §6.3"))
   func noSession() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -223,7 +223,7 @@ struct Requests {
     }
   }
 
-  @Test("The limits of sessions are the leader's, on all servers", .graded(1, "thesis §6.3"))
+  @Test("The limits of sessions are the leader's, on all servers", .graded("thesis §6.3"))
   func limitsOfTheLeader() {
     lab.examine(servers: 2, absent: [1, 2]) { _ in
       var pair = try ServerPair(

@@ -8,7 +8,7 @@ import Vocabulary
 /// Servers that crash and restart while clients go on.
 @Suite("Restarts")
 struct Restarts {
-  @Test("All servers crash, and nothing is lost", .graded(1, "§8"), arguments: [1, 3])
+  @Test("All servers crash, and nothing is lost", .graded("§8"), arguments: [1, 3])
   func all(servers: Int) {
     durableLab.examine(
       servers: servers, seeds: 3, settings: compacting, covering: .completedCall, .crash, .restart, .compaction
@@ -27,7 +27,7 @@ struct Restarts {
     }
   }
 
-  @Test("A request that arrives again after a restart is not executed again", .graded(1, "thesis §6.3"))
+  @Test("A request that arrives again after a restart is not executed again", .graded("thesis §6.3"))
   func duplicate() {
     duplicate(settings: Settings()) { cluster, leader in
       for id in cluster.servers { try cluster.crash(id) }
@@ -35,7 +35,7 @@ struct Restarts {
     }
   }
 
-  @Test("A request that arrives again after a snapshot is not executed again", .graded(1, "§7, thesis §6.3"))
+  @Test("A request that arrives again after a snapshot is not executed again", .graded("§7, thesis §6.3"))
   func duplicateAfterSnapshot() {
     duplicate(settings: compacting) { cluster, leader in
       try cluster.compactAll()
@@ -44,7 +44,7 @@ struct Restarts {
     }
   }
 
-  @Test("A request that arrives again after a change of leader is not executed again", .graded(1, "thesis §6.3"))
+  @Test("A request that arrives again after a change of leader is not executed again", .graded("thesis §6.3"))
   func duplicateAtAnother() {
     duplicate(settings: Settings()) { cluster, leader in
       cluster.isolate(leader)
@@ -53,7 +53,7 @@ struct Restarts {
     }
   }
 
-  @Test("A server that began with a snapshot knows which requests were executed", .graded(1, "§7, thesis §6.3"))
+  @Test("A server that began with a snapshot knows which requests were executed", .graded("§7, thesis §6.3"))
   func duplicateAtNewServer() {
     duplicate(settings: compacting, servers: 4) { cluster, leader in
       try cluster.compactAll()
@@ -83,7 +83,7 @@ struct Restarts {
     }
   }
 
-  @Test("A result that is too large is sent once, and no server keeps it", .graded(1, "lesson 6"))
+  @Test("A result that is too large is sent once, and no server keeps it", .graded("lesson 6"))
   func largeResults() {
     let limits = SessionLimits(resultSize: 8)
     let settings = Settings(snapshots: compacting.snapshots, service: ServiceSettings(sessions: limits))
@@ -112,7 +112,7 @@ struct Restarts {
     }
   }
 
-  @Test("Sessions expire by the time in the log, whatever the servers' clocks say", .graded(1, "thesis §6.3"))
+  @Test("Sessions expire by the time in the log, whatever the servers' clocks say", .graded("thesis §6.3"))
   func clocks() {
     let settings = Settings(
       service: ServiceSettings(
@@ -137,7 +137,7 @@ struct Restarts {
     }
   }
 
-  @Test("If there are too many sessions, the same ones end on all servers", .graded(1, "thesis §6.3"))
+  @Test("If there are too many sessions, the same ones end on all servers", .graded("thesis §6.3"))
   func manySessions() {
     let settings = Settings(
       snapshots: compacting.snapshots, service: ServiceSettings(sessions: SessionLimits(count: 3)))
@@ -158,7 +158,7 @@ struct Restarts {
     }
   }
 
-  @Test("Log and snapshots stay small, however long the service runs", .graded(1, "§7"))
+  @Test("Log and snapshots stay small, however long the service runs", .graded("§7"))
   func bounded() {
     // A leader that sends a snapshot keeps its log for a while, but no more of it than this.
     var settings = compacting
@@ -190,7 +190,7 @@ struct Restarts {
     }
   }
 
-  @Test("A server whose snapshot cannot be read does not start, and gives the reason", .graded(1, "§7"))
+  @Test("A server whose snapshot cannot be read does not start, and gives the reason", .graded("§7"))
   func unreadable() {
     lab.inspect {
       let snapshot = Snapshot(
@@ -211,7 +211,7 @@ struct Restarts {
     }
   }
 
-  @Test("A server that was down for long installs a snapshot, while many clients go on", .graded(1, "§7"))
+  @Test("A server that was down for long installs a snapshot, while many clients go on", .graded("§7"))
   func away() {
     durableLab.examine(
       servers: 3, seeds: 3, settings: compacting, covering: .completedCall, .installedSnapshot

@@ -15,7 +15,7 @@ struct SessionStories {
     Settings(service: ServiceSettings(sessions: SessionLimits(lifetime: lifetime, count: 3)))
   }
 
-  @Test("A number is executed once, and no earlier one after it", .graded(1, "thesis §6.3"))
+  @Test("A number is executed once, and no earlier one after it", .graded("thesis §6.3"))
   func numbers() {
     lab.examine(servers: 1) { cluster in
       let leader = try cluster.awaitLeader()
@@ -37,7 +37,7 @@ struct SessionStories {
     }
   }
 
-  @Test("A session ends when it was idle for longer than its lifetime", .graded(1, "thesis §6.3"))
+  @Test("A session ends when it was idle for longer than its lifetime", .graded("thesis §6.3"))
   func expiry() {
     lab.examine(servers: 1, settings: settings) { cluster in
       let leader = try cluster.awaitLeader()
@@ -60,7 +60,7 @@ struct SessionStories {
     }
   }
 
-  @Test("Under the next leader the time in the log goes on", .graded(1, "thesis §6.3"))
+  @Test("Under the next leader the time in the log goes on", .graded("thesis §6.3"))
   func nextLeader() {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       let leader = try cluster.awaitLeader()
@@ -78,7 +78,7 @@ struct SessionStories {
     }
   }
 
-  @Test("If there are too many sessions, the one that was idle for longest ends", .graded(1, "thesis §6.3"))
+  @Test("If there are too many sessions, the one that was idle for longest ends", .graded("thesis §6.3"))
   func limit() {
     lab.examine(servers: 1, settings: settings) { cluster in
       let leader = try cluster.awaitLeader()
@@ -109,7 +109,7 @@ struct SessionStories {
     }
   }
 
-  @Test("A server that applies the whole log at once reaches the same state", .graded(1, "thesis §6.3"))
+  @Test("A server that applies the whole log at once reaches the same state", .graded("thesis §6.3"))
   func wholeLog() {
     lab.examine(servers: 1, settings: settings, covering: .restart) { cluster in
       let leader = try cluster.awaitLeader()
@@ -143,7 +143,7 @@ struct SessionStories {
     }
   }
 
-  @Test("A server that begins with a snapshot ends sessions when the others do", .graded(1, "§7, thesis §6.3"))
+  @Test("A server that begins with a snapshot ends sessions when the others do", .graded("§7, thesis §6.3"))
   func snapshot() {
     lab.examine(servers: 1, settings: settings, covering: .restart) { cluster in
       let leader = try cluster.awaitLeader()

@@ -37,7 +37,7 @@ struct Stores {
     return "a value of \(value.count) bytes"
   }
 
-  @Test("Get, put, append and delete", .graded(1, "lesson 6"))
+  @Test("Get, put, append and delete", .graded("lesson 6"))
   func basics() {
     lab.inspect {
       var store = Store()
@@ -59,7 +59,7 @@ struct Stores {
     }
   }
 
-  @Test("Compare and swap", .graded(1, "lesson 6"))
+  @Test("Compare and swap", .graded("lesson 6"))
   func swaps() {
     lab.inspect {
       var store = Store()
@@ -75,7 +75,7 @@ struct Stores {
     }
   }
 
-  @Test("A value that would be too long changes nothing", .graded(1, "lesson 6"))
+  @Test("A value that would be too long changes nothing", .graded("lesson 6"))
   func tooLong() {
     lab.inspect {
       var store = Store()
@@ -91,7 +91,7 @@ struct Stores {
     }
   }
 
-  @Test("A serialized store is all of the store, and equal stores have equal bytes", .graded(1, "§7"))
+  @Test("A serialized store is all of the store, and equal stores have equal bytes", .graded("§7"))
   func serialized() throws {
     lab.inspect {
       var store = Store()
@@ -117,7 +117,7 @@ struct Stores {
     }
   }
 
-  @Test("Commands and results do not change in the log", .graded(1, "lesson 6"))
+  @Test("Commands and results do not change in the log", .graded("lesson 6"))
   func encodings() {
     lab.inspect {
       let commands: [StoreCommand] = [

@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: what earlier lessons ask for holds for this lesson's server, too.
 @Suite("Earlier lessons")
 struct EarlierLessons {
-  @Test("The first leader begins with the configuration, and one that is alone leads at once", .graded(1, "§6"))
+  @Test("The first leader begins with the configuration, and one that is alone leads at once", .graded("§6"))
   func beginning() {
     lab.examine(servers: 3, voters: [1]) { cluster in
       let first = cluster.committed.first?.content
@@ -51,7 +51,7 @@ struct EarlierLessons {
     }
   }
 
-  @Test("A change that its leader could not finish is reported as undecided", .graded(1, "§6"))
+  @Test("A change that its leader could not finish is reported as undecided", .graded("§6"))
   func undecided() {
     lab.examine(servers: 3, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -69,7 +69,7 @@ struct EarlierLessons {
     }
   }
 
-  @Test("The log is compacted, but not while a follower receives a snapshot", .graded(1, "§7"))
+  @Test("The log is compacted, but not while a follower receives a snapshot", .graded("§7"))
   func compaction() {
     let settings = Settings(snapshots: SnapshotSettings(interval: 200, chunkSize: 8))
     lab.examine(servers: 3, settings: settings, covering: .crash, .compaction) { cluster in

@@ -10,7 +10,7 @@ import Vocabulary
 struct ForcedResets {
   private let declaring = "When may a server declare the cluster, in which term, and what does it do next?"
 
-  @Test("As long as there is a leader, no server declares another cluster", .graded(1, "braft, reset_peers"))
+  @Test("As long as there is a leader, no server declares another cluster", .graded("braft, reset_peers"))
   func refused() {
     lab.examine(servers: 3, seeds: 2) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -38,7 +38,7 @@ struct ForcedResets {
     }
   }
 
-  @Test("What is left of a cluster goes on, in a newer term, and after a restart", .graded(2, "braft, reset_peers"))
+  @Test("What is left of a cluster goes on, in a newer term, and after a restart", .graded("braft, reset_peers"))
   func fenced() {
     durableLab.examine(servers: 5, seeds: 3, covering: .crash, .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -62,7 +62,7 @@ struct ForcedResets {
     }
   }
 
-  @Test("A server that is left alone leads at once", .graded(1, "braft, reset_peers"))
+  @Test("A server that is left alone leads at once", .graded("braft, reset_peers"))
   func alone() {
     lab.examine(servers: 3, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()

@@ -13,7 +13,7 @@ struct HealthyClusters {
     election: ElectionSettings(timeout: .seconds(100) ... .seconds(200), heartbeatInterval: .seconds(30)))
 
   @Test(
-    "One leader for ten hours, with clocks 5 % apart and 1 % of all messages lost", .graded(2, "Thesis §9.6, §6.2"),
+    "One leader for ten hours, with clocks 5 % apart and 1 % of all messages lost", .graded("Thesis §9.6, §6.2"),
     arguments: [3, 5])
   func tenHours(servers: Int) {
     lab.examine(servers: servers, settings: slow, covering: .lostMessage) { cluster in

@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: servers that receive the log and do not vote (thesis §4.2.1).
 @Suite("Learners")
 struct Learners {
-  @Test("Learners receive the log, and count for nothing", .graded(2, "Thesis §4.2.1"))
+  @Test("Learners receive the log, and count for nothing", .graded("Thesis §4.2.1"))
   func replicate() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -59,7 +59,7 @@ struct Learners {
       """)
   }
 
-  @Test("A learner becomes a voter, and a voter a learner", .graded(2, "Thesis §4.2.1"), arguments: [false, true])
+  @Test("A learner becomes a voter, and a voter a learner", .graded("Thesis §4.2.1"), arguments: [false, true])
   func promotion(ofLeader: Bool) {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       var leader = try cluster.awaitReadiness()
@@ -111,7 +111,7 @@ struct Learners {
       advice: "Does the leader still replicate to a removed learner for a while?")
   }
 
-  @Test("Learners stay learners across crashes and snapshots", .graded(2, "§7, thesis §4.2.1"))
+  @Test("Learners stay learners across crashes and snapshots", .graded("§7, thesis §4.2.1"))
   func restarts() {
     let compacting = Settings(snapshots: SnapshotSettings(interval: nil))
     durableLab.examine(

@@ -10,7 +10,7 @@ import Vocabulary
 struct Limits {
   @Test(
     "A leader that cannot commit postpones commands, and accepts them again later",
-    .graded(1, "etcd-io/raft, MaxUncommittedEntriesSize"))
+    .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func uncommitted() {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
     lab.examine(servers: 3, seeds: 3, settings: settings, covering: .partition) { cluster in
@@ -35,7 +35,7 @@ struct Limits {
   }
 
   @Test(
-    "What a new leader finds uncommitted counts, too", .graded(1, "etcd-io/raft, MaxUncommittedEntriesSize"))
+    "What a new leader finds uncommitted counts, too", .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func found() {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
     lab.examine(servers: 3, absent: [1], settings: settings, link: inOrder) { cluster in
@@ -53,7 +53,7 @@ struct Limits {
     }
   }
 
-  @Test("A follower that does not reply is sent a window of entries, and no more", .graded(1, "etcd-io/etcd 4969aa81a"))
+  @Test("A follower that does not reply is sent a window of entries, and no more", .graded("etcd-io/etcd 4969aa81a"))
   func window() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 10), window: 3))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
@@ -85,7 +85,7 @@ struct Limits {
     }
   }
 
-  @Test("Lost replies close the window for a heartbeat, and not for good", .graded(1, "etcd-io/raft e419ba5"))
+  @Test("Lost replies close the window for a heartbeat, and not for good", .graded("etcd-io/raft e419ba5"))
   func reopening() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
     lab.examine(servers: 3, seeds: 5, settings: settings, covering: .lostMessage) { cluster in
@@ -105,7 +105,7 @@ struct Limits {
     }
   }
 
-  @Test("One reply frees the requests before it, too", .graded(1, "etcd-io/raft e419ba5"))
+  @Test("One reply frees the requests before it, too", .graded("etcd-io/raft e419ba5"))
   func merged() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
@@ -127,7 +127,7 @@ struct Limits {
     }
   }
 
-  @Test("A half-received snapshot does not outlive its leader", .graded(1, "Figure 13"))
+  @Test("A half-received snapshot does not outlive its leader", .graded("Figure 13"))
   func halfReceived() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       try lab.expectDropsHalfSnapshot(lab.start(1, in: voters([1, 2, 3])).server, 1)

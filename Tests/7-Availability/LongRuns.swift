@@ -28,7 +28,7 @@ struct LongRuns {
   }
 
   @Test(
-    "Commands, changes and transfers under a random mix of faults", .graded(3, "Thesis §3.10, §6.2, §9.6"),
+    "Commands, changes and transfers under a random mix of faults", .graded("Thesis §3.10, §6.2, §9.6"),
     arguments: [3, 4, 5])
   func everything(servers: Int) {
     let settings = Settings(

@@ -21,7 +21,7 @@ struct LostQuorums {
   }
 
   @Test(
-    "A leader that is cut off tells its clients that it does not lead", .graded(2, "Thesis §6.2"), arguments: [3, 4, 5])
+    "A leader that is cut off tells its clients that it does not lead", .graded("Thesis §6.2"), arguments: [3, 4, 5])
   func cutOff(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -43,7 +43,7 @@ struct LostQuorums {
   }
 
   @Test(
-    "A leader that sends and receives nothing makes room for another", .graded(2, "Howard and Abraham, 2020"),
+    "A leader that sends and receives nothing makes room for another", .graded("Howard and Abraham, 2020"),
     arguments: [3, 5])
   func deaf(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .quorumLoss) { cluster in
@@ -57,7 +57,7 @@ struct LostQuorums {
   }
 
   @Test(
-    "A quorum of one group is not enough in a joint configuration", .graded(2, "§6, thesis §6.2"), arguments: [1, 2])
+    "A quorum of one group is not enough in a joint configuration", .graded("§6, thesis §6.2"), arguments: [1, 2])
   func joint(side: Int) {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .quorumLoss) { cluster in
       try cluster.elect(3, with: [1])
@@ -74,7 +74,7 @@ struct LostQuorums {
     }
   }
 
-  @Test("Learners keep no leader in office", .graded(1, "Thesis §4.2.1, §6.2"))
+  @Test("Learners keep no leader in office", .graded("Thesis §4.2.1, §6.2"))
   func learners() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 2, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -84,7 +84,7 @@ struct LostQuorums {
     }
   }
 
-  @Test("A follower that receives a snapshot is there, too", .graded(1, "dragonboat"))
+  @Test("A follower that receives a snapshot is there, too", .graded("dragonboat"))
   func snapshots() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in

@@ -10,7 +10,7 @@ import Vocabulary
 struct MixedClusters {
   private let lab = Lab<MixedServer>(lesson: 7)
 
-  @Test("A cluster elects a leader while it is upgraded", .graded(2, "Thesis §9.6"), arguments: [3, 4, 5])
+  @Test("A cluster elects a leader while it is upgraded", .graded("Thesis §9.6"), arguments: [3, 4, 5])
   func elections(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .preVote, .crash) { cluster in
       for number in 1...3 {
@@ -26,7 +26,7 @@ struct MixedClusters {
 
   @Test(
     "The only server that can be elected is elected, although the other one ignores its question",
-    .graded(2, "Mixed clusters"))
+    .graded("Mixed clusters"))
   func onlyCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 4], seeds: 10, covering: .preVote, .election) { cluster in
       try cluster.awaitReadiness()

@@ -9,7 +9,7 @@ import Vocabulary
 @Suite("PreVote")
 struct PreVotes {
   @Test(
-    "A server that was cut off comes back, and the leader stays", .graded(2, "Thesis §9.6"), arguments: [3, 5],
+    "A server that was cut off comes back, and the leader stays", .graded("Thesis §9.6"), arguments: [3, 5],
     [false, true])
   func isolated(servers: Int, restarts: Bool) {
     lab.examine(servers: servers, seeds: 3, covering: .preVote, .partition) { cluster in
@@ -42,7 +42,7 @@ struct PreVotes {
   }
 
   @Test(
-    "A server that lost only the link from its leader deposes no leader", .graded(2, "sofa-jraft aab1c618"),
+    "A server that lost only the link from its leader deposes no leader", .graded("sofa-jraft aab1c618"),
     arguments: [3, 5])
   func oneLink(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .preVote, .ignoredCandidate) { cluster in
@@ -55,7 +55,7 @@ struct PreVotes {
     }
   }
 
-  @Test("Two servers are told that they would be elected, and one of them is", .graded(2, "etcd-io/raft 8edd37a"))
+  @Test("Two servers are told that they would be elected, and one of them is", .graded("etcd-io/raft 8edd37a"))
   func twoCandidates() {
     lab.examine(servers: 3, link: inOrder, covering: .election) { cluster in
       try cluster.fire(.election, of: 1)
@@ -79,7 +79,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A late reply to an earlier question starts no election", .graded(1, "Thesis §9.6"))
+  @Test("A late reply to an earlier question starts no election", .graded("Thesis §9.6"))
   func lateReply() {
     // No election timer runs out by itself, and stickiness ends as early as ever.
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(150) ... .seconds(1000)))
@@ -116,7 +116,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A server that follows a leader ignores all candidates but the leader's own", .graded(1, "Thesis §4.2.3"))
+  @Test("A server that follows a leader ignores all candidates but the leader's own", .graded("Thesis §4.2.3"))
   func ignored() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 2], covering: .ignoredCandidate) { cluster in
       let question = Message.preVote(PreVote(term: 2, number: 1, last: .origin))
@@ -135,7 +135,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A server that has followed the candidate it refused asks before its election", .graded(1, "Thesis §9.6"))
+  @Test("A server that has followed the candidate it refused asks before its election", .graded("Thesis §9.6"))
   func refusedLeader() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .noop)]
@@ -158,7 +158,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A yes that arrives late deposes no leader", .graded(1, "Thesis §9.6"), arguments: [false, true])
+  @Test("A yes that arrives late deposes no leader", .graded("Thesis §9.6"), arguments: [false, true])
   func lateYes(asksAgain: Bool) {
     lab.examine(servers: 3, link: inOrder, covering: .preVote) { cluster in
       try cluster.fire(.election, of: 1)
@@ -185,7 +185,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A server says whether it would vote, by the rule for votes", .graded(1, "§5.4.1, thesis §9.6"))
+  @Test("A server says whether it would vote, by the rule for votes", .graded("§5.4.1, thesis §9.6"))
   func rule() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2, entries: entries([1, 2]))), of: 3) }
@@ -205,7 +205,7 @@ struct PreVotes {
     }
   }
 
-  @Test("An election starts when a quorum of every group would vote", .graded(1, "§6, thesis §9.6"))
+  @Test("An election starts when a quorum of every group would vote", .graded("§6, thesis §9.6"))
   func quorum() {
     lab.examine(servers: 5, absent: [1, 2, 3, 4, 5]) { cluster in
       let joint = Entry(term: 1, .configuration(Configuration(groups: [[1, 2, 3], [3, 4, 5]])))
@@ -226,7 +226,7 @@ struct PreVotes {
     }
   }
 
-  @Test("The question takes no vote away", .graded(1, "canonical/raft 98d8f51"))
+  @Test("The question takes no vote away", .graded("canonical/raft 98d8f51"))
   func vote() {
     lab.examine(servers: 3, link: inOrder, covering: .refusedVote, .preVote) { cluster in
       // S1 and S2 are candidates of term 1, and S3 votes for S1. Then S3 asks, and only then S2's request arrives.
@@ -246,7 +246,7 @@ struct PreVotes {
   }
 
   @Test(
-    "After a crash of the leader one election in the next term is enough", .graded(1, "Thesis §9.6"), arguments: [3, 5])
+    "After a crash of the leader one election in the next term is enough", .graded("Thesis §9.6"), arguments: [3, 5])
   func reelection(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .preVote, .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -260,7 +260,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A server in an old term learns of the newer one, and is elected", .graded(1, "Thesis §9.6, §5.1"))
+  @Test("A server in an old term learns of the newer one, and is elected", .graded("Thesis §9.6, §5.1"))
   func oldTerm() {
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .preVote) { cluster in
       // Only S1 can be elected, for its log is longer. But S2 is four terms ahead.
@@ -277,7 +277,7 @@ struct PreVotes {
     }
   }
 
-  @Test("A server that asks in vain keeps no other one waiting", .graded(2, "hashicorp/raft #609"))
+  @Test("A server that asks in vain keeps no other one waiting", .graded("hashicorp/raft #609"))
   func impatience() {
     lab.examine(servers: 3, seeds: 5, covering: .preVote) { cluster in
       let leader = try cluster.awaitReadiness()

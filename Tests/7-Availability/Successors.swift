@@ -9,7 +9,7 @@ import Vocabulary
 @Suite("Successors of removed leaders")
 struct Successors {
   @Test(
-    "A removed leader has another server take over at once", .graded(2, "braft, ConfigurationCtx"), arguments: [3, 5])
+    "A removed leader has another server take over at once", .graded("braft, ConfigurationCtx"), arguments: [3, 5])
   func removed(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .committedConfiguration, .timeoutNow) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -34,7 +34,7 @@ struct Successors {
     }
   }
 
-  @Test("If that request is lost, the only server that is left elects itself", .graded(1, "Thesis §4.2.2"))
+  @Test("If that request is lost, the only server that is left elects itself", .graded("Thesis §4.2.2"))
   func alone() {
     lab.examine(servers: 2, link: inOrder, covering: .committedConfiguration, .lostMessage) { cluster in
       try cluster.elect(1, with: [2])

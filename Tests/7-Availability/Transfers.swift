@@ -28,7 +28,7 @@ struct Transfers {
       "Expected report: \"\(expected)\". The last one is \"\(found?.description ?? "none")\".")
   }
 
-  @Test("Every server can be given the leadership, without a pause", .graded(2, "Thesis §3.10"), arguments: [2, 3, 5])
+  @Test("Every server can be given the leadership, without a pause", .graded("Thesis §3.10"), arguments: [2, 3, 5])
   func around(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .timeoutNow) { cluster in
       try cluster.awaitReadiness()
@@ -47,7 +47,7 @@ struct Transfers {
     }
   }
 
-  @Test("Without a target the best server takes over", .graded(2, "Thesis §3.10"))
+  @Test("Without a target the best server takes over", .graded("Thesis §3.10"))
   func best() {
     lab.examine(servers: 5, seeds: 5, covering: .timeoutNow, .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -85,7 +85,7 @@ struct Transfers {
     }
   }
 
-  @Test("A target that is behind catches up first, and no command is lost", .graded(3, "hashicorp/raft #581"))
+  @Test("A target that is behind catches up first, and no command is lost", .graded("hashicorp/raft #581"))
   func underLoad() {
     let small = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 5), window: 1))
     lab.examine(servers: 3, seeds: 5, settings: small, covering: .timeoutNow) { cluster in
@@ -112,7 +112,7 @@ struct Transfers {
     }
   }
 
-  @Test("A target that is down is given up, and the leader leads on", .graded(2, "Thesis §3.10"))
+  @Test("A target that is down is given up, and the leader leads on", .graded("Thesis §3.10"))
   func down() {
     lab.examine(servers: 3, seeds: 3, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -140,7 +140,7 @@ struct Transfers {
     }
   }
 
-  @Test("The leader asks again if its request is lost", .graded(1, "Thesis §3.10"))
+  @Test("The leader asks again if its request is lost", .graded("Thesis §3.10"))
   func lostRequest() {
     lab.examine(servers: 3, link: inOrder, covering: .lostMessage, .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
@@ -158,7 +158,7 @@ struct Transfers {
     }
   }
 
-  @Test("Only the leader of the present term can ask for an election", .graded(2, "Thesis §3.10"))
+  @Test("Only the leader of the present term can ask for an election", .graded("Thesis §3.10"))
   func lateRequest() {
     lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
@@ -178,7 +178,7 @@ struct Transfers {
     }
   }
 
-  @Test("The leadership goes to and fro within an election timeout", .graded(1, "Thesis §3.10"))
+  @Test("The leadership goes to and fro within an election timeout", .graded("Thesis §3.10"))
   func toAndFro() {
     lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
@@ -203,7 +203,7 @@ struct Transfers {
     }
   }
 
-  @Test("What cannot be done is refused, with the reason", .graded(2, "Thesis §3.10"))
+  @Test("What cannot be done is refused, with the reason", .graded("Thesis §3.10"))
   func refusals() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       func expect(_ target: ServerID?, at id: ServerID, _ expected: TransferAnswer) throws {

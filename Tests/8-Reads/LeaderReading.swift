@@ -12,7 +12,7 @@ struct LeaderReading {
   private let kinds = "Which commands only read, and what do the client and the settings say about them?"
 
   @Test(
-    "A read returns the latest value, and takes no entry in the log", .graded(3, "Thesis §6.4"),
+    "A read returns the latest value, and takes no entry in the log", .graded("Thesis §6.4"),
     arguments: [1, 3, 4, 5])
   func latest(servers: Int) {
     lab.examine(servers: servers, seeds: 3) { cluster in
@@ -34,7 +34,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("Many reads share a round", .graded(2, "Thesis §6.4"))
+  @Test("Many reads share a round", .graded("Thesis §6.4"))
   func sharing() {
     lab.examine(servers: 3, seeds: 3, covering: .readRound) { cluster in
       let leader = try cluster.begin()
@@ -55,7 +55,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A read is answered when a quorum has replied to a question that came after it", .graded(3, "Thesis §6.4"))
+  @Test("A read is answered when a quorum has replied to a question that came after it", .graded("Thesis §6.4"))
   func rounds() {
     lab.examine(servers: 6, voters: [1, 2, 3, 4, 5], link: inOrder, covering: .readRound) { cluster in
       let leader = try cluster.begin()
@@ -101,7 +101,7 @@ struct LeaderReading {
       """)
   }
 
-  @Test("A leader that was deposed without knowing it does not answer", .graded(3, "Thesis §6.4"), arguments: [3, 5])
+  @Test("A leader that was deposed without knowing it does not answer", .graded("Thesis §6.4"), arguments: [3, 5])
   func deposed(servers: Int) {
     lab.examine(
       servers: servers, seeds: 6, settings: Settings(service: impatient), covering: .partition, .quorumLoss
@@ -125,7 +125,7 @@ struct LeaderReading {
   }
 
   @Test(
-    "Neither a majority of C_new alone nor learners confirm that a server leads", .graded(1, "§6, thesis §6.4"),
+    "Neither a majority of C_new alone nor learners confirm that a server leads", .graded("§6, thesis §6.4"),
     arguments: [ReadSettings.Way.readIndex, .lease], [false, true])
   func otherQuorums(way: ReadSettings.Way, areLearners: Bool) {
     let settings = Settings(service: impatient, reads: ReadSettings(way: way))
@@ -158,7 +158,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A reply to an earlier question says nothing about a later read", .graded(2, "etcd-io/etcd #21375"))
+  @Test("A reply to an earlier question says nothing about a later read", .graded("etcd-io/etcd #21375"))
   func lateReply() {
     lab.examine(
       servers: 3, seeds: 6, settings: Settings(service: impatient), link: inOrder, covering: .partition, .readRound
@@ -183,7 +183,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A reply to a question of an earlier leadership confirms no read", .graded(1, "§5.1, thesis §6.4"))
+  @Test("A reply to a question of an earlier leadership confirms no read", .graded("§5.1, thesis §6.4"))
   func earlierLeadership() {
     lab.examine(servers: 3, link: inOrder, covering: .partition, .readRound) { cluster in
       let leader = try cluster.begin()
@@ -207,7 +207,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A new leader answers when an entry of its own is committed", .graded(2, "etcd #7331"))
+  @Test("A new leader answers when an entry of its own is committed", .graded("etcd #7331"))
   func newLeader() {
     lab.examine(servers: 3, seeds: 8, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
@@ -225,7 +225,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("Lost questions are asked again with the next heartbeat", .graded(2, "Thesis §6.4"))
+  @Test("Lost questions are asked again with the next heartbeat", .graded("Thesis §6.4"))
   func lostQuestions() {
     lab.examine(servers: 3, seeds: 3, covering: .lostMessage) { cluster in
       let leader = try cluster.begin()
@@ -237,7 +237,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A command that writes takes an entry, whatever consistency its client asks for", .graded(1, "§8"))
+  @Test("A command that writes takes an entry, whatever consistency its client asks for", .graded("§8"))
   func writes() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.begin()
@@ -253,7 +253,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("By the settings reads go through the log", .graded(1, "§8"))
+  @Test("By the settings reads go through the log", .graded("§8"))
   func throughLog() {
     lab.examine(servers: 3, settings: Settings(reads: ReadSettings(way: .log))) { cluster in
       let leader = try cluster.begin()
@@ -272,7 +272,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("Too many pending reads are answered with \"busy\"", .graded(2, "lesson 6"))
+  @Test("Too many pending reads are answered with \"busy\"", .graded("lesson 6"))
   func busy() {
     let few = Settings(service: ServiceSettings(pendingRequests: 2))
     lab.examine(servers: 3, settings: few, covering: .partition) { cluster in

@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: leaders that rely on their clocks (thesis §6.4.1).
 @Suite("Leader leases")
 struct Leases {
-  @Test("With a lease the leader answers at once, and asks no server", .graded(2, "Thesis §6.4.1"), arguments: [3, 5])
+  @Test("With a lease the leader answers at once, and asks no server", .graded("Thesis §6.4.1"), arguments: [3, 5])
   func atOnce(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: withLeases, covering: .immediateAnswer) { cluster in
       let leader = try cluster.begin()
@@ -27,7 +27,7 @@ struct Leases {
   }
 
   @Test(
-    "A lease lasts for the minimum election timeout, less the difference of the clocks", .graded(3, "Thesis §6.4.1"),
+    "A lease lasts for the minimum election timeout, less the difference of the clocks", .graded("Thesis §6.4.1"),
     arguments: [0, 10, 50], [50, 100])
   func duration(drift: Int, interval: Int) {
     var settings = withLeases
@@ -68,7 +68,7 @@ struct Leases {
   }
 
   @Test(
-    "A lease counts from the sending of the heartbeats, however late the replies are", .graded(3, "Thesis §6.4.1"),
+    "A lease counts from the sending of the heartbeats, however late the replies are", .graded("Thesis §6.4.1"),
     arguments: [50, 100])
   func lateReplies(interval: Int) {
     var settings = withLeases
@@ -99,7 +99,7 @@ struct Leases {
     }
   }
 
-  @Test("A transfer ends the lease, even if it is given up", .graded(2, "Thesis §6.4.1"), arguments: [false, true])
+  @Test("A transfer ends the lease, even if it is given up", .graded("Thesis §6.4.1"), arguments: [false, true])
   func transfer(isGivenUp: Bool) {
     lab.examine(servers: 3, seeds: 5, settings: withLeases, link: inOrder, covering: .timeoutNow) { cluster in
       let leader = try cluster.begin()
@@ -135,7 +135,7 @@ struct Leases {
     }
   }
 
-  @Test("A new leader's lease is of use when an entry of its own is committed", .graded(2, "Thesis §6.4.1"))
+  @Test("A new leader's lease is of use when an entry of its own is committed", .graded("Thesis §6.4.1"))
   func newLeader() {
     lab.examine(servers: 3, seeds: 8, settings: withLeases, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
@@ -157,7 +157,7 @@ struct Leases {
     }
   }
 
-  @Test("Only replies to this leadership extend the lease", .graded(1, "Thesis §6.4.1"), arguments: [false, true])
+  @Test("Only replies to this leadership extend the lease", .graded("Thesis §6.4.1"), arguments: [false, true])
   func otherTerms(isRefusal: Bool) {
     lab.examine(servers: 3, seeds: 2, settings: withLeases, covering: .partition) { cluster in
       let leader = try cluster.begin()
@@ -183,7 +183,7 @@ struct Leases {
     }
   }
 
-  @Test("A server that starts again ignores candidates, and a new one does not", .graded(1, "Thesis §6.4.1"))
+  @Test("A server that starts again ignores candidates, and a new one does not", .graded("Thesis §6.4.1"))
   func promise() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2)), of: 3) }
@@ -204,7 +204,7 @@ struct Leases {
     }
   }
 
-  @Test("A server that restarts keeps its promise", .graded(2, "Thesis §6.4.1"))
+  @Test("A server that restarts keeps its promise", .graded("Thesis §6.4.1"))
   func restart() {
     lab.examine(servers: 3, seeds: 10, settings: withLeases, link: inOrder, covering: .preVote, .crash) { cluster in
       let leader = try cluster.begin()
@@ -227,7 +227,7 @@ struct Leases {
     }
   }
 
-  @Test("A leader that removes itself does not rely on the server that is left", .graded(1, "Thesis §6.4.1"))
+  @Test("A leader that removes itself does not rely on the server that is left", .graded("Thesis §6.4.1"))
   func removal() {
     lab.examine(servers: 2, seeds: 3, settings: withLeases, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
@@ -279,7 +279,7 @@ extension Leases {
     try cluster.awaitEnd()
   }
 
-  @Test("A lease has ended when the next leader stores a value", .graded(2, "Thesis §6.4.1"))
+  @Test("A lease has ended when the next leader stores a value", .graded("Thesis §6.4.1"))
   func race() {
     // Followers ask for votes almost as early as they may, messages take almost no time, and C1 soon finds the leader.
     var settings = withLeases
@@ -310,7 +310,7 @@ extension Leases {
     }
   }
 
-  @Test("Clocks may differ by as much as the settings say", .graded(2, "Thesis §6.4.1"), arguments: [0.9, 1, 1.11])
+  @Test("Clocks may differ by as much as the settings say", .graded("Thesis §6.4.1"), arguments: [0.9, 1, 1.11])
   func clocks(rate: Double) {
     lab.examine(servers: 3, seeds: 10, settings: withLeases, covering: .immediateAnswer, .partition) { cluster in
       try play(&cluster, rate: rate)
@@ -318,7 +318,7 @@ extension Leases {
     }
   }
 
-  @Test("If they differ by more, a read can return an old value", .graded(1, "Thesis §6.4.1"))
+  @Test("If they differ by more, a read can return an old value", .graded("Thesis §6.4.1"))
   func wrongClocks() {
     let careless = Settings(reads: ReadSettings(way: .lease, clockDrift: 0))
     lab.examine(servers: 3, seeds: 20, settings: careless, covering: .staleRead) { cluster in

@@ -21,7 +21,7 @@ struct LongRuns {
     }
   }
 
-  @Test("Clients read and write under a random mix of faults", .graded(4, "Thesis §6.4"), arguments: Way.allCases)
+  @Test("Clients read and write under a random mix of faults", .graded("Thesis §6.4"), arguments: Way.allCases)
   func faults(way: Way) {
     let settings = Settings(snapshots: SnapshotSettings(interval: 1500, chunkSize: 128), reads: way.settings)
     for servers in [3, 5] {

@@ -7,7 +7,7 @@ import Testing
 /// Tests of a part: which commands only read?
 @Suite("Commands that only read")
 struct ReadCommands {
-  @Test("A get is answered without a change, and every other command is no read", .graded(3, "Thesis §6.4"))
+  @Test("A get is answered without a change, and every other command is no read", .graded("Thesis §6.4"))
   func reads() {
     lab.inspect {
       var store = Store()

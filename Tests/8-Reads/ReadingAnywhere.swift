@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: followers and learners answer reads (thesis §6.4).
 @Suite("Reads at any server")
 struct ReadingAnywhere {
-  @Test("Followers and learners return the latest value", .graded(3, "Thesis §6.4"))
+  @Test("Followers and learners return the latest value", .graded("Thesis §6.4"))
   func everywhere() {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       let leader = try cluster.begin()
@@ -45,7 +45,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A server that is behind applies the log first", .graded(3, "Thesis §6.4"))
+  @Test("A server that is behind applies the log first", .graded("Thesis §6.4"))
   func behind() {
     lab.examine(servers: 3, seeds: 5, link: inOrder, covering: .lostMessage) { cluster in
       let leader = try cluster.begin()
@@ -71,7 +71,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A leader's reply about one read says nothing about a later one", .graded(2, "Thesis §6.4"))
+  @Test("A leader's reply about one read says nothing about a later one", .graded("Thesis §6.4"))
   func laterRead() {
     lab.examine(servers: 3, link: inOrder, covering: .lostMessage) { cluster in
       let leader = try cluster.begin()
@@ -96,7 +96,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A lost question is asked again, also of another leader", .graded(2, "Thesis §6.4"))
+  @Test("A lost question is asked again, also of another leader", .graded("Thesis §6.4"))
   func lost() {
     lab.examine(servers: 3, seeds: 4, covering: .lostMessage, .crash) { cluster in
       let leader = try cluster.begin()
@@ -118,7 +118,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A leader that was deposed answers no other server either", .graded(3, "Thesis §6.4"))
+  @Test("A leader that was deposed answers no other server either", .graded("Thesis §6.4"))
   func deposedTogether() {
     lab.examine(servers: 5, seeds: 6, settings: Settings(service: impatient), covering: .partition) { cluster in
       let leader = try cluster.begin()
@@ -137,7 +137,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A server without a leader sends the client to another one", .graded(2, "Thesis §6.2"))
+  @Test("A server without a leader sends the client to another one", .graded("Thesis §6.2"))
   func noLeader() {
     lab.examine(servers: 3) { cluster in
       try cluster.read(as: 1, at: 2)
@@ -151,7 +151,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("Clients spread their reads over all servers", .graded(1, "Thesis §6.4"))
+  @Test("Clients spread their reads over all servers", .graded("Thesis §6.4"))
   func spread() {
     lab.examine(servers: 3, seeds: 2, covering: .completedCall) { cluster in
       let leader = try cluster.begin()
@@ -175,7 +175,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A client whose server cannot read asks another one at once", .graded(1, "Thesis §6.2"))
+  @Test("A client whose server cannot read asks another one at once", .graded("Thesis §6.2"))
   func redirected() {
     lab.examine(servers: 3, seeds: 2, covering: .partition, .completedCall) { cluster in
       let leader = try cluster.begin()
@@ -191,7 +191,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A client waits only once for a server that is down", .graded(1, "Thesis §6.2"))
+  @Test("A client waits only once for a server that is down", .graded("Thesis §6.2"))
   func down() {
     lab.examine(servers: 5, seeds: 2, covering: .crash, .completedCall) { cluster in
       let leader = try cluster.begin()
@@ -208,7 +208,7 @@ struct ReadingAnywhere {
   }
 
   @Test(
-    "A client whose leader is down asks another server after the first timeout", .graded(1, "Thesis §6.2"),
+    "A client whose leader is down asks another server after the first timeout", .graded("Thesis §6.2"),
     arguments: [(1, get), (2, get), (3, get), (1, put("new")), (2, put("new"))])
   func leaderDown(reads: Int, command: [UInt8]) {
     let settings = Settings(service: ServiceSettings(retry: .milliseconds(100) ... .milliseconds(100)))

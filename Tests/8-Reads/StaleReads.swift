@@ -8,7 +8,7 @@ import Vocabulary
 /// Behaviour tests: reads that may be old, because the client says so.
 @Suite("Stale reads")
 struct StaleReads {
-  @Test("Every server answers a stale read at once, also one that is cut off", .graded(3, "Thesis §6.4"))
+  @Test("Every server answers a stale read at once, also one that is cut off", .graded("Thesis §6.4"))
   func atOnce() {
     lab.examine(servers: 3, seeds: 2, covering: .partition, .immediateAnswer) { cluster in
       let leader = try cluster.begin()

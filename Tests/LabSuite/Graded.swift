@@ -1,10 +1,12 @@
+import Foundation
 import SuiteProtocol
 import Testing
 
-/// What a test is worth, and which part of the paper it is about.
+/// Reports a test to the ledger, with its points and the part of the paper that it is about.
 public struct Graded: TestTrait, TestScoping {
-  let points: Int
   let section: String
+  /// The path of the test's source file.
+  let file: String
 
   /// Writes down that the test begins and ends, around every one of its cases.
   public func provideScope(
@@ -12,23 +14,37 @@ public struct Graded: TestTrait, TestScoping {
   ) async throws {
     let began = ContinuousClock.now
     let place = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
-    Ledger.current.write(.began(title: test.title, points: points, section: section, place: place), of: test.shortName)
+    let points = try allPoints()[test.shortName]
+    if points == nil {
+      let message = "\(test.shortName) has no points. Add it to the \(PointsTable.fileName) in its folder."
+      Issue.record("\(message)", sourceLocation: test.sourceLocation)
+    }
+    Ledger.current.write(
+      .began(title: test.title, points: points ?? 0, section: section, place: place), of: test.shortName)
     try await body()
     let time = ContinuousClock.now - began
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
     Ledger.current.write(.ended(seconds: seconds), of: test.shortName)
   }
+
+  private func allPoints() throws -> [String: Int] {
+    if let points = SuiteOptions.current.points { return points }
+    let url = URL(filePath: file).deletingLastPathComponent().appending(path: PointsTable.fileName)
+    var table = PointsTable()
+    try table.add(String(contentsOf: url, encoding: .utf8), from: url.path)
+    return table.points
+  }
 }
 
 extension Trait where Self == Graded {
-  /// The test is worth this many points, and is about this part of the paper.
-  public static func graded(_ points: Int, _ section: String) -> Graded {
-    Graded(points: points, section: section)
+  /// The test is about this part of the paper. Its points are in the `points.txt` of its folder.
+  public static func graded(_ section: String, file: String = #filePath) -> Graded {
+    Graded(section: section, file: file)
   }
 
-  /// The test belongs to an exercise that goes further than the lesson, and is worth no points. It runs only if it is
-  /// chosen by name (`onlyByName`).
-  public static func exercise(_ section: String) -> Graded { Graded(points: 0, section: section) }
+  /// The test belongs to an exercise that goes beyond the lesson. It has 0 points in `points.txt`, and runs only if it
+  /// is selected by name (`onlyByName`).
+  public static func exercise(_ section: String, file: String = #filePath) -> Graded { graded(section, file: file) }
 }
 
 extension Trait where Self == ConditionTrait {

@@ -23,6 +23,8 @@ package struct SuiteRunner {
     package var deadline: ContinuousClock.Instant?
     /// The tests that are run, if not all of the lesson.
     package var among: [String]?
+    /// What each test is worth; nil to have the suite read the tables next to its sources.
+    package var points: [String: Int]?
     /// Tests that are left out.
     package var skipped: [String] = []
     /// Whether a failing test says enough, so that the others need not be run.
@@ -195,7 +197,7 @@ package struct SuiteRunner {
     var options = SuiteOptions()
     (options.onlyRun, options.seeds, options.seedBase) = (choice.run, choice.seeds, choice.seedBase)
     options.runsExercises = choice.only != nil
-    options.timeLimit = choice.timeLimit
+    (options.points, options.timeLimit) = (choice.points, choice.timeLimit)
     options.trace = choice.trace?.path
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns

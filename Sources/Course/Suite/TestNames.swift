@@ -6,39 +6,28 @@ package struct TestNames {
   package let names: [String]
   /// Those of exercises, which run only if they are chosen.
   package let exercises: [String]
-  /// What each graded test is worth.
+  /// What each test is worth. An exercise has 0 points.
   package private(set) var points: [String: Int]
 
   package init(_ names: [String], exercises: [String] = [], points: [String: Int] = [:]) {
     (self.names, self.exercises, self.points) = (names, exercises, points)
   }
 
-  /// Reads them off the text of a suite: what is graded, or an exercise, is a test of the suite that was opened last.
-  package init(in text: String) {
-    var suite = ""
-    var kind: Substring?
-    var worth = 0
-    var found: [Substring: [String]] = [:]
-    var points: [String: Int] = [:]
-    // A regex is compiled once per value, and searching with one is slow. So they are made once, and few lines are tried.
-    let (type, trait, function) = (/(?:struct|extension) (\w+)/, /\.(graded|exercise)\((\d*)/, /\bfunc (\w+)/)
-    for line in text.lines {
-      if line.first?.isLetter == true, let opened = line.prefixMatch(of: type) { suite = String(opened.1) }
-      if line.containsBytes(".graded(") || line.containsBytes(".exercise("), let match = line.firstMatch(of: trait) {
-        (kind, worth) = (match.1, Int(match.2) ?? 0)
-      }
-      guard let known = kind, let test = line.firstMatch(of: function) else { continue }
-      let name = "\(suite)/\(test.1)"
-      found[known, default: []].append(name)
-      points[name] = worth
-      kind = nil
-    }
-    self.init(found["graded"] ?? [], exercises: found["exercise"] ?? [], points: points)
-  }
-
   /// The tests that a word of the command line chooses: one, or those of a suite.
   package func chosen(by word: String) -> [String] {
     (names + exercises).filter { $0 == word || $0.hasPrefix("\(word)/") }
+  }
+
+  /// Throws if a test ran that has no points, or if one of the `expected` tests has points but did not run.
+  package func requireMatch(_ results: [TestResult], expecting expected: [String], of lesson: Lesson) throws {
+    let ran = results.map(\.test)
+    let tables = "the \(PointsTable.fileName) files of \(lesson.testFolder)"
+    if let test = ran.first(where: { points[$0] == nil }) {
+      throw Problem.environment("the test \(test) is missing from \(tables); add it to the one in its folder")
+    }
+    if let test = expected.first(where: { !ran.contains($0) }) {
+      throw Problem.environment("\(tables) list \(test), but no such test ran; correct or remove that line")
+    }
   }
 
   /// The test or the suite whose name is nearest to a word. The word may be a test's own name; if no test is near, it
@@ -80,11 +69,19 @@ extension TestNames {
 extension Checkout {
   /// The tests of a lesson that is solved in this form. In open form these are the behaviour tests, worth 100 points.
   package func testNames(of lesson: Lesson, in form: Form = .guided) throws -> TestNames {
-    let files = files(in: lesson.testFolder, endingIn: ".swift").filter { form == .guided || !$0.hasPrefix("Parts/") }
-    let suites = try files.map { TestNames(in: try text(of: "\(lesson.testFolder)/\($0)")) }
+    var table = PointsTable()
+    for folder in form == .guided ? ["\(lesson.testFolder)/Parts", lesson.testFolder] : [lesson.testFolder] {
+      let path = "\(folder)/\(PointsTable.fileName)"
+      guard exists(path) else { continue }
+      do {
+        try table.add(text(of: path), from: path)
+      } catch let error as SuiteError {
+        throw Problem.environment(error.description)
+      }
+    }
     let tests = TestNames(
-      suites.flatMap(\.names), exercises: suites.flatMap(\.exercises),
-      points: suites.reduce(into: [:]) { $0.merge($1.points) { $1 } })
+      table.tests.filter { table.points[$0] != 0 }, exercises: table.tests.filter { table.points[$0] == 0 },
+      points: table.points)
     return form == .guided ? tests : tests.outOfHundred
   }
 

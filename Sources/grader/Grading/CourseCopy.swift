@@ -23,7 +23,8 @@ struct CourseCopy: Sendable {
     var files: [String: String] = [:]
     let lessons = Lesson.all.flatMap { [$0.sourceFolder, $0.testFolder, $0.submissionFolder] }
     for folder in Self.surroundings + lessons {
-      for path in checkout.files(below: folder) where path.hasSuffix(".swift") {
+      for path in checkout.files(below: folder)
+      where path.hasSuffix(".swift") || path.hasSuffix(PointsTable.fileName) {
         files[path] = try checkout.text(of: path)
       }
     }

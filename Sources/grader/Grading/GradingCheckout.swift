@@ -129,11 +129,13 @@ extension GradingCheckout {
 
   private func playReference(_ exam: Exam) throws -> ReferenceResults {
     let lesson = exam.lesson
-    let outcome = try playJudged(exam, of: .reference, choice(from: plan.seedBase))
+    let outcome = try playJudged(exam, of: .reference, choice(for: lesson, from: plan.seedBase))
     // The judge plays no run for a test of a part.
     let judged = lesson.inOrder(try passed(outcome, of: lesson).filter { !$0.sizes.isEmpty })
+    let suite = try package.testNames(of: lesson)
+    try suite.requireMatch(outcome.results, expecting: suite.names, of: lesson)
     guard plan.countsParts else { return ReferenceResults(judged: judged) }
-    let others = try playReported(exam, of: .reference, choice(from: plan.seedBase), skipping: judged)
+    let others = try playReported(exam, of: .reference, choice(for: lesson, from: plan.seedBase), skipping: judged)
     return ReferenceResults(judged: judged, reported: lesson.inOrder(try passed(others, of: lesson)))
   }
 
@@ -159,7 +161,7 @@ extension GradingCheckout {
   private func play(
     _ exam: Exam, from seedBase: UInt64, _ reference: ReferenceResults
   ) throws -> SuiteRunner.Outcome {
-    let choice = choice(from: seedBase)
+    let choice = try choice(for: exam.lesson, from: seedBase)
     var outcome = try playJudged(exam, of: exam.source, choice)
     outcome.results.removeAll { result in !reference.judged.contains { $0.test == result.test } }
     guard !reference.reported.isEmpty, outcome.cut == nil else { return outcome }
@@ -190,8 +192,10 @@ extension GradingCheckout {
     SuiteRunner(build: build, terminal: Terminal()) { try Sandbox(in: folder, servers: servers, limits: plan.limits) }
   }
 
-  private func choice(from seedBase: UInt64) -> SuiteRunner.Choice {
+  private func choice(for lesson: Lesson, from seedBase: UInt64) throws -> SuiteRunner.Choice {
     var choice = SuiteRunner.Choice(seeds: plan.seeds, seedBase: seedBase)
+    // Tests in the sandbox cannot read the package, and the judge may have been built at another path.
+    choice.points = try package.testNames(of: lesson).points
     choice.mostHangs = 3
     choice.deadline = .now + .seconds(plan.limits.seconds)
     // A run takes less than a second, on a busy machine more. But one run that never ends must not use up the time of

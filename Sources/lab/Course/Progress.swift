@@ -118,16 +118,17 @@ extension Checkout {
   }
 
   /// A number that changes when the student's files of a lesson do.
-  func checksum(of lesson: Lesson) throws -> UInt32 { try checksum(ofFolder: lesson.labFolder) }
+  func checksum(of lesson: Lesson) throws -> UInt32 { try checksum(of: lesson.labFolder, [".swift"]) }
 
-  /// A number that changes when the tests of a lesson do.
-  func suiteChecksum(of lesson: Lesson) throws -> UInt32 { try checksum(ofFolder: lesson.testFolder) }
+  /// A number that changes when the tests of a lesson or their points do.
+  func suiteChecksum(of lesson: Lesson) throws -> UInt32 { try checksum(of: lesson.testFolder, [".swift", ".txt"]) }
 
-  private func checksum(ofFolder folder: String) throws -> UInt32 {
-    let files = try files(in: folder, endingIn: ".swift").flatMap {
+  private func checksum(of folder: String, _ suffixes: [String]) throws -> UInt32 {
+    let names: [String] = suffixes.flatMap { files(in: folder, endingIn: $0) }
+    let contents: [UInt8] = try names.flatMap {
       Array($0.utf8) + [0] + (try bytes(of: "\(folder)/\($0)")) + [0]
     }
-    return CRC32.of(files)
+    return CRC32.of(contents)
   }
 }
 

@@ -11,6 +11,6 @@ extension Checkout {
   /// not here.
   func suiteSize(of lesson: Lesson) -> SuiteSize {
     guard let tests = try? testNames(of: lesson, in: form(of: lesson)) else { return SuiteSize() }
-    return SuiteSize(tests: tests.names.count, points: tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) })
+    return SuiteSize(tests: tests.names.count, points: tests.points.values.reduce(0, +))
   }
 }

@@ -15,8 +15,8 @@ struct Attempt {
   private let context: Context
   private let build: SuiteBuild
   private let tests: [String]
-  /// What the tests are worth in the form in which the lesson is solved.
-  private let points: [String: Int]
+  /// All tests of the lesson, with their points in the form in which it is solved.
+  private let suite: TestNames
 
   private var lesson: Lesson { command.lesson }
 
@@ -28,7 +28,7 @@ struct Attempt {
     if command.source.isOwn { _ = try context.checkout.progress }
     let form = context.checkout.form(of: command.lesson, from: command.source)
     tests = try context.checkout.tests(of: command.lesson, in: form, chosenBy: command.only)
-    points = try context.checkout.testNames(of: command.lesson, in: form).points
+    suite = try context.checkout.testNames(of: command.lesson, in: form)
     build = try SuiteBuild(
       of: context.checkout, lesson: command.lesson, source: command.source, release: command.release)
   }
@@ -53,8 +53,10 @@ struct Attempt {
     let runner = SuiteRunner(build: build, terminal: context.terminal)
     var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
     choice.mostHangs = Self.mostHangs
-    let outcome = valued(try runner.run(choice, of: tests.count))
+    choice.points = suite.points
+    let outcome = try runner.run(choice, of: tests.count)
     try refuseNothing(outcome)
+    try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
     let isWhole = command.only == nil && outcome.cut == nil
     let grade = Grade(
       lesson: lesson, source: command.source, own: build.own, results: outcome.results, openHoles: try openHoles())
@@ -76,13 +78,6 @@ struct Attempt {
         missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
         next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
         terminal: context.terminal))
-  }
-
-  /// The same results, with the points of the form in which the lesson is solved.
-  private func valued(_ outcome: SuiteRunner.Outcome) -> SuiteRunner.Outcome {
-    var outcome = outcome
-    for place in outcome.results.indices { outcome.results[place].points = points[outcome.results[place].test] ?? 0 }
-    return outcome
   }
 
   private func openHoles() throws -> [OpenHole] {

@@ -47,7 +47,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.2: a server that starts waits for a leader", .graded(1, "§5.2"))
+  @Test("§5.2: a server that starts waits for a leader", .graded("§5.2"))
   func waits() {
     lab.inspect {
       var elector = elector(term: 4, vote: 2)
@@ -65,7 +65,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.2: a server that is a quorum by itself leads as soon as it starts", .graded(1, "§5.2"))
+  @Test("§5.2: a server that is a quorum by itself leads as soon as it starts", .graded("§5.2"))
   func leadsAlone() {
     lab.inspect {
       var elector = elector(term: 4)
@@ -84,7 +84,7 @@ struct Electors {
   }
 
   @Test(
-    "Figure 2, Candidates: an election requests every other vote, and restarts the election timer", .graded(2, "§5.2"))
+    "Figure 2, Candidates: an election requests every other vote, and restarts the election timer", .graded("§5.2"))
   func requestsVotes() {
     lab.inspect {
       var elector = elector(term: 4, vote: 2)
@@ -115,7 +115,7 @@ struct Electors {
     }
   }
 
-  @Test("Figure 2, Candidates: a leader starts no election", .graded(1, "§5.2"))
+  @Test("Figure 2, Candidates: a leader starts no election", .graded("§5.2"))
   func leaderStartsNone() {
     lab.inspect {
       var elector = leader()
@@ -132,7 +132,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.1: a leader that steps down sends no heartbeats, and waits for a leader", .graded(2, "§5.1"))
+  @Test("§5.1: a leader that steps down sends no heartbeats, and waits for a leader", .graded("§5.1"))
   func stepsDown() {
     lab.inspect {
       var elector = leader()
@@ -153,7 +153,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.1: a newer term makes a leader step down; an older one and the current one do not", .graded(1, "§5.1"))
+  @Test("§5.1: a newer term makes a leader step down; an older one and the current one do not", .graded("§5.1"))
   func observes() {
     lab.inspect {
       var elector = leader()
@@ -177,7 +177,7 @@ struct Electors {
     }
   }
 
-  @Test("Figure 2, Followers: a newer term alone does not restart the election timer", .graded(1, "§5.2"))
+  @Test("Figure 2, Followers: a newer term alone does not restart the election timer", .graded("§5.2"))
   func keepsWaiting() {
     lab.inspect {
       var follower = elector(term: 3)
@@ -189,7 +189,7 @@ struct Electors {
     }
   }
 
-  @Test("Figure 2, Followers: a granted vote restarts the election timer, a refused one does not", .graded(2, "§5.2"))
+  @Test("Figure 2, Followers: a granted vote restarts the election timer, a refused one does not", .graded("§5.2"))
   func votes() {
     lab.inspect {
       var elector = elector(term: 2)
@@ -232,7 +232,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.2: the vote that completes a quorum makes a leader, once", .graded(2, "§5.2"))
+  @Test("§5.2: the vote that completes a quorum makes a leader, once", .graded("§5.2"))
   func wins() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5])
@@ -253,7 +253,7 @@ struct Electors {
     }
   }
 
-  @Test("Figure 2, Followers: only the current leader restarts the election timer", .graded(2, "§5.2"))
+  @Test("Figure 2, Followers: only the current leader restarts the election timer", .graded("§5.2"))
   func follows() {
     lab.inspect {
       var elector = elector(term: 3)

@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Quorums")
 struct Quorums {
   @Test(
-    "§5.2: a majority is more than half, also of an even number", .graded(2, "§5.2"))
+    "§5.2: a majority is more than half, also of an even number", .graded("§5.2"))
   func majority() {
     lab.inspect {
       let cases: [(Int, Int)] = [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)]
@@ -24,7 +24,7 @@ struct Quorums {
     }
   }
 
-  @Test("§5.2: only voters count", .graded(1, "§5.2"))
+  @Test("§5.2: only voters count", .graded("§5.2"))
   func votersOnly() {
     lab.inspect {
       let configuration = Configuration(voters: [1, 2, 3])
@@ -49,7 +49,7 @@ struct Quorums {
     ([], [], false),
   ]
 
-  @Test("§6: every voter group must agree, and without a group there is no quorum", .graded(1, "§6"))
+  @Test("§6: every voter group must agree, and without a group there is no quorum", .graded("§6"))
   func groups() {
     lab.inspect {
       for (groups, servers, isQuorum) in noted(Self.groupCases) {

@@ -28,7 +28,7 @@ struct Rules {
   }
 
   @Test(
-    "Figure 2, All Servers: a newer term is adopted, without a vote; an older one changes nothing", .graded(1, "§5.1"))
+    "Figure 2, All Servers: a newer term is adopted, without a vote; an older one changes nothing", .graded("§5.1"))
   func newerTerm() {
     lab.inspect {
       var election = server(1, term: 3, vote: 2)
@@ -51,7 +51,7 @@ struct Rules {
     }
   }
 
-  @Test("Figure 2, Candidates: an election starts in a new term, with the candidate's own vote", .graded(1, "§5.2"))
+  @Test("Figure 2, Candidates: an election starts in a new term, with the candidate's own vote", .graded("§5.2"))
   func starts() {
     lab.inspect {
       var election = server(3, term: 4, vote: 2)
@@ -78,7 +78,7 @@ struct Rules {
     }
   }
 
-  @Test("Figure 2, All Servers: in a newer term every server is a follower without a leader", .graded(1, "§5.1"))
+  @Test("Figure 2, All Servers: in a newer term every server is a follower without a leader", .graded("§5.1"))
   func stepsDown() {
     lab.inspect {
       var candidate = server(1)
@@ -105,7 +105,7 @@ struct Rules {
   }
 
   @Test(
-    "Figure 2, RequestVote 2: a vote goes to the first candidate that requests it, and to no other", .graded(2, "§5.2"))
+    "Figure 2, RequestVote 2: a vote goes to the first candidate that requests it, and to no other", .graded("§5.2"))
   func oneVote() {
     lab.inspect {
       var election = server(1)
@@ -131,7 +131,7 @@ struct Rules {
 
   @Test(
     "Figure 2, RequestVote 1: a candidate of an older term is refused; the reply has the voter's term",
-    .graded(1, "§5.1"))
+    .graded("§5.1"))
   func repliesWithTerm() {
     lab.inspect {
       var election = server(1, term: 5)
@@ -147,7 +147,7 @@ struct Rules {
   }
 
   @Test(
-    "§5.4.1: a vote is only for a log that is at least as up-to-date", .graded(2, "§5.4.1"))
+    "§5.4.1: a vote is only for a log that is at least as up-to-date", .graded("§5.4.1"))
   func upToDate() {
     lab.inspect {
       let cases: [(LogPosition, Bool)] = [
@@ -176,7 +176,7 @@ struct Rules {
     }
   }
 
-  @Test("§5.2: the votes of a majority of different voters make a leader", .graded(2, "§5.2"))
+  @Test("§5.2: the votes of a majority of different voters make a leader", .graded("§5.2"))
   func counts() {
     lab.inspect {
       var election = server(1)
@@ -208,7 +208,7 @@ struct Rules {
     }
   }
 
-  @Test("§5.2: only a candidate counts votes, and only those of its own term", .graded(2, "§5.2"))
+  @Test("§5.2: only a candidate counts votes, and only those of its own term", .graded("§5.2"))
   func countsNoOthers() {
     lab.inspect {
       var election = server(1)
@@ -225,7 +225,7 @@ struct Rules {
     }
   }
 
-  @Test("Figure 2, Candidates: the leader of the own term is followed, a former leader is not", .graded(1, "§5.2"))
+  @Test("Figure 2, Candidates: the leader of the own term is followed, a former leader is not", .graded("§5.2"))
   func follows() {
     lab.inspect {
       var election = server(1, term: 2)
@@ -247,7 +247,7 @@ struct Rules {
     }
   }
 
-  @Test("§5.2: a leader follows no server in its own term", .graded(1, "§5.2"))
+  @Test("§5.2: a leader follows no server in its own term", .graded("§5.2"))
   func leads() {
     lab.inspect {
       var election = server(1)
@@ -262,7 +262,7 @@ struct Rules {
   }
 
   @Test(
-    "Figure 2, Persistent state: a restarted server has its term and its vote, and is a follower", .graded(1, "§5.2"))
+    "Figure 2, Persistent state: a restarted server has its term and its vote, and is a follower", .graded("§5.2"))
   func recovers() {
     lab.inspect {
       var election = server(1, term: 6, vote: 4)

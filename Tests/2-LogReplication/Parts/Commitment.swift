@@ -49,7 +49,7 @@ struct Commitment {
   ]
 
   @Test(
-    "§5.4.2: committed is what a majority holds and what is of the leader's own term", .graded(2, "§5.3, §5.4.2"))
+    "§5.4.2: committed is what a majority holds and what is of the leader's own term", .graded("§5.3, §5.4.2"))
   func majority() {
     lab.inspect {
       for (terms, term, matching, committed, why) in noted(Self.cases) {
@@ -64,7 +64,7 @@ struct Commitment {
     }
   }
 
-  @Test("Figure 2, State: the commit index never decreases", .graded(1, "§5.4"))
+  @Test("Figure 2, State: the commit index never decreases", .graded("§5.4"))
   func neverDecreases() {
     lab.inspect {
       let index = commitIndex([1, 1, 2], of: 2, matching: [0, 0], committed: 2)
@@ -74,7 +74,7 @@ struct Commitment {
     }
   }
 
-  @Test("A reply beyond the end of the leader's log commits nothing", .graded(1, "§5.3"))
+  @Test("A reply beyond the end of the leader's log commits nothing", .graded("§5.3"))
   func impossible() {
     lab.inspect {
       let beyond = commitIndex([1, 1], of: 1, matching: [7, 9])

@@ -72,7 +72,7 @@ struct Followers {
 
   // MARK: Sending
 
-  @Test("Thesis §10.2.2: entries are sent without waiting for replies, up to the window", .graded(2, "§5.3"))
+  @Test("Thesis §10.2.2: entries are sent without waiting for replies, up to the window", .graded("§5.3"))
   func streams() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)
@@ -89,7 +89,7 @@ struct Followers {
   }
 
   @Test(
-    "Figure 2, AppendEntries: a request has the leader's term, its number and the commit index", .graded(1, "Figure 2"))
+    "Figure 2, AppendEntries: a request has the leader's term, its number and the commit index", .graded("Figure 2"))
   func fields() {
     lab.inspect {
       var committed = log
@@ -115,7 +115,7 @@ struct Followers {
     }
   }
 
-  @Test("§5.2: a heartbeat asks for the position before nextIndex, and carries no entries", .graded(1, "§5.2, §5.3"))
+  @Test("§5.2: a heartbeat asks for the position before nextIndex, and carries no entries", .graded("§5.2, §5.3"))
   func heartbeats() {
     lab.inspect {
       var leader = Leader(log, after: .origin, settings)
@@ -126,7 +126,7 @@ struct Followers {
     }
   }
 
-  @Test("§7: of entries that the log no longer holds nothing is sent", .graded(1, "§7"))
+  @Test("§7: of entries that the log no longer holds nothing is sent", .graded("§7"))
   func compacted() {
     lab.inspect {
       let compacted = Log(entries([2, 2], after: 3), after: at(2, 3))
@@ -150,7 +150,7 @@ struct Followers {
 
   // MARK: Matching
 
-  @Test("Figure 2, Leaders: a matching reply raises matchIndex, and makes room in the window", .graded(1, "§5.3"))
+  @Test("Figure 2, Leaders: a matching reply raises matchIndex, and makes room in the window", .graded("§5.3"))
   func acknowledges() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)
@@ -171,7 +171,7 @@ struct Followers {
     }
   }
 
-  @Test("Thesis §10.2.2: a reply acknowledges all requests up to its index", .graded(1, "§5.3"))
+  @Test("Thesis §10.2.2: a reply acknowledges all requests up to its index", .graded("§5.3"))
   func acknowledgesEarlier() {
     lab.inspect {
       let narrow = ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2)
@@ -188,7 +188,7 @@ struct Followers {
     }
   }
 
-  @Test("Figure 2, State: matchIndex and nextIndex never decrease for a reply that is late", .graded(1, "§5.3"))
+  @Test("Figure 2, State: matchIndex and nextIndex never decrease for a reply that is late", .graded("§5.3"))
   func order() {
     lab.inspect {
       var leader = Leader(log, after: .origin, settings)
@@ -205,7 +205,7 @@ struct Followers {
     }
   }
 
-  @Test("A reply to a request that was not sent, or that cannot be true, is ignored", .graded(1, "§5.3"))
+  @Test("A reply to a request that was not sent, or that cannot be true, is ignored", .graded("§5.3"))
   func impossible() {
     lab.inspect {
       var leader = Leader(log, after: at(2, 5), settings, next: 4)
@@ -237,7 +237,7 @@ struct Followers {
 
   // MARK: Conflicts
 
-  @Test("§5.3, end: after a conflict the leader asks for an earlier position, without entries", .graded(2, "§5.3"))
+  @Test("§5.3, end: after a conflict the leader asks for an earlier position, without entries", .graded("§5.3"))
   func probes() {
     lab.inspect {
       var leader = Leader(log, after: at(2, 5), settings)
@@ -256,7 +256,7 @@ struct Followers {
     }
   }
 
-  @Test("A conflict that is late, duplicate, or impossible does not move nextIndex", .graded(1, "§5.3"))
+  @Test("A conflict that is late, duplicate, or impossible does not move nextIndex", .graded("§5.3"))
   func lateConflicts() {
     lab.inspect {
       var leader = Leader(log, after: at(2, 5), settings)
@@ -280,7 +280,7 @@ struct Followers {
 
   // MARK: A follower that lost its disk
 
-  @Test("A follower that lacks what it acknowledged has lost its disk: the leader starts over", .graded(1, "§5.3"))
+  @Test("A follower that lacks what it acknowledged has lost its disk: the leader starts over", .graded("§5.3"))
   func startsOver() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)
@@ -304,7 +304,7 @@ struct Followers {
     }
   }
 
-  @Test("An old conflict about an acknowledged entry is no lost disk", .graded(1, "§5.3"))
+  @Test("An old conflict about an acknowledged entry is no lost disk", .graded("§5.3"))
   func doesNotStartOver() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)

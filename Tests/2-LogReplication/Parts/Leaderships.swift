@@ -34,7 +34,7 @@ struct Leaderships {
     return effects
   }
 
-  @Test("Figure 2, Leaders: what can be sent is sent to every follower", .graded(1, "§5.3"))
+  @Test("Figure 2, Leaders: what can be sent is sent to every follower", .graded("§5.3"))
   func replicates() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -61,7 +61,7 @@ struct Leaderships {
 
   @Test(
     "Thesis §10.2.2: each follower is sent as many requests as the window allows, and more for every acknowledgement",
-    .graded(1, "§5.3"))
+    .graded("§5.3"))
   func fillsWindow() {
     lab.inspect {
       let settings = ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2)
@@ -87,7 +87,7 @@ struct Leaderships {
     }
   }
 
-  @Test("§5.3: a leader that is a quorum by itself commits at once", .graded(1, "§5.3"))
+  @Test("§5.3: a leader that is a quorum by itself commits at once", .graded("§5.3"))
   func commitsAlone() {
     lab.inspect {
       let alone = Configuration(voters: [1])
@@ -104,7 +104,7 @@ struct Leaderships {
   }
 
   @Test(
-    "Every request of a leadership has a number of its own, heartbeats too", .graded(1, "Figure 2, AppendEntries RPC"))
+    "Every request of a leadership has a number of its own, heartbeats too", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -128,7 +128,7 @@ struct Leaderships {
   }
 
   @Test(
-    "Figure 2, Leaders: a reply commits what a quorum holds, and then more is sent to its sender", .graded(1, "§5.3"))
+    "Figure 2, Leaders: a reply commits what a quorum holds, and then more is sent to its sender", .graded("§5.3"))
   func receives() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -155,7 +155,7 @@ struct Leaderships {
     }
   }
 
-  @Test("A reply of another term, or of a server that is no follower, is ignored", .graded(1, "§5.3"))
+  @Test("A reply of another term, or of a server that is no follower, is ignored", .graded("§5.3"))
   func ignores() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -173,7 +173,7 @@ struct Leaderships {
     }
   }
 
-  @Test("What a follower acknowledged before it lost its disk does not count", .graded(1, "§5.3, §5.4"))
+  @Test("What a follower acknowledged before it lost its disk does not count", .graded("§5.3, §5.4"))
   func lostDisk() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -194,7 +194,7 @@ struct Leaderships {
   }
 
   @Test(
-    "What is known of a follower that stays is kept; a new follower starts after the end of the log", .graded(1, "§6"))
+    "What is known of a follower that stays is kept; a new follower starts after the end of the log", .graded("§6"))
   func setsFollowers() {
     lab.inspect {
       var (replication, log) = leadership(of: five)

@@ -7,7 +7,7 @@ import Vocabulary
 /// `Log` alone, without a leader or a network.
 @Suite("Logs")
 struct Logs {
-  @Test("§5.3, Log Matching: a log contains the positions of its entries, and no others", .graded(1, "§5.3"))
+  @Test("§5.3, Log Matching: a log contains the positions of its entries, and no others", .graded("§5.3"))
   func contains() {
     let advice = "Which term does the log have at this index, if it has one, and is that the position's term?"
     lab.inspect {
@@ -50,7 +50,7 @@ struct Logs {
 
   private let sharing = "Which terms can the other log hold up to its position, and where does this log have them?"
 
-  @Test("§5.3, end: what is of a newer term, or beyond, is not shared with another log", .graded(1, "§5.3, end"))
+  @Test("§5.3, end: what is of a newer term, or beyond, is not shared with another log", .graded("§5.3, end"))
   func hints() {
     lab.inspect {
       for (terms, other, shared) in noted(Self.hints) {
@@ -92,7 +92,7 @@ struct Logs {
 
   @Test(
     "Figure 2, AppendEntries 3, 4: matching entries stay, conflicting ones are removed, missing ones are appended",
-    .graded(2, "Figure 2, AppendEntries 3, 4"))
+    .graded("Figure 2, AppendEntries 3, 4"))
   func stores() {
     lab.inspect {
       for (terms, new, index, result, why) in noted(Self.storing) {
@@ -117,7 +117,7 @@ struct Logs {
     }
   }
 
-  @Test("Thesis §10.2.2: a request carries as many entries as its limits allow, and at least one", .graded(1, "§5.3"))
+  @Test("Thesis §10.2.2: a request carries as many entries as its limits allow, and at least one", .graded("§5.3"))
   func batches() {
     lab.inspect {
       let sizes = [100, 10, 10, 500, 10]
@@ -149,7 +149,7 @@ struct Logs {
     }
   }
 
-  @Test("Figure 2, All Servers: a committed entry is applied once, in order, and stays committed", .graded(1, "§5.3"))
+  @Test("Figure 2, All Servers: a committed entry is applied once, in order, and stays committed", .graded("§5.3"))
   func commits() {
     lab.inspect {
       var log = Log(entries([1, 1, 2, 2]))
@@ -178,7 +178,7 @@ struct Logs {
     }
   }
 
-  @Test("§7: everything up to the base of a log is committed, and is not applied again", .graded(1, "§7"))
+  @Test("§7: everything up to the base of a log is committed, and is not applied again", .graded("§7"))
   func base() {
     lab.inspect {
       let cases: [(known: Index, commitIndex: Index, applied: [Index])] = [
@@ -229,7 +229,7 @@ struct Logs {
       (at(3, 3), [3], 9, .conflict(at: at(3, 3), hint: at(2, 3)), [1, 1, 2, 2], 1, "a newer term at the position"),
     ]
 
-  @Test("Figure 2, AppendEntries 2 to 5: the receiver's rule", .graded(2, "Figure 2, AppendEntries 2 to 5"))
+  @Test("Figure 2, AppendEntries 2 to 5: the receiver's rule", .graded("Figure 2, AppendEntries 2 to 5"))
   func receives() {
     lab.inspect {
       for (previous, new, committed, outcome, terms, commitIndex, why) in noted(Self.requests) {

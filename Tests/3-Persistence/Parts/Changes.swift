@@ -16,7 +16,7 @@ struct Changes {
     ([1, 2, 3, 4], [1, 2, 3, 5, 5], 3), ([2, 2, 2, 2, 2], [2, 2, 2, 3, 3], 3),
   ]
 
-  @Test("§5.3, Log Matching: two logs match up to the last index at which their terms are equal", .graded(2, "§5.3"))
+  @Test("§5.3, Log Matching: two logs match up to the last index at which their terms are equal", .graded("§5.3"))
   func agreement() {
     lab.inspect {
       for (saved, now, same) in noted(Self.logs) {
@@ -35,7 +35,7 @@ struct Changes {
     ([2, 2, 3, 3], [2, 2, 4, 4, 4], 5),
   ]
 
-  @Test("§7: so do two logs that begin after a snapshot", .graded(1, "§7, Log Matching"))
+  @Test("§7: so do two logs that begin after a snapshot", .graded("§7, Log Matching"))
   func agreementAfterSnapshot() {
     lab.inspect {
       for (saved, now, same) in noted(Self.compactedLogs) {
@@ -49,7 +49,7 @@ struct Changes {
     }
   }
 
-  @Test("The term runs of a log tell the term at every index, after every change", .graded(1, "§5.3"))
+  @Test("The term runs of a log tell the term at every index, after every change", .graded("§5.3"))
   func termRuns() {
     lab.inspect {
       var runs = TermRuns(of: entries([1, 1, 3, 3, 4], after: 3), after: at(1, 3))
@@ -120,7 +120,7 @@ struct Changes {
     ),
   ]
 
-  @Test("Figure 2, Persistent state: the records of an event are its changes, in order", .graded(3, "Figure 2"))
+  @Test("Figure 2, Persistent state: the records of an event are its changes, in order", .graded("Figure 2"))
   func records() {
     lab.inspect {
       for (why, before, after, expected) in noted(Self.changes) {
@@ -137,7 +137,7 @@ struct Changes {
     }
   }
 
-  @Test("One change follows another", .graded(1, "Figure 2"))
+  @Test("One change follows another", .graded("Figure 2"))
   func successive() {
     lab.inspect {
       var saved = SavedState(Self.state(1, nil, []))

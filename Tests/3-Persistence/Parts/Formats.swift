@@ -89,7 +89,7 @@ struct Formats {
       .recovery, "\(story): from byte \(place) on expected \(shown(sample.bytes)), got \(shown(bytes)).")
   }
 
-  @Test("A record of every kind has the bytes of Notes/journal-format.md", .graded(2, "Notes/journal-format.md"))
+  @Test("A record of every kind has the bytes of Notes/journal-format.md", .graded("Notes/journal-format.md"))
   func written() {
     lab.inspect {
       for sample in noted(Self.samples) {
@@ -103,7 +103,7 @@ struct Formats {
     }
   }
 
-  @Test("A journal with the bytes of Notes/journal-format.md is read", .graded(2, "Notes/journal-format.md"))
+  @Test("A journal with the bytes of Notes/journal-format.md is read", .graded("Notes/journal-format.md"))
   func read() {
     lab.inspect {
       for sample in noted(Self.samples) {
@@ -113,7 +113,7 @@ struct Formats {
     }
   }
 
-  @Test("A record must use all of its bytes, and no length in it is trusted", .graded(1, "Notes/journal-format.md"))
+  @Test("A record must use all of its bytes, and no length in it is trusted", .graded("Notes/journal-format.md"))
   func decodes() {
     lab.inspect {
       for sample in noted(Self.samples) {

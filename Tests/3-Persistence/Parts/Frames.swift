@@ -8,7 +8,7 @@ import Vocabulary
 /// `Journal.append` and `Scan` alone: records in frames.
 @Suite("Frames")
 struct Frames {
-  @Test("The records of an event are one write, at the end of the file", .graded(2, "Figure 2"))
+  @Test("The records of an event are one write, at the end of the file", .graded("Figure 2"))
   func oneWrite() {
     lab.inspect {
       var one = Journal()
@@ -29,7 +29,7 @@ struct Frames {
     }
   }
 
-  @Test("A complete frame is read; where the journal ends there is none", .graded(2, "Notes/journal-format.md"))
+  @Test("A complete frame is read; where the journal ends there is none", .graded("Notes/journal-format.md"))
   func reads() {
     lab.inspect {
       let bytes = try journal(sample)
@@ -50,7 +50,7 @@ struct Frames {
     }
   }
 
-  @Test("A frame that ends too early, or in zeros, is torn", .graded(2, "braft, etcd: torn tails"))
+  @Test("A frame that ends too early, or in zeros, is torn", .graded("braft, etcd: torn tails"))
   func tornFrame() {
     lab.inspect {
       let whole = try journal([.term(1, vote: 2)])
@@ -82,7 +82,7 @@ struct Frames {
 
   @Test(
     "A complete frame with a flipped bit is corrupt, and the frame's place is named",
-    .graded(2, "braft, etcd: checksums"))
+    .graded("braft, etcd: checksums"))
   func flippedFrame() {
     lab.inspect {
       let first = try journal([.term(1, vote: 2)])

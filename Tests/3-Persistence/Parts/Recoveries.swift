@@ -8,7 +8,7 @@ import Vocabulary
 /// `Recovery` alone: a whole journal, a torn one, and a corrupt one.
 @Suite("Recoveries")
 struct Recoveries {
-  @Test("The state that was written is recovered", .graded(2, "Figure 2, Persistent state"))
+  @Test("The state that was written is recovered", .graded("Figure 2, Persistent state"))
   func roundTrip() {
     lab.inspect {
       for count in noted(0...sample.count) {
@@ -31,7 +31,7 @@ struct Recoveries {
   }
 
   @Test(
-    "A torn tail is cut off at any byte, and everything before it is recovered", .graded(2, "braft, etcd: torn tails"))
+    "A torn tail is cut off at any byte, and everything before it is recovered", .graded("braft, etcd: torn tails"))
   func torn() {
     lab.inspect {
       let whole = try journal(sample)
@@ -71,7 +71,7 @@ struct Recoveries {
 
   @Test(
     "A flipped bit anywhere in a complete journal is refused, and its place is named",
-    .graded(3, "braft, etcd: checksums"))
+    .graded("braft, etcd: checksums"))
   func flipped() {
     lab.inspect {
       let whole = try journal(sample)
@@ -93,7 +93,7 @@ struct Recoveries {
     }
   }
 
-  @Test("Zeros with other bytes after them are no torn tail", .graded(1, "braft, etcd: checksums"))
+  @Test("Zeros with other bytes after them are no torn tail", .graded("braft, etcd: checksums"))
   func zeroed() {
     lab.inspect {
       let whole = try journal(sample)
@@ -122,7 +122,7 @@ struct Recoveries {
     }
   }
 
-  @Test("A record that cannot be replayed is corrupt, at its frame's place", .graded(2, "Figure 2, Persistent state"))
+  @Test("A record that cannot be replayed is corrupt, at its frame's place", .graded("Figure 2, Persistent state"))
   func impossible() {
     lab.inspect {
       let end = try journal(sample).count
@@ -143,7 +143,7 @@ struct Recoveries {
     }
   }
 
-  @Test("A frame at another place than it was written at is corrupt", .graded(2, "braft, etcd: checksums"))
+  @Test("A frame at another place than it was written at is corrupt", .graded("braft, etcd: checksums"))
   func elsewhere() {
     lab.inspect {
       let whole = try journal(sample)
@@ -158,7 +158,7 @@ struct Recoveries {
     }
   }
 
-  @Test("A file with another beginning is no journal", .graded(1, "Notes/journal-format.md"))
+  @Test("A file with another beginning is no journal", .graded("Notes/journal-format.md"))
   func otherFile() {
     lab.inspect {
       for text in noted(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {

@@ -10,7 +10,7 @@ struct Replays {
   private let snapshot = Snapshot(
     SnapshotMetadata(last: at(2, 3), configuration: Configuration(voters: [1])), data: [7])
 
-  @Test("Every record is replayed as its change", .graded(2, "Figure 2, Persistent state"))
+  @Test("Every record is replayed as its change", .graded("Figure 2, Persistent state"))
   func changes() {
     lab.inspect {
       var replayed = PersistentState()
@@ -50,7 +50,7 @@ struct Replays {
     ),
   ]
 
-  @Test("A record that no server can have written here is refused", .graded(2, "Figure 2, Persistent state"))
+  @Test("A record that no server can have written here is refused", .graded("Figure 2, Persistent state"))
   func refuses() {
     lab.inspect {
       for record in noted(Self.possible) {
@@ -70,7 +70,7 @@ struct Replays {
     }
   }
 
-  @Test("Figure 2: a term without a vote may be followed by its vote", .graded(1, "Figure 2, Persistent state"))
+  @Test("Figure 2: a term without a vote may be followed by its vote", .graded("Figure 2, Persistent state"))
   func votes() {
     lab.inspect {
       var state = PersistentState(term: 5)
@@ -83,7 +83,7 @@ struct Replays {
     }
   }
 
-  @Test("§7: a snapshot comes before all entries, once, and is of no newer term", .graded(1, "§7"))
+  @Test("§7: a snapshot comes before all entries, once, and is of no newer term", .graded("§7"))
   func snapshots() {
     lab.inspect {
       func metadata(_ last: LogPosition) -> Record {

@@ -22,7 +22,7 @@ struct Rewriting {
     return (disk, journal)
   }
 
-  @Test("A rewritten journal holds the whole state, and can be appended to", .graded(2, "Figure 2, §7"))
+  @Test("A rewritten journal holds the whole state, and can be appended to", .graded("Figure 2, §7"))
   func continues() {
     lab.inspect {
       var (disk, journal) = try disk(holding: state(after: sample.count))
@@ -40,7 +40,7 @@ struct Rewriting {
     }
   }
 
-  @Test("After a crash there is the old journal or the new one, and each is complete", .graded(2, "Figure 2, §7"))
+  @Test("After a crash there is the old journal or the new one, and each is complete", .graded("Figure 2, §7"))
   func crashes() {
     lab.inspect {
       let before = state(after: sample.count)
@@ -69,7 +69,7 @@ struct Rewriting {
     }
   }
 
-  @Test("§7: a durable server rewrites its journal when its log begins at another base", .graded(2, "§7"))
+  @Test("§7: a durable server rewrites its journal when its log begins at another base", .graded("§7"))
   func rewrites() {
     lab.inspect {
       var (disk, _) = try disk(holding: state(after: sample.count))

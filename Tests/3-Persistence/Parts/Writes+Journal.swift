@@ -10,7 +10,7 @@ import Vocabulary
 
 extension Writes {
   @Test(
-    "Nothing of a torn long record is left after a short one is written at its place", .graded(2, "braft: recovery"))
+    "Nothing of a torn long record is left after a short one is written at its place", .graded("braft: recovery"))
   func leftovers() {
     lab.examine(servers: 3, absent: [1, 2, 3], covering: .crash) { cluster in
       let long = Record.append([Entry(term: 3, .command(Array(repeating: 7, count: 500)))], after: 4)
@@ -25,7 +25,7 @@ extension Writes {
     }
   }
 
-  @Test("A torn tail is cut off and synced before anything else is written", .graded(2, "braft: recovery"))
+  @Test("A torn tail is cut off and synced before anything else is written", .graded("braft: recovery"))
   func repair() {
     lab.examine(servers: 1, absent: [1]) { cluster in
       let whole = try journal(sample)
@@ -50,7 +50,7 @@ extension Writes {
     }
   }
 
-  @Test("A server that cannot start says where its journal is damaged, and what to do", .graded(1, "braft: recovery"))
+  @Test("A server that cannot start says where its journal is damaged, and what to do", .graded("braft: recovery"))
   func bootFailure() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var damaged = try journal(sample)
@@ -82,7 +82,7 @@ extension Writes {
 
   @Test(
     "Whatever the event is, its changes are on the disk before its effects, and the inner server gives the answer",
-    .graded(2, "Figure 2"))
+    .graded("Figure 2"))
   func events() {
     lab.inspect {
       var (server, _) = try Server.boot(

@@ -15,7 +15,7 @@ struct IncomingSnapshots {
       "\(story). Expected: \(count(bytes, "byte")) of the snapshot. Got: \(incoming.count).")
   }
 
-  @Test("Chunks in order make up the snapshot, and the last one completes it", .graded(1, "Figure 13 (2–4)"))
+  @Test("Chunks in order make up the snapshot, and the last one completes it", .graded("Figure 13 (2–4)"))
   func inOrder() {
     lab.inspect {
       for size in noted([1, 7, 50, 99, 100, 200]) {
@@ -35,7 +35,7 @@ struct IncomingSnapshots {
     }
   }
 
-  @Test("An empty snapshot is complete with its only chunk", .graded(1, "Figure 13 (2–4)"))
+  @Test("An empty snapshot is complete with its only chunk", .graded("Figure 13 (2–4)"))
   func empty() {
     lab.inspect {
       var incoming = IncomingSnapshot()
@@ -49,7 +49,7 @@ struct IncomingSnapshots {
     }
   }
 
-  @Test("A duplicate chunk, and one that comes too early, change nothing", .graded(1, "Figure 13 (3): the offset"))
+  @Test("A duplicate chunk, and one that comes too early, change nothing", .graded("Figure 13 (3): the offset"))
   func outOfOrder() {
     lab.inspect {
       let original = snapshot(data)
@@ -74,7 +74,7 @@ struct IncomingSnapshots {
     }
   }
 
-  @Test("A chunk of another snapshot, or of another leader, begins anew", .graded(1, "Figure 13 (2)"))
+  @Test("A chunk of another snapshot, or of another leader, begins anew", .graded("Figure 13 (2)"))
   func others() {
     lab.inspect {
       let original = snapshot(data)

@@ -11,7 +11,7 @@ struct LogCompaction {
   /// A log of the terms 1, 1, 2, 2, 3, of which this many entries are committed.
   private func log(committed: Index = 4) -> Log { Log(entries([1, 1, 2, 2, 3]), commitIndex: committed) }
 
-  @Test("Compaction keeps the entries after the index, at their places", .graded(1, "§7, Figure 12"))
+  @Test("Compaction keeps the entries after the index, at their places", .graded("§7, Figure 12"))
   func keepsTheRest() {
     lab.inspect {
       for (index, kept) in noted(zip(Index(1)...4, [4, 3, 2, 1])) {
@@ -38,7 +38,7 @@ struct LogCompaction {
     }
   }
 
-  @Test("Compaction changes neither the last position nor the commit index", .graded(1, "§7, Figure 2"))
+  @Test("Compaction changes neither the last position nor the commit index", .graded("§7, Figure 2"))
   func keepsTheEnd() {
     lab.inspect {
       for index in noted(Index(1)...4) {
@@ -54,7 +54,7 @@ struct LogCompaction {
     }
   }
 
-  @Test("A second compaction counts from the base of the first", .graded(1, "§7, Figure 12"))
+  @Test("A second compaction counts from the base of the first", .graded("§7, Figure 12"))
   func twice() {
     lab.inspect {
       var log = log()
@@ -77,7 +77,7 @@ struct LogCompaction {
     }
   }
 
-  @Test("A log without an entry ends at its base", .graded(1, "§7, §5.4.1"))
+  @Test("A log without an entry ends at its base", .graded("§7, §5.4.1"))
   func everything() {
     lab.inspect {
       var log = log(committed: 5)
@@ -106,7 +106,7 @@ struct LogCompaction {
         (.origin, [1, 1, 2], at(1, 2), (at(1, 2), [2])),
       ]
 
-  @Test("A request that begins before the base is reduced to the entries after it", .graded(1, "§7; Figure 2"))
+  @Test("A request that begins before the base is reduced to the entries after it", .graded("§7; Figure 2"))
   func trims() {
     lab.inspect {
       for (previous, terms, base, left) in noted(Self.requests) {

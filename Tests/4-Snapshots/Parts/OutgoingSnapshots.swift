@@ -51,7 +51,7 @@ struct OutgoingSnapshots {
     (100, 30), (100, 50), (100, 100), (100, 1000), (100, 1), (0, 10), (1, 1), (5, 0), (5, -3),
   ]
 
-  @Test("The first chunk holds the first bytes", .graded(1, "Figure 13: offset, data, done"))
+  @Test("The first chunk holds the first bytes", .graded("Figure 13: offset, data, done"))
   func firstChunk() {
     lab.inspect {
       let covered = (0...9).filter { transfer.covers(RequestNumber(UInt64($0))) }
@@ -67,7 +67,7 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("The chunks hold all bytes in order, and the last one says so", .graded(1, "Figure 13: offset, data, done"))
+  @Test("The chunks hold all bytes in order, and the last one says so", .graded("Figure 13: offset, data, done"))
   func chunks() {
     lab.inspect {
       for (bytes, size) in noted(Self.sizes) where bytes > 0 {
@@ -81,7 +81,7 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("Only a reply that is new leads to another chunk", .graded(1, "Figure 13; RFC 1123, §4.2.3.1"))
+  @Test("Only a reply that is new leads to another chunk", .graded("Figure 13; RFC 1123, §4.2.3.1"))
   func replies() {
     lab.inspect {
       var transfer = transfer
@@ -112,7 +112,7 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("A chunk without a reply is sent again, at longer and longer intervals", .graded(1, "§5.1: RPCs are retried"))
+  @Test("A chunk without a reply is sent again, at longer and longer intervals", .graded("§5.1: RPCs are retried"))
   func retries() {
     lab.inspect {
       var transfer = transfer
@@ -127,7 +127,7 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("The next chunk has twice the time that this one took", .graded(1, "RFC 6298: retransmission timeouts"))
+  @Test("The next chunk has twice the time that this one took", .graded("RFC 6298: retransmission timeouts"))
   func patience() {
     lab.inspect {
       var transfer = transfer

@@ -23,7 +23,7 @@ struct SnapshotStores {
 
   // MARK: Snapshots of the server's own state machine
 
-  @Test("A snapshot that is outdated, or beyond the commit index, is refused and changes nothing", .graded(1, "§7"))
+  @Test("A snapshot that is outdated, or beyond the commit index, is refused and changes nothing", .graded("§7"))
   func refusals() {
     lab.inspect {
       let base = at(1, 2)
@@ -52,7 +52,7 @@ struct SnapshotStores {
     }
   }
 
-  @Test("A snapshot holds the position of its last entry and the configuration as of it", .graded(1, "§7, Figure 12"))
+  @Test("A snapshot holds the position of its last entry and the configuration as of it", .graded("§7, Figure 12"))
   func compacts() {
     lab.inspect {
       var log = Log(entries([1, 1, 2, 2]), commitIndex: 4)
@@ -83,7 +83,7 @@ struct SnapshotStores {
 
   // MARK: Snapshots of the leader
 
-  @Test("A complete snapshot replaces a log that ends before it, or conflicts with it", .graded(1, "Figure 13 (5–8)"))
+  @Test("A complete snapshot replaces a log that ends before it, or conflicts with it", .graded("Figure 13 (5–8)"))
   func replaces() {
     lab.inspect {
       for (terms, committed) in noted([([], 0), ([1, 1], 2), ([1, 1, 2, 2, 2, 2], 1)] as [([Term], Index)]) {
@@ -124,7 +124,7 @@ struct SnapshotStores {
   }
 
   @Test(
-    "A log that holds the snapshot's last entry stays, and is committed up to it", .graded(1, "Figure 13 (6)"))
+    "A log that holds the snapshot's last entry stays, and is committed up to it", .graded("Figure 13 (6)"))
   func keeps() {
     lab.inspect {
       for committed in noted([0, 3, 5, 6]) {
@@ -154,7 +154,7 @@ struct SnapshotStores {
     }
   }
 
-  @Test("The chunks are dropped once the log is committed as far as their snapshot goes", .graded(1, "Figure 13"))
+  @Test("The chunks are dropped once the log is committed as far as their snapshot goes", .graded("Figure 13"))
   func fulfilled() {
     lab.inspect {
       var store = SnapshotStore(nil)
@@ -180,7 +180,7 @@ struct SnapshotStores {
     }
   }
 
-  @Test("A late chunk of an installed snapshot leaves the chunks of a newer one as they are", .graded(1, "Figure 13"))
+  @Test("A late chunk of an installed snapshot leaves the chunks of a newer one as they are", .graded("Figure 13"))
   func lateChunk() {
     lab.inspect {
       var store = SnapshotStore(nil)
@@ -202,7 +202,7 @@ struct SnapshotStores {
     }
   }
 
-  @Test("The chunks of a former leader are dropped", .graded(1, "Figure 13"))
+  @Test("The chunks of a former leader are dropped", .graded("Figure 13"))
   func leaderIsGone() {
     lab.inspect {
       var store = SnapshotStore(nil)

@@ -94,7 +94,7 @@ struct SnapshotTransfers {
       "\(story). Expected: a snapshot is being sent to \(expected). It is to \(found).")
   }
 
-  @Test("A follower whose next entry the log no longer holds is sent the snapshot", .graded(1, "§7"))
+  @Test("A follower whose next entry the log no longer holds is sent the snapshot", .graded("§7"))
   func lagging() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8, 4: 9, 5: 10])
@@ -108,7 +108,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("A transfer keeps its snapshot when the leader takes a newer one", .graded(1, "§7"))
+  @Test("A transfer keeps its snapshot when the leader takes a newer one", .graded("§7"))
   func newer() {
     lab.inspect {
       var leader = leader([2: 3], base: 5)
@@ -124,7 +124,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("A transfer ends when the follower does not need it any more", .graded(1, "§7"))
+  @Test("A transfer ends when the follower does not need it any more", .graded("§7"))
   func notNeeded() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
@@ -138,7 +138,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("A reply about another snapshot, or to an earlier request, sends nothing", .graded(1, "§7"))
+  @Test("A reply about another snapshot, or to an earlier request, sends nothing", .graded("§7"))
   func oldReplies() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
@@ -166,7 +166,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("A reply of another term sends nothing: this leadership is over", .graded(1, "§5.1"))
+  @Test("A reply of another term sends nothing: this leadership is over", .graded("§5.1"))
   func otherTerms() {
     lab.inspect {
       for term in noted([2, 4] as [Term]) {
@@ -182,7 +182,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("An installed snapshot ends its transfer, and the log takes over", .graded(1, "§7; Figure 2, Leaders"))
+  @Test("An installed snapshot ends its transfer, and the log takes over", .graded("§7; Figure 2, Leaders"))
   func installed() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
@@ -212,7 +212,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("After an older snapshot is installed the newer one is sent", .graded(1, "§7"))
+  @Test("After an older snapshot is installed the newer one is sent", .graded("§7"))
   func installedOlder() {
     lab.inspect {
       var leader = leader([2: 3], base: 5)
@@ -226,7 +226,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("Compaction waits while a follower receives a snapshot, and a while longer", .graded(1, "§7"))
+  @Test("Compaction waits while a follower receives a snapshot, and a while longer", .graded("§7"))
   func delay() {
     lab.inspect {
       var fresh = leader([:])
@@ -259,7 +259,7 @@ struct SnapshotTransfers {
       advice: "Which replies make compaction wait, and where are the heartbeats since then counted?")
   }
 
-  @Test("A log that is too large is compacted all the same", .graded(1, "§7"))
+  @Test("A log that is too large is compacted all the same", .graded("§7"))
   func largestLog() {
     lab.inspect {
       var leader = leader([2: 3])
@@ -281,7 +281,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("A chunk that seems lost is sent again with the heartbeats", .graded(1, "§5.1: RPCs are retried"))
+  @Test("A chunk that seems lost is sent again with the heartbeats", .graded("§5.1: RPCs are retried"))
   func retries() {
     lab.inspect {
       var leader = leader([2: 3])

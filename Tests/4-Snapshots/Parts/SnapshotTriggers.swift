@@ -29,7 +29,7 @@ struct SnapshotTriggers {
       advice: counting)
   }
 
-  @Test("A snapshot is due each time the committed entries reach the interval, and never without one", .graded(1, "§7"))
+  @Test("A snapshot is due each time the committed entries reach the interval, and never without one", .graded("§7"))
   func interval() {
     lab.inspect {
       var (never, other) = (SnapshotTrigger(interval: nil, after: .zero), Log())
@@ -41,7 +41,7 @@ struct SnapshotTriggers {
     }
   }
 
-  @Test("What exceeds the interval is not carried over to the next count", .graded(1, "§7"))
+  @Test("What exceeds the interval is not carried over to the next count", .graded("§7"))
   func excess() {
     lab.inspect {
       var (trigger, log) = (SnapshotTrigger(interval: 100, after: .zero), Log())
@@ -51,7 +51,7 @@ struct SnapshotTriggers {
     }
   }
 
-  @Test("The interval grows to the size of the latest snapshot", .graded(1, "§7: a fixed share of the bandwidth"))
+  @Test("The interval grows to the size of the latest snapshot", .graded("§7: a fixed share of the bandwidth"))
   func latestSize() {
     lab.inspect {
       var (trigger, log) = (SnapshotTrigger(interval: 100, after: .zero), Log())
@@ -64,7 +64,7 @@ struct SnapshotTriggers {
     }
   }
 
-  @Test("Only committed entries are counted, each once, and none that a snapshot replaces", .graded(1, "§7"))
+  @Test("Only committed entries are counted, each once, and none that a snapshot replaces", .graded("§7"))
   func counted() {
     lab.inspect {
       let entry = Entry(term: 1, .command(command("12345678")))

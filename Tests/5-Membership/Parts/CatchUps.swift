@@ -35,7 +35,7 @@ struct CatchUps {
     return catchUp.verdict
   }
 
-  @Test("A round ends when every new server holds what the leader held as it began", .graded(1, "Thesis §4.2.1"))
+  @Test("A round ends when every new server holds what the leader held as it began", .graded("Thesis §4.2.1"))
   func round() {
     lab.inspect {
       let empty = CatchUp(of: [], for: [1, 2], upTo: 10, settings: Settings())
@@ -47,7 +47,7 @@ struct CatchUps {
     }
   }
 
-  @Test("After a round that was too long another one begins", .graded(1, "Thesis §4.2.1"))
+  @Test("After a round that was too long another one begins", .graded("Thesis §4.2.1"))
   func rounds() {
     lab.inspect {
       var catchUp = catchUp()
@@ -67,7 +67,7 @@ struct CatchUps {
     }
   }
 
-  @Test("After the last round the change is given up", .graded(1, "Thesis §4.2.1"))
+  @Test("After the last round the change is given up", .graded("Thesis §4.2.1"))
   func tooSlow() {
     lab.inspect {
       var catchUp = catchUp()
@@ -107,7 +107,7 @@ struct CatchUps {
       advice: advice)
   }
 
-  @Test("A new server that does not reply is given up", .graded(1, "Thesis §4.2.1"))
+  @Test("A new server that does not reply is given up", .graded("Thesis §4.2.1"))
   func silent() {
     lab.inspect {
       try expect(
@@ -119,7 +119,7 @@ struct CatchUps {
     }
   }
 
-  @Test("A new server that replies but makes no progress is given up", .graded(1, "Thesis §4.2.1"))
+  @Test("A new server that replies but makes no progress is given up", .graded("Thesis §4.2.1"))
   func stuck() {
     lab.inspect {
       try expect(
@@ -130,7 +130,7 @@ struct CatchUps {
     }
   }
 
-  @Test("Entries and bytes of a snapshot both count as progress", .graded(1, "Thesis §4.2.1"))
+  @Test("Entries and bytes of a snapshot both count as progress", .graded("Thesis §4.2.1"))
   func progress() {
     lab.inspect {
       let found = verdict(within: 120) { catchUp, heartbeat in
@@ -153,7 +153,7 @@ struct CatchUps {
     }
   }
 
-  @Test("A verdict stays", .graded(1, "Thesis §4.2.1"))
+  @Test("A verdict stays", .graded("Thesis §4.2.1"))
   func final() {
     lab.inspect {
       var failed = catchUp()

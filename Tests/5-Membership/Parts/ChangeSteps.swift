@@ -35,7 +35,7 @@ struct ChangeSteps {
     }
   }
 
-  @Test("When C_old,new is committed, any leader appends C_new", .graded(1, "§6, Figure 11"))
+  @Test("When C_old,new is committed, any leader appends C_new", .graded("§6, Figure 11"))
   func joint() {
     lab.inspect {
       for leader in noted([1, 2, 3, 4] as [ServerID]) {
@@ -46,7 +46,7 @@ struct ChangeSteps {
     }
   }
 
-  @Test("When C_new is committed, a leader outside it steps down", .graded(1, "§6, Figure 11"))
+  @Test("When C_new is committed, a leader outside it steps down", .graded("§6, Figure 11"))
   func outside() {
     lab.inspect {
       for leader in noted([1, 2, 3, 4] as [ServerID]) {
@@ -57,7 +57,7 @@ struct ChangeSteps {
     }
   }
 
-  @Test("No step is due before the configuration in force is committed", .graded(1, "§6"))
+  @Test("No step is due before the configuration in force is committed", .graded("§6"))
   func uncommitted() {
     lab.inspect {
       for configuration in noted([both, new]) {
@@ -71,7 +71,7 @@ struct ChangeSteps {
   }
 
   @Test(
-    "No step is due before an entry of the leader's own term is committed", .graded(1, "Thesis §4.1, erratum of 2015"))
+    "No step is due before an entry of the leader's own term is committed", .graded("Thesis §4.1, erratum of 2015"))
   func ownTerm() {
     lab.inspect {
       for configuration in noted([both, new]) {

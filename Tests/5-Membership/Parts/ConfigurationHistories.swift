@@ -24,7 +24,7 @@ struct ConfigurationHistories {
     try require(found == expected, .latestConfiguration, "\(story). Expected: \(expected). It is \(found).")
   }
 
-  @Test("The latest configuration of the log is in force, committed or not", .graded(1, "§6"))
+  @Test("The latest configuration of the log is in force, committed or not", .graded("§6"))
   func latest() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
@@ -35,7 +35,7 @@ struct ConfigurationHistories {
     }
   }
 
-  @Test("A configuration is undone when its entry is truncated", .graded(1, "§6"))
+  @Test("A configuration is undone when its entry is truncated", .graded("§6"))
   func truncated() {
     lab.inspect {
       for (kept, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new])) {
@@ -55,7 +55,7 @@ struct ConfigurationHistories {
     }
   }
 
-  @Test("The configuration at an index is the latest up to there", .graded(1, "§7: as of last included index"))
+  @Test("The configuration at an index is the latest up to there", .graded("§7: as of last included index"))
   func atIndex() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
@@ -67,7 +67,7 @@ struct ConfigurationHistories {
     }
   }
 
-  @Test("A snapshot's configuration replaces those of the entries that it replaces", .graded(1, "§6, §7"))
+  @Test("A snapshot's configuration replaces those of the entries that it replaces", .graded("§6, §7"))
   func snapshots() {
     lab.inspect {
       for (base, first) in noted(zip(Index(1)...6, [old, old, both, both, new, new])) {
@@ -95,7 +95,7 @@ struct ConfigurationHistories {
     }
   }
 
-  @Test("A leader's snapshot undoes the configurations after it, which the log no longer holds", .graded(1, "§6, §7"))
+  @Test("A leader's snapshot undoes the configurations after it, which the log no longer holds", .graded("§6, §7"))
   func replaced() {
     lab.inspect {
       var history = ConfigurationHistory(old, log)
@@ -105,7 +105,7 @@ struct ConfigurationHistories {
   }
 
   @Test(
-    "A server starts elections by the committed configuration and every later one", .graded(1, "Thesis §4.2.2"))
+    "A server starts elections by the committed configuration and every later one", .graded("Thesis §4.2.2"))
   func elections() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
@@ -142,7 +142,7 @@ struct ConfigurationHistories {
     }
   }
 
-  @Test("Former members of a log's configurations are removed servers", .graded(1, "§6"))
+  @Test("Former members of a log's configurations are removed servers", .graded("§6"))
   func removed() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)

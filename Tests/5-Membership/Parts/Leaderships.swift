@@ -31,7 +31,7 @@ struct Leaderships {
     leadership.refusal(of: change, ConfigurationHistory(.none, log), log).map { .refused($0) } ?? .accepted
   }
 
-  @Test("Removed servers receive the log for a while after their removal is committed", .graded(1, "§6"))
+  @Test("Removed servers receive the log for a while after their removal is committed", .graded("§6"))
   func removed() {
     lab.inspect {
       func heartbeats(_ count: Int, committed: Index, _ leadership: inout Leadership) {
@@ -55,7 +55,7 @@ struct Leaderships {
     }
   }
 
-  @Test("A change is refused before an entry of this term is committed", .graded(1, "Thesis §4.1, erratum of 2015"))
+  @Test("A change is refused before an entry of this term is committed", .graded("Thesis §4.1, erratum of 2015"))
   func tooEarly() {
     lab.inspect {
       for change in noted([.add(4), .add(2), .remove(4), .replace(with: [])] as [MembershipChange]) {
@@ -69,7 +69,7 @@ struct Leaderships {
     }
   }
 
-  @Test("A change is refused while another one is under way", .graded(1, "§6"))
+  @Test("A change is refused while another one is under way", .graded("§6"))
   func anotherChange() {
     lab.inspect {
       for change in noted([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
@@ -92,7 +92,7 @@ struct Leaderships {
     }
   }
 
-  @Test("A change that makes no sense is refused", .graded(1, "§6"))
+  @Test("A change that makes no sense is refused", .graded("§6"))
   func nonsense() {
     lab.inspect {
       let cases: [(MembershipChange, ChangeAnswer)] = [
@@ -112,7 +112,7 @@ struct Leaderships {
     }
   }
 
-  @Test("By the single-server method one server is added or removed at a time", .graded(1, "Thesis §4.1"))
+  @Test("By the single-server method one server is added or removed at a time", .graded("Thesis §4.1"))
   func single() {
     lab.inspect {
       let cases: [(MembershipChange, ChangeAnswer)] = [
@@ -141,7 +141,7 @@ struct Leaderships {
       found == expected, .changesComplete, "\(story). Expected: \(text(expected)). The next step is: \(text(found)).")
   }
 
-  @Test("A change begins with its new servers, which catch up with the leader's log", .graded(1, "§6; thesis §4.2.1"))
+  @Test("A change begins with its new servers, which catch up with the leader's log", .graded("§6; thesis §4.2.1"))
   func begins() {
     lab.inspect {
       let log = self.log(old, committed: 2)
@@ -171,7 +171,7 @@ struct Leaderships {
     }
   }
 
-  @Test("What is known of a server that is added again is forgotten", .graded(1, "Thesis §11.7.2"))
+  @Test("What is known of a server that is added again is forgotten", .graded("Thesis §11.7.2"))
   func addedAgain() {
     lab.inspect {
       let former = Configuration(voters: [1, 2, 3, 4])
@@ -213,7 +213,7 @@ struct Leaderships {
     return (leadership, log)
   }
 
-  @Test("When the new servers have caught up, C_old,new is appended", .graded(1, "§6; thesis §4.1, §4.2.1"))
+  @Test("When the new servers have caught up, C_old,new is appended", .graded("§6; thesis §4.1, §4.2.1"))
   func caughtUp() {
     lab.inspect {
       let log = self.log(old, committed: 3)
@@ -234,7 +234,7 @@ struct Leaderships {
     }
   }
 
-  @Test("A reply of a new server tells the catch-up how far the server is", .graded(1, "Thesis §4.2.1"))
+  @Test("A reply of a new server tells the catch-up how far the server is", .graded("Thesis §4.2.1"))
   func progress() {
     lab.inspect {
       let (ready, log) = catchUp()
@@ -248,7 +248,7 @@ struct Leaderships {
     }
   }
 
-  @Test("When a new server does not catch up, that is announced", .graded(1, "Thesis §4.2.1"))
+  @Test("When a new server does not catch up, that is announced", .graded("Thesis §4.2.1"))
   func notCaughtUp() {
     lab.inspect {
       var (leadership, log) = catchUp(fails: true)
@@ -259,7 +259,7 @@ struct Leaderships {
     }
   }
 
-  @Test("When C_new is committed, that is announced, before a removed leader steps down", .graded(1, "§6, Figure 11"))
+  @Test("When C_new is committed, that is announced, before a removed leader steps down", .graded("§6, Figure 11"))
   func done() {
     lab.inspect {
       let outside = Configuration(voters: [2, 3], learners: [7])
@@ -298,7 +298,7 @@ struct Leaderships {
       advice: "Which servers need the log besides the members, from when, and for how long?")
   }
 
-  @Test("Members and new servers receive the log", .graded(1, "§6; thesis §4.2.1"))
+  @Test("Members and new servers receive the log", .graded("§6; thesis §4.2.1"))
   func recipients() {
     lab.inspect {
       let log = self.log(old, committed: 3)

@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 extension Stickiness {
-  @Test("Stickiness lasts for the minimum election timeout after a message of the leader", .graded(1, "§6"))
+  @Test("Stickiness lasts for the minimum election timeout after a message of the leader", .graded("§6"))
   func part() {
     lab.inspect {
       let election = ElectionSettings(timeout: .milliseconds(170) ... .milliseconds(400))

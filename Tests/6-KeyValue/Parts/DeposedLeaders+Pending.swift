@@ -11,7 +11,7 @@ extension DeposedLeaders {
     return "\(client)'s number \(number), isOwnEntry \(isOwnEntry)"
   }
 
-  @Test("A request is answered with its own entry", .graded(1, "§8"))
+  @Test("A request is answered with its own entry", .graded("§8"))
   func ownEntry() {
     lab.inspect {
       var pending = PendingRequests()
@@ -64,7 +64,7 @@ extension DeposedLeaders {
     }
   }
 
-  @Test("A client's later request stays pending when an earlier one is answered", .graded(1, "§8"))
+  @Test("A client's later request stays pending when an earlier one is answered", .graded("§8"))
   func laterRequest() {
     lab.inspect {
       var pending = PendingRequests()

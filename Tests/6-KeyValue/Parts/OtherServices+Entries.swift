@@ -7,7 +7,7 @@ import Vocabulary
 
 /// A service that is handed entries as the course writes them.
 extension OtherServices {
-  @Test("A follower applies what its leader has committed, and responds to no client", .graded(1, "§8"))
+  @Test("A follower applies what its leader has committed, and responds to no client", .graded("§8"))
   func follower() {
     lab.inspect {
       var (server, _) = try ServiceServer<Register, ScriptedServer>.boot(

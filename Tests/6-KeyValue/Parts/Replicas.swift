@@ -44,7 +44,7 @@ struct Replicas {
     return (value == nil) != (wanted == nil)
   }
 
-  @Test("The same command twice in the log is executed once, and both get the result", .graded(1, "thesis §6.3"))
+  @Test("The same command twice in the log is executed once, and both get the result", .graded("thesis §6.3"))
   func duplicates() {
     lab.inspect {
       for isTogether in noted([true, false]) {
@@ -65,7 +65,7 @@ struct Replicas {
   }
 
   @Test(
-    "A command whose result is too large is executed once, and its duplicate gets no result", .graded(1, "lesson 6"))
+    "A command whose result is too large is executed once, and its duplicate gets no result", .graded("lesson 6"))
   func largeResults() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -80,7 +80,7 @@ struct Replicas {
     }
   }
 
-  @Test("A command of a session that does not exist is not executed", .graded(1, "thesis §6.3"))
+  @Test("A command of a session that does not exist is not executed", .graded("thesis §6.3"))
   func unknownSession() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -95,7 +95,7 @@ struct Replicas {
     }
   }
 
-  @Test("An entry that opens a session brings its time, and limits for all sessions", .graded(1, "thesis §6.3"))
+  @Test("An entry that opens a session brings its time, and limits for all sessions", .graded("thesis §6.3"))
   func limits() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -125,7 +125,7 @@ struct Replicas {
     }
   }
 
-  @Test("The results that sessions keep are limited in bytes, however many clients there are", .graded(1, "lesson 6"))
+  @Test("The results that sessions keep are limited in bytes, however many clients there are", .graded("lesson 6"))
   func keptBytes() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -144,7 +144,7 @@ struct Replicas {
     }
   }
 
-  @Test("Bytes that no service has written do nothing", .graded(1, "lesson 6"))
+  @Test("Bytes that no service has written do nothing", .graded("lesson 6"))
   func foreignBytes() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -180,7 +180,7 @@ struct Replicas {
   /// A number as the eight bytes of an entry or a snapshot.
   private func eight(_ number: UInt8) -> [UInt8] { [number, 0, 0, 0, 0, 0, 0, 0] }
 
-  @Test("Entries and snapshots have the bytes that servers have on their disks already", .graded(1, "lesson 6"))
+  @Test("Entries and snapshots have the bytes that servers have on their disks already", .graded("lesson 6"))
   func format() {
     lab.inspect {
       let limits = SessionLimits(lifetime: .milliseconds(10), count: 11, resultSize: 12)
@@ -205,7 +205,7 @@ struct Replicas {
       advice: "Compare the order and the sizes of the fields with the documented format.")
   }
 
-  @Test("How many entries are applied at once makes no difference", .graded(1, "§2"))
+  @Test("How many entries are applied at once makes no difference", .graded("§2"))
   func batches() {
     lab.inspect {
       let log = [
@@ -241,7 +241,7 @@ struct Replicas {
     }
   }
 
-  @Test("Commands that are committed together are executed together", .graded(1, "lesson 6"))
+  @Test("Commands that are committed together are executed together", .graded("lesson 6"))
   func together() {
     lab.inspect {
       var replica = Replica<Register>()
@@ -260,7 +260,7 @@ struct Replicas {
     }
   }
 
-  @Test("A replica that begins with a snapshot goes on like the others, with all sessions", .graded(1, "§7"))
+  @Test("A replica that begins with a snapshot goes on like the others, with all sessions", .graded("§7"))
   func snapshots() {
     lab.inspect {
       let before = [open(1), open(2, at: .seconds(1)), command(.append("a", [1]), 7, in: 1, 3, at: .seconds(5))]
@@ -301,7 +301,7 @@ struct Replicas {
     return replica
   }
 
-  @Test("A snapshot that cannot be read changes nothing", .graded(1, "§7"))
+  @Test("A snapshot that cannot be read changes nothing", .graded("§7"))
   func unreadable() {
     lab.inspect {
       var replica = Replica<Store>()

@@ -13,7 +13,7 @@ struct Routes {
       "\(story), the next server should be \(expected?.description ?? "none"); it is \(found?.description ?? "none").")
   }
 
-  @Test("The leader is tried, or, if none is known, one server after the other", .graded(1, "thesis §6.2"))
+  @Test("The leader is tried, or, if none is known, one server after the other", .graded("thesis §6.2"))
   func order() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
@@ -25,7 +25,7 @@ struct Routes {
     }
   }
 
-  @Test("A server that does not respond is tried after the others, also if it led", .graded(1, "thesis §6.2"))
+  @Test("A server that does not respond is tried after the others, also if it led", .graded("thesis §6.2"))
   func rounds() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
@@ -45,7 +45,7 @@ struct Routes {
     }
   }
 
-  @Test("A hint is followed, but no server is tried twice in a round", .graded(1, "thesis §6.2"))
+  @Test("A hint is followed, but no server is tried twice in a round", .graded("thesis §6.2"))
   func circles() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3, 4])
@@ -74,7 +74,7 @@ struct Routes {
     }
   }
 
-  @Test("A hint can name a server that the client did not know", .graded(1, "thesis §6.2"))
+  @Test("A hint can name a server that the client did not know", .graded("thesis §6.2"))
   func unknownServers() {
     lab.inspect {
       var routes = RouteTable([1])
@@ -86,7 +86,7 @@ struct Routes {
     }
   }
 
-  @Test("A leader that has stepped down is not tried first any more", .graded(1, "thesis §6.2"))
+  @Test("A leader that has stepped down is not tried first any more", .graded("thesis §6.2"))
   func deposed() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
@@ -96,7 +96,7 @@ struct Routes {
     }
   }
 
-  @Test("The members are those of the latest configuration", .graded(1, "§6"))
+  @Test("The members are those of the latest configuration", .graded("§6"))
   func members() {
     lab.inspect {
       var routes = RouteTable([1])
@@ -122,7 +122,7 @@ struct Routes {
     }
   }
 
-  @Test("If no member responds, former members are tried", .graded(1, "§6"))
+  @Test("If no member responds, former members are tried", .graded("§6"))
   func formerMembers() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])

@@ -19,7 +19,7 @@ struct SessionTable {
       "\(story), number \(number) of session \(session) should be \(expected). It is \(found).")
   }
 
-  @Test("The time in the log is the latest time of all entries", .graded(1, "thesis §6.3"))
+  @Test("The time in the log is the latest time of all entries", .graded("thesis §6.3"))
   func time() {
     lab.inspect {
       var sessions = Sessions()
@@ -32,7 +32,7 @@ struct SessionTable {
     }
   }
 
-  @Test("An entry opens the session of its index, and there are at most as many as allowed", .graded(1, "thesis §6.3"))
+  @Test("An entry opens the session of its index, and there are at most as many as allowed", .graded("thesis §6.3"))
   func opening() {
     lab.inspect {
       var sessions = Sessions()
@@ -50,7 +50,7 @@ struct SessionTable {
     }
   }
 
-  @Test("Before the first command of a session every number is new, except 0", .graded(1, "thesis §6.3"))
+  @Test("Before the first command of a session every number is new, except 0", .graded("thesis §6.3"))
   func firstNumbers() {
     lab.inspect {
       var sessions = Sessions()
@@ -63,7 +63,7 @@ struct SessionTable {
     }
   }
 
-  @Test("A number is new once", .graded(1, "thesis §6.3"))
+  @Test("A number is new once", .graded("thesis §6.3"))
   func numbers() {
     lab.inspect {
       var sessions = Sessions()
@@ -80,7 +80,7 @@ struct SessionTable {
   }
 
   @Test(
-    "Sessions are independent of each other, and one that no entry opened does not exist", .graded(1, "thesis §6.3"))
+    "Sessions are independent of each other, and one that no entry opened does not exist", .graded("thesis §6.3"))
   func others() {
     lab.inspect {
       var sessions = Sessions()
@@ -95,7 +95,7 @@ struct SessionTable {
     }
   }
 
-  @Test("A session ends by the time in the log, which does not go back", .graded(1, "thesis §6.3"))
+  @Test("A session ends by the time in the log, which does not go back", .graded("thesis §6.3"))
   func expiry() {
     lab.inspect {
       var sessions = Sessions()
@@ -120,7 +120,7 @@ struct SessionTable {
     }
   }
 
-  @Test("When there are too many, the session ends that was idle for longest", .graded(1, "thesis §6.3"))
+  @Test("When there are too many, the session ends that was idle for longest", .graded("thesis §6.3"))
   func limit() {
     lab.inspect {
       var sessions = Sessions()
@@ -145,7 +145,7 @@ struct SessionTable {
     }
   }
 
-  @Test("The limits are those of the latest entry that opened a session", .graded(1, "thesis §6.3"))
+  @Test("The limits are those of the latest entry that opened a session", .graded("thesis §6.3"))
   func newLimits() {
     lab.inspect {
       var sessions = Sessions()
@@ -168,7 +168,7 @@ struct SessionTable {
     }
   }
 
-  @Test("A result that is too large is not kept, but its command counts", .graded(1, "lesson 6"))
+  @Test("A result that is too large is not kept, but its command counts", .graded("lesson 6"))
   func largeResults() {
     lab.inspect {
       var sessions = Sessions()

@@ -34,7 +34,7 @@ struct PreCandidacies {
       "\(story). Expected: it is \(expected ? "" : "not ")time for an election. It is \(found ? "" : "not ")so.")
   }
 
-  @Test("A server would vote in a newer term, for a log that is up-to-date", .graded(2, "Thesis §9.6, §5.4.1"))
+  @Test("A server would vote in a newer term, for a log that is up-to-date", .graded("Thesis §9.6, §5.4.1"))
   func voter() {
     lab.inspect {
       let cases: [(Term, LogPosition, Bool)] = [
@@ -53,7 +53,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("Every other voter is asked about the next term", .graded(1, "Thesis §9.6"))
+  @Test("Every other voter is asked about the next term", .graded("Thesis §9.6"))
   func question() {
     lab.inspect {
       var (candidacy, effects) = (PreCandidacy(), Effects())
@@ -74,7 +74,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("The answers of a quorum decide, each once", .graded(1, "Thesis §9.6"))
+  @Test("The answers of a quorum decide, each once", .graded("Thesis §9.6"))
   func quorum() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5], learners: [6])
@@ -99,7 +99,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("A reply to an earlier question does not count", .graded(1, "Thesis §9.6"))
+  @Test("A reply to an earlier question does not count", .graded("Thesis §9.6"))
   func number() {
     lab.inspect {
       var (candidacy, effects) = (preCandidate(follower, in: three), Effects())
@@ -117,7 +117,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("A new term, a vote, or a leader ends a pre-candidacy", .graded(2, "Thesis §9.6"))
+  @Test("A new term, a vote, or a leader ends a pre-candidacy", .graded("Thesis §9.6"))
   func end() {
     lab.inspect {
       var (newer, voted, led) = (follower, follower, follower)
@@ -135,7 +135,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("A candidate that is behind makes the question needless, once", .graded(2, "Mixed clusters"))
+  @Test("A candidate that is behind makes the question needless, once", .graded("Mixed clusters"))
   func contested() {
     lab.inspect {
       let cases: [(Term, LogPosition, Bool)] = [

@@ -22,7 +22,7 @@ struct QuorumChecks {
       """)
   }
 
-  @Test("A majority of every voter group has to reply, with the leader", .graded(2, "Thesis §6.2"))
+  @Test("A majority of every voter group has to reply, with the leader", .graded("Thesis §6.2"))
   func groups() {
     lab.inspect {
       let three = Configuration(voters: [1, 2, 3], learners: [4, 5])
@@ -40,7 +40,7 @@ struct QuorumChecks {
     }
   }
 
-  @Test("Every period begins anew", .graded(1, "Thesis §6.2"))
+  @Test("Every period begins anew", .graded("Thesis §6.2"))
   func periods() {
     lab.inspect {
       let three = Configuration(voters: [1, 2, 3])

@@ -24,7 +24,7 @@ struct Tenures {
     return tenure
   }
 
-  @Test("A reply of the leader's own term shows that the follower is there", .graded(2, "hashicorp/raft #666"))
+  @Test("A reply of the leader's own term shows that the follower is there", .graded("hashicorp/raft #666"))
   func replies() {
     lab.inspect {
       let log = log(three)
@@ -42,7 +42,7 @@ struct Tenures {
     }
   }
 
-  @Test("The target is asked to start its election when its reply completes its log", .graded(2, "Thesis §3.10"))
+  @Test("The target is asked to start its election when its reply completes its log", .graded("Thesis §3.10"))
   func target() {
     lab.inspect {
       var log = log(three)
@@ -70,7 +70,7 @@ struct Tenures {
     }
   }
 
-  @Test("Commands wait for a transfer, and for what is not committed", .graded(2, "Thesis §3.10, §10.2"))
+  @Test("Commands wait for a transfer, and for what is not committed", .graded("Thesis §3.10, §10.2"))
   func commands() {
     lab.inspect {
       let entry = Entry(term: 2, .command(command("12345678901234567890")))
@@ -92,7 +92,7 @@ struct Tenures {
     }
   }
 
-  @Test("A transfer is refused with the first reason that applies", .graded(2, "Thesis §3.10"))
+  @Test("A transfer is refused with the first reason that applies", .graded("Thesis §3.10"))
   func transfers() {
     lab.inspect {
       let cases: [(Configuration, Index, ServerID?, ServerID, TransferAnswer.Refusal?)] = [
@@ -130,7 +130,7 @@ struct Tenures {
       advice: "Which reasons to refuse a transfer apply at this moment, and which of them comes first?")
   }
 
-  @Test("A change is refused during a transfer, and if its learners make no sense", .graded(2, "Thesis §3.10, §4.2.1"))
+  @Test("A change is refused during a transfer, and if its learners make no sense", .graded("Thesis §3.10, §4.2.1"))
   func changes() {
     lab.inspect {
       let cases: [(Index, ServerID?, MembershipChange, ChangeAnswer.Refusal?)] = [
@@ -155,7 +155,7 @@ struct Tenures {
     }
   }
 
-  @Test("Learners come and go in one step, and a voter becomes one in two", .graded(1, "§6, thesis §4.2.1"))
+  @Test("Learners come and go in one step, and a voter becomes one in two", .graded("§6, thesis §4.2.1"))
   func learners() {
     lab.inspect {
       let cases: [(ServerSet, Configuration)] = [

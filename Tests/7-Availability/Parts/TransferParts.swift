@@ -20,7 +20,7 @@ struct TransferParts {
     }
   }
 
-  @Test("The target is asked when it holds the leader's whole log", .graded(2, "Thesis §3.10"))
+  @Test("The target is asked when it holds the leader's whole log", .graded("Thesis §3.10"))
   func readiness() {
     lab.inspect {
       for (target, expected) in noted([(2, false), (3, true), (4, true), (5, false), (6, false)]) {
@@ -35,7 +35,7 @@ struct TransferParts {
     }
   }
 
-  @Test("The best successor holds the most, and of several it is the first", .graded(1, "Thesis §3.10"))
+  @Test("The best successor holds the most, and of several it is the first", .graded("Thesis §3.10"))
   func successor() {
     lab.inspect {
       let cases: [(ServerSet, ServerID?)] = [
@@ -54,7 +54,7 @@ struct TransferParts {
     }
   }
 
-  @Test("The requests for votes say that the leader has asked for the election", .graded(1, "Thesis §4.2.3"))
+  @Test("The requests for votes say that the leader has asked for the election", .graded("Thesis §4.2.3"))
   func consent() {
     lab.inspect {
       let request = RequestVote(term: 3, last: at(2, 5))

@@ -18,7 +18,7 @@ struct UncommittedSizes {
       "\(story). Expected: \(expected) bytes are not committed. Counted are \(size.bytes).")
   }
 
-  @Test("The count follows the log, whatever happens to it", .graded(1, "etcd-io/raft, uncommittedSize"))
+  @Test("The count follows the log, whatever happens to it", .graded("etcd-io/raft, uncommittedSize"))
   func drift() {
     lab.inspect {
       for seed in noted(1...20 as ClosedRange<UInt64>) {
@@ -42,7 +42,7 @@ struct UncommittedSizes {
 
   @Test(
     "A command is admitted up to the limit, and always if nothing is open",
-    .graded(1, "etcd-io/raft, MaxUncommittedEntriesSize"))
+    .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func admission() {
     lab.inspect {
       var (log, effects) = (Log([Entry(term: 1, .noop)]), Effects())

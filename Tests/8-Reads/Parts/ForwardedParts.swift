@@ -13,7 +13,7 @@ struct ForwardedParts {
     ReadIndex.Reply(term: 3, read: ReadID(client: 1, number: number), index: index)
   }
 
-  @Test("A read is answered when the server has applied the index that its leader named", .graded(3, "Thesis §6.4"))
+  @Test("A read is answered when the server has applied the index that its leader named", .graded("Thesis §6.4"))
   func ready() {
     lab.inspect {
       var reads = ForwardedReads()
@@ -41,7 +41,7 @@ struct ForwardedParts {
     }
   }
 
-  @Test("The leader is asked no more about a read for which it has named an index", .graded(2, "Thesis §6.4"))
+  @Test("The leader is asked no more about a read for which it has named an index", .graded("Thesis §6.4"))
   func replies() {
     lab.inspect {
       var reads = ForwardedReads()

@@ -32,7 +32,7 @@ struct LeaseParts {
       "S1 leads \(three). \(story). Expected: its lease is \(expected ? "" : "not ")valid. It says the opposite.")
   }
 
-  @Test("A lease that begins before the last one ends has a timer of its own", .graded(1, "Thesis §6.4.1"))
+  @Test("A lease that begins before the last one ends has a timer of its own", .graded("Thesis §6.4.1"))
   func timers() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
@@ -43,7 +43,7 @@ struct LeaseParts {
     }
   }
 
-  @Test("A leader that is a quorum by itself has a lease until the timer runs out", .graded(1, "Thesis §6.4.1"))
+  @Test("A leader that is a quorum by itself has a lease until the timer runs out", .graded("Thesis §6.4.1"))
   func alone() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
@@ -63,7 +63,7 @@ struct LeaseParts {
   }
 
   @Test(
-    "A lease begins with the replies of a quorum, and ends with its timer", .graded(2, "Thesis §6.4.1"))
+    "A lease begins with the replies of a quorum, and ends with its timer", .graded("Thesis §6.4.1"))
   func life() {
     lab.inspect {
       for drift in noted([0, 10, 50]) {
@@ -84,7 +84,7 @@ struct LeaseParts {
     }
   }
 
-  @Test("The next lease begins before the last one ends", .graded(1, "Thesis §6.4.1"))
+  @Test("The next lease begins before the last one ends", .graded("Thesis §6.4.1"))
   func overlap() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
@@ -99,7 +99,7 @@ struct LeaseParts {
     }
   }
 
-  @Test("Each lease needs a quorum of its own", .graded(1, "Thesis §6.4.1"))
+  @Test("Each lease needs a quorum of its own", .graded("Thesis §6.4.1"))
   func quorum() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5])
@@ -122,7 +122,7 @@ struct LeaseParts {
     }
   }
 
-  @Test("After a transfer was accepted there is no lease in this term", .graded(2, "Thesis §6.4.1"))
+  @Test("After a transfer was accepted there is no lease in this term", .graded("Thesis §6.4.1"))
   func revoked() {
     lab.inspect {
       var lease = LeaderLease(withLeases)

@@ -32,7 +32,7 @@ struct Rounds {
     throw Violation(.readIndex, "S1 begins a round in \(three). Expected: it asks S2. It does not.")
   }
 
-  @Test("A round is for the reads that wait as it begins, and there is one at a time", .graded(3, "Thesis §6.4"))
+  @Test("A round is for the reads that wait as it begins, and there is one at a time", .graded("Thesis §6.4"))
   func sharing() {
     lab.inspect {
       var rounds = ReadRounds(by: 1, in: 2)
@@ -68,7 +68,7 @@ struct Rounds {
       """)
   }
 
-  @Test("All other voters are asked", .graded(1, "Thesis §6.4"))
+  @Test("All other voters are asked", .graded("Thesis §6.4"))
   func asked() {
     lab.inspect {
       try expect([2, 3, 4], askedBy: try underWay(), "No voter has replied")
@@ -78,7 +78,7 @@ struct Rounds {
     }
   }
 
-  @Test("Voters that have replied are not asked again", .graded(1, "Thesis §6.4"))
+  @Test("Voters that have replied are not asked again", .graded("Thesis §6.4"))
   func questions() {
     lab.inspect {
       var rounds = try underWay()
@@ -87,7 +87,7 @@ struct Rounds {
     }
   }
 
-  @Test("A round ends when a quorum has replied in it", .graded(3, "Thesis §6.4"))
+  @Test("A round ends when a quorum has replied in it", .graded("Thesis §6.4"))
   func ends() {
     lab.inspect {
       let joint = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
@@ -117,7 +117,7 @@ struct Rounds {
     }
   }
 
-  @Test("Replies in earlier rounds and of other terms do not count", .graded(3, "etcd-io/raft 63903dd"))
+  @Test("Replies in earlier rounds and of other terms do not count", .graded("etcd-io/raft 63903dd"))
   func lateReplies() {
     lab.inspect {
       var rounds = try underWay()
@@ -143,7 +143,7 @@ struct Rounds {
     }
   }
 
-  @Test("A leader knows what is committed when an entry of its own is", .graded(2, "etcd #7331"))
+  @Test("A leader knows what is committed when an entry of its own is", .graded("etcd #7331"))
   func ownEntry() {
     lab.inspect {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())

@@ -126,9 +126,7 @@ struct DiffTests {
   @Test("a student whose tests do not all pass sees how many do, and no solution")
   func refuses() throws {
     try withLesson(own: file(one: "    let a = 1\n    return a")) { checkout in
-      try checkout.write(
-        "struct S {\n  @Test(.graded(1, \"\"))\n  func a() {}\n  @Test(.graded(1, \"\"))\n  func b() {}\n}\n",
-        to: "Tests/1-LeaderElection/S.swift")
+      try checkout.write("S/a 1\nS/b 1\n", to: "Tests/1-LeaderElection/points.txt")
       var progress = Progress()
       let passed = ["S/a", "S/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }
       progress.record([passed[0]], of: Lesson.all[0], areAll: true)

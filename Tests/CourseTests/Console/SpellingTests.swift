@@ -38,43 +38,6 @@ struct SpellingTests {
     #expect(names.nearest(to: word) == name)
   }
 
-  @Test("the names are read off the text of a suite, also of those whose attributes take lines")
-  func reads() {
-    let text = """
-      @Suite("The rules")
-      struct Rules {
-        @Test("A vote counts", .graded(1, "§5.2"))
-        func counts() {}
-
-        @Test(
-          "It counts once", .graded(1, "§5.2"),
-          arguments: [3, 5])
-        func countsOnce(servers: Int) {}
-
-        private func helps() {}
-
-        @Test("It counts twice", .exercise("§5.2"))
-        func countsTwice() {}
-      }
-      """
-    let tests = TestNames(in: text)
-    #expect(tests.names == ["Rules/counts", "Rules/countsOnce"])
-    #expect(tests.exercises == ["Rules/countsTwice"])
-    #expect(tests.chosen(by: "Rules/countsTwice") == ["Rules/countsTwice"])
-  }
-
-  @Test("every graded test of the course has a name, and no two have the same", arguments: Lesson.all)
-  func readsAll(lesson: Lesson) throws {
-    let checkout = Checkout.own
-    let texts = try checkout.files(in: lesson.testFolder, endingIn: ".swift")
-      .map { try checkout.text(of: "\(lesson.testFolder)/\($0)") }
-    let tests = try checkout.testNames(of: lesson)
-    let names = tests.names
-    #expect(names.count == texts.reduce(0) { $0 + $1.matches(of: /\.graded\(/).count })
-    #expect(Set(names).count == names.count)
-    #expect(Set((names + tests.exercises).map { String($0.prefix { $0 != "/" }) }) == Set(lesson.chapters))
-  }
-
   @Test("a word chooses a test or a suite; any other is refused with the nearest name")
   func chooses() throws {
     #expect(names.chosen(by: "Rules") == ["Rules/counts", "Rules/countsNoOthers"])

@@ -63,12 +63,6 @@ struct StandingTests {
 @Suite("The map")
 struct CourseMapTests {
   private let solution = "// hole 1.1\nx\n// end of hole 1.1\n// hole 1.2\ny\n// end of hole 1.2\n"
-  private let suite = """
-    struct A {
-      @Test("a", .graded(2, "§5")) func a() {}
-      @Test("b", .graded(3, "§5")) func b() {}
-    }
-    """
 
   /// A checkout with a lesson of two holes and two tests, and these files of the student's. The solutions of later
   /// lessons may be withheld.
@@ -79,7 +73,7 @@ struct CourseMapTests {
     return try withCheckout(of: withholdsOthers ? [] : zoo) { checkout in
       try checkout.write(solution, to: "Sources/LeaderElection/A.swift")
       try checkout.write("| 1.1 | a |\n| 1.2 | b |\n", to: "Labs/1-LeaderElection/README.md")
-      try checkout.write(suite, to: "Tests/1-LeaderElection/A.swift")
+      try checkout.write("A/a 2\nA/b 3\n", to: "Tests/1-LeaderElection/points.txt")
       try checkout.write(student, to: "Labs/1-LeaderElection/A.swift")
       return try body(checkout)
     }

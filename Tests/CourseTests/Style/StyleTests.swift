@@ -27,13 +27,6 @@ struct StyleTests {
     #expect(try checkout.sources(in: "Sources").filter { $0.text.lines.count > 400 }.map(\.path) == [])
   }
 
-  @Test("every suite of a lesson is one of its chapters", arguments: Lesson.all)
-  func chapters(lesson: Lesson) throws {
-    let files = try checkout.sources(in: lesson.testFolder)
-    let suites = files.flatMap { $0.text.matches(of: /@Suite\(.*\)\s+struct (\w+)/).map { String($0.1) } }
-    #expect(Set(suites) == Set(lesson.chapters))
-  }
-
   @Test("marks are well formed, and numbered without gaps", arguments: Lesson.all)
   func marks(lesson: Lesson) throws {
     let faults = try LabFiles(lesson: lesson, checkout: checkout).faults()

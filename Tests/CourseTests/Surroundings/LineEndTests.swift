@@ -19,7 +19,7 @@ struct LineEndTests {
         "Sources/LeaderElection/A.swift": solution, "Labs/1-LeaderElection/A.swift": untouched,
         "Labs/1-LeaderElection/README.md": "# Lab 1\n\n| hole | |\n| --- | --- |\n| 1.1 | a majority |\n",
         "Notes/Hints/1-leader-election.md": "# Hints\n\n## 1.1 A majority\n\n1. Half?\n2. §5.2\n3. More:\n\n       a\n",
-        "Tests/1-LeaderElection/A.swift": "struct Votes {\n  @Test(.graded(2, \"§5\"))\n  func late() {}\n}\n",
+        "Tests/1-LeaderElection/points.txt": "# Points\nVotes/late 2\n",
       ]
       for (path, text) in texts { try checkout.write(text.replacing("\n", with: "\r\n"), to: path) }
       try body(checkout)

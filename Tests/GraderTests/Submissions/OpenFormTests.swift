@@ -28,11 +28,8 @@ struct OpenFormTests {
     }
     let all = ReferenceResults(judged: results(["Calls/once"]), reported: results(["Stores/puts", "Replicas/applies"]))
     try withCheckout(of: []) { course in
-      let files = [("Calls", "Calls", "once"), ("Stores", "Stores", "puts"), ("Parts/Replicas", "Replicas", "applies")]
-      for (file, suite, test) in files {
-        let text = "struct \(suite) {\n  @Test(\"\", .graded(1, \"\"))\n  func \(test)() {}\n}\n"
-        try course.write(text, to: "\(lesson.testFolder)/\(file).swift")
-      }
+      try course.write("Calls/once 1\nStores/puts 1\n", to: "\(lesson.testFolder)/points.txt")
+      try course.write("Replicas/applies 1\n", to: "\(lesson.testFolder)/Parts/points.txt")
       #expect(try all.fitting(.guided, of: lesson, at: course) == all)
       let fitting = try all.fitting(.open, of: lesson, at: course).all
       #expect(fitting.map(\.test) == ["Calls/once", "Stores/puts"])
