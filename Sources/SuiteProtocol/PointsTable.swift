@@ -6,7 +6,7 @@ package struct PointsTable {
 
   /// The names of the tests, in the order of their lines.
   package private(set) var tests: [String] = []
-  package private(set) var points: [String: Int] = [:]
+  package var points: [String: Int] = [:]
 
   package init() {}
 

@@ -3,25 +3,14 @@ import SuiteProtocol
 import Synchronization
 
 /// The file of a suite's results. Each event is written when it happens, so it survives a crash of the process.
-struct Ledger: Sendable {
-  static let current = Ledger(path: SuiteOptions.current.ledger)
+enum Ledger {
+  private static let file = Mutex(
+    SuiteOptions.current.ledger.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666) })
 
-  private let file: FileHandle?
-  /// Lines are written one at a time.
-  private static let turn = Mutex(())
-
-  private init(path: String?) {
-    if let path, !FileManager.default.fileExists(atPath: path) {
-      _ = FileManager.default.createFile(atPath: path, contents: nil)
-    }
-    file = path.flatMap { FileHandle(forWritingAtPath: $0) }
-  }
-
-  func write(_ payload: SuiteEvent.Payload, of test: String) {
-    guard let file, let line = try? SuiteEvent(payload, of: test).line() else { return }
-    Self.turn.withLock { _ in
-      _ = try? file.seekToEnd()
-      try? file.write(contentsOf: line)
+  static func write(_ payload: SuiteEvent.Payload, of test: String) {
+    file.withLock { file in
+      guard let file, file >= 0, let line = try? SuiteEvent(payload, of: test).line() else { return }
+      try? FileHandle(fileDescriptor: file).write(contentsOf: line)
     }
   }
 }

@@ -17,7 +17,7 @@ struct Scenario<Server: RaftServer> {
 
   /// Plays one run, up to its end or its first violation, and returns what the code under test printed, too.
   func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: Played, printed: String) {
-    Ledger.current.write(.run(run), of: test)
+    Ledger.write(.run(run), of: test)
     return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
   }
 

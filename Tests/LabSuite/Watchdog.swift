@@ -59,7 +59,7 @@ final class Watchdog: Sendable {
   }
 
   private func stop(_ watch: Watch, _ kind: Death.Kind, _ why: String) -> Never {
-    Ledger.current.write(.stopped(Death(kind: kind, words: why)), of: watch.test)
+    Ledger.write(.stopped(Death(kind: kind, words: why)), of: watch.test)
     if SuiteOptions.current.trace != nil, kind != .exited {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
       if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }

@@ -8,14 +8,8 @@ package struct SuiteRunner {
   package struct Choice {
     /// A test or a group of tests; nil for all.
     package var only: String?
-    package var seeds: Int?
-    package var seedBase: UInt64?
-    /// The one run to play of each test.
-    package var run: Run?
-    /// The file for the trace of the runs.
-    package var trace: URL?
-    /// The time limit of one run in seconds, unless RAFTLABS_TIME_LIMIT sets it. A run takes less than one.
-    package var timeLimit = 5
+    /// The runner adds the options that follow from the build, the terminal and the sandbox.
+    package var options = SuiteOptions()
     /// How many tests may be ended because they do not end themselves, or take what belongs to all, before the others
     /// are not run any more.
     package var mostHangs = Int.max
@@ -23,8 +17,6 @@ package struct SuiteRunner {
     package var deadline: ContinuousClock.Instant?
     /// The tests that are run, if not all of the lesson.
     package var among: [String]?
-    /// What each test is worth; nil to have the suite read the tables next to its sources.
-    package var points: [String: Int]?
     /// Tests that are left out.
     package var skipped: [String] = []
     /// Whether a failing test says enough, so that the others need not be run.
@@ -34,12 +26,10 @@ package struct SuiteRunner {
       only: String? = nil, seeds: Int? = nil, seedBase: UInt64? = nil, run: Run? = nil, trace: URL? = nil,
       isEnough: (@Sendable (TestResult) -> Bool)? = nil
     ) {
-      self.only = only
-      self.seeds = seeds
-      self.seedBase = seedBase
-      self.run = run
-      self.trace = trace
-      self.isEnough = isEnough
+      (self.only, self.isEnough) = (only, isEnough)
+      (options.seeds, options.seedBase, options.onlyRun, options.trace) = (seeds, seedBase, run, trace?.path)
+      // A run takes less than a second.
+      options.timeLimit = 5
     }
 
     /// Whether one of these results is a failure that says enough.
@@ -100,7 +90,9 @@ package struct SuiteRunner {
       outcome.results += added
       if choice.ends(with: added) { return outcome }
       // If one test never ends, many do not, and each would take the whole time limit.
-      if added.contains(where: { $0.death?.kind == .endless }) { choice.timeLimit = max(2, choice.timeLimit / 4) }
+      if added.contains(where: { $0.death?.kind == .endless }) {
+        choice.options.timeLimit = max(2, choice.options.timeLimit / 4)
+      }
       let left = total.map { $0 - choice.skipped.count - outcome.results.count } ?? 0
       if round.stop == .deadline || choice.isOver && left > 0 { outcome.cut = .time }
       let hangs = outcome.results.count { $0.death?.kind == .endless || $0.death?.kind == .crowded }
@@ -194,11 +186,8 @@ package struct SuiteRunner {
   }
 
   private func options(_ choice: Choice, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
-    var options = SuiteOptions()
-    (options.onlyRun, options.seeds, options.seedBase) = (choice.run, choice.seeds, choice.seedBase)
+    var options = choice.options
     options.runsExercises = choice.only != nil
-    (options.points, options.timeLimit) = (choice.points, choice.timeLimit)
-    options.trace = choice.trace?.path
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns
     (options.mine, options.hasSolution) = (build.own.map(\.number), build.canBeCompared)
@@ -208,7 +197,7 @@ package struct SuiteRunner {
     }
     // The user's time limit does not apply to submissions.
     do {
-      options.timeLimit = try SuiteOptions.timeLimit(in: build.environment) ?? choice.timeLimit
+      options.timeLimit = try SuiteOptions.timeLimit(in: build.environment) ?? options.timeLimit
     } catch {
       throw Problem.usage(error.description)
     }

@@ -195,12 +195,12 @@ extension GradingCheckout {
   private func choice(for lesson: Lesson, from seedBase: UInt64) throws -> SuiteRunner.Choice {
     var choice = SuiteRunner.Choice(seeds: plan.seeds, seedBase: seedBase)
     // Tests in the sandbox cannot read the package, and the judge may have been built at another path.
-    choice.points = try package.testNames(of: lesson).points
+    choice.options.points = try package.testNames(of: lesson).points
     choice.mostHangs = 3
     choice.deadline = .now + .seconds(plan.limits.seconds)
     // A run takes less than a second, on a busy machine more. But one run that never ends must not use up the time of
     // all tests.
-    choice.timeLimit = min(20, max(2, plan.limits.seconds / 8))
+    choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
     return choice
   }
 }

@@ -16,7 +16,7 @@ struct Attempt {
   private let build: SuiteBuild
   private let tests: [String]
   /// All tests of the lesson, with their points in the form in which it is solved.
-  private let suite: TestNames
+  private let suite: PointsTable
 
   private var lesson: Lesson { command.lesson }
 
@@ -53,7 +53,7 @@ struct Attempt {
     let runner = SuiteRunner(build: build, terminal: context.terminal)
     var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
     choice.mostHangs = Self.mostHangs
-    choice.points = suite.points
+    choice.options.points = suite.points
     let outcome = try runner.run(choice, of: tests.count)
     try refuseNothing(outcome)
     try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)

@@ -7,7 +7,9 @@ import Testing
 
 @Suite("Names that are nearly right")
 struct SpellingTests {
-  private let names = TestNames(["Rules/counts", "Rules/countsNoOthers", "Votes/late", "SplitVotes/ends"])
+  private var names = PointsTable()
+
+  init() throws { try names.add("Rules/counts 1\nRules/countsNoOthers 1\nVotes/late 1\nSplitVotes/ends 1", from: "") }
 
   @Test(
     "letters that are put in, left out, replaced or exchanged are counted",

@@ -39,7 +39,7 @@ struct SuitePointsTests {
       try checkout.write("P/p 5\n", to: "\(lesson.testFolder)/Parts/points.txt")
       let guided = try checkout.testNames(of: lesson)
       #expect(guided.points == ["P/p": 5, "B/b": 1, "A/a": 1, "A/c": 1, "A/extra": 0])
-      #expect(guided.exercises == ["A/extra"])
+      #expect(!guided.names.contains("A/extra") && guided.chosen(by: "A/extra") == ["A/extra"])
       let open = try checkout.testNames(of: lesson, in: .open)
       #expect(open.names == ["B/b", "A/a", "A/c"])
       #expect(open.points == ["B/b": 34, "A/a": 33, "A/c": 33, "A/extra": 0])
@@ -59,7 +59,8 @@ struct SuitePointsTests {
 
   @Test("a test without points, and points without a test, are errors")
   func requiresMatch() throws {
-    let suite = TestNames(["A/a", "A/b"], points: ["A/a": 1, "A/b": 1])
+    var suite = PointsTable()
+    try suite.add("A/a 1\nA/b 1", from: "")
     func check(_ ran: String...) throws {
       let results = ran.map { TestResult(test: $0, title: "", points: 0, section: "") }
       try suite.requireMatch(results, expecting: suite.names, of: lesson)

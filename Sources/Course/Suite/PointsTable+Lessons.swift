@@ -1,22 +1,11 @@
 import Console
 
-/// The tests of a lesson by name, as in `FirstLeader/isElected`.
-package struct TestNames {
-  /// Those that are graded.
-  package let names: [String]
-  /// Those of exercises, which run only if they are chosen.
-  package let exercises: [String]
-  /// What each test is worth. An exercise has 0 points.
-  package private(set) var points: [String: Int]
-
-  package init(_ names: [String], exercises: [String] = [], points: [String: Int] = [:]) {
-    (self.names, self.exercises, self.points) = (names, exercises, points)
-  }
+extension PointsTable {
+  /// The graded tests, such as `FirstLeader/isElected`.
+  package var names: [String] { tests.filter { points[$0] != 0 } }
 
   /// The tests that a word of the command line chooses: one, or those of a suite.
-  package func chosen(by word: String) -> [String] {
-    (names + exercises).filter { $0 == word || $0.hasPrefix("\(word)/") }
-  }
+  package func chosen(by word: String) -> [String] { tests.filter { $0 == word || $0.hasPrefix("\(word)/") } }
 
   /// Throws if a test ran that has no points, or if one of the `expected` tests has points but did not run.
   package func requireMatch(_ results: [TestResult], expecting expected: [String], of lesson: Lesson) throws {
@@ -33,12 +22,11 @@ package struct TestNames {
   /// The test or the suite whose name is nearest to a word. The word may be a test's own name; if no test is near, it
   /// may be a suite.
   package func nearest(to word: String) -> String? {
-    let names = names + exercises
-    let parts = names.map { $0.split(separator: "/", maxSplits: 1).map(String.init) }
+    let parts = tests.map { $0.split(separator: "/", maxSplits: 1).map(String.init) }
     let suites = parts.compactMap(\.first).map { (spelling: $0, name: $0) }
-    let tests = names.map { (spelling: $0, name: $0) }
-    let alone = zip(parts, names).map { (spelling: $0.last ?? $1, name: $1) }
-    return Spelling.nearest(to: word, spelled: suites + tests + alone) ?? suite(near: word, among: suites.map(\.name))
+    let whole = tests.map { (spelling: $0, name: $0) }
+    let alone = zip(parts, tests).map { (spelling: $0.last ?? $1, name: $1) }
+    return Spelling.nearest(to: word, spelled: suites + whole + alone) ?? suite(near: word, among: suites.map(\.name))
   }
 
   /// The suite that was meant by what stands before the test, if that suite was misspelled.
@@ -46,12 +34,10 @@ package struct TestNames {
     let wanted = String(word.prefix { $0 != "/" })
     return suites.contains(wanted) ? nil : Spelling.nearest(to: wanted, among: suites)
   }
-}
 
-extension TestNames {
   /// The same tests, worth 100 points together, each as much more or less as all others.
-  fileprivate var outOfHundred: TestNames {
-    let all = names.reduce(0) { $0 + (points[$1] ?? 0) }
+  fileprivate var outOfHundred: PointsTable {
+    let all = points.values.reduce(0, +)
     guard all > 0 else { return self }
     // Points are whole numbers. What is left when all are rounded down goes to those that lost most.
     let exact = names.map { (name: $0, hundredths: (points[$0] ?? 0) * 100) }
@@ -68,7 +54,7 @@ extension TestNames {
 
 extension Checkout {
   /// The tests of a lesson that is solved in this form. In open form these are the behaviour tests, worth 100 points.
-  package func testNames(of lesson: Lesson, in form: Form = .guided) throws -> TestNames {
+  package func testNames(of lesson: Lesson, in form: Form = .guided) throws -> PointsTable {
     var table = PointsTable()
     for folder in form == .guided ? ["\(lesson.testFolder)/Parts", lesson.testFolder] : [lesson.testFolder] {
       let path = "\(folder)/\(PointsTable.fileName)"
@@ -79,10 +65,7 @@ extension Checkout {
         throw Problem.environment(error.description)
       }
     }
-    let tests = TestNames(
-      table.tests.filter { table.points[$0] != 0 }, exercises: table.tests.filter { table.points[$0] == 0 },
-      points: table.points)
-    return form == .guided ? tests : tests.outOfHundred
+    return form == .guided ? table : table.outOfHundred
   }
 
   /// The tests that a word of the command line chooses, all that are graded without a word. A problem if there is none.
