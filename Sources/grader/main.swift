@@ -1,12 +1,13 @@
 import Console
 import Course
 
-// `lab grade`. The first two commands are for the grader itself: it starts the tests of a submission under a
-// supervisor, and inside a sandbox.
+// `lab grade`. The first three commands are for the grader itself: it checks the object files of a submission, and
+// starts its tests under a supervisor, inside a sandbox.
 
 private let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 
 switch CommandLine.arguments.dropFirst().first {
+case LinkerCheck.name: Program(name: "grader").run { try LinkerCheck(parsing: $0).run(on: $1) }
 case Supervisor.name: Program(name: "grader").run { words, _ in try Supervisor(parsing: words).run() }
 case Confinement.name: Program(name: "grader").run { words, _ in try Confinement(parsing: words).run() }
 default:

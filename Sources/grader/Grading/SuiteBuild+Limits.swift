@@ -36,7 +36,10 @@ extension SuiteBuild {
         extent, ["--explicit-target-dependency-import-check", "error"], ["TMPDIR": temporary.path], on: .silent,
         while: mayGoOn)
     }
-    let output = try build(.lesson) ?? linkerRefusal(within: temporary) ?? build(.all)
+    func linkerRefusal() throws -> CompilerOutput? {
+      try LinkerCheck(objectFiles: objectFiles).refusal().map { CompilerOutput($0, of: package.path) }
+    }
+    let output = try build(.lesson) ?? linkerRefusal() ?? build(.all)
     if reason == nil, output?.saysToolWasKilled == true { reason = "the system killed the compiler; is memory short?" }
     return reason.map { .stopped($0) } ?? output.map { .failed($0) } ?? .built
   }
