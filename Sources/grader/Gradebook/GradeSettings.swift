@@ -34,8 +34,8 @@ struct GradeSettings: Equatable {
   func result(of grade: SubmissionGrade, daysLate: Int) -> Double {
     let labs = grade.labs.filter(\.counts)
     let weight = labs.reduce(0) { $0 + (weights[$1.lesson] ?? 0) }
-    let parts = labs.map { (weights[$0.lesson] ?? 0) * Double($0.points) / Double(max(1, $0.of)) }
-    let earned = weight > 0 ? parts.reduce(0, +) / weight : Double(grade.points) / Double(max(1, grade.of))
+    let parts = labs.map { (weights[$0.lesson] ?? 0) * $0.exactPoints / Double(max(1, $0.of)) }
+    let earned = weight > 0 ? parts.reduce(0, +) / weight : grade.exactPoints / Double(max(1, grade.of))
     return earned * (100 - (late.map { min($0.atMost, $0.percentPerDay * Double(daysLate)) } ?? 0))
   }
 

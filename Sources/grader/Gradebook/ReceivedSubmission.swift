@@ -49,6 +49,6 @@ extension LabGrade {
   static let afterHangs = "had to be ended; the others were not run"
 
   fileprivate var isInconclusive: Bool {
-    if case .stopped(let why) = state { !why.hasSuffix(Self.afterHangs) } else { false }
+    if case .stopped(let why) = state { !why.hasSuffix(Self.afterHangs) } else { isWithheld }
   }
 }

@@ -90,7 +90,7 @@ final class Batch: Sendable {
     let remarks = place.remarks + submission.remarks
     var place = place
     place.name = options.book.rule.name(for: place.name, digest, place.attempt, beside: earlier)
-    if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks {
+    if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks, !kept.isWithheld {
       (kept.attempt, kept.visibility, kept.assignmentPoints) = (place.attempt, options.visibility, options.book.points)
       return note(kept, number, isNew: false)
     }
@@ -101,7 +101,7 @@ final class Batch: Sendable {
     note(grade, number, isNew: true)
     if let former = earlier[place.name], former.digest != digest {
       terminal.endProgress()
-      terminal.note("  It replaces an earlier submission of that name, with \(former.points) of \(former.of) points.")
+      terminal.note("  It replaces an earlier submission of that name, with \(former.total).")
     }
   }
 

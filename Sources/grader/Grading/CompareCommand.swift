@@ -21,16 +21,24 @@ struct CompareCommand {
   }
 
   func run(in context: Context) throws {
-    let changes = GradeChange.changes(from: try grades(in: former), to: try grades(in: new))
+    let (before, after) = (try read(former), try read(new))
+    if before.plan.testsVersion != .current || after.plan.testsVersion != .current {
+      context.terminal.note(
+        "\(former) was graded with course version \(before.plan.testsVersion), and \(new) with version"
+          + " \(after.plan.testsVersion). This is version \(CourseVersion.current).")
+    } else if before.plan.course != after.plan.course {
+      context.terminal.note("The course changed between the two gradings, so their tests may differ.")
+    }
+    let changes = GradeChange.changes(from: before.grades, to: after.grades)
     let lines = changes.map(\.description)
     try context.show(
       format, text: lines.isEmpty ? "No grade has changed." : lines.joined(separator: "\n"), document: changes)
   }
 
-  private func grades(in folder: String) throws -> [SubmissionGrade] {
+  private func read(_ folder: String) throws -> (plan: GradingPlan, grades: [SubmissionGrade]) {
     let reports = GradeReports(in: URL(filePath: folder))
-    guard try reports.readPlan() != nil else { throw Problem.usage("there are no grades in \(folder)") }
-    return reports.readGrades()
+    guard let plan = try reports.readPlan() else { throw Problem.usage("there are no grades in \(folder)") }
+    return (plan, reports.readGrades().filter { !$0.isWithheld })
   }
 }
 
@@ -43,6 +51,11 @@ struct GradeChange: Equatable, Encodable {
   /// The maximum points before and after.
   let beforeOf: Int?
   let afterOf: Int?
+  /// The version whose tests gave the points before and after.
+  let beforeTestsVersion: CourseVersion?
+  let afterTestsVersion: CourseVersion?
+  /// False if a lab was graded with the tests of two versions. Its tests are not compared then.
+  var isComparable = true
   /// The tests that pass now, and did not.
   var passing: [String] = []
   /// The tests that passed, and do not any more.
@@ -56,25 +69,36 @@ struct GradeChange: Equatable, Encodable {
     let changes = pairs.map { name, grades in
       GradeChange(of: name, from: grades.first { !$0.isNew }?.0, to: grades.first { $0.isNew }?.0)
     }
-    return changes.filter { $0.before != $0.after || !$0.passing.isEmpty || !$0.failing.isEmpty }
-      .sorted { ($1.size, $0.submission) < ($0.size, $1.submission) }
+    return changes.filter(\.isListed).sorted { ($1.size, $0.submission) < ($0.size, $1.submission) }
   }
 
   private init(of submission: String, from former: SubmissionGrade?, to new: SubmissionGrade?) {
     self.submission = submission
     (before, after) = (former?.points, new?.points)
     (beforeOf, afterOf) = (former?.of, new?.of)
+    (beforeTestsVersion, afterTestsVersion) = (former?.testsVersion, new?.testsVersion)
     guard let former, let new else { return }
-    let (earlier, later) = (former.passedTests, new.passedTests)
+    let differing = former.labs.filter { (LabColumn(of: $0).lab(of: new) ?? $0).testsVersion != $0.testsVersion }
+    isComparable = differing.isEmpty
+    let (earlier, later) = (former.passedTests(outside: differing), new.passedTests(outside: differing))
     passing = later.subtracting(earlier).sorted()
     failing = earlier.subtracting(later).sorted()
+  }
+
+  private var isListed: Bool {
+    before != after || beforeOf != afterOf || !passing.isEmpty || !failing.isEmpty || !isComparable
   }
 
   /// By how many points it has changed.
   private var size: Int { abs((after ?? 0) - (before ?? 0)) }
 
   var description: String {
-    let (before, after) = (before.map { "\($0) of \(beforeOf ?? 0)" }, after.map { "\($0) of \(afterOf ?? 0)" })
+    func text(_ points: Int?, of maximum: Int?, _ version: CourseVersion?) -> String? {
+      guard let points, let maximum, let version else { return nil }
+      return "\(points) of \(maximum)" + (version == .current ? "" : " (tests of version \(version))")
+    }
+    let before = text(before, of: beforeOf, beforeTestsVersion)
+    let after = text(after, of: afterOf, afterTestsVersion)
     let points =
       switch (before, after) {
       case (let before?, let after?): "\(before) → \(after) points"
@@ -82,13 +106,15 @@ struct GradeChange: Equatable, Encodable {
       case (nil, let after): "\(after ?? "0") points, not graded before"
       }
     let tests = [("pass", passing), ("fail", failing)].filter { !$0.1.isEmpty }.map { "now \($0) \(listed($1))" }
-    return "\(submission.inOneLine)  \(([points] + tests).joined(separator: "; "))"
+    let caveat = isComparable ? [] : ["different tests, not comparable"]
+    return "\(submission.inOneLine)  \(([points] + caveat + tests).joined(separator: "; "))"
   }
 }
 
 extension SubmissionGrade {
   /// The tests that it passes, with the labs that they belong to.
-  fileprivate var passedTests: Set<String> {
-    Set(labs.flatMap { lab in lab.tests.filter(\.passed).map { "\($0.test) (\(lab.name))" } })
+  fileprivate func passedTests(outside excluded: [LabGrade]) -> Set<String> {
+    let labs = labs.filter { !excluded.map(\.name).contains($0.name) }
+    return Set(labs.flatMap { lab in lab.tests.filter(\.passed).map { "\($0.test) (\(lab.name))" } })
   }
 }

@@ -6,13 +6,14 @@ struct Examiner: Sendable {
   let plan: GradingPlan
   /// The tests of each lesson, as the course's own solution passes them.
   let references: [Lesson: ReferenceResults]
+  let firstRelease: FirstRelease
 
   /// Grades all labs of the plan.
   func grade(
     _ submission: Submission, at place: SubmissionList.Place, in checkout: GradingCheckout, on terminal: Terminal
   ) throws -> SubmissionGrade {
     let seedBase = plan.seedBase(for: place.attempt)
-    let labs = try plan.exams.map { exam in
+    let labs = try gradeByVersion(submission, from: seedBase, on: terminal) { exam in
       terminal.note("Grading \(exam.title) …")
       return try grade(exam, of: submission, from: seedBase, at: checkout)
     }

@@ -25,6 +25,7 @@ struct GradeCommand {
 
   private func grade() throws {
     let reports = GradeReports(in: URL(filePath: options.output))
+    try reports.readPlan()?.requireCurrentTests(in: options.output)
     var options = options
     options.book = try options.book.inheriting(from: reports, on: terminal)
     let keeper = try BookKeeper(options.book, labs: options.labs.map(\.number), reports: reports)
@@ -80,7 +81,9 @@ struct GradeCommand {
   private func grade(
     _ batch: Batch, at checkouts: [GradingCheckout], _ keeper: BookKeeper, _ reports: GradeReports
   ) throws {
-    let examiner = Examiner(plan: checkouts[0].plan, references: try prepare(checkouts))
+    let examiner = Examiner(
+      plan: checkouts[0].plan, references: try prepare(checkouts),
+      firstRelease: FirstRelease(in: context.checkout, on: terminal))
     do {
       try batch.grade(at: checkouts, examiner)
     } catch {

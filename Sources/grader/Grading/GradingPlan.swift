@@ -6,6 +6,10 @@ import Foundation
 /// Everything that a grade depends on besides the submission. A file beside the grades keeps it, so that an interrupted
 /// grading continues in the same way.
 struct GradingPlan: Codable, Equatable {
+  /// The version of the folder's format.
+  let courseVersion = CourseVersion.current
+  /// The version that the folder was graded with. It stays the same when a later version merges the folder.
+  let testsVersion: CourseVersion
   /// The numbers of the labs.
   let labs: [Int]
   let isCumulative: Bool
@@ -65,6 +69,7 @@ extension GradingPlan {
 
   /// The plan of the options: the kept one, if the grading was begun before.
   init(for options: GradeOptions, course: String, tools: Tools, kept: GradingPlan?) throws {
+    testsVersion = .current
     labs = options.labs.map(\.number)
     isCumulative = options.isCumulative
     countsParts = options.countsParts
@@ -83,6 +88,7 @@ extension GradingPlan {
   /// What differs between two plans, to follow "another"; nil if nothing does.
   func difference(from other: GradingPlan) -> String? {
     let parts: [(String, Bool)] = [
+      ("version of the course (\(other.testsVersion), not \(testsVersion))", testsVersion == other.testsVersion),
       ("version of the course", course == other.course), ("compiler", tools.compiler == other.tools.compiler),
       ("sandbox", tools.sandbox == other.tools.sandbox), ("--labs", labs == other.labs),
       ("--seeds", seeds == other.seeds), ("--seed-base", seedBase == other.seedBase),

@@ -62,6 +62,8 @@ struct MergeCommand {
     for var grade in parts.flatMap({ $0.readGrades() }) {
       grade.attempt = grade.author
       grade.submission = options.rule.name(for: grade.submission, grade.digest, grade.author, beside: merged)
+      // Another machine may have had the release that this submission needs.
+      if grade.isWithheld, merged[grade.submission]?.digest == grade.digest { continue }
       merged[grade.submission] = grade
     }
     for name in merged.keys { merged[name]?.assignmentPoints = options.points }

@@ -1,16 +1,19 @@
+import Course
+
 // A grade as JSON: what is kept, and beside it the sums that follow from it. When it is read, the sums are
 // computed anew.
 
 extension SubmissionGrade {
   private enum Key: String, CodingKey {
-    case submission, digest, points, of, labs, remarks, attempt, visibility, assignmentPoints, isolation
+    case courseVersion, submission, digest, points, of, labs, remarks, attempt, visibility, assignmentPoints, isolation
   }
 
   func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: Key.self)
+    try fields.encode(CourseVersion.current, forKey: .courseVersion)
     try fields.encode(submission, forKey: .submission)
     try fields.encode(digest, forKey: .digest)
-    try fields.encode(points, forKey: .points)
+    try fields.encode(isWithheld ? nil : points, forKey: .points)
     try fields.encode(of, forKey: .of)
     try fields.encode(labs, forKey: .labs)
     try fields.encode(remarks, forKey: .remarks)
@@ -23,7 +26,12 @@ extension SubmissionGrade {
 
 extension LabGrade {
   private enum Key: String, CodingKey {
-    case lesson, title, stack, counts, points, of, tests, remarks, seconds
+    case lesson, title, stack, counts, points, of, tests, remarks, seconds, testsVersion, scaledTo
+  }
+
+  /// What tells the two versions without `testsVersion` apart: the first did not record `isReported`.
+  private struct UnversionedTest: Decodable {
+    let isReported: Bool?
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -33,11 +41,13 @@ extension LabGrade {
     try fields.encode(stack, forKey: .stack)
     try fields.encode(counts, forKey: .counts)
     try state.encode(to: encoder)
-    try fields.encode(points, forKey: .points)
+    try fields.encode(isWithheld ? nil : points, forKey: .points)
     try fields.encode(of, forKey: .of)
     try fields.encode(tests, forKey: .tests)
     try fields.encode(remarks, forKey: .remarks)
     try fields.encode(seconds, forKey: .seconds)
+    try fields.encode(testsVersion, forKey: .testsVersion)
+    try fields.encodeIfPresent(scaledTo, forKey: .scaledTo)
   }
 
   init(from decoder: any Decoder) throws {
@@ -47,7 +57,15 @@ extension LabGrade {
       stack: try fields.decode(Stack.self, forKey: .stack), state: try State(from: decoder),
       tests: try fields.decode([TestGrade].self, forKey: .tests),
       remarks: try fields.decode([String].self, forKey: .remarks),
-      seconds: try fields.decode(Double.self, forKey: .seconds))
+      seconds: try fields.decode(Double.self, forKey: .seconds),
+      scaledTo: try fields.decodeIfPresent(Int.self, forKey: .scaledTo))
+    if let version = try fields.decodeIfPresent(CourseVersion.self, forKey: .testsVersion) {
+      testsVersion = version
+    } else {
+      testsVersion =
+        try fields.decode([UnversionedTest].self, forKey: .tests).first?.isReported == nil ? .first : .second
+      remarks.insert("graded with the tests of course version \(testsVersion), \(Self.olderTests)", at: 0)
+    }
   }
 }
 
@@ -58,7 +76,7 @@ extension LabGrade.State: Codable {
   }
 
   private enum Word: String, Codable {
-    case graded, missing, notCompiled, stopped
+    case graded, missing, notCompiled, stopped, withheld
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -69,6 +87,7 @@ extension LabGrade.State: Codable {
       case .missing: (.missing, nil)
       case .notCompiled(let output): (.notCompiled, output)
       case .stopped(let why): (.stopped, why)
+      case .withheld(let why): (.withheld, why)
       }
     try fields.encode(word, forKey: .state)
     try fields.encodeIfPresent(detail, forKey: .detail)
@@ -81,6 +100,7 @@ extension LabGrade.State: Codable {
     case .missing: self = .missing
     case .notCompiled: self = .notCompiled(try fields.decode(String.self, forKey: .detail))
     case .stopped: self = .stopped(try fields.decode(String.self, forKey: .detail))
+    case .withheld: self = .withheld(try fields.decode(String.self, forKey: .detail))
     }
   }
 }
@@ -105,5 +125,20 @@ extension TestGrade {
     try fields.encodeIfPresent(report, forKey: .report)
     try fields.encode(failedRuns, forKey: .failedRuns)
     try fields.encodeIfPresent(replay, forKey: .replay)
+  }
+
+  init(from decoder: any Decoder) throws {
+    let fields = try decoder.container(keyedBy: Key.self)
+    self.init(
+      test: try fields.decode(String.self, forKey: .test), title: try fields.decode(String.self, forKey: .title),
+      section: try fields.decode(String.self, forKey: .section), passed: try fields.decode(Bool.self, forKey: .passed),
+      of: try fields.decode(Int.self, forKey: .of), seeds: try fields.decode(Int.self, forKey: .seeds),
+      seconds: try fields.decode(Double.self, forKey: .seconds),
+      // In version 1, all tests ran in the submission's process.
+      isReported: try fields.decodeIfPresent(Bool.self, forKey: .isReported) ?? true,
+      headline: try fields.decodeIfPresent(String.self, forKey: .headline),
+      report: try fields.decodeIfPresent(String.self, forKey: .report),
+      failedRuns: try fields.decode([Run].self, forKey: .failedRuns),
+      replay: try fields.decodeIfPresent(String.self, forKey: .replay))
   }
 }

@@ -24,6 +24,7 @@ struct SubmissionGrade: Codable, Equatable {
 
   /// The sum of the labs that count.
   var points: Int { labs.filter(\.counts).reduce(0) { $0 + $1.points } }
+  var exactPoints: Double { labs.filter(\.counts).reduce(0) { $0 + $1.exactPoints } }
   var of: Int { labs.filter(\.counts).reduce(0) { $0 + $1.of } }
 }
 
@@ -47,6 +48,8 @@ struct LabGrade: Codable, Equatable {
     case notCompiled(String)
     /// The lab was not graded to its end, for this reason.
     case stopped(String)
+    /// The lab was written for another version of the course, and could not be graded, for this reason.
+    case withheld(String)
   }
 
   let lesson: Int
@@ -59,9 +62,17 @@ struct LabGrade: Codable, Equatable {
   var remarks: [String] = []
   /// How long building and testing took.
   var seconds = 0.0
+  /// The version of the course whose tests these are.
+  var testsVersion = CourseVersion.current
+  /// The maximum of the other grades in the folder, if this one comes from older tests than they do.
+  var scaledTo: Int?
 
-  var points: Int { tests.reduce(0) { $0 + $1.points } }
-  var of: Int { tests.reduce(0) { $0 + $1.of } }
+  /// The factor from the points of its tests to those of the lab.
+  var scale: Double { Double(of) / Double(max(1, tests.reduce(0) { $0 + $1.of })) }
+  /// Scaled points are rounded for display, but not for the mark.
+  var exactPoints: Double { Double(tests.reduce(0) { $0 + $1.points }) * scale }
+  var points: Int { Int(exactPoints.rounded()) }
+  var of: Int { scaledTo ?? tests.reduce(0) { $0 + $1.of } }
   var passed: Int { tests.filter(\.passed).count }
 
   /// Whether its points are in the total. On the submission's own labs they are not: what is wrong in one of these

@@ -6,10 +6,10 @@ struct GradePage {
 
   var html: String {
     Page(
-      title: "\(grade.submission): \(grade.points) of \(grade.of)",
+      title: "\(grade.submission): \(grade.score)",
       content: """
         <h1>\(grade.submission)</h1>
-        <p class="total">\(grade.points) of \(counted(grade.of, "point"))</p>
+        <p class="total">\(grade.total)</p>
         <p class="faint">\(LabMaxima(of: [grade]).text)</p>
         \(Self.remarks(grade.remarks))
         \(overview)
@@ -30,7 +30,7 @@ struct GradePage {
     let rows: [Markup] = grade.labs.map { lab in
       """
       <tr><td><a href="#\(lab.anchor)">\(lab.name)</a></td><td>\(lab.title)</td>\
-      <td class="number">\(lab.points) of \(lab.of)\(lab.aside)</td>\
+      <td class="number">\(lab.score)\(lab.aside)</td>\
       <td class="number">\(lab.passed) of \(lab.tests.count)</td>\
       <td class="number">\(lab.seconds.twoDecimals) s</td><td>\(lab.outcome.excerpt(of: 400))</td></tr>
       """
@@ -47,7 +47,7 @@ struct GradePage {
   private func section(_ lab: LabGrade) -> Markup {
     """
     <h2 id="\(lab.anchor)">Lab \(lab.lesson): \(lab.title)</h2>
-    <p>\(lab.points) of \(counted(lab.of, "point"))\(lab.aside), \(lab.passed) of \(counted(lab.tests.count, "test"))\
+    <p>\(lab.total)\(lab.aside), \(lab.passed) of \(counted(lab.tests.count, "test"))\
     \(ground(of: lab)).</p>
     \(state(of: lab))
     \(Self.remarks(lab.remarks))
@@ -67,7 +67,7 @@ struct GradePage {
   private func state(of lab: LabGrade) -> Markup {
     switch lab.state {
     case .graded: ""
-    case .missing, .stopped: "<p class=\"bad\">\(lab.outcome)</p>"
+    case .missing, .stopped, .withheld: "<p class=\"bad\">\(lab.outcome)</p>"
     case .notCompiled(let output):
       "<p class=\"bad\">The files do not compile.</p>\n<pre>\(output.excerpt(of: 12_000))</pre>"
     }

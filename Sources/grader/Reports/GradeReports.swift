@@ -48,8 +48,15 @@ struct GradeReports: Sendable {
   /// Writes down what the grades depend on.
   func write(_ plan: GradingPlan) throws { try output.write(plan.json() + "\n", to: GradingPlan.file) }
 
-  /// What the grades here depend on; nil if there are none yet.
-  func readPlan() throws -> GradingPlan? { try read(GradingPlan.file) }
+  /// What the grades here depend on; nil if there are none yet. Refuses a folder with anything from a newer version,
+  /// which would otherwise pass for a damaged grade and be overwritten.
+  func readPlan() throws -> GradingPlan? {
+    let plan: GradingPlan? = try read(GradingPlan.file)
+    for path in gradeFiles {
+      try CourseVersion.refuseNewer((try? Data(contentsOf: output.url(path))) ?? Data(), named: output.url(path).path)
+    }
+    return plan
+  }
 
   /// Stores the options, with copies of the roster and the settings: the folder may be merged on another machine.
   func write(_ options: BookOptions) throws {
@@ -105,8 +112,9 @@ struct GradeReports: Sendable {
 
   private func read<Document: Decodable>(_ file: String) throws -> Document? {
     guard output.exists(file) else { return nil }
-    let text = try output.text(of: file)
-    guard let document = try? JSONDecoder().decode(Document.self, from: Data(text.utf8)) else {
+    let data = Data(try output.text(of: file).utf8)
+    try CourseVersion.refuseNewer(data, named: output.url(file).path)
+    guard let document = try? JSONDecoder().decode(Document.self, from: data) else {
       throw Problem.usage("\(output.root.path)/\(file) cannot be read; take another folder")
     }
     return document
@@ -128,8 +136,12 @@ struct GradeReports: Sendable {
   }
 
   private func grade(in path: String) -> SubmissionGrade? {
-    let grade = try? JSONDecoder().decode(SubmissionGrade.self, from: Data(output.bytes(of: path)))
-    return grade.flatMap { path == "\(Self.folder(of: $0.submission))/\(Self.document)" ? $0 : nil }
+    guard var grade = try? JSONDecoder().decode(SubmissionGrade.self, from: Data(output.bytes(of: path))),
+      path == "\(Self.folder(of: grade.submission))/\(Self.document)"
+    else { return nil }
+    // Version 1 did not interpret the file names of learning systems.
+    if grade.attempt == nil, grade.testsVersion == .first { grade.attempt = Attempt(named: grade.submission) }
+    return grade
   }
 
   /// These grades, and those of other submissions that were written before, in the order of their folders.

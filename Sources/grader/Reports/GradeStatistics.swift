@@ -13,14 +13,18 @@ struct GradeStatistics {
   }
 
   private let grades: [SubmissionGrade]
+  private let withheld: Int
 
-  init(of grades: [SubmissionGrade]) { self.grades = grades }
+  init(of grades: [SubmissionGrade]) {
+    self.grades = grades.filter { !$0.isWithheld }
+    withheld = grades.count - self.grades.count
+  }
 
   private static let mostShown = 5
 
   /// The mean and the median, in a line.
   var average: String {
-    let submissions = counted(grades.count, "submission")
+    let submissions = counted(grades.count + withheld, "submission") + (withheld > 0 ? " (\(withheld) not graded)" : "")
     guard let most = grades.map(\.of).max() else { return submissions }
     return "\(submissions): mean \(mean.twoDecimals), median \(median.twoDecimals), of \(counted(most, "point"))"
   }
@@ -42,7 +46,8 @@ struct GradeStatistics {
   }
 
   private func failures(in lab: LabColumn) -> [FailedTest] {
-    let tests = grades.compactMap { lab.lab(of: $0)?.tests }
+    // An older test may have the name of a current one.
+    let tests = grades.compactMap(lab.lab).filter { $0.scaledTo == nil }.map(\.tests)
     let names = tests.max { $0.count < $1.count }?.map(\.test) ?? []
     let played = Dictionary(grouping: tests.joined().filter(\.wasRun), by: \.test)
     return names.map { name in

@@ -9,8 +9,7 @@ struct GradeSummary {
   /// A submission that is done, with its number and the total.
   func line(_ grade: SubmissionGrade, number: Int, of total: Int) -> String {
     let count = "\(number)".alignedRight(in: "\(total)".count) + "/\(total)"
-    let points = "\(grade.points) of \(counted(grade.of, "point"))"
-    let words = [grade.shownName.padded(to: 16), points.padded(to: 17), remainder(of: grade).inOneLine]
+    let words = [grade.shownName.padded(to: 16), grade.total.padded(to: 17), remainder(of: grade).inOneLine]
     return "\(count)  \(words.joined(separator: "  ").trimmed)".shortened(to: Self.columns)
   }
 

@@ -23,9 +23,10 @@ struct GradeTable {
         + [row.absence, "", row.remarks.joined(separator: "; ")]
     }
     let labs = columns.flatMap { column in
-      column.lab(of: grade).map { ["\($0.points)", "\($0.of)"] } ?? ["", ""]
+      column.lab(of: grade).map { [$0.isWithheld ? "" : "\($0.points)", "\($0.of)"] } ?? ["", ""]
     }
-    return [row.student] + labs + ["\(grade.points)", "\(grade.of)", row.result?.twoDecimals ?? ""]
+    let points = grade.isWithheld ? "" : "\(grade.points)"
+    return [row.student] + labs + [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
       + [grade.outcome, grade.submission, (row.remarks + grade.allRemarks).joined(separator: "; ")]
   }
 }

@@ -15,6 +15,7 @@ extension LabGrade {
     case .missing: "no files of this lab"
     case .notCompiled: "does not compile"
     case .stopped(let why): "not graded to its end: \(why)"
+    case .withheld(let why): "not graded: \(why)"
     }
   }
 
@@ -48,7 +49,8 @@ extension SubmissionGrade {
   /// What the instructor should look at: the remarks, and the labs that were not graded to their end.
   var oddities: [String] {
     let stopped = labs.filter { if case .stopped = $0.state { true } else { false } }
-    return allRemarks + stopped.map { "\($0.name): \($0.outcome)" }
+    // The summary states once if a whole folder comes from older tests.
+    return allRemarks.filter { !$0.hasSuffix(LabGrade.olderTests) } + stopped.map { "\($0.name): \($0.outcome)" }
   }
 
   var seconds: Double { labs.reduce(0) { $0 + $1.seconds } }

@@ -3,15 +3,18 @@ import Console
 extension GradescopeResults {
   init(_ grade: SubmissionGrade) {
     let visibility = grade.visibility ?? .visible
-    let hasScore = grade.assignmentPoints == nil || !grade.isInconclusive
+    let hasScore = grade.assignmentPoints == nil ? !grade.isWithheld : !grade.isInconclusive
     let scale = hasScore ? grade.assignmentPoints.map { $0 / Double(max(1, grade.of)) } ?? 1 : nil
-    score = scale.map { grade.points.scaled(by: $0) }
+    score = scale.map { grade.exactPoints.scaled(by: $0) }
     executionTime = Int(grade.seconds.rounded())
     output = Self.output(of: grade, visibility)
-    extraData = SubmissionData(submission: grade.submission, digest: grade.digest, isolation: grade.isolation)
+    extraData = SubmissionData(
+      testsVersion: grade.testsVersion, submission: grade.submission, digest: grade.digest, isolation: grade.isolation)
     tests = grade.labs.flatMap { lab in
-      zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
-        Test($1, of: lab, place: $0, scale: lab.counts ? scale : nil, visibility: visibility)
+      // A lab that was not run is listed as one test, which is on the lab's scale already.
+      let scale = lab.counts ? scale.map { $0 * (lab.wasRun ? lab.scale : 1) } : nil
+      return zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
+        Test($1, of: lab, place: $0, scale: scale, visibility: visibility)
       }
     }
   }
@@ -21,7 +24,7 @@ extension GradescopeResults {
   private static func output(of grade: SubmissionGrade, _ visibility: Visibility) -> String {
     let labs = grade.labs.map {
       visibility == .visible
-        ? "\($0.name): \($0.points) of \(counted($0.of, "point"))\($0.aside), \($0.outcome)"
+        ? "\($0.name): \($0.total)\($0.aside), \($0.outcome)"
         : "\($0.name): \($0.wasRun ? "compiles, and was tested" : $0.outcome)"
     }
     let remarks = visibility == .visible ? grade.allRemarks : grade.remarks
@@ -44,8 +47,8 @@ extension GradescopeResults.Test {
     _ test: TestGrade, of lab: LabGrade, place: Int, scale: Double?, visibility: GradescopeResults.Visibility
   ) {
     self.visibility = visibility
-    score = scale.map(test.points.scaled)
-    maxScore = scale.map(test.of.scaled)
+    score = scale.map(Double(test.points).scaled)
+    maxScore = scale.map(Double(test.of).scaled)
     status = test.passed ? .passed : .failed
     name = "\(test.test): \(test.title)"
     number = "\(lab.lesson).\(place)\(lab.stack == .own ? " own stack" : "")"
@@ -61,8 +64,8 @@ extension GradescopeResults.Test {
   }
 }
 
-extension Int {
-  fileprivate func scaled(by factor: Double) -> Double { (Double(self) * factor * 10_000).rounded() / 10_000 }
+extension Double {
+  fileprivate func scaled(by factor: Double) -> Double { (self * factor * 10_000).rounded() / 10_000 }
 }
 
 extension String {

@@ -41,7 +41,8 @@ struct GradescopeResults: Encodable {
     }
   }
 
-  /// The total, which overrides the sum of the tests' scores. With `--points`, an inconclusive grade has none.
+  /// The total, which overrides the sum of the tests' scores. A withheld grade has none, and with `--points`
+  /// neither has any other inconclusive one.
   let score: Double?
   /// In seconds.
   let executionTime: Int
@@ -69,6 +70,8 @@ struct GradescopeResults: Encodable {
 // What Gradescope keeps with a grade, and hands to the grader when the same student submits again.
 extension GradescopeResults {
   struct SubmissionData: Encodable {
+    let courseVersion = CourseVersion.current
+    let testsVersion: CourseVersion
     let submission: String
     let digest: String
     let isolation: Isolation?

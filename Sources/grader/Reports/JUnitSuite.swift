@@ -44,8 +44,8 @@ struct JUnitSuite {
   private var properties: [Markup] {
     [
       ("submission", grade.submission), ("digest", grade.digest), ("stack", lab.stack.rawValue),
-      ("points", "\(lab.points)"), ("of", "\(lab.of)"), ("state", lab.outcome),
-      ("isolation", grade.isolation?.description ?? "not recorded"),
+      ("points", lab.isWithheld ? "" : "\(lab.points)"), ("of", "\(lab.of)"), ("state", lab.outcome),
+      ("isolation", grade.isolation?.description ?? "not recorded"), ("testsVersion", "\(lab.testsVersion)"),
     ].map { "<property name=\"\($0)\" value=\"\($1)\"/>" }
   }
 

@@ -1,12 +1,24 @@
 import Console
 
-/// States the maximum of each graded lab, and why it differs from the 100 points that `lab test` shows.
+/// States the maximum of each graded lab, and why it differs from the 100 points that `lab test` shows. Also states
+/// how many grades come from older tests.
 struct LabMaxima {
-  private let labs: [LabGrade]
+  private let grades: [SubmissionGrade]
 
-  init(of grades: [SubmissionGrade]) { labs = grades.first?.labs.filter(\.counts) ?? [] }
+  init(of grades: [SubmissionGrade]) { self.grades = grades }
 
-  var text: String {
+  var text: String { maxima + olderTests }
+
+  private var olderTests: String {
+    let older = grades.map(\.testsVersion).filter { $0 != .current }
+    guard let version = older.first else { return "" }
+    let subject = grades.count == 1 ? "This grade comes" : "Of these grades, \(older.count) came"
+    return " \(subject) from the tests of course version \(version), \(LabGrade.olderTests)."
+      + (version == .first ? " Submitted code could forge the results of those tests." : "")
+  }
+
+  private var maxima: String {
+    let labs = grades.first?.labs.filter(\.counts) ?? []
     guard !labs.isEmpty else { return "" }
     let maxima = "Maximum points: \(labs.map { "\($0.of) in \($0.name)" }.joined(separator: ", "))."
     guard labs.contains(where: { $0.of < 100 }) else { return maxima }

@@ -38,13 +38,13 @@ struct OverviewPage {
         """
     }
     let labs: [Markup] = columns.map { column in
-      "<td class=\"number\">\(column.lab(of: grade).map { "\($0.points) of \($0.of)" } ?? "")</td>"
+      "<td class=\"number\">\(column.lab(of: grade)?.score ?? "")</td>"
     }
     let state = grade.outcome == "graded" ? [] : [grade.outcome]
     let remarks = (state + row.remarks + grade.allRemarks).joined(separator: "; ").excerpt(of: 400)
     return """
       <tr><td><a href="\(GradeReports.folder(of: grade.submission))/index.html">\(row.student)</a></td>\(labs)\
-      <td class="number"><b>\(grade.points) of \(grade.of)</b></td>\
+      <td class="number"><b>\(grade.score)</b></td>\
       <td class="number">\(row.result.map { "\($0.twoDecimals) %" } ?? "review")</td><td>\(remarks)</td></tr>
       """
   }

@@ -79,7 +79,7 @@ struct Sandbox: TestSandbox {
   }
 
   /// The program that runs now.
-  private static var ownProgram: URL {
+  static var ownProgram: URL {
     get throws {
       guard let program = Bundle.main.executableURL?.resolvingSymlinksInPath() else {
         throw Problem.environment("the path of this program is unknown")

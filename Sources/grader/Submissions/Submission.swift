@@ -14,6 +14,8 @@ struct Submission: Equatable {
   /// What is to be said about it, a line each: where the files were found if that had to be guessed, and what was left
   /// out and why.
   let remarks: [String]
+  /// The version in its `submission.json`, if that is newer than this program.
+  var newerVersion: CourseVersion?
 }
 
 extension Submission {
@@ -26,6 +28,7 @@ extension Submission {
       let filter = try SubmissionFilter(Archive(at: url, and: others, limits: limits), of: course, limits: limits)
       files = filter.files
       remarks = filter.remarks
+      newerVersion = filter.recordedVersion.flatMap { $0 > .current ? $0 : nil }
     } catch {
       files = [:]
       remarks = ["\(url.lastPathComponent.printable) cannot be read: \(error.reason)"]
@@ -50,11 +53,11 @@ extension Submission {
   /// A digest of the paths and the bytes of all files, in hexadecimal: equal digests stand for equal submissions.
   var digest: String {
     let paths = files.keys.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
-    return SHA256.hexadecimal(
-      of: paths.flatMap { path in
-        let bytes = files[path] ?? []
-        // With both lengths ahead, no two lists of files are the same row of bytes.
-        return Array("\(path.utf8.count) \(bytes.count) \(path)".utf8) + bytes
-      })
+    let contents = paths.flatMap { path in
+      let bytes = files[path] ?? []
+      // With both lengths ahead, no two lists of files are the same row of bytes.
+      return Array("\(path.utf8.count) \(bytes.count) \(path)".utf8) + bytes
+    }
+    return SHA256.hexadecimal(of: contents + (newerVersion?.description ?? "").utf8)
   }
 }

@@ -1,12 +1,18 @@
 import Console
 import Course
+import Foundation
 
 /// Takes out of an archive what is graded, and says what is left out.
 struct SubmissionFilter {
   private(set) var files: [String: [UInt8]] = [:]
+  /// The version that the submission's manifest states.
+  let recordedVersion: CourseVersion?
   var remarks: [String] { placement.remarks + missing + omissions.remarks }
 
   private typealias Candidate = (path: SubmittedPath, entry: Archive.Entry)
+
+  /// The list of contents that `lab submit` puts into its archives.
+  private static let manifest = "submission.json"
 
   private let placement: Placement
   private let limits: ArchiveLimits
@@ -27,6 +33,10 @@ struct SubmissionFilter {
     self.limits = limits
     var omissions = Omissions()
     let found = Self.ordinaryFiles(among: Self.inSight(in: archive, &omissions), &omissions)
+    // A whole repository may contain other manifests, as test data.
+    let manifest = found.filter { $0.path.name == Self.manifest && !$0.path.components.contains("Tests") }
+      .min { $0.path.components.count < $1.path.components.count }
+    recordedVersion = (try? manifest?.entry.contents()).flatMap { CourseVersion(recordedIn: Data($0)) }
     let names = Dictionary(uniqueKeysWithValues: Lesson.all.map { ($0, course.fileNames(of: $0)) })
     placement = Placement(of: found.map(\.path).filter(\.isSwift), knowing: names)
     let own = names.flatMap { lesson, names in names.map { "\(lesson.labFolder)/\($0)" } }
@@ -68,8 +78,7 @@ struct SubmissionFilter {
   private mutating func take(_ candidate: Candidate) throws(Unreadable) {
     let path = candidate.path
     guard let (lesson, place) = placement.place(of: path) else {
-      // `lab submit` puts a list of contents into its archives.
-      if path.name != "submission.json" { omissions.note(placement.outline(of: path), .outside) }
+      if path.name != Self.manifest { omissions.note(placement.outline(of: path), .outside) }
       return
     }
     guard path.isSwift else {

@@ -28,7 +28,8 @@ struct BatchTests {
         places: try SubmissionList(options.submissions, output: output, scratch: folder.root).places, options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
-      try batch.grade(at: [checkout], Examiner(plan: plan, references: [:]))
+      let examiner = Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      try batch.grade(at: [checkout], examiner)
       let problem = #expect(throws: Problem.self) { try batch.expectAllGraded() }
       #expect(problem?.message.contains("ben") == true)
       #expect(printed.notes.contains("ben: cannot write"))

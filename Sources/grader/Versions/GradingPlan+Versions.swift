@@ -1,0 +1,49 @@
+import Console
+import Course
+
+/// Reads `plan.json` in the formats of all versions.
+extension GradingPlan {
+  private enum Key: CodingKey {
+    case testsVersion, labs, isCumulative, countsParts, seeds, seedBase, hasOwnSeeds, limits, course, tools
+  }
+
+  /// The fields that differ in version 1, where only two limits were options.
+  private struct FirstFormat: Decodable {
+    struct Tools: Decodable { let compiler: String, walls: Int }
+    struct Limits: Decodable { let seconds: Int, mebibytes: Int }
+
+    let tools: Tools
+    let limits: Limits
+  }
+
+  init(from decoder: any Decoder) throws {
+    let fields = try decoder.container(keyedBy: Key.self)
+    labs = try fields.decode([Int].self, forKey: .labs)
+    isCumulative = try fields.decode(Bool.self, forKey: .isCumulative)
+    seeds = try fields.decodeIfPresent(Int.self, forKey: .seeds)
+    seedBase = try fields.decode(UInt64.self, forKey: .seedBase)
+    course = try fields.decode(String.self, forKey: .course)
+    if let first = try? FirstFormat(from: decoder) {
+      (testsVersion, countsParts, hasOwnSeeds) = (.first, true, false)
+      tools = Tools(compiler: first.tools.compiler, sandbox: first.tools.walls)
+      var limits = Limits()
+      (limits.seconds, limits.mebibytes) = (first.limits.seconds, first.limits.mebibytes)
+      self.limits = limits
+    } else {
+      testsVersion = try fields.decodeIfPresent(CourseVersion.self, forKey: .testsVersion) ?? .second
+      countsParts = try fields.decode(Bool.self, forKey: .countsParts)
+      hasOwnSeeds = try fields.decode(Bool.self, forKey: .hasOwnSeeds)
+      tools = try fields.decode(Tools.self, forKey: .tools)
+      limits = try fields.decode(Limits.self, forKey: .limits)
+    }
+  }
+
+  /// Refuses to add grades to a folder whose grades come from the tests of an older version.
+  func requireCurrentTests(in folder: String) throws {
+    guard testsVersion != .current else { return }
+    throw Problem.usage(
+      "\(folder) holds grades from the tests of course version \(testsVersion), and this is version"
+        + " \(CourseVersion.current); nothing was changed. Grade into a new folder, and compare the two with `lab grade"
+        + " compare`. To rebuild only the old gradebook, run `lab grade merge \(folder) --output NEW`")
+  }
+}

@@ -1,0 +1,43 @@
+import Console
+import Course
+
+/// Grades from older tests, and grades that are withheld because of a submission's version.
+extension LabGrade {
+  /// The end of the remark on every grade from older tests.
+  static let olderTests = "not the current ones"
+
+  /// A lab that gets no mark, although its code may be right.
+  init(withheld exam: Exam, because reason: String, reference: ReferenceResults) {
+    self.init(
+      lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: .withheld(reason),
+      tests: TestGrade.notRun(reference))
+  }
+
+  /// This grade from version 1's tests, converted to the maximum of the current ones.
+  func scaled(to reference: ReferenceResults) -> LabGrade {
+    var lab = self
+    lab.scaledTo = reference.all.reduce(0) { $0 + $1.points }
+    lab.remarks.append("written for course version \(testsVersion); its \(points) of \(of) are scaled to \(lab.score)")
+    if points > 0 { lab.remarks.append("these tests ran in the submission's process, which can forge them") }
+    return lab
+  }
+
+  var isWithheld: Bool { if case .withheld = state { true } else { false } }
+
+  /// The points and the maximum, as in `3 of 5`.
+  var score: String { isWithheld ? "no mark" : "\(points) of \(of)" }
+
+  /// The same with its unit, as in `3 of 5 points`.
+  var total: String { isWithheld ? score : "\(points) of \(counted(of, "point"))" }
+}
+
+extension SubmissionGrade {
+  /// Whether the total is unknown, because a lab that counts has no mark.
+  var isWithheld: Bool { labs.contains { $0.counts && $0.isWithheld } }
+
+  var score: String { isWithheld ? "no mark" : "\(points) of \(of)" }
+  var total: String { isWithheld ? score : "\(points) of \(counted(of, "point"))" }
+
+  /// The oldest version whose tests gave any of the points.
+  var testsVersion: CourseVersion { labs.map(\.testsVersion).min() ?? .current }
+}

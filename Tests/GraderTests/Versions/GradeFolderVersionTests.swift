@@ -1,0 +1,103 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import grader
+
+/// The stored data of each version of the course.
+enum Fixture {
+  static let gradeFile = "submissions/alice_4101_9001_lab1/grade.json"
+
+  static func url(_ name: String) -> URL {
+    URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().appending(path: "Fixtures/\(name)")
+  }
+
+  static func grade(ofVersion version: Int) throws -> SubmissionGrade {
+    try #require(GradeReports(in: url("grades-\(version)")).readGrades().first)
+  }
+}
+
+@Suite("Grade folders of other versions")
+struct GradeFolderVersionTests {
+  /// Runs a command line in which `@name` is a path in the folder, and returns all that it prints.
+  @discardableResult
+  private func run(_ line: String, in folder: Checkout) throws -> String {
+    let words = line.split(separator: " ").map { $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)" }
+    let printed = Printed()
+    let context = Context(checkout: folder, terminal: printed.terminal)
+    switch words[0] {
+    case "merge": try MergeCommand(parsing: words.dropFirst()).run(in: context)
+    case "compare": try CompareCommand(parsing: words.dropFirst()).run(in: context)
+    default: _ = try GradeCommand(options: GradeOptions(parsing: words), context: context).run()
+    }
+    return printed.results + printed.notes
+  }
+
+  /// Lends a folder with copies of the fixtures, named `1`, `2` and `3`.
+  private func withFolders(_ body: (Checkout) throws -> Void) throws {
+    try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
+      for version in 1...3 {
+        try FileManager.default.copyItem(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
+      }
+      try body(folder)
+    }
+  }
+
+  /// The message of a command that fails without changing a file.
+  private func refusal(of line: String, in folder: Checkout) -> String {
+    let before = Inventory(of: [folder.root])
+    let problem = #expect(throws: Problem.self) { try run(line, in: folder) }
+    #expect(Inventory(of: [folder.root]) == before)
+    return problem?.message ?? ""
+  }
+
+  @Test("merge rebuilds the gradebook, and labels older grades", arguments: [(1, "85"), (2, "50"), (3, "50")])
+  func merges(version: Int, mark: String) throws {
+    try withFolders { folder in
+      try folder.write("name,id\nAlice Example,4101\n", to: "class.csv")
+      try run("merge @\(version) --roster @class.csv --output @once", in: folder)
+      let report = try run("merge @once --output @twice", in: folder)
+      #expect(try folder.text(of: "twice/roster.csv").hasSuffix("4101,\(mark).00\n"))
+      let files = try ["grades.csv", "index.html"].map { try folder.text(of: "twice/\($0)") }
+      for text in files + [report] { #expect(text.contains("tests of course version \(version)") == (version < 3)) }
+
+      let merged = GradeReports(in: folder.url("twice"))
+      #expect(try merged.readGrades() == [Fixture.grade(ofVersion: version)])
+      let plan = try #require(try merged.readPlan())
+      #expect(plan.testsVersion.rawValue == version && plan.limits.seconds == 120 && plan.tools.sandbox == 6)
+      for file in ["plan.json", Fixture.gradeFile] {
+        #expect(try CourseVersion(recordedIn: Data(folder.bytes(of: "twice/\(file)"))) == .current)
+      }
+    }
+  }
+
+  @Test("older grades are never mixed with current ones", arguments: [1, 2])
+  func refusesToMix(version: Int) throws {
+    try withFolders { folder in
+      #expect(refusal(of: "merge @3 @\(version) --output @all", in: folder).contains("(\(version), not 3)"))
+      #expect(refusal(of: "@bob --output @\(version)", in: folder).contains("Grade into a new folder"))
+    }
+  }
+
+  @Test("compare does not take equal points on different tests for no change")
+  func compares() throws {
+    try withFolders { folder throws in
+      let expected = "33 of 66 (tests of version 2) → 33 of 66 points; different tests, not comparable\n"
+      #expect(try run("compare @2 @3", in: folder).contains(expected))
+      #expect(try run("compare @1 @3 --format json", in: folder).contains(#""isComparable" : false"#))
+      #expect(try run("compare @1 @1", in: folder).contains("No grade has changed."))
+    }
+  }
+
+  @Test("a folder with a newer file is refused as such", arguments: ["plan.json", Fixture.gradeFile])
+  func refusesNewer(file: String) throws {
+    try withFolders { folder in
+      try folder.write(#"{"courseVersion": 99}"#, to: "3/\(file)")
+      for line in ["@bob --output @3", "merge @3 --output @all", "merge @2 --output @3", "compare @2 @3"] {
+        #expect(refusal(of: line, in: folder).contains("newer version of RaftLabs (99"), "\(line)")
+      }
+    }
+  }
+}

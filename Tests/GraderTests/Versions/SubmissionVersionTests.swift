@@ -1,0 +1,141 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import grader
+
+@Suite("Submissions for other versions")
+struct SubmissionVersionTests {
+  private static let election = "\(Lesson.all[0].labFolder)/Election.swift"
+
+  private func archive(_ version: Int) throws -> Submission {
+    try Submission(at: Fixture.url("submission-\(version).zip"), of: .own)
+  }
+
+  /// An examiner in a folder without Git history.
+  private func examiner(_ options: [String] = ["--labs", "1"], in folder: Checkout) throws -> Examiner {
+    let options = try GradeOptions(parsing: ["a", "--output", "b", "--seed-base", "7"] + options)
+    let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil)
+    return Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+  }
+
+  /// Grades files with a manifest. The current tests find that nothing compiles.
+  private func grade(
+    _ files: [String: String], manifest: String = "{}", options: [String] = ["--labs", "1"]
+  ) throws -> SubmissionGrade {
+    var labs: [LabGrade] = []
+    try withCheckout(of: []) { folder in
+      for (path, text) in files.merging(["submission.json": manifest], uniquingKeysWith: { $1 }) {
+        try folder.write(text, to: "alice/\(path)")
+      }
+      let submission = try Submission(at: folder.url("alice"), of: .own)
+      labs = try examiner(options, in: folder).gradeByVersion(submission, from: 7, on: .silent) {
+        LabGrade(lesson: $0.lesson.number, title: "", stack: $0.stack, state: .notCompiled("error"), tests: [])
+      }
+    }
+    return SubmissionGrade(submission: "alice", digest: "1", labs: labs)
+  }
+
+  /// The grade of version 1's fixture, 85 of 100, in a folder where the lab has 66 points.
+  private func scaledGrade() throws -> SubmissionGrade {
+    var grade = try Fixture.grade(ofVersion: 1)
+    grade.labs[0].scaledTo = 66
+    return grade
+  }
+
+  @Test("the archive of each version is recognized", arguments: [(1, LabVersion.first), (2, .current), (3, .current)])
+  func recognizesArchives(number: Int, version: LabVersion) throws {
+    let submission = try archive(number)
+    #expect(submission.files.count == 2 && submission.remarks.isEmpty && submission.newerVersion == nil)
+    #expect(LabVersion(of: submission.files(of: Lesson.all[0]), in: Lesson.all[0]) == version)
+  }
+
+  @Test("no current lab or solution is taken for an old one", arguments: Lesson.all)
+  func recognizesCurrentFiles(lesson: Lesson) throws {
+    for folder in [lesson.labFolder, lesson.sourceFolder] {
+      let files = try Checkout.own.sources(in: folder)
+      #expect(!files.isEmpty)
+      for (path, text) in files { #expect(LabVersion(of: [path: text], in: lesson) == .current, "\(path)") }
+    }
+  }
+
+  @Test("a broken current submission gets 0, whatever its manifest claims and its helpers are called")
+  func ignoresClaims() throws {
+    var files = try archive(3).files(of: Lesson.all[0])
+    files["\(Lesson.all[0].labFolder)/Helpers.swift"] = "func tally( // campaign, stepsDown"
+    let grade = try grade(files, manifest: #"{"courseVersion": 1, "version": "\#(FirstRelease.commit)"}"#)
+    #expect(try SampleClass([grade], Array("name\nalice\n".utf8)).marks() == ["0.00"])
+  }
+
+  @Test("without the release in the history, an old submission gets no mark, and the report says what to do")
+  func withholdsOld() throws {
+    let grade = try grade(
+      archive(1).files(of: Lesson.all[0]), manifest: #"{"courseVersion": 3}"#, options: ["--labs", "1", "--parts"])
+    let book = try SampleClass([grade], Array("name\nalice\n".utf8))
+    #expect(book.marks() == [""] && book.report.contains("git fetch --unshallow"))
+    #expect(book.table.contains("alice,,0,,0,,"))
+    #expect(GradescopeResults(grade).score == nil)
+    #expect(try grade.json().contains(#""points" : null"#))
+  }
+
+  @Test("a newer submission gets no mark, even if no lab is found in it", arguments: [election, "Work/Vote.swift"])
+  func withholdsNewer(path: String) throws {
+    let grade = try grade([path: "let a = 1"], manifest: #"{"courseVersion": 99, "files": 3}"#)
+    #expect(grade.isWithheld && grade.reviewReason?.contains("newer version of RaftLabs (99") == true)
+  }
+
+  @Test("a lab that fails to compile with files of both versions gets no mark")
+  func withholdsMixed() throws {
+    var files = try archive(3).files(of: Lesson.all[0])
+    files[Self.election] = try archive(1).files(of: Lesson.all[0])[Self.election]
+    #expect(try grade(files).reviewReason?.contains("files of course version 1 (\(Self.election))") == true)
+  }
+
+  @Test("labs that version 1 did not have cost nothing")
+  func withholdsLaterLabs() throws {
+    let files = ["\(Lesson.all[5].labFolder)/WaitingClients.swift": "struct WaitingClients {}"]
+    #expect(try grade(files, options: ["--labs", "7"]).reviewReason?.contains("--labs 1-6") == true)
+  }
+
+  @Test("old points are scaled to the current maximum, also after a merge")
+  func scales() throws {
+    var grade = try scaledGrade()
+    #expect(try abs(#require(GradescopeResults(grade).score) - 56.1) < 0.001)
+    #expect(abs(GradescopeResults(grade).tests.compactMap(\.maxScore).reduce(0, +) - 66) < 0.001)
+    grade.labs.append(SampleGrades.lab(2, .reference, [SampleGrades.unplayed("Logs/grow", of: 34)]))
+    let book = try SampleClass([grade], nil)
+    #expect(book.table.contains("alice,56,66,0,34,56,100,56.10,"))
+    #expect(book.report.contains("tests of course version 1") && book.report.contains("forge"))
+  }
+
+  @Test("a withheld mark is retried by the next run, and replaces no grade in a run or a merge")
+  func resumes() throws {
+    try withCheckout(of: ["Package.swift"]) { folder in
+      let output = folder.url("grades")
+      let options = try GradeOptions(parsing: [Fixture.url("submission-1.zip").path, "--output", output.path])
+      let (examiner, reports) = (try examiner(in: folder), GradeReports(in: output))
+      let course = try CourseCopy(of: folder)
+      let checkout = try GradingCheckout(
+        number: 1, of: 1, course: course, judge: Judge(of: course, in: folder), plan: examiner.plan, in: folder)
+      func isReused() throws -> Bool {
+        let printed = Printed()
+        let places = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).places
+        let context = Context(checkout: folder, terminal: printed.terminal)
+        try Batch(places: places, options: options, reports: reports, context: context).grade(at: [checkout], examiner)
+        return printed.notes.contains("(graded before)")
+      }
+      #expect(try !isReused() && !isReused())
+
+      let withheld = try #require(reports.readGrades().first)
+      var graded = withheld
+      graded.labs = try scaledGrade().labs
+      try SampleClass.write([withheld], to: folder.url("shallow"))
+      try SampleClass.write([graded], to: output)
+      try MergeCommand(parsing: [folder.url("shallow").path, "--output", output.path])
+        .run(in: Context(checkout: folder, terminal: .silent))
+      #expect(try isReused() && reports.readGrades().map(\.score) == ["56 of 66"])
+    }
+  }
+}
