@@ -30,8 +30,11 @@ struct Book {
     others = try Self.surroundings.map { folder, title in
       try Room(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
-    notes = try checkout.files(below: "Notes").filter { $0.hasSuffix(".md") && $0.split(separator: "/").count == 2 }
-      .map { Note(path: $0, text: try checkout.text(of: $0)) }
+    // Hints and stories have pages of other kinds.
+    notes = try checkout.files(in: "Notes", endingIn: ".md").filter {
+      !$0.hasPrefix("Hints/") && !$0.hasPrefix("stories/")
+    }
+    .map { Note(path: "Notes/\($0)", text: try checkout.text(of: "Notes/\($0)")) }.sorted { $0.page < $1.page }
     let addresses = Dictionary(uniqueKeysWithValues: notes.map { ($0.path, $0.page) })
     markdown = Markdown(references: References(of: lessons + others + tests, notes: addresses))
   }

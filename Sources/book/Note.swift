@@ -15,8 +15,8 @@ struct Note {
   var title: String { text.lines.first?.title ?? path }
   /// The lesson that it belongs to. Then it is part of that lesson's page.
   var lesson: Lesson? { Lesson.all.first { $0.note == path } }
-  /// The page that it is on.
-  var page: String { lesson?.page ?? "note-\(path.dropFirst("Notes/".count).dropLast(".md".count)).html" }
+  /// The page that it is on. Its name does not depend on the note's folder, so links survive a move.
+  var page: String { lesson?.page ?? "note-\((path.split(separator: "/").last ?? "").dropLast(".md".count)).html" }
   /// What stands before the first part.
   var introduction: String { Self.split(text, at: "## ").introduction }
   var parts: [Part] { Self.split(text, at: "## ").parts }

@@ -46,13 +46,20 @@ struct References {
 
   /// The address of what a text quotes: a type, a file, a note, or a test of a lesson. Nil if it is something else.
   func address(quoting code: String, in lesson: Lesson?) -> String? {
-    (taught.contains(code) ? types[code] : nil) ?? files[code] ?? notes["Notes/\(code)"] ?? notes[code]
+    (taught.contains(code) ? types[code] : nil) ?? files[code] ?? note(code)
       ?? lesson.flatMap { tests[$0]?[code] }
   }
 
   /// The address of what a note links to: a page of the site, or one elsewhere. Nil if the site does not have it.
   func address(of target: String) -> String? {
     if target.hasPrefix("http") { return target }
-    return notes["Notes/\(target)"] ?? notes[target]
+    return note(target)
+  }
+
+  /// The page of the note whose path ends like this one, which may be relative.
+  private func note(_ path: String) -> String? {
+    guard path.hasSuffix(".md") else { return nil }
+    let suffix = "/" + path.replacing("../", with: "")
+    return notes.first { "/\($0.key)".hasSuffix(suffix) }?.value
   }
 }

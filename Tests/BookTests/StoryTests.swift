@@ -1,5 +1,6 @@
 import Console
 import Course
+import CourseTestSupport
 import Foundation
 import Testing
 
@@ -10,8 +11,7 @@ import Testing
 /// RAFTLABS_TELL=1 writes what the servers do now into the stories.
 @Suite("Stories")
 struct StoryTests {
-  private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../Notes/stories").standardizedFileURL
+  private static let folder = Checkout.own.url("Notes/stories")
   private static let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path))?.sorted() ?? []
 
   @Test("the servers do what the story says", arguments: names)

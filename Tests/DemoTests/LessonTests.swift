@@ -139,7 +139,7 @@ struct LessonTests {
   func recordedRun() throws {
     let printed = Printed()
     _ = try Performance(Options(), on: printed.terminal).play(as: .lines)
-    let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Notes/a-run.txt")
+    let file = Checkout.own.url("Notes/a-run.txt")
     let isSame = try String(contentsOf: file, encoding: .utf8) == printed.results
     #expect(isSame, "write it down again: swift run lab demo --plain > Notes/a-run.txt")
   }

@@ -5,15 +5,14 @@ import Foundation
 /// The part of the course that a submission is built with, in memory: code under test may reach files, but not this.
 struct CourseCopy: Sendable {
   /// The modules that the suites use, besides the lessons.
-  private static let surroundings = [
-    "Sources/Vocabulary", "Sources/Bytes", "Sources/Holes", "Sources/Simulator", "Sources/Linearizability",
-    "Sources/Checkers", "Sources/Playground", "Sources/ServerTable", "Sources/TerminalPlayer", "Sources/StoreHistory",
-    "Sources/Wire", Layout.folder(of: "SuiteProtocol"),
-    "Sources/ServerHost", "Sources/RemoteServer", "Sources/Console", "Tests/LabSuite",
-  ]
+  private static let surroundings =
+    [
+      "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground", "ServerTable",
+      "TerminalPlayer", "StoreHistory", "Wire", "SuiteProtocol", "ServerHost", "RemoteServer", "Console",
+    ].map(Layout.folder) + ["Tests/LabSuite"]
 
   /// The grader itself.
-  private static let grader = ["Sources/grader", "Sources/Course"]
+  private static let grader = ["grader", "Course"].map(Layout.folder)
 
   /// The files, by their path in the package.
   let files: [String: String]

@@ -1,5 +1,5 @@
 import Course
-import Foundation
+import CourseTestSupport
 import KnownBugs
 import Testing
 
@@ -7,7 +7,7 @@ import Testing
 struct ClusterBugTests {
   @Test("each fits the sources, and names a test that exists")
   func fit() throws {
-    let checkout = Checkout(root: URL(filePath: #filePath).appending(path: "../../../..").standardized)
+    let checkout = Checkout.own
     let (bugs, files) = (try ClusterBug.all(in: checkout), checkout.files(below: "Tests"))
     #expect(!bugs.isEmpty)
     for known in bugs {
