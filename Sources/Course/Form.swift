@@ -20,6 +20,11 @@ extension Lesson {
   package func has(_ file: String, in form: Form) -> Bool {
     file == "README.md" || shared.contains(file) || (form == .open) == file.hasPrefix("Open/")
   }
+
+  /// The form in which these files, given by their paths, solve the lesson.
+  package func form(of files: [String: String]) -> Form {
+    files.keys.contains { $0.hasPrefix(openFolder + "/") } ? .open : .guided
+  }
 }
 
 extension Checkout {

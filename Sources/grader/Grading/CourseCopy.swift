@@ -62,13 +62,6 @@ struct CourseCopy: Sendable {
   }
 }
 
-extension Lesson {
-  /// The form in which submitted files solve the lesson.
-  func form(of files: [String: String]) -> Form {
-    files.keys.contains { $0.hasPrefix(openFolder + "/") } ? .open : .guided
-  }
-}
-
 extension CourseCopy {
   /// A digest of all of it, and of the grader itself.
   func digest(with checkout: Checkout) throws -> String {

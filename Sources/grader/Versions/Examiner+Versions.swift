@@ -14,10 +14,10 @@ extension Examiner {
     let versions = Dictionary(
       uniqueKeysWithValues: submitted.map { ($0, LabVersion(of: submission.files(of: $0), in: $0)) })
     let oldGrades = try gradeOld(plan.lessons.filter { versions[$0] == .first }, of: submission, seedBase, terminal)
-    let hasLastOldLab = versions.contains { $0.number == FirstRelease.labs.upperBound && $1 == .first }
+    let hasLastOldLab = versions.contains { $0.number == LabVersion.firstLabs.upperBound && $1 == .first }
     return try plan.exams.map { exam in
       let version = versions[exam.lesson]
-      if version == nil, hasLastOldLab, !FirstRelease.labs.contains(exam.lesson.number) {
+      if version == nil, hasLastOldLab, !LabVersion.firstLabs.contains(exam.lesson.number) {
         return withhold(exam, "written for course version 1, which ends with lab 6. Grade it with --labs 1-6")
       }
       if version != nil, Set(exam.own.compactMap { versions[$0] }.map { $0 == .first }).count > 1 {

@@ -8,7 +8,6 @@ import Synchronization
 /// The release is extracted from the checkout's Git history, patched to use the current sandbox, and built once.
 final class FirstRelease: Sendable {
   static let commit = "a69725d2abe144fef7794cac150c95983b146e33"
-  static let labs = 1...6
 
   private let checkout: Checkout
   private let terminal: Terminal

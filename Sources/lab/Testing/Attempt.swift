@@ -46,7 +46,7 @@ struct Attempt {
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
           missing: command.source.isOwn ? try context.checkout.missingFiles(of: lesson) : [],
-          columns: context.terminal.reportColumns))
+          version: command.source.isOwn ? labVersion : .current, columns: context.terminal.reportColumns))
     }
     // The files may change during the tests: the result is about the files that were built.
     let files = try context.checkout.checksum(of: lesson)
@@ -78,6 +78,11 @@ struct Attempt {
         missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
         next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
         terminal: context.terminal))
+  }
+
+  private var labVersion: LabVersion {
+    let files = (try? context.checkout.sources(in: lesson.labFolder)) ?? []
+    return LabVersion(of: Dictionary(uniqueKeysWithValues: files), in: lesson)
   }
 
   private func openHoles() throws -> [OpenHole] {

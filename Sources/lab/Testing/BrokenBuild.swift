@@ -8,15 +8,24 @@ struct BrokenBuild {
   let source: CodeSource
   /// Files of the lesson that were handed out, and are not there any more.
   var missing: [String] = []
+  /// The version of the course that the lesson's files were written for.
+  var version = LabVersion.current
   /// How wide a line may be.
   var columns = Int.max
 
   /// What to print.
   var text: String {
-    ([output.screenful] + ([verdict] + loss).map { $0.wrapped(to: columns) }).joined(separator: "\n\n")
+    ([output.screenful] + ([verdict] + advice).map { $0.wrapped(to: columns) }).joined(separator: "\n\n")
   }
 
-  private var loss: [String] {
+  private var advice: [String] {
+    guard version == .current else {
+      return [
+        "These files were written for version 1 of the course, whose labs have other names and holes."
+          + " `swift run lab reset \(lesson.number)` installs the present files and keeps yours in .replaced, from"
+          + " where you can move your code into the holes."
+      ]
+    }
     guard !missing.isEmpty else { return [] }
     let verb = missing.count == 1 ? "is" : "are"
     return [

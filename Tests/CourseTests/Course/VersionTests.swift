@@ -72,6 +72,13 @@ struct VersionTests {
     }
   }
 
+  @Test("files of version 1 that do not compile are explained as such")
+  func explainsOldFiles() {
+    let version = LabVersion(of: ["\(lesson.labFolder)/Election.swift": "func campaign() {}"], in: lesson)
+    let broken = BrokenBuild(output: CompilerOutput("", of: "/p"), lesson: lesson, source: .labs, version: version)
+    #expect(broken.text.contains("written for version 1 of the course"))
+  }
+
   @Test("lab prints its version, and a submission records it")
   func records() throws {
     #expect(try Child.output(of: builtProgram("lab"), ["--version"]) == "RaftLabs \(CourseVersion.current)\n")

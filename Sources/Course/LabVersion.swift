@@ -1,16 +1,18 @@
 import Console
-import Course
 
 /// The version of the course that a submitted lab was written for, recognized by the names in its code.
 ///
 /// `submission.json` can't tell: folders and repositories lack it, older releases recorded only a commit of the
 /// student's own repository, and anyone can edit it.
-enum LabVersion: Equatable {
+package enum LabVersion: Equatable, Sendable {
   /// The labs of versions 2 and 3, which have the same API.
   case current
   case first
   /// Files of both kinds. These are the paths of the older ones.
   case mixed(oldFiles: [String])
+
+  /// The labs that version 1 had.
+  package static let firstLabs = 1...6
 
   /// Names in the labs of version 1 that no current lab has.
   private static let oldNames: Set<Substring> = [
@@ -27,9 +29,9 @@ enum LabVersion: Equatable {
     "ClientEffect", "PendingRequests", "ServerEvent", "SessionLimits",
   ]
 
-  init(of files: [String: String], in lesson: Lesson) {
+  package init(of files: [String: String], in lesson: Lesson) {
     self = .current
-    guard FirstRelease.labs.contains(lesson.number), lesson.form(of: files) == .guided else { return }
+    guard Self.firstLabs.contains(lesson.number), lesson.form(of: files) == .guided else { return }
     let names = files.mapValues(Self.names)
     let counts = names.mapValues {
       (old: $0.intersection(Self.oldNames).count, current: $0.intersection(Self.currentNames).count)
