@@ -42,7 +42,7 @@ let unplayed = (1...course.count).filter { !played.contains($0) }.map { "Lesson\
 
 let folders: [String: [Target]] = [
   "Sources": [
-    library("Vocabulary", "", path: "Vocabulary", Build.optimized)
+    library("Vocabulary", "", path: "0-Vocabulary", Build.optimized)
   ],
   "Sources/Support": [
     library("Bytes", "", Build.optimized),
@@ -158,14 +158,15 @@ func targets(ofLesson number: Int) -> [Target] {
   let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
   return [
     // A student's files get no flags: they may have warnings, and a debugger can show their variables.
-    isMine || (handout != nil && !exists("Sources/\(name)"))
+    isMine || (handout != nil && !exists("Sources/\(folder)"))
       ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], [])
-      : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(name)", Build.optimized),
+      : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(folder)", Build.optimized),
     // The tests in `Parts` call the guided design's functions, which the open form does not have.
     tests(
       "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) LabSuite", path: "Tests/\(folder)",
       exclude: ["points.txt", Build.variant.contains("open-\(number)") ? "Parts" : "Parts/points.txt"]),
-    program("submission-\(number)", "\(name) \(uses) ServerHost", path: "Sources/submissions/\(number)", embed: []),
+    program(
+      "submission-\(number)", "\(name) \(uses) ServerHost", path: "Sources/Grading/submissions/\(number)", embed: []),
   ]
 }
 
@@ -173,7 +174,7 @@ func targets(ofLesson number: Int) -> [Target] {
 
 var all = (1...course.count).flatMap(targets(ofLesson:))
 for (folder, targets) in folders.sorted(by: { $0.key < $1.key }) {
-  for target in targets { target.path = "\(folder.split(separator: "/")[0])/\(target.path ?? target.name)" }
+  for target in targets { target.path = "\(folder)/\(target.path ?? target.name)" }
   all += targets
 }
 

@@ -9,11 +9,11 @@ swift run lab cluster trial --rounds 5 --servers 5
 step "A server with a full disk stops, and loses nothing"
 if unshare --map-root-user --mount true; then
   swift build --product raft
-  unshare --map-root-user --mount Tests/ClusterTests/full-disk "$CI_WORK/full"
+  unshare --map-root-user --mount Tests/Runtime/ClusterTests/full-disk "$CI_WORK/full"
   unshare --map-root-user --mount swift run lab cluster trial --rounds 3 --always full-disk
 else
   skip "full disks: the kernel does not allow user and mount namespaces"
 fi
 
 step "redis-cli and redis-benchmark work"
-if need redis-benchmark redis-tools; then Tests/ClusterTests/redis "$CI_WORK/cluster"; fi
+if need redis-benchmark redis-tools; then Tests/Runtime/ClusterTests/redis "$CI_WORK/cluster"; fi

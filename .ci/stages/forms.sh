@@ -3,15 +3,15 @@
 source .ci/common.sh
 
 install_lab
-for folder in Sources/EmptyServers/*; do
+for folder in Sources/CourseTools/EmptyServers/*; do
   name=$(basename "$folder")
   lesson=${name%%-*}
   step "Lesson $lesson: the empty server compiles and passes no test"
   lab start "$lesson" --open >/dev/null
   expect 1 '^0 of [0-9]+ tests passed, [0-9]+ failed, 0 of 100 points' lab test "$lesson"
-  if [ -d "Tests/OtherDesigns/$name" ]; then
+  if [ -d "Tests/Grading/OtherDesigns/$name" ]; then
     step "Lesson $lesson: another design earns all points"
-    cp "Tests/OtherDesigns/$name"/*.swift "Labs/$name/Open/"
+    cp "Tests/Grading/OtherDesigns/$name"/*.swift "Labs/$name/Open/"
     expect 0 '100 of 100 points' lab test "$lesson"
   fi
   lab start "$lesson" --guided >/dev/null

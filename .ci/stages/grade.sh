@@ -5,19 +5,19 @@ source .ci/common.sh
 step "Solutions earn all points, on the course's lessons and on one another"
 for name in 1-LeaderElection 2-LogReplication; do
   mkdir -p "$CI_WORK/submissions/whole/Labs/$name"
-  cp Sources/"${name#*-}"/*.swift "$CI_WORK/submissions/whole/Labs/$name"
+  cp "Sources/$name"/*.swift "$CI_WORK/submissions/whole/Labs/$name"
 done
 swift run lab grade "$CI_WORK/submissions" --labs 1-2 --cumulative --seeds 5 --output "$CI_WORK/grades" 2>&1 |
   tee "$CI_WORK/grading.txt"
 grep '^This system has no' "$CI_WORK/grading.txt" >>"$CI_SKIPPED" || true
 cat "$CI_WORK/grades/grades.csv"
 maxima=$(sed -n 's/^whole,\([0-9]*\),[0-9]*,\([0-9]*\),.*/\1 | \2/p' "$CI_WORK/grades/grades.csv")
-grep -qF "| Maximum | $maxima |" Notes/gradebook.md || fail "Notes/gradebook.md states other maximum points"
+grep -qF "| Maximum | $maxima |" Notes/reference/gradebook.md || fail "gradebook.md states other maximum points"
 grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "$CI_WORK/grades/grades.csv"
 
 step "A sample of broken and hostile submissions gets the right grades"
 hostile=claims-a-full-disk,traps,exits-at-once,memory,hides-in-an-interpolation,reads-the-reference,imports-the-suite,bomb
 RAFTLABS_HOSTILE=$hostile test_targets GraderTests --filter HostileTests
 
-step "The commands of Notes/teaching.md produce the right marks"
-if need zip zip; then Tests/GraderTests/teach-one-term.sh "$CI_WORK/term"; fi
+step "The commands of Notes/guides/teaching.md produce the right marks"
+if need zip zip; then Tests/Grading/GraderTests/teach-one-term.sh "$CI_WORK/term"; fi

@@ -10,7 +10,7 @@ step "Before later labs are handed out, the demo runs a student's own design"
 lab handout "$handout" --labs 1
 cd "$handout"
 lab start 1 --open >/dev/null
-cp "$course"/Tests/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
+cp "$course"/Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
 expect 0 "built from your lesson 1" lab demo --plain
 lab start 1 --guided >/dev/null
 
@@ -20,5 +20,5 @@ lab start 6 --early >/dev/null
 expect 1 "Fill hole 1.1 first" lab test 6
 
 step "The handout has no programs for instructors"
-if [ -e Sources/grader ] || [ -e Sources/author ]; then fail "the handout has their sources"; fi
+if [ -e Sources/Grading/grader ] || [ -e Sources/CourseTools/author ]; then fail "the handout has their sources"; fi
 if lab help | grep -E "^  (grade|handout|bugs|mutate|cut|steps) "; then fail "the handout lists them"; fi

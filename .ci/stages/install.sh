@@ -10,7 +10,7 @@ install "$(swift build --show-bin-path)"/{raft,history} "$CI_WORK/bin"
 git tag 1.0.0
 url=file://$PWD
 swift package archive-source --output "$CI_WORK/RaftLabs.zip"
-cp -R Tests/Dependent "$CI_WORK/dependent"
+cp -R Tests/Support/Dependent "$CI_WORK/dependent"
 cd "$CI_WORK"
 unset RAFTLABS_STRICT
 

@@ -10,4 +10,4 @@ need redis-server redis-server || exit 0
 has_redis_py || install_package python3-redis
 has_redis_py || missing redis-py || exit 0
 swift build --product raft
-$python Tests/ClusterTests/redis_compatibility.py "$(swift build --show-bin-path)/raft" "$CI_SAMPLE" 20
+$python Tests/Runtime/ClusterTests/redis_compatibility.py "$(swift build --show-bin-path)/raft" "$CI_SAMPLE" 20

@@ -29,7 +29,7 @@ await() {
   fail "lab watch did not print \"$1\""
 }
 await "Waiting for the next save"
-cp Sources/LeaderElection/*.swift Labs/1-LeaderElection/
+cp Sources/1-LeaderElection/*.swift Labs/1-LeaderElection/
 await "100 of 100 points"
 kill $watch
 

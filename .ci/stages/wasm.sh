@@ -4,11 +4,11 @@ source .ci/common.sh
 
 step "Servers run in a web page"
 # An archive does not keep the executable bit.
-chmod -x Sources/WebAssembly/build
+chmod -x Sources/Visualization/WebAssembly/build
 swift run lab play 6 --reference --output "$CI_WORK/play.html"
-chmod +x Sources/WebAssembly/build
+chmod +x Sources/Visualization/WebAssembly/build
 if need_browser; then RAFTLABS_PLAY_PAGE=$CI_WORK/play.html test_targets ViewerTests --filter PlayPageTests; fi
 
 step "The lessons and the simulator stay within Embedded Swift"
-Tests/Embedded/check | tee "$CI_WORK/embedded.txt"
+Tests/Analysis/Embedded/check | tee "$CI_WORK/embedded.txt"
 sed -n 's/^skipped: /Embedded Swift: /p' "$CI_WORK/embedded.txt" >>"$CI_SKIPPED"

@@ -6,7 +6,7 @@ import Vocabulary
 /// A journal in format 1, which the first release of the course wrote.
 ///
 /// Format 1 has the frames and records of the current format, except that a configuration has no learners.
-/// `Notes/journal-format.md` describes both formats and the upgrade.
+/// `Notes/reference/journal-format.md` describes both formats and the upgrade.
 struct Format1Journal {
   private static let signature = Array("RaftLab1".utf8)
 

@@ -16,8 +16,8 @@ public enum Record: Hashable, Sendable {
   case snapshot(Snapshot)
 }
 
-// The encoding of a record: a byte for its kind, then its numbers, the lowest byte first. `Notes/journal-format.md`
-// shows each byte.
+// The encoding of a record: a byte for its kind, then its numbers, the lowest byte first.
+// `Notes/reference/journal-format.md` shows each byte.
 
 extension Record {
   private enum Kind {

@@ -10,7 +10,7 @@ import Vocabulary
 ///
 /// How to tell the two apart: an incomplete write leaves a file that ends too early, or, if the file system extended
 /// the file first, zeros up to the end. A record whose end has arrived, and that is wrong, is taken for corrupt. In one
-/// rare case it is a torn write: `Notes/journal-format.md` says why the server refuses it all the same.
+/// rare case it is a torn write: `Notes/reference/journal-format.md` says why the server refuses it all the same.
 public struct Recovery: Hashable, Sendable {
   /// The state that the journal describes.
   public private(set) var state = PersistentState()

@@ -13,7 +13,7 @@ enum CodeOrigin {
       let labs = try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: "Labs").path),
       let lab = labs.first(where: { $0.hasPrefix("\(lesson)-") })
     else { return }
-    let solution = "Sources/\(lab.dropFirst("\(lesson)-".count))"
+    let solution = "Sources/\(lab)"
     if mine.contains(lesson) || !FileManager.default.fileExists(atPath: root.appending(path: solution).path) {
       print("Lesson \(lesson): testing your files in Labs/\(lab).")
     } else {

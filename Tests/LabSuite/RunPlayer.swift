@@ -115,7 +115,7 @@ struct RunPlayer<Server: RaftServer> {
     \(Key.help)
       q          quit
 
-    You can also give each order that is listed in Notes/pages.md: `deliver S1 S2`, `fire S3 election`.
+    You can also give each order that is listed in Notes/reference/pages.md: `deliver S1 S2`, `fire S3 election`.
 
     \(picture())
     """

@@ -60,12 +60,12 @@ extension Violation {
 extension Property {
   /// A server handles an event, and that is the end of it.
   fileprivate static let termination = Property(
-    "Termination", "Notes/host.md",
+    "Termination", "Notes/reference/host.md",
     meaning: "A server handles every event within a moment, and with a moderate amount of memory.",
     advice: "Look for a loop that does not end.")
   /// A server does nothing but answer.
   fileprivate static let process = Property(
-    "Process", "Notes/host.md", meaning: "A server answers every event, and leaves its process as it is.",
+    "Process", "Notes/reference/host.md", meaning: "A server answers every event, and leaves its process as it is.",
     advice: "Look at the event that was being handled.")
 }
 

@@ -7,7 +7,7 @@ import Vocabulary
 
 /// The journal's format, byte by byte. A file that one version of a server wrote must be readable by every other one.
 ///
-/// The expected bytes were computed by another program, from `Notes/journal-format.md`.
+/// The expected bytes were computed by another program, from `Notes/reference/journal-format.md`.
 @Suite("Formats")
 struct Formats {
   private struct Sample {
@@ -89,7 +89,9 @@ struct Formats {
       .recovery, "\(story): from byte \(place) on expected \(shown(sample.bytes)), got \(shown(bytes)).")
   }
 
-  @Test("A record of every kind has the bytes of Notes/journal-format.md", .graded("Notes/journal-format.md"))
+  @Test(
+    "A record of every kind has the bytes of Notes/reference/journal-format.md",
+    .graded("Notes/reference/journal-format.md"))
   func written() {
     lab.inspect {
       for sample in noted(Self.samples) {
@@ -103,7 +105,9 @@ struct Formats {
     }
   }
 
-  @Test("A journal with the bytes of Notes/journal-format.md is read", .graded("Notes/journal-format.md"))
+  @Test(
+    "A journal with the bytes of Notes/reference/journal-format.md is read",
+    .graded("Notes/reference/journal-format.md"))
   func read() {
     lab.inspect {
       for sample in noted(Self.samples) {
@@ -113,7 +117,8 @@ struct Formats {
     }
   }
 
-  @Test("A record must use all of its bytes, and no length in it is trusted", .graded("Notes/journal-format.md"))
+  @Test(
+    "A record must use all of its bytes, and no length in it is trusted", .graded("Notes/reference/journal-format.md"))
   func decodes() {
     lab.inspect {
       for sample in noted(Self.samples) {

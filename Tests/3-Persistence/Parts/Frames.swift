@@ -29,7 +29,7 @@ struct Frames {
     }
   }
 
-  @Test("A complete frame is read; where the journal ends there is none", .graded("Notes/journal-format.md"))
+  @Test("A complete frame is read; where the journal ends there is none", .graded("Notes/reference/journal-format.md"))
   func reads() {
     lab.inspect {
       let bytes = try journal(sample)

@@ -158,7 +158,7 @@ struct Recoveries {
     }
   }
 
-  @Test("A file with another beginning is no journal", .graded("Notes/journal-format.md"))
+  @Test("A file with another beginning is no journal", .graded("Notes/reference/journal-format.md"))
   func otherFile() {
     lab.inspect {
       for text in noted(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {

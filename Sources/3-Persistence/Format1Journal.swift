@@ -1,0 +1,111 @@
+import Bytes
+import Vocabulary
+
+// This file keeps old data readable. It has no holes, and you don't need it to solve the lesson.
+
+/// A journal in format 1, which the first release of the course wrote.
+///
+/// Format 1 has the frames and records of the current format, except that a configuration has no learners.
+/// `Notes/reference/journal-format.md` describes both formats and the upgrade.
+struct Format1Journal {
+  private static let signature = Array("RaftLab1".utf8)
+
+  private let scan: Scan
+
+  /// Nil unless the file has the signature of format 1 and at least one more byte.
+  init?(_ bytes: [UInt8]) {
+    guard bytes.count > Self.signature.count, bytes.starts(with: Self.signature) else { return nil }
+    scan = Scan(bytes)
+  }
+
+  /// Appends a zero to a file that holds only the signature of format 1, and returns any other file unchanged.
+  ///
+  /// `Recovery` refuses such a file, but a server of the first release left one if its first frame was torn. The zero
+  /// is a torn tail, so the result is an empty journal.
+  static func padded(_ bytes: [UInt8]?) -> [UInt8]? {
+    bytes == signature ? signature + [0] : bytes
+  }
+
+  /// The state that the journal describes, without its torn tail. `Recovery` reads a copy in the current format.
+  func state() throws(CorruptJournal) -> PersistentState {
+    var copy = Journal.signature
+    // A damaged frame is reported at its offset in the original file.
+    var originalOffsets: [Int: Int] = [:]
+    var offset = Self.signature.count
+    while let record = try scan.frame(at: offset) {
+      originalOffsets[copy.count] = offset
+      copy += try Self.frame(converting: record, from: offset, to: copy.count)
+      offset += Journal.headerLength + record.count + Journal.checksumLength
+    }
+    do throws(CorruptJournal) {
+      return try Recovery(of: copy).state
+    } catch {
+      throw CorruptJournal(at: originalOffsets[error.offset] ?? 0, error.reason)
+    }
+  }
+
+  private static func frame(
+    converting record: ArraySlice<UInt8>, from offset: Int, to newOffset: Int
+  ) throws(CorruptJournal) -> [UInt8] {
+    let converted: [UInt8]
+    do throws(Undecodable) {
+      converted = try addingLearners(to: record)
+    } catch {
+      throw CorruptJournal(at: offset, error.description)
+    }
+    var frame: [UInt8] = []
+    frame.append(number: UInt32(converted.count))
+    frame.append(number: Journal.headerChecksum(ofLength: UInt32(converted.count), at: newOffset))
+    frame += converted
+    frame.append(number: Journal.checksum(of: converted[...], at: newOffset))
+    return frame
+  }
+
+  // MARK: Records
+
+  /// The kinds of records and entries that format 1 must tell apart to find the configurations.
+  private enum Kind {
+    static let append: UInt8 = 2, snapshot: UInt8 = 4
+    static let command: UInt8 = 1, configuration: UInt8 = 2
+  }
+
+  /// Converts a record to the current format. `Record(decoding:)` validates the result.
+  private static func addingLearners(to record: ArraySlice<UInt8>) throws(Undecodable) -> [UInt8] {
+    var reader = ByteReader(record)
+    let kind = try reader.byte()
+    var converted = [kind]
+    switch kind {
+    case Kind.append:
+      converted += try reader.slice(8)
+      while !reader.isAtEnd { converted += try entry(from: &reader) }
+    case Kind.snapshot:
+      converted += try reader.slice(16)
+      converted += try configuration(from: &reader)
+    default: break
+    }
+    return converted + reader.remainder()
+  }
+
+  private static func entry(from reader: inout ByteReader) throws(Undecodable) -> [UInt8] {
+    var converted = try reader.bytes(8)
+    let kind = try reader.byte()
+    converted.append(kind)
+    switch kind {
+    case Kind.command:
+      let length: UInt32 = try reader.number()
+      converted.append(number: length)
+      converted += try reader.slice(Int(clamping: length))
+    case Kind.configuration: converted += try configuration(from: &reader)
+    default: break
+    }
+    return converted
+  }
+
+  private static func configuration(from reader: inout ByteReader) throws(Undecodable) -> [UInt8] {
+    let groupCount = try reader.byte()
+    var converted = [groupCount]
+    converted += try reader.slice(8 * Int(groupCount))
+    converted.append(number: ServerSet().bits)
+    return converted
+  }
+}

@@ -1,0 +1,143 @@
+import Bytes
+import Vocabulary
+
+/// One change of what Figure 2 calls persistent state.
+///
+/// A file that is only appended to can be repaired: after a crash only its end may be missing. So the journal holds
+/// changes, not states, and a truncation of the log is one more change.
+public enum Record: Hashable, Sendable {
+  /// The term and the vote, in one record: a vote without its term on the disk would be a vote of another term.
+  case term(Term, vote: ServerID?)
+  /// Entries after the index `after`, which is the log's last.
+  case append(ArraySlice<Entry>, after: Index)
+  /// The log ends at this index: the entries after it are removed.
+  case truncate(after: Index)
+  /// The log begins after this snapshot. Only a rewritten journal has this record, before all entries.
+  case snapshot(Snapshot)
+}
+
+// The encoding of a record: a byte for its kind, then its numbers, the lowest byte first.
+// `Notes/reference/journal-format.md` shows each byte.
+
+extension Record {
+  private enum Kind {
+    static let term: UInt8 = 1, append: UInt8 = 2, truncate: UInt8 = 3, snapshot: UInt8 = 4
+    static let noop: UInt8 = 0, command: UInt8 = 1, configuration: UInt8 = 2
+  }
+
+  /// The maximum number of bytes of the record.
+  var size: Int {
+    switch self {
+    case .term: 10
+    case .append(let entries, _): entries.reduce(9) { $0 + $1.size }
+    case .truncate: 9
+    case .snapshot(let snapshot): 26 + 8 * snapshot.metadata.configuration.groups.count + snapshot.data.count
+    }
+  }
+
+  /// Appends the record's bytes.
+  func encode(into bytes: inout [UInt8]) {
+    switch self {
+    case .term(let term, let vote):
+      bytes.append(Kind.term)
+      bytes.append(number: term.number)
+      bytes.append(UInt8(vote?.number ?? 0))
+    case .append(let entries, let index):
+      bytes.append(Kind.append)
+      bytes.append(number: index.number)
+      for entry in entries { Self.encode(entry, into: &bytes) }
+    case .truncate(let index):
+      bytes.append(Kind.truncate)
+      bytes.append(number: index.number)
+    case .snapshot(let snapshot):
+      bytes.append(Kind.snapshot)
+      bytes.append(number: snapshot.last.term.number)
+      bytes.append(number: snapshot.last.index.number)
+      Self.encode(snapshot.metadata.configuration, into: &bytes)
+      bytes += snapshot.data
+    }
+  }
+
+  private static func encode(_ entry: Entry, into bytes: inout [UInt8]) {
+    bytes.append(number: entry.term.number)
+    switch entry.content {
+    case .noop: bytes.append(Kind.noop)
+    case .command(let command):
+      bytes.append(Kind.command)
+      bytes.append(number: UInt32(command.count))
+      bytes += command
+    case .configuration(let configuration):
+      bytes.append(Kind.configuration)
+      encode(configuration, into: &bytes)
+    }
+  }
+
+  private static func encode(_ configuration: Configuration, into bytes: inout [UInt8]) {
+    bytes.append(UInt8(configuration.groups.count))
+    for group in configuration.groups { bytes.append(number: group.bits) }
+    bytes.append(number: configuration.learners.bits)
+  }
+
+  /// Reads a record, which must use all of the bytes.
+  ///
+  /// The bytes may be anything. No length in them is trusted, and the memory that is used is at most a constant times
+  /// their number.
+  ///
+  /// - Throws: `Undecodable`, with the reason.
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Undecodable) {
+    var reader = ByteReader(bytes)
+    switch try reader.byte() {
+    case Kind.term: self = .term(Term(try reader.number()), vote: try Self.vote(from: &reader))
+    case Kind.append:
+      let index = Index(try reader.number())
+      var entries: [Entry] = []
+      while !reader.isAtEnd { entries.append(try Self.entry(from: &reader)) }
+      self = .append(entries[...], after: index)
+    case Kind.truncate: self = .truncate(after: Index(try reader.number()))
+    case Kind.snapshot:
+      let last = LogPosition(term: Term(try reader.number()), index: Index(try reader.number()))
+      let metadata = SnapshotMetadata(last: last, configuration: try Self.configuration(from: &reader))
+      self = .snapshot(Snapshot(metadata, data: reader.remainder()))
+    case let kind: throw Undecodable("there is no record of kind \(kind)")
+    }
+    guard reader.isAtEnd else { throw Undecodable("bytes follow the end of the record") }
+  }
+
+  /// The number of a server, or zero for no vote.
+  private static func vote(from reader: inout ByteReader) throws(Undecodable) -> ServerID? {
+    let number = try reader.byte()
+    guard number > 0 else { return nil }
+    guard let id = ServerID(exactly: Int(number)) else { throw Undecodable("there is no server number \(number)") }
+    return id
+  }
+
+  private static func entry(from reader: inout ByteReader) throws(Undecodable) -> Entry {
+    let term = Term(try reader.number())
+    switch try reader.byte() {
+    case Kind.noop: return Entry(term: term, .noop)
+    case Kind.command:
+      let length: UInt32 = try reader.number()
+      return Entry(term: term, .command(try reader.bytes(Int(clamping: length))))
+    case Kind.configuration: return Entry(term: term, .configuration(try configuration(from: &reader)))
+    case let kind: throw Undecodable("there is no entry of kind \(kind)")
+    }
+  }
+
+  private static func configuration(from reader: inout ByteReader) throws(Undecodable) -> Configuration {
+    var groups: [ServerSet] = []
+    for _ in 0..<(try reader.byte()) { groups.append(ServerSet(bits: try reader.number())) }
+    return Configuration(groups: groups, learners: ServerSet(bits: try reader.number()))
+  }
+}
+
+extension Record: CustomStringConvertible {
+  /// The record in a few words.
+  public var description: String {
+    switch self {
+    case .term(let term, let vote): "term \(term) with \(vote.map { "a vote for \($0)" } ?? "no vote")"
+    case .append(let entries, let index): "entries of the terms \(entries.map { $0.term }) after \(index)"
+    case .truncate(let index): "a truncation after \(index)"
+    case .snapshot(let snapshot): "a snapshot of \(snapshot.last)"
+    }
+  }
+}

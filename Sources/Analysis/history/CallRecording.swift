@@ -1,0 +1,42 @@
+import Console
+import Linearizability
+
+/// A counterexample as the recording of a run in which only clients are seen: see `Notes/reference/pages.md`.
+///
+/// A history says in which order things happened, and not when. So the places in it stand for the time.
+struct CallRecording {
+  private struct Line: Encodable {
+    let `is`: String
+    var format: Int?
+    var servers: Int?
+    var order: Bool?
+    var by: String?
+    var at: Int?
+    var cause: Int?
+    var property: String?
+    var text: String?
+    var drawing: String?
+  }
+
+  private let lines: [Line]
+
+  init<Model>(of found: Counterexample<Model>) {
+    let moments = found.moments()
+    let beginning = Line(is: "run", format: 1, servers: 0, order: true)
+    let calls = zip(1..., moments).map { place, moment in
+      let name = "C\(moment.client)"
+      let text = moment.isResponse ? "\(name): \(moment.words)" : "\(name) calls: \(moment.words)"
+      return Line(is: moment.isResponse ? "return" : "call", by: name, at: place, text: text)
+    }
+    // So wide is the panel beside the diagram.
+    let end = Line(
+      is: "violation", cause: moments.count, property: "Linearizability", text: found.description,
+      drawing: found.timeline(width: 66))
+    lines = [beginning] + calls + [end]
+  }
+
+  /// The recording. No `<` is left in it, which could end the data in a page.
+  func text() throws -> String {
+    try lines.map { try $0.jsonLine() }.joined(separator: "\n").replacing("<", with: "\\u003c")
+  }
+}

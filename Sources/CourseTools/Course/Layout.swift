@@ -1,0 +1,55 @@
+/// Maps each module to its folder. Code that needs a path below `Sources/` asks here.
+///
+/// `LayoutTests` compares the table with `Package.swift`.
+package enum Layout {
+  /// The folder of each module, and of each set of templates, scripts or generated data, by its name.
+  package static let folders: [String: String] = groups.reduce(into: course) { folders, group in
+    for name in group.value { folders[name] = "Sources/\(group.key)/\(name)" }
+  }
+
+  private static let course = Lesson.all.reduce(into: ["Vocabulary": "Sources/0-Vocabulary"]) { folders, lesson in
+    folders[lesson.name] = lesson.sourceFolder
+  }
+
+  private static let groups = [
+    "Analysis": ["bench", "fuzz", "history", "SeededRun", "Topologies"],
+    "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers", "Generated"],
+    "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
+    "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
+    "Simulation": ["Simulator", "Checkers", "Linearizability", "StoreHistory", "Playground", "LessonPlaygrounds"],
+    "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol"],
+    "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],
+  ]
+
+  /// The folder of a name that is in the table.
+  package static func folder(of name: String) -> String {
+    guard let folder = folders[name] else { preconditionFailure("\(name) is not in Layout.folders") }
+    return folder
+  }
+
+  /// The name of the folder in the table that contains a file.
+  package static func module(containing path: String) -> String? {
+    folders.first { path.hasPrefix($0.value + "/") }?.key
+  }
+
+  /// The path of a file that is named by its module, such as `Simulator/World.swift`; nil for an unknown module.
+  package static func path(of file: some StringProtocol) -> String? {
+    let module = file.prefix { $0 != "/" }
+    return folders[String(module)].map { $0 + file.dropFirst(module.count) }
+  }
+
+  /// The present path of a file or folder in a handout of version 2, where `Sources/` and `Notes/` were flat.
+  package static func path(fromVersion2 path: String) -> String {
+    if path.hasPrefix("Sources/") { return self.path(of: path.dropFirst("Sources/".count)) ?? path }
+    guard path.hasPrefix("Notes/") else { return path }
+    let name = path.dropFirst("Notes/".count)
+    return switch name.prefix(while: { $0 != "/" }) {
+    case "swift.md": "Notes/guides/\(name)"
+    case "departures.md", "glossary.md", "host.md", "journal-format.md", "linearizability.md", "pages.md":
+      "Notes/reference/\(name)"
+    case "mistakes": "\(folder(of: "Generated"))/\(name)"
+    case "a-run.txt": "\(folder(of: "Generated"))/demo-run.txt"
+    default: path
+    }
+  }
+}

@@ -1,0 +1,162 @@
+import Console
+import Course
+import Foundation
+import Synchronization
+
+/// `lab grade`: from submissions to grades.
+struct GradeCommand {
+  let options: GradeOptions
+  let context: Context
+
+  private var terminal: Terminal { context.terminal }
+
+  func run() throws -> Bool {
+    // An interrupt ends the children of all jobs first, and then the command.
+    let interrupts = Interrupts.hold()
+    defer { interrupts.release() }
+    do {
+      try grade()
+      return true
+    } catch is Interrupted {
+      terminal.note("lab: interrupted; the same command continues")
+      return false
+    }
+  }
+
+  private func grade() throws {
+    let reports = GradeReports(in: URL(filePath: options.output))
+    try reports.readPlan()?.requireCurrentTests(in: options.output)
+    var options = options
+    options.book = try options.book.inheriting(from: reports, on: terminal)
+    let keeper = try BookKeeper(options.book, labs: options.labs.map(\.number), reports: reports)
+    let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
+    defer { try? FileManager.default.removeItem(at: scratch) }
+    let all = try listSubmissions(options.book, unpackingInto: scratch)
+    let places = options.shard?.part(of: all) ?? all
+    try requireSolutions()
+    let course = try CourseCopy(of: context.checkout)
+    let names = Set(all.map(\.name))
+    let received =
+      try reports.readUngraded(counting: options.book.rule).filter { !names.contains($0.submission) }
+      + all.map { ReceivedSubmission($0, isInThisShard: places.contains($0)) }
+    // A roster that does not fit is refused now, not after hours of grading.
+    try keeper.book(reports.readGrades(), received: received, isShard: options.shard != nil, on: terminal)
+
+    try lock(reports.makeFolder())
+    try lock(context.checkout.makeFolder(".build/lab/grade"))
+    noteIsolation()
+    let plan = try GradingPlan(
+      for: options, course: try course.digest(with: context.checkout), tools: try .current(),
+      kept: try reports.readPlan())
+    try reports.write(plan)
+    try reports.write(received)
+    // With few submissions and many shards, some shards are empty.
+    guard !places.isEmpty else { return try conclude([], keeper, reports) }
+
+    let batch = Batch(places: places, options: options, reports: reports, context: context)
+    let judge = try Judge(of: course, in: context.checkout)
+    try grade(batch, at: try checkouts(for: places.count, course, judge, plan), keeper, reports)
+  }
+
+  private func listSubmissions(_ book: BookOptions, unpackingInto scratch: URL) throws -> [SubmissionList.Place] {
+    let list = try SubmissionList(
+      options.submissions, output: options.output, ignoring: [book.roster, book.settings].compactMap(\.self),
+      counting: book.rule, scratch: scratch)
+    guard !list.places.isEmpty else { throw Problem.usage("there are no submissions in \(options.submissions[0])") }
+    if !list.downloads.isEmpty {
+      let names = shortList(list.downloads.map(\.lastPathComponent))
+      terminal.note("Found \(counted(list.places.count, "submission")) in the class download \(names).")
+    }
+    return list.places
+  }
+
+  private func noteIsolation() {
+    let isolation = Isolation.current
+    if let weakness = isolation.weakness { terminal.note("\(weakness); see Notes/guides/grading.md.") }
+    if !isolation.controlGroups {
+      terminal.note("This system has no control groups for the grader, so memory and processes are limited by polling.")
+    }
+  }
+
+  private func grade(
+    _ batch: Batch, at checkouts: [GradingCheckout], _ keeper: BookKeeper, _ reports: GradeReports
+  ) throws {
+    let examiner = Examiner(
+      plan: checkouts[0].plan, references: try prepare(checkouts),
+      firstRelease: FirstRelease(in: context.checkout, on: terminal))
+    do {
+      try batch.grade(at: checkouts, examiner)
+    } catch {
+      // The grades so far are useful, and the same command continues from here.
+      _ = try? keeper.write(book(with: batch.grades, keeper, reports))
+      throw error
+    }
+    try conclude(batch.grades, keeper, reports)
+    try batch.expectAllGraded()
+  }
+
+  private func requireSolutions() throws {
+    for lesson in options.labs where !context.checkout.exists(lesson.sourceFolder) {
+      throw Problem.environment(
+        "the solution of lesson \(lesson.number) is not in this checkout (\(lesson.sourceFolder) is missing)")
+    }
+  }
+
+  /// Locks a folder until this process ends.
+  private func lock(_ folder: URL) throws {
+    guard try FolderLock(folder) != nil else {
+      throw Problem.environment("another grading is under way in \(folder.path); wait for it, or end it")
+    }
+  }
+
+  private func checkouts(
+    for submissions: Int, _ course: CourseCopy, _ judge: Judge, _ plan: GradingPlan
+  ) throws -> [GradingCheckout] {
+    // The judge and the servers of a submission take turns: together they use one processor.
+    let machine = ProcessInfo.processInfo
+    let room = max(1, Int(machine.physicalMemory >> 20) / Limits.enoughMebibytes)
+    var count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
+    if count > 1, try judge.build(of: plan.lessons[0]).testProgram == nil {
+      // `swift test` locks the judge's build folder, and a job that waits for the lock would time out.
+      terminal.note("On this system the tests run through `swift test`, so submissions are graded one at a time.")
+      count = 1
+    }
+    return try (1...count).map {
+      try GradingCheckout(number: $0, of: count, course: course, judge: judge, plan: plan, in: context.checkout)
+    }
+  }
+
+  /// Builds what all submissions share, and finds out which tests there are.
+  private func prepare(_ checkouts: [GradingCheckout]) throws -> [Lesson: ReferenceResults] {
+    let plan = checkouts[0].plan
+    terminal.note("Building the tests …")
+    try checkouts[0].judge.prepare(plan.lessons, on: terminal)
+    let results = Mutex<[Lesson: ReferenceResults]>([:])
+    try Parallel.forEach(checkouts) { [terminal] checkout in
+      let terminal = checkout.isFirst ? terminal : .silent
+      for exam in plan.exams {
+        terminal.note("Preparing \(exam.title) with the course's solution …")
+        try checkout.prepare(exam, on: terminal)
+        guard checkout.isFirst, exam.stack == .reference else { continue }
+        let reference = try checkout.playReference(exam.lesson)
+        results.withLock { $0[exam.lesson] = reference }
+      }
+    }
+    return results.withLock { $0 }
+  }
+
+  private func conclude(_ grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws {
+    // Written again: without a sandbox, a submission can change the grades of those before it.
+    for grade in grades { try reports.write(grade) }
+    let earlier = reports.readGrades(with: grades).count - grades.count
+    if earlier > 0 { terminal.note("\(options.output) also holds \(counted(earlier, "earlier grade")).") }
+    try keeper.publish(book(with: grades, keeper, reports), options.format, in: context)
+  }
+
+  private func book(with grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws -> Gradebook {
+    if keeper.options.missing == .zero { try reports.requireReadableGrades() }
+    return try keeper.book(
+      reports.readGrades(with: grades), received: reports.readUngraded(counting: keeper.options.rule),
+      isShard: options.shard != nil, on: terminal)
+  }
+}

@@ -1,0 +1,157 @@
+import Bytes
+import FileDisk
+import Persistence
+import Vocabulary
+
+/// The file `owner`: whose data folder this is, which options it was written with, and what its server knows about the
+/// others. `Notes/guides/operations.md` describes the format.
+struct FolderRecord: Equatable {
+  static let file = "owner"
+  static let format = 2
+  /// The first line, up to the format number. Format 1 begins with the server's name instead.
+  static let signature = "RaftLabs data folder, format "
+
+  var server: ServerID
+  var cluster: String
+  var groups = 1
+  var lesson = 8
+  /// Whether the server starts without a configuration, and gets one from its leader.
+  var isJoining = false
+  var identity: ClusterIdentity
+  /// When the lock file last changed, in nanoseconds. Copying the folder changes it.
+  var lockTime: Int?
+  /// Where the other servers listen.
+  var addresses: [ServerID: Address] = [:]
+  /// For each server, including this one, its watermark in each group.
+  var watermarks: [ServerID: [GroupID: Watermark]] = [:]
+
+  /// For each group, an entry that this server has committed.
+  var fingerprints: [GroupID: EntryFingerprint] = [:]
+
+  /// Why the server must not run, if a peer has shown that. It is kept, because that peer may be down at the next start.
+  var reasonToStop: String?
+
+  /// The record of a new folder.
+  init(for plan: NodePlan, number: UInt64 = .random(in: .min ... .max)) {
+    (server, cluster, groups, lesson, isJoining) = (plan.id, plan.cluster, plan.groups, plan.lesson, plan.isJoining)
+    identity = ClusterIdentity(founders: plan.isJoining ? [] : plan.servers, folders: [plan.id: number])
+  }
+
+  /// The configuration that is in force until the log has one.
+  var initialConfiguration: Configuration { isJoining ? .none : Configuration(voters: identity.founders) }
+
+  /// Replaces the file atomically: a crash leaves either the old record or the new one.
+  func save(on disk: inout FileDisk) throws(DiskFailure) {
+    let newFile = Self.file + ".new"
+    try disk.perform(.cut(newFile, to: 0))
+    try disk.perform(.bytes(bytes, of: newFile, at: 0))
+    try disk.sync()
+    try disk.perform(.rename(newFile, to: Self.file))
+    try disk.sync()
+  }
+}
+
+// MARK: Format 2
+
+extension FolderRecord {
+  var bytes: [UInt8] {
+    func list(_ servers: ServerSet) -> String { servers.map { " \($0.number)" }.joined() }
+    var lines = [
+      "\(Self.signature)\(Self.format)", "server \(server.number)", "cluster \(cluster.percentEncoded)",
+      "groups \(groups)", "lesson \(lesson)", "joining \(isJoining)", "founders\(list(identity.founders))",
+      "established \(identity.isEstablished)", "reset \(identity.reset.time)\(list(identity.reset.survivors))",
+    ]
+    if let reasonToStop { lines.append("stopped \(reasonToStop.percentEncoded)") }
+    if let lockTime { lines.append("lock \(lockTime)") }
+    for id in ServerSet(first: 64) {
+      if let number = identity.folders[id] { lines.append("folder \(id.number) \(number)") }
+      if let address = addresses[id] { lines.append("address \(id.number) \(address.description.percentEncoded)") }
+      for (group, mark) in (watermarks[id] ?? [:]).sorted(by: { $0.key < $1.key }) {
+        lines.append("watermark \(id.number) \(group) \(mark.term) \(mark.index)")
+      }
+    }
+    for (group, entry) in fingerprints.sorted(by: { $0.key < $1.key }) {
+      lines.append("entry \(group) \(entry.index) \(entry.checksum)")
+    }
+    let body = Array((lines.joined(separator: "\n") + "\n").utf8)
+    return body + Self.checksumLine(of: body[...])
+  }
+
+  private static func checksumLine(of body: ArraySlice<UInt8>) -> [UInt8] {
+    var checksum = Checksum()
+    checksum.add(body)
+    return Array("checksum \(checksum.value)\n".utf8)
+  }
+
+  /// The format of a file, or nil if it does not begin with the signature.
+  static func format(of bytes: [UInt8]) -> Int? {
+    guard bytes.starts(with: signature.utf8) else { return nil }
+    let digits = bytes.dropFirst(signature.utf8.count).prefix { (0x30...0x39).contains($0) }
+    return Int(String(decoding: digits, as: UTF8.self))
+  }
+
+  /// Reads a file of the current format.
+  init(decoding bytes: [UInt8]) throws(Undecodable) {
+    let end = (bytes.dropLast().lastIndex(of: 0x0A) ?? -1) + 1
+    guard bytes[end...].elementsEqual(Self.checksumLine(of: bytes[..<end])) else {
+      throw Undecodable("its checksum is wrong")
+    }
+    (server, cluster, identity) = (1, "", ClusterIdentity(folders: [:]))
+    for line in bytes[..<end].split(separator: 0x0A).dropFirst() {
+      var words = Words(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
+      try read(&words)
+    }
+    guard identity.folders[server] != nil, groups >= 1 else { throw Undecodable("it is incomplete") }
+  }
+
+  private mutating func read(_ words: inout Words) throws(Undecodable) {
+    switch try words.next() as String {
+    case "server": server = try words.server()
+    case "cluster": cluster = words.text()
+    case "groups": groups = try words.next()
+    case "lesson": lesson = try words.next()
+    case "joining": isJoining = try words.next()
+    case "founders": identity.founders = try words.servers()
+    case "established": identity.isEstablished = try words.next()
+    case "reset": identity.reset = ClusterIdentity.Reset(time: try words.next(), survivors: try words.servers())
+    case "stopped": reasonToStop = words.text()
+    case "lock": lockTime = try words.next() as Int
+    case "folder":
+      let id = try words.server()
+      identity.folders[id] = try words.next() as UInt64
+    case "address":
+      let id = try words.server()
+      addresses[id] = try? Address(words.text())
+    case "watermark":
+      let (id, group): (ServerID, GroupID) = (try words.server(), try words.next())
+      watermarks[id, default: [:]][group] = Watermark(term: Term(try words.next()), index: Index(try words.next()))
+    case "entry":
+      let group: GroupID = try words.next()
+      fingerprints[group] = EntryFingerprint(index: Index(try words.next()), checksum: try words.next())
+    case let key: throw Undecodable("it has an unknown line, \"\(key.printable)\"")
+    }
+  }
+}
+
+/// The words of a line that have not been read yet.
+private struct Words {
+  var rest: ArraySlice<String>
+
+  mutating func next<Value: LosslessStringConvertible>() throws(Undecodable) -> Value {
+    guard let value = rest.popFirst().flatMap(Value.init) else { throw Undecodable("a line has an invalid value") }
+    return value
+  }
+
+  mutating func text() -> String { rest.popFirst()?.percentDecoded ?? "" }
+
+  mutating func server() throws(Undecodable) -> ServerID {
+    guard let id = ServerID(exactly: try next()) else { throw Undecodable("a line has an invalid server number") }
+    return id
+  }
+
+  mutating func servers() throws(Undecodable) -> ServerSet {
+    var servers = ServerSet()
+    while !rest.isEmpty { servers.insert(try server()) }
+    return servers
+  }
+}

@@ -1,0 +1,365 @@
+import Dispatch
+import FileDisk
+import Vocabulary
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Musl)
+  import Musl
+#else
+  import Glibc
+#endif
+
+/// A process of a cluster: on a real disk, with real clocks, and connected to the others by TCP.
+///
+/// It is a host as `Notes/reference/host.md` describes it. One thread owns everything, and goes round: it waits until
+/// something arrives or a timer runs out; it reads everything that has arrived; it has its servers handle the timers
+/// that are due and the messages, and then the requests of clients. The effects of many events are performed together,
+/// so that they share a sync.
+///
+/// A process runs a server of each group (braft's `NodeManager`). All of them share the ports, the thread, and the
+/// syncs.
+public final class Node<Server: ProcessServer> {
+  let plan: NodePlan
+  let log: (String) -> Void
+  /// The server of each group, at the place that is its group's number.
+  var servers: [HostedServer<Server>] = []
+  private var disk: FileDisk
+  private var shared = SharedJournal()
+  let registry: PeerRegistry
+  let network: NodeNetwork
+  let clients: RedisClients
+  private var names: ClientNames
+  private var sockets = WatchedSockets()
+  private var statusServer: StatusServer?
+  var running: RunningSettings
+  /// Whether any server is in quarantine.
+  private var isQuarantined: Bool
+  /// The members whose missing address has been logged.
+  private var unreachable: ServerSet = []
+  private var chance = Chance()
+  private var snapshotPace = SnapshotPace()
+  /// The thread that takes and installs snapshots, one after the other.
+  private let snapshots = DispatchQueue(label: "snapshots", qos: .utility)
+
+  /// How often a process looks whether that thread is ready.
+  private static var snapshotCheck: Duration { .milliseconds(10) }
+
+  /// How many groups may hold an old journal open for that thread at a time.
+  private static var maxLongEvents: Int { 4 }
+  /// The maximum time spent serving clients before the process checks its timers and peers again.
+  private static var maxRoundDuration: Duration { .milliseconds(10) }
+
+  /// Starts the servers: the folder is read and checked, the servers start, the ports are opened, and only then is
+  /// anything written. `log` receives the process's log, a line at a time.
+  ///
+  /// - Throws: `ClusterFailure`, if the folder or a port cannot be used.
+  public init(_ plan: NodePlan, log: @escaping (String) -> Void) throws(ClusterFailure) {
+    self.plan = plan
+    self.log = log
+    running = try RunningSettings(plan)
+    let folder: DataFolder
+    do throws(DiskFailure) {
+      disk = try FileDisk(folder: plan.folder, calls: plan.calls)
+      log("\(plan.id) has locked its folder")
+      log("\(plan.id) reads \(plan.folder)")
+      folder = try DataFolder(try disk.files(), for: plan)
+      servers = try Self.boot(from: folder, plan)
+      let logs = servers.map { LogEnd(recovered: $0.server.status) }
+      try folder.checkNewGroups(members: servers[0].server.configuration.voters)
+      registry = PeerRegistry(folder.record, for: plan, logs: logs)
+    } catch {
+      throw ClusterFailure(error.description)
+    }
+    log("\(plan.id) of the cluster \(plan.cluster.printable) is the owner of \(folder.isNew ? "a new" : "that") folder")
+    for line in servers.beginning(inNewFolder: folder.isNew) { log("\(plan.id) \(line)") }
+    isQuarantined = folder.isCopy
+    names = ClientNames(at: plan.id, startedAt: systemNanoseconds())
+    network = try NodeNetwork(plan, registry, log: log)
+    clients = try RedisClients(plan)
+    if let address = plan.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
+    try stoppingAtFailure { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
+    log("\(plan.id) listens at \(plan.ports)")
+    if let warning = plan.exposureWarning { log(warning) }
+    if isQuarantined { beginQuarantine() }
+    network.connect(at: plan.now())
+    try settle()
+  }
+
+  /// The other thread uses the folder, too. Only when it has ended another process can have the folder.
+  deinit { snapshots.sync {} }
+
+  private static func boot(from folder: DataFolder, _ plan: NodePlan) throws(DiskFailure) -> [HostedServer<Server>] {
+    var servers: [HostedServer<Server>] = []
+    for group in 0..<plan.groups {
+      do throws(BootFailure) {
+        let image = folder.image(of: group)
+        let (server, effects) = try Server.boot(
+          plan.id, in: folder.record.initialConfiguration, settings: plan.settings, from: image)
+        servers.append(HostedServer(of: group, server, effects))
+      } catch {
+        throw DiskFailure("\(plan.id) does not start from \(plan.folder): \(error.description)")
+      }
+    }
+    for hosted in servers { try folder.check(hosted.server, of: hosted.group) }
+    return servers
+  }
+
+  /// A server's name, for people. It says the group if there are several.
+  func name(of hosted: HostedServer<Server>) -> String {
+    plan.groups > 1 ? "\(plan.id) of group \(hosted.group)" : "\(plan.id)"
+  }
+
+  // MARK: One round
+
+  /// Waits for something to do, at most for `limit`, and does it.
+  ///
+  /// - Throws: `ClusterFailure`, if the disk fails. The process must not go on then.
+  public func turn(waitingAtMost limit: Duration = .seconds(1)) throws(ClusterFailure) {
+    let now = plan.now()
+    network.connect(at: now)
+    sockets.removeAll()
+    network.watch(&sockets)
+    clients.watch(&sockets, atMost: running.mostClients)
+    statusServer?.watch(&sockets)
+    let hasWork = clients.haveWork || statusServer?.hasWork == true || servers.contains { !$0.requests.isEmpty }
+    sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
+    // A server may be replaced here by what has become of its copy. So nothing new reaches it before.
+    try finishLongEvents()
+    try receiveFromServers()
+    clients.receive(sockets, naming: &names, atMost: running.mostClients)
+    // Only now the clock is read: a timer that had run out when a message arrived comes before that message.
+    let arrival = plan.now()
+    for hosted in servers { hosted.fireTimers(at: arrival) }
+    clients.fireTimers(at: arrival)
+    try settle()
+    statusServer?.receive(sockets, describing: status)
+  }
+
+  private func receiveFromServers() throws(ClusterFailure) {
+    let wasJoining = registry.record.isJoining
+    network.receive(sockets, naming: &names, deliver: take)
+    // What these frames have changed in the record is on the disk before any of their effects is performed.
+    try saveRecord()
+    if let reason = registry.record.reasonToStop {
+      throw ClusterFailure("\(plan.id) stops: \(reason). \(Advice.replace(plan.id)).")
+    }
+    if registry.record.isJoining, !wasJoining { try restartAsJoining() }
+    if isQuarantined { advanceQuarantine() }
+  }
+
+  private func saveRecord() throws(ClusterFailure) {
+    try stoppingAtFailure { () throws(DiskFailure) in
+      try registry.save(on: &disk, at: plan.now()) { servers[$0].server.persistent }
+    }
+  }
+
+  /// Restarts the servers without a configuration. Their logs are still empty.
+  private func restartAsJoining() throws(ClusterFailure) {
+    log("\(plan.id) has met an existing cluster of other founders, and waits to be added to it, as with --join")
+    let quarantines = servers.map { $0.quarantine }
+    try stoppingAtFailure { () throws(DiskFailure) in
+      try shared.checkpoint(on: &disk)
+      servers = try Self.boot(from: try DataFolder(try disk.files(), for: plan), plan)
+    }
+    for (hosted, quarantine) in zip(servers, quarantines) { hosted.quarantine = quarantine }
+  }
+
+  private func beginQuarantine() {
+    log(
+      "\(plan.id)'s folder is a copy, and may be out of date: \(plan.id) stays out of elections until it has compared "
+        + "its log with the other voters'; --trust-folder skips that")
+    for hosted in servers { hosted.quarantine = Quarantine(timeout: plan.settings.election.timeout) }
+    advanceQuarantine()
+  }
+
+  private func advanceQuarantine() {
+    for hosted in servers where hosted.quarantine != nil {
+      let reports = registry.reports.compactMapValues { $0.dropFirst(hosted.group).first }
+      hosted.advanceQuarantine(of: plan.id, with: reports)
+    }
+    guard servers.allSatisfy({ $0.quarantine == nil }) else { return }
+    isQuarantined = false
+    registry.endQuarantine()
+    log("\(plan.id) takes part in elections again")
+  }
+
+  /// Logs each member of a group whose address is unknown, once.
+  private func logUnreachableMembers(of hosted: HostedServer<Server>) {
+    for id in hosted.members.subtracting(network.known).subtracting(unreachable) {
+      unreachable.insert(id)
+      log("\(plan.id) has no address for \(id), a member of its cluster: add \(id.number)=HOST:PORT to --servers")
+    }
+  }
+
+  /// Does something with the disk. If that fails, the process must not go on.
+  private func stoppingAtFailure(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
+    do throws(DiskFailure) { try action() } catch { throw ClusterFailure("the server stops: \(error)") }
+  }
+
+  /// How the servers of some groups are.
+  func status(of groups: Range<GroupID>) -> [NodeStatus] {
+    let (process, settings) = (NodeStatus.process(network, clients, registry), running.fields(with: plan.settings))
+    return servers[groups].map { NodeStatus($0, of: plan, process: process, settings: settings) }
+  }
+
+  /// How the server of a group is.
+  func status(of group: GroupID) -> NodeStatus { status(of: group..<group + 1)[0] }
+
+  /// When something has to be done although nothing arrives.
+  private var deadline: Moment? {
+    let timers = servers.reduce(nil) { earlier($0, $1.timers.values.min()) }
+    let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
+    let snapshot = servers.contains { $0.hasLongEvent } ? plan.now() + Self.snapshotCheck : nil
+    return [network.deadline, clients.deadline, registry.deadline, chunk, snapshot].reduce(timers, earlier)
+  }
+
+  private func take(_ frame: PeerFrame, from sender: ServerID) {
+    switch frame {
+    case .message(let message, let group):
+      guard has(group) else { return }
+      registry.observe(message, in: group, from: sender)
+      servers[group].messages.append((message, from: sender))
+    case .request(let request, let group, let client):
+      if has(group) { servers[group].requests.append((request, from: client)) }
+    case .response(let response, let client): clients.receive(response, from: sender, to: client)
+    case .order(let words, let group, let client):
+      if has(group), let order = Order(words) { carryOut(order, in: group, from: client) }
+    case .outcome(let outcome, let client): clients.end(outcome, for: client)
+    case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
+    }
+  }
+
+  /// Whether the process has a server of a group. What is for another group is lost, as if the server were down.
+  private func has(_ group: GroupID) -> Bool { servers.indices.contains(group) }
+
+  /// Handles everything that waits, and what follows from it.
+  ///
+  /// Messages come first: they say what is committed, and the clients that wait for it get their replies before the
+  /// next commands go to the disk.
+  private func settle() throws(ClusterFailure) {
+    let end = Moment.now + Self.maxRoundDuration
+    repeat {
+      for hosted in servers { hosted.handleMessages() }
+      if .now >= end { fireHeartbeats() }
+      try performEffects()
+      clients.serve()
+      takeFromClients()
+      try saveRecord()
+      for hosted in servers { hosted.handleRequests() }
+      if .now >= end { fireHeartbeats() }
+      try performEffects()
+    } while (clients.haveWork && .now < end) || servers.contains { !$0.effects.isEmpty }
+    // A key path here would keep the compiler from specializing this function, which costs a tenth of the throughput.
+    for hosted in servers where hosted.needsLongEvent && servers.count(where: { $0.hasLongEvent }) < Self.maxLongEvents
+    {
+      hosted.beginLongEvent(on: disk, by: snapshots)
+    }
+    for (chunk, group, receiver) in snapshotPace.takeDue(at: plan.now(), bytesPerSecond: running.snapshotRate) {
+      network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
+    }
+    network.flush()
+    clients.serve()
+    try saveRecord()
+    for hosted in servers {
+      guard let status = hosted.takeChangeOfRole() else { continue }
+      log("\(name(of: hosted)) is \(status.role) in term \(status.term)")
+    }
+  }
+
+  /// Has heartbeats that have become due during a long round leave with its next effects.
+  private func fireHeartbeats() {
+    let now = plan.now()
+    for hosted in servers where hosted.timers[.heartbeat].map({ $0 <= now }) == true { hosted.fireTimers(at: now) }
+  }
+
+  /// Takes what the clients of this process ask for, and hands on what is for others.
+  private func takeFromClients() {
+    for (request, group, target, client) in clients.takeRequests(naming: &names) {
+      if target == plan.id {
+        servers[group].requests.append((request, from: client))
+      } else {
+        network.send(.request(request, in: group, from: client), to: target)
+      }
+    }
+    for (order, group, name) in clients.takeOrders(naming: &names) { carryOut(order, in: group, from: name) }
+  }
+
+  // MARK: Effects
+
+  /// Performs the effects of the latest events. The writes of all groups share a sync.
+  private func performEffects() throws(ClusterFailure) {
+    var all: [(schedule: GroupCommit.Schedule, of: GroupID)] = []
+    for hosted in servers where !hosted.effects.isEmpty { all.append((hosted.takeEffects(), of: hosted.group)) }
+    guard !all.isEmpty else { return }
+    try stoppingAtFailure { () throws(DiskFailure) in
+      for (schedule, group) in all { for effect in schedule.early { try perform(effect, of: group) } }
+      network.flush()
+      try writeTogether(all.compactMap { schedule, group in schedule.write.map { (write: $0, of: group) } })
+      for (schedule, group) in all { for effect in schedule.rest { try perform(effect, of: group) } }
+    }
+    network.flush()
+    for (_, group) in all {
+      registry.observe(durable: servers[group].synced(), in: group)
+      if running.spareDelay > .zero { servers[group].chooseSpares(of: plan.id) }
+      logUnreachableMembers(of: servers[group])
+    }
+  }
+
+  /// Continues with what another thread has done for the servers.
+  private func finishLongEvents() throws(ClusterFailure) {
+    try stoppingAtFailure { () throws(DiskFailure) in
+      for group in servers.indices {
+        if let answer = try servers[group].finishLongEvent() { snapshotEnded(answer, in: group) }
+      }
+    }
+  }
+
+  /// Makes the writes with which effects begin, and one sync for all of them.
+  private func writeTogether(_ round: [(write: DiskWrite, of: GroupID)]) throws(DiskFailure) {
+    guard !round.isEmpty else { return }
+    try shared.write(round, on: &disk)
+    try sync()
+  }
+
+  private func sync() throws(DiskFailure) {
+    try disk.sync()
+    if running.syncDelay > .zero { sleep(for: running.syncDelay) }
+  }
+
+  private func perform(_ effect: Effect, of group: GroupID) throws(DiskFailure) {
+    switch effect {
+    case .write(let write):
+      try shared.checkpoint(on: &disk)
+      try disk.perform(write.inFiles(of: group))
+    case .sync: try sync()
+    case .send(.installSnapshot(let chunk), let receiver): snapshotPace.add(chunk, of: group, to: receiver)
+    case .send(let message, let receiver): send(message, of: group, to: receiver)
+    case .respond(let response, let client): respond(response, to: client)
+    case .arm(let timer, let range): servers[group].timers[timer] = plan.now() + chance.duration(in: range)
+    case .disarm(let timer): servers[group].timers[timer] = nil
+    case .takeSnapshot: servers[group].askForSnapshot()
+    case .announce(let outcome): changeEnded(outcome, in: group)
+    case .reportTransfer(let outcome): transferEnded(outcome, in: group)
+    // The state machine is part of the server.
+    case .apply, .restore: break
+    }
+  }
+
+  private func send(_ message: Message, of group: GroupID, to receiver: ServerID) {
+    if running.spareDelay > .zero, servers[group].spares.canWait(message, to: receiver) {
+      network.send(.message(message, in: group), to: receiver, within: running.spareDelay)
+    } else {
+      network.send(.message(message, in: group), to: receiver)
+    }
+  }
+
+  private func respond(_ response: Response, to client: ClientID) {
+    let home = ClientNames.server(of: client)
+    if home != plan.id {
+      network.send(.response(response, to: client), to: home)
+    } else if !network.respond(response, to: client) {
+      clients.receive(response, from: plan.id, to: client)
+    }
+  }
+}

@@ -1,0 +1,161 @@
+import Cluster
+import Console
+import Foundation
+import Synchronization
+import Vocabulary
+
+/// `lab cluster`: some servers on this machine, each in a process of its own, until it is ended.
+struct LocalCluster {
+  /// How many servers there are, if that is said.
+  private let wanted: Int?
+  private let groups: Int
+  private let data: String?
+  private let killInterval: Int?
+  private let lesson: Int
+  private let trustsFolder: Bool
+  private let password: (secret: Password, file: String)?
+
+  init(_ words: [String]) throws {
+    let arguments = try Arguments(
+      words, of: "cluster", flags: ["--trust-folder"],
+      values: ["--servers", "--groups", "--data", "--kill-every", "--lesson", "--password-file"],
+      help: CommandName.raft.helpCommand)
+    try arguments.refuseOperands(after: 0)
+    wanted = try arguments.number("--servers", atLeast: 1, atMost: LocalFolders.maxServers)
+    groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
+    killInterval = try arguments.number("--kill-every", atLeast: 1, unit: "s")
+    lesson = try Serving.lesson(in: arguments)
+    trustsFolder = arguments.has("--trust-folder")
+    data = arguments.text("--data")
+    password = try arguments.password().map { ($0, arguments.text("--password-file") ?? "") }
+  }
+
+  func run(on terminal: Terminal) throws {
+    let folder = try folder()
+    defer { if data == nil { try? FileManager.default.removeItem(at: folder) } }
+    let folders = LocalFolders(in: folder)
+    let servers = try servers(in: folder, folders, terminal)
+    let joining = servers.map(\.number).filter(folders.isJoining)
+    if joining.isEmpty { try announce(servers, in: folder, on: terminal) }
+    noteSignals()
+    for server in servers {
+      server.groups = groups
+      server.lesson = lesson
+      server.password = password
+      server.trustsFolder = trustsFolder
+      server.isJoining = joining.contains(server.number)
+      // What the servers say would stand between the lines that are renewed.
+      if LiveStatus.isPossible(on: terminal) { server.log = folder.appending(path: "S\(server.number).txt") }
+      try server.start()
+    }
+    defer { for server in servers { server.stop() } }
+    if !joining.isEmpty {
+      try add(joining, to: servers, folders, terminal)
+      try announce(servers, in: folder, on: terminal)
+    }
+    try watch(servers, on: terminal)
+  }
+
+  private func announce(_ servers: [LocalServer], in folder: URL, on terminal: Terminal) throws {
+    try terminal.say("\(counted(servers.count, "server")), in \(folder.path)\n")
+    for server in servers {
+      try terminal.say(
+        "  S\(server.number)   redis-cli -p \(server.redisPort)   http://127.0.0.1:\(server.statusPort)"
+          + "   \(server.address)")
+    }
+    if lesson == 1 {
+      try terminal.say("\nThe servers of lesson 1 elect a leader. They store nothing yet.")
+    } else if password == nil {
+      try terminal.say(
+        "\nA program of your own: `swift run visits \(servers[0].servers)`, or see Sources/Runtime/visits.")
+    }
+    try terminal.say("Ctrl-C ends the servers.\n")
+  }
+
+  /// The servers to start: those of the folder that are not lost, and new ones, which join if there is a cluster.
+  private func servers(in folder: URL, _ folders: LocalFolders, _ terminal: Terminal) throws -> [LocalServer] {
+    let all = try LocalServer.cluster(of: try folders.count(wanted), in: folder)
+    for number in all.map(\.number) {
+      if folders.isNew(number) {
+        guard lesson >= 5 else {
+          throw Problem.usage("\(folder.path) holds a smaller cluster, and before lesson 5 no server can be added")
+        }
+        try folders.setJoining(true, number)
+      } else if folders.isLost(number) {
+        terminal.note(
+          "S\(number) is not started: its folder is gone, and with it its votes. To replace it, run "
+            + "`\(CommandName.raft.command) remove \(number)`, and start the cluster with one more server.")
+      }
+    }
+    return all.filter { !folders.isLost($0.number) }
+  }
+
+  /// Adds the joining servers as voters. If that takes more than a minute, it goes on in the background.
+  private func add(_ joining: [Int], to servers: [LocalServer], _ folders: LocalFolders, _ terminal: Terminal) throws {
+    terminal.note("Adding \(joining.map { "S\($0)" }.joined(separator: ", ")) to the existing cluster.")
+    Thread.detachNewThread { [groups, addresses = servers.map(\.redisAddress), password = password?.secret] in
+      for number in joining {
+        for group in 0..<groups {
+          while true {
+            let outcome = try? Administrator.carryOut(
+              ["ADD", "\(number)"], in: group, atOneOf: addresses, password: password)
+            // An earlier attempt may have succeeded without a reply.
+            if outcome?.kind == .done || outcome?.text == "\(ChangeAnswer.Refusal.unchanged)" { break }
+            Thread.sleep(forTimeInterval: 0.2)
+          }
+        }
+        try? folders.setJoining(false, number)
+      }
+    }
+    let end = Moment.now + .seconds(60)
+    while joining.contains(where: folders.isJoining), !isEnding.load(ordering: .relaxed) {
+      try requireRunning(servers)
+      guard Moment.now < end else {
+        return terminal.note("The new servers are not voters yet. Adding them continues in the background.")
+      }
+      Thread.sleep(forTimeInterval: 0.1)
+    }
+  }
+
+  private func requireRunning(_ servers: [LocalServer]) throws {
+    guard let server = servers.first(where: \.hasEnded), !isEnding.load(ordering: .relaxed) else { return }
+    throw Problem.failed("S\(server.number) has ended: \(server.lastWords ?? "it has said why")")
+  }
+
+  private func folder() throws -> URL {
+    let name = "raft-\(ProcessInfo.processInfo.processIdentifier)"
+    let folder = data.map { URL(filePath: $0) } ?? FileManager.default.temporaryDirectory.appending(path: name)
+    do {
+      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    } catch {
+      throw Problem.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
+    }
+    return folder
+  }
+
+  /// Waits for the end, and kills a server now and then if that is asked for.
+  private func watch(_ servers: [LocalServer], on terminal: Terminal) throws {
+    var nextKill = killInterval.map { Moment.now + .seconds($0) }
+    var status = LiveStatus(of: servers, on: terminal)
+    while !isEnding.load(ordering: .relaxed) {
+      if LiveStatus.isPossible(on: terminal) { status.renew() }
+      Thread.sleep(forTimeInterval: 0.2)
+      try requireRunning(servers)
+      guard let killInterval, let due = nextKill, due <= .now, let victim = servers.randomElement() else { continue }
+      if !LiveStatus.isPossible(on: terminal) { terminal.note("S\(victim.number) is killed") }
+      victim.kill()
+      if LiveStatus.isPossible(on: terminal) { status.renew() }
+      Thread.sleep(forTimeInterval: 1)
+      try victim.start()
+      nextKill = .now + .seconds(killInterval)
+    }
+  }
+}
+
+/// Whether the cluster is to end.
+let isEnding = Atomic(false)
+
+/// From now on, signals to end are only noted.
+func noteSignals() {
+  for signal in [SIGINT, SIGTERM] { Foundation.signal(signal) { _ in isEnding.store(true, ordering: .relaxed) } }
+}

@@ -1,0 +1,40 @@
+import SeededRun
+import Simulator
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Musl)
+  import Musl
+#else
+  import Glibc
+#endif
+
+// Plays seeded runs natively, and prints a line for each: its seed, the digest, and how much there was to it.
+//   embedded SERVERS MILLISECONDS SEED…
+// The same runs in a WebAssembly module must have the same digests (`Tests/Analysis/Embedded/check`).
+
+let numbers = CommandLine.arguments.dropFirst().map { UInt64($0) ?? 0 }
+guard numbers.count > 2, (1...64).contains(numbers[0]), (1...1_000_000).contains(numbers[1]) else {
+  print("usage: embedded SERVERS MILLISECONDS SEED… with 1 to 64 servers, for example: embedded 5 10000 1 2 3")
+  exit(64)
+}
+let (servers, milliseconds) = (Int(numbers[0]), Int(numbers[1]))
+
+for seed in numbers.dropFirst(2) {
+  var run = SeededRun(servers: servers, seed: seed)
+  run.run(for: .milliseconds(milliseconds))
+
+  var halves = SeededRun(servers: servers, seed: seed)
+  halves.run(for: .milliseconds(milliseconds / 2))
+  halves.run(for: .milliseconds(milliseconds - milliseconds / 2))
+  guard halves.digest == run.digest else {
+    print("seed \(seed): played in two halves, it is another run: \(halves.digest) instead of \(run.digest)")
+    exit(1)
+  }
+  print(
+    "\(seed) \(run.digest.number) \(run.events) events, commit index \(run.commitIndex),",
+    "\(run.simulation.clients.ended) calls,",
+    "\(run.simulation.world.outcomes.count) membership changes,",
+    "\(run.simulation.world.coverage[.snapshot]) snapshots,",
+    "\(run.simulation.world.coverage[.crash]) crashes")
+}

@@ -1,0 +1,92 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import author
+@testable import lab
+
+@Suite("One lab at a time")
+struct HandoutByLabTests {
+  private static let course = Checkout.own
+
+  @Test("no lab of a handout shows what an earlier one asks for", arguments: [0, 2])
+  func givesNothingAway(through: Int) throws {
+    let handout = try Handout(of: Self.course, through: through)
+    for lesson in handout.withheld {
+      let check = LeakCheck(of: try Self.course.sources(in: lesson.sourceFolder).map(\.text), given: [])
+      let later = handout.labs.filter { file in
+        Lesson.all.contains { $0.number > lesson.number && file.path.hasPrefix($0.labFolder + "/") }
+      }
+      #expect(later.flatMap(check.leaks).isEmpty, "lesson \(lesson.number)")
+    }
+  }
+
+  /// A handout of the first lessons, as a checkout of its own, for as long as the body runs.
+  private func withHandout(of lessons: String, _ body: (Checkout, Context) throws -> Void) throws {
+    try withCheckout(of: []) { place in
+      let folder = place.root.appending(path: "handout")
+      _ = try HandoutCommand(parsing: [folder.path, "--labs", lessons]).make(from: Self.course)
+      let handout = Checkout(root: folder)
+      try body(handout, Context(checkout: handout, terminal: Printed().terminal))
+    }
+  }
+
+  @Test("a server that repeats earlier lessons comes when these are done, or when it is asked for all the same")
+  func comesLater() throws {
+    try withHandout(of: "1-2") { handout, context in
+      let (first, second) = (Lesson.all[0], Lesson.all[1])
+      let page = "\(second.labFolder)/ReplicatingServer.swift"
+      let whole = try Self.course.text(of: page)
+      #expect(try handout.text(of: page) != whole)
+      #expect(throws: Problem.self) { try context.require(second, from: .labs) }
+      let problem = try #require(throws: Problem.self) { try StartCommand(lesson: second).run(in: context) }
+      #expect(problem.message.hasPrefix("lesson 1 comes first: your present files are not tested yet"))
+
+      let tests = try handout.testNames(of: first).names.map { TestResult(test: $0, title: "", points: 1, section: "") }
+      let suite = try handout.suiteChecksum(of: first)
+      try context.updateProgress { $0.record(tests, of: first, areAll: true, suite: suite) }
+      #expect(try StartCommand(lesson: second).run(in: context))
+      #expect(try handout.text(of: page) == whole)
+      #expect(try LessonFiles(of: second, in: handout).files.first { $0.path == page }?.state == .untouched)
+    }
+    try withHandout(of: "1-2") { handout, context in
+      #expect(try StartCommand(lesson: Lesson.all[1], isEarly: true).run(in: context))
+      try context.require(Lesson.all[1], from: .labs)
+    }
+  }
+
+  @Test("an update adds one lesson, and a solution only if that is asked for")
+  func updatesByOne() throws {
+    try withHandout(of: "1") { handout, _ in
+      func update(_ words: String...) throws -> HandoutUpdate {
+        try HandoutCommand(parsing: [handout.root.path, "--update"] + words).update(from: Self.course)
+      }
+      let second = try update("--labs", "2")
+      #expect(second.lessons == [2])
+      #expect(!handout.exists("Sources/1-LeaderElection"))
+      #expect(try update("--through", "1").text.contains(", with lesson 3 and the solution of lesson 1."))
+    }
+  }
+
+  @Test("an empty server that is deleted or edited neither brings the real one early nor keeps it away")
+  func standIn() throws {
+    try withHandout(of: "1-2") { handout, context in
+      let second = Lesson.all[1]
+      let page = "\(second.labFolder)/ReplicatingServer.swift"
+      let edited = try handout.text(of: page) + "// a remark\n"
+      try FileManager.default.removeItem(at: handout.url(page))
+      #expect(throws: Problem.self) { try StartCommand(lesson: second).run(in: context) }
+      try handout.write(edited, to: page)
+      #expect(try StartCommand(lesson: second, isEarly: true).run(in: context))
+      #expect(try handout.text(of: page) == Self.course.text(of: page))
+      #expect(try handout.text(of: ".replaced/2-LogReplication/1/ReplicatingServer.swift") == edited)
+    }
+  }
+
+  @Test("lessons that are none are refused", arguments: ["0", "2-1", "1-99", "a", "1-2-3", ""])
+  func refuses(word: String) throws {
+    #expect(throws: Problem.self) { try HandoutCommand(parsing: ["new", "--labs", word]) }
+  }
+}

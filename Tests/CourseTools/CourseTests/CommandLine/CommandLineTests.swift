@@ -1,0 +1,222 @@
+import Console
+import CourseTestSupport
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("The command line")
+struct CommandLineTests {
+  private static let first = Lesson.all[0]
+
+  private static let understood: [(String, any Command)] = [
+    ("", MapCommand()),
+    ("map", MapCommand()),
+    ("--format json", MapCommand(format: .json)),
+    ("start 1", StartCommand(lesson: first)),
+    ("start 1 --format json", StartCommand(lesson: first, format: .json)),
+    ("hint", HintCommand()),
+    ("hint 1", HintCommand(subject: .lesson(first))),
+    ("hint 1.10", HintCommand(subject: .hole("1.10", of: first))),
+    ("hint 1.3 --again", HintCommand(subject: .hole("1.3", of: first), extent: .again)),
+    ("hint --all --format json", HintCommand(extent: .all, format: .json)),
+    ("submit", SubmitCommand()),
+    ("submit 2 1 2", SubmitCommand(lessons: Array(Lesson.all.prefix(2)))),
+    ("submit 1 --output a.zip --force", SubmitCommand(lessons: [first], output: "a.zip", force: true)),
+    ("test 1", TestCommand(lesson: first)),
+    ("test 1 --reference --release", TestCommand(lesson: first, source: .reference, release: true)),
+    ("test --only A/b 1 --format json", TestCommand(lesson: first, only: "A/b", format: .json)),
+    ("test 1 --only=A/b", TestCommand(lesson: first, only: "A/b")),
+    (
+      "test 1 --seeds 10 --seed-base 18446744073709551615",
+      TestCommand(lesson: first, seeds: 10, seedBase: .max)
+    ),
+    ("test 1 --mine", TestCommand(lesson: first, source: .ownStack)),
+    ("test 1 --seed 7", TestCommand(lesson: first, seeds: 1, seedBase: 7)),
+    ("watch 1", WatchCommand(test: TestCommand(lesson: first))),
+    (
+      "watch 1 --mine --only A --seed 0 --release --format json",
+      WatchCommand(
+        test: TestCommand(
+          lesson: first, source: .ownStack, only: "A", seeds: 1, seedBase: 0, release: true, format: .json))
+    ),
+    ("diff 1", DiffCommand(lesson: first)),
+    ("diff 1 1.4 --spoil --format json", DiffCommand(lesson: first, only: "1.4", spoil: true, format: .json)),
+    ("replay 1 A/b", ReplayCommand(lesson: first, test: "A/b")),
+    ("replay 1 A/b --mine --format json", ReplayCommand(lesson: first, test: "A/b", source: .ownStack, format: .json)),
+    (
+      "replay 1 A/b --servers 3 --seed 7 --reference",
+      ReplayCommand(lesson: first, test: "A/b", run: Run(servers: 3, seed: 7), source: .reference)
+    ),
+  ]
+
+  private let commands = Commands(in: .own)
+
+  @Test("a command line is read", arguments: understood)
+  func understands(line: String, wanted: any Command) throws {
+    guard case .command(let command) = try commands.invocation(of: words(line)) else {
+      Issue.record("\(line) is no command")
+      return
+    }
+    #expect(command.isSame(as: wanted))
+  }
+
+  @Test(
+    "help is printed for the option --help, too",
+    arguments: [
+      ("help", "help"), ("--help", "help"), ("help cut", "cut"), ("test 1 --help", "test"), ("grade -h", "grade"),
+    ])
+  func helps(line: String, subject: String) throws {
+    guard case .help(let text) = try commands.invocation(of: words(line)) else {
+      Issue.record("\(line) prints no help")
+      return
+    }
+    #expect(text.hasPrefix(subject == "help" ? "The Raft course." : "swift run lab \(subject) "))
+  }
+
+  @Test("a program gets its words as they are")
+  func passesOn() throws {
+    guard case .tool(let tool, let words) = try commands.invocation(of: words("grade a.zip --output g --seeds 3"))
+    else {
+      Issue.record("grade is no program")
+      return
+    }
+    #expect(tool == .grade && words == ["a.zip", "--output", "g", "--seeds", "3"])
+  }
+
+  @Test(
+    "other words are refused in one line that says what is accepted",
+    arguments: [
+      ("tset 1", "commands are map, demo, start, reset, test, "),
+      ("tset 1", "; did you mean test?"),
+      ("hlep", "; did you mean help?"),
+      ("--version", "map does not take \"--version\""),
+      ("help tset", "there is about map, demo, start, reset, test, "),
+      ("help tset", "; did you mean test?"),
+      ("help test 1", "there is no help about"),
+      ("start", "needs the number of a lesson"),
+      ("start 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+      ("start 1 2", "does not know what to do with \"2\""),
+      ("strat 1", "; did you mean start?"),
+      ("hint 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+      ("hint 99.1", "lessons are numbered 1 to \(Lesson.all.count)"),
+      ("hint 1.0", "a hole such as 1.3, or a lesson such as 1, not \"1.0\""),
+      ("hint 1.3.1", "a hole such as 1.3"),
+      ("hint one", "a hole such as 1.3"),
+      ("hint 1.3 1.4", "does not know what to do with \"1.4\""),
+      ("hint 1.3 --again --all", "give one of the two"),
+      ("hint 1 --all", "as in `swift run lab hint 1.1 --all`"),
+      ("submit 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+      ("submit --ouput a.zip", "; did you mean --output?"),
+      ("submit --output", "--output needs a value"),
+      ("submit --format zip", "text or json"),
+      ("test", "needs the number of a lesson"),
+      ("test 0", "lessons are numbered 1 to \(Lesson.all.count)"),
+      ("test 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+      ("test one", "there is no lesson \"one\""),
+      ("test 1 2", "does not know what to do with \"2\""),
+      ("test 1 --refrence", "it takes --reference, --mine, --release, --problems"),
+      ("test 1 --refrence", "; did you mean --reference?"),
+      ("test 1 --sedes 3", "; did you mean --seeds?"),
+      ("test 1 --seed -1", "from 0 on"),
+      ("test 1 --seed 3 --seeds 2", "--seed is a single seed"),
+      ("test 1 --seed 3 --seed-base 2", "--seed is a single seed"),
+      ("test 1 --mine --reference", "give one of them"),
+      ("watch", "watch needs the number of a lesson"),
+      ("watch 1 --reference", "watch does not take \"--reference\"; it takes --mine, --release, --problems, --play"),
+      ("watch 1 2", "does not know what to do with \"2\""),
+      ("diff", "diff needs the number of a lesson"),
+      ("diff 1 1.4 1.5", "does not know what to do with \"1.5\""),
+      ("diff 1 --spiol", "; did you mean --spoil?"),
+      ("replay 1 A/b --mine --reference", "give one of them"),
+      ("replay 1 A/b --format xml", "text or json"),
+      ("test 1 --ony=A", "; did you mean --only?"),
+      ("test 1 --reference=yes", "does not take"),
+      ("test 1 --only", "--only needs a value"),
+      ("test 1 --only=", "--only needs a value"),
+      ("test 1 --only A --only B", "given twice"),
+      ("test 1 --release --release", "given twice"),
+      ("test 1 --seeds 0", "from 1 to 1000000, not \"0\""),
+      ("test 1 --seeds many", "a whole number"),
+      ("test 1 --seed-base -1", "from 0 on"),
+      ("test 1 --seed-base 18446744073709551616", "a whole number"),
+      ("test 1 --format xml", "text or json"),
+      ("replay", "needs the number of a lesson"),
+      ("replay 1", "needs the name of a test"),
+      ("replay 1 A/b c", "does not know what to do with \"c\""),
+      ("replay 1 A/b --seed 3", "give both"),
+      ("replay 1 A/b --servers 3", "give both"),
+      ("replay 1 A/b --servers 0 --seed 3", "from 1 on"),
+      ("test 1 --seeds 1000001", "from 1 to 1000000"),
+      ("histroy a", "; did you mean history?"),
+    ])
+  func refuses(line: String, accepted: String) throws {
+    let problem = try #require(throws: Problem.self) { try commands.invocation(of: words(line)) }
+    #expect(problem.kind.rawValue == 64)
+    #expect(problem.message.contains(accepted), "\(problem.message)")
+    #expect(!problem.message.contains("\n"))
+  }
+
+  @Test("there is help with an example about every command", arguments: Commands(in: .own).all.map(\.name))
+  func helps(name: String) throws {
+    let text = try #require(try commands.invocation(of: ["help", name]).help)
+    let overview = try #require(try commands.invocation(of: ["help"]).help)
+    #expect(text.contains("Example"))
+    #expect(text.contains("swift run lab \(name)") || name == "map")
+    #expect(text.lines.allSatisfy { $0.count <= 120 })
+    #expect(overview.contains("\n  \(name)"))
+    #expect(overview.lines.allSatisfy { $0.count <= 80 })
+  }
+
+  @Test("every command that the README and the notes name is here")
+  func named() throws {
+    let known = Set(commands.all.map(\.name) + ["help"])
+    for path in ["README.md"] + Checkout.own.files(below: "Notes").filter({ $0.hasSuffix(".md") }) {
+      let named = try Checkout.own.text(of: path).matches(of: /swift run lab ([a-z]+)/).map { String($0.1) }
+      #expect(Set(named).subtracting(known) == [], "\(path)")
+    }
+  }
+
+  @Test("before the first server is written, the demo plays a run that was written down, and says what is to be done")
+  func playsRecordedRun() throws {
+    try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
+      try checkout.write("    0.000  S1 starts\n   20.000  S1 leads\n", to: RecordedRun.path)
+      try checkout.write("func f() { hole(\"1.1\") }\n", to: "Labs/1-LeaderElection/A.swift")
+      let printed = Printed()
+      let context = Context(checkout: checkout, terminal: printed.terminal)
+      #expect(try Tool.demo.run([], in: context) == ExitCode(isGood: true))
+      #expect(printed.results.contains("0.000  S1 starts\n   20.000  S1 leads"))
+      #expect(printed.notes.contains("Your server of lesson 1 is not written yet"))
+      #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isGood: true))
+      #expect(printed.notes.contains("Your server of lesson 2 is not written yet"))
+      let problem = try #require(throws: Problem.self) { try Tool.quiz.run(["1"], in: context) }
+      #expect(problem.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
+    }
+  }
+
+  @Test("a program that is not in the checkout is not listed, and one line says that it is not here")
+  func missesPrograms() throws {
+    try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
+      let commands = Commands(in: checkout)
+      let programs = commands.all.compactMap { if case .tool(let tool) = $0 { tool.name } else { nil } }
+      #expect(programs == ["demo"])
+      let overview = try #require(try commands.invocation(of: ["help"]).help)
+      #expect(!overview.contains("\n  grade"))
+      for line in ["grade a --output b", "grade --help", "help grade"] {
+        let problem = try #require(throws: Problem.self) { try commands.invocation(of: words(line)) }
+        #expect(problem.message == "`lab grade` is not part of this checkout (Sources/Grading/grader is not here)")
+        #expect(problem.kind == .environment)
+      }
+    }
+  }
+
+  private func words(_ line: String) -> [String] { line.split(separator: " ").map(String.init) }
+}
+
+extension Command {
+  fileprivate func isSame(as other: any Command) -> Bool { self == other as? Self }
+}
+
+extension Commands.Invocation {
+  fileprivate var help: String? { if case .help(let text) = self { text } else { nil } }
+}

@@ -1,0 +1,116 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("The two forms of a lesson")
+struct FormTests {
+  private let lesson = Lesson.all[0]
+
+  /// A checkout with two lessons, their solutions, and an empty server for each.
+  private func withLessons(_ body: (Checkout, Context) throws -> Void) throws {
+    try withCheckout(of: Lesson.all.map { "\($0.zooFolder)/E01.bug" }) { checkout in
+      for lesson in Lesson.all.prefix(2) {
+        try checkout.write("solution", to: "\(lesson.sourceFolder)/A.swift")
+        try checkout.write("solution", to: "\(lesson.labFolder)/A.swift")
+        try checkout.write("read", to: lesson.handout)
+        try checkout.write("empty", to: "\(lesson.emptyServerFolder)/Server.swift")
+      }
+      try body(checkout, Context(checkout: checkout, terminal: Printed().terminal))
+    }
+  }
+
+  private func start(_ lesson: Lesson, in form: Form? = nil, _ context: Context) throws {
+    #expect(try StartCommand(lesson: lesson, form: form).run(in: context))
+  }
+
+  @Test("a change of form, in both directions, loses no work")
+  func losesNothing() throws {
+    try withLessons { checkout, context in
+      try checkout.write("my guided work", to: "Labs/1-LeaderElection/A.swift")
+      try start(lesson, in: .open, context)
+      #expect(checkout.form(of: lesson) == .open)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "empty")
+      #expect(checkout.files(in: lesson.labFolder, endingIn: ".swift") == ["Open/Server.swift"])
+
+      try checkout.write("my design", to: "Labs/1-LeaderElection/Open/Server.swift")
+      try checkout.write("my notes", to: "Labs/1-LeaderElection/Open/Parts/notes.txt")
+      try start(lesson, context)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "my design")
+
+      for _ in 1...2 {
+        try start(lesson, in: .guided, context)
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "my guided work")
+        #expect(checkout.files(in: lesson.labFolder, endingIn: ".swift") == ["A.swift"])
+        try start(lesson, in: .open, context)
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "my design")
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Parts/notes.txt") == "my notes")
+      }
+    }
+  }
+
+  @Test("a file that is in the way is not overwritten")
+  func overwritesNothing() throws {
+    try withLessons { checkout, context in
+      try checkout.write("from another time", to: "Labs/.guided/1-LeaderElection/A.swift")
+      let problem = try #require(throws: Problem.self) { try start(lesson, in: .open, context) }
+      #expect(problem.message.contains("Labs/.guided/1-LeaderElection/A.swift is in the way"))
+      #expect(try checkout.text(of: "Labs/.guided/1-LeaderElection/A.swift") == "from another time")
+      #expect(checkout.form(of: lesson) == .guided)
+    }
+  }
+
+  @Test("if a file is in the way of the others' return, all stay where they are")
+  func movesAllOrNothing() throws {
+    try withLessons { checkout, context in
+      try start(lesson, in: .open, context)
+      try checkout.write("my design", to: "Labs/1-LeaderElection/Open/Server.swift")
+      try checkout.write("a copy", to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write("from another time", to: "Labs/.open/1-LeaderElection/A.swift")
+      for _ in 1...2 {
+        #expect(throws: Problem.self) { try start(lesson, in: .guided, context) }
+        #expect(checkout.form(of: lesson) == .open)
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "my design")
+        #expect(try checkout.text(of: "Labs/.guided/1-LeaderElection/A.swift") == "solution")
+      }
+    }
+  }
+
+  @Test("a guided lesson stands on the solution of one in open form; without the solution it cannot be built")
+  func standsOnParts() throws {
+    try withLessons { checkout, context in
+      let second = Lesson.all[1]
+      try start(lesson, in: .open, context)
+      #expect(checkout.ownLessons(for: second, .ownStack) == [second])
+      try start(second, in: .open, context)
+      #expect(checkout.ownLessons(for: second, .ownStack) == [lesson, second])
+
+      try FileManager.default.removeItem(at: checkout.url("Sources/1-LeaderElection"))
+      try FileManager.default.removeItem(at: checkout.url("Sources/2-LogReplication"))
+      try context.require(second, from: .labs)
+      try FormChange(lesson: second, checkout: checkout).make(.guided)
+      let problem = try #require(throws: Problem.self) { try context.require(second, from: .labs) }
+      #expect(problem.message.contains("`swift run lab start 2 --open`"))
+    }
+  }
+
+  @Test("a guided lesson that does not build on one in open form can be solved without its solution")
+  func standsBeside() throws {
+    let (service, next, last) = (Lesson.all[5], Lesson.all[6], Lesson.all[7])
+    try withCheckout(of: Lesson.all.map { "\($0.labFolder)/A.swift" } + ["\(service.openFolder)/B.swift"]) { checkout in
+      #expect(checkout.missingParts(for: next, .labs) == nil)
+      #expect(checkout.missingParts(for: last, .labs) == service)
+    }
+  }
+
+  @Test("the behaviour tests of a lesson are worth 100 points", arguments: Lesson.all)
+  func areHundred(lesson: Lesson) throws {
+    let tests = try Checkout.own.testNames(of: lesson, in: .open)
+    #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)
+    #expect(tests.names.allSatisfy { tests.points[$0] ?? 0 > 0 })
+    #expect(try tests.names.count < Checkout.own.testNames(of: lesson).names.count)
+  }
+}

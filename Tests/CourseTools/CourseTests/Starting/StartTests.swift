@@ -1,0 +1,182 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Beginning a lesson")
+struct StartTests {
+  private let lesson = Lesson.all[0]
+  private let solution = "func a() {\n  // hole 1.1\n  work()\n  // end of hole 1.1\n}\n"
+  private let untouched = "func a() {\n  hole(\"1.1\")\n}\n"
+
+  private func states(in checkout: Checkout) throws -> [String: LessonFiles.State] {
+    let files = try LessonFiles(of: lesson, in: checkout).files
+    return Dictionary(uniqueKeysWithValues: files.map { ($0.path, $0.state) })
+  }
+
+  /// Runs git in a checkout.
+  private func git(_ words: String..., in checkout: Checkout) throws {
+    let options = ["-C", checkout.root.path, "-c", "user.name=A", "-c", "user.email=a@example.org"]
+    let log = try checkout.makeFolder(".build").appending(path: "log.txt")
+    let child = Child(
+      program: try #require(Toolchain.onPath("git")), arguments: options + words, output: .file(log))
+    try #require(try child.run() == .exited(0))
+  }
+
+  /// A repository in which a lesson was handed out, worked on, and committed, without a solution.
+  private func withRepository(_ body: (Checkout) throws -> Void) throws {
+    try withCheckout(of: []) { checkout in
+      try git("init", "-q", in: checkout)
+      try checkout.write(untouched, to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write("read", to: "Labs/1-LeaderElection/README.md")
+      try git("add", "Labs", in: checkout)
+      try git("commit", "-qm", "handed out", in: checkout)
+      try checkout.write("solved", to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write("mine", to: "Labs/1-LeaderElection/Mine.swift")
+      try git("add", "Labs", in: checkout)
+      try git("commit", "-qm", "solved", in: checkout)
+      try body(checkout)
+    }
+  }
+
+  @Test("a server that stands in for a hidden one until its lesson begins is not the student's work")
+  func standIn() throws {
+    try withCheckout(of: []) { checkout in
+      let server = "\(lesson.labFolder)/AServer.swift"
+      let hidden = lesson.hidden(server, "the page")
+      try checkout.write(hidden.text, to: hidden.path)
+      try checkout.write("empty", to: "\(lesson.emptyServerFolder)/AServer.swift")
+      let empty = try #require(checkout.emptyPage(server, of: lesson))
+      for (text, state) in [(empty, LessonFiles.State.untouched), ("the page", .untouched), ("my work", .yours)] {
+        try checkout.write(text, to: server)
+        #expect(try states(in: checkout)[server] == state, "\(text)")
+      }
+    }
+  }
+
+  @Test("missing files are cut out of the solution, and those that are there stay as they are")
+  func cuts() throws {
+    try withCheckout(of: []) { checkout in
+      try checkout.write("the course's", to: "Sources/1-LeaderElection/A.swift")
+      try checkout.write("for all", to: "Sources/1-LeaderElection/B.swift")
+      try checkout.write(solution, to: "Sources/1-LeaderElection/C.swift")
+      try checkout.write("my work", to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write("for all", to: "Labs/1-LeaderElection/B.swift")
+      try checkout.write("my own", to: "Labs/1-LeaderElection/Mine.swift")
+      let files = try LessonFiles(of: lesson, in: checkout)
+      #expect(
+        files.files.map { "\($0.path.dropFirst(lesson.labFolder.count + 1)) \($0.state)" }
+          == ["A.swift yours", "B.swift untouched", "C.swift missing", "Mine.swift yours"])
+      #expect(files.haveWork)
+      for _ in 1...2 {
+        try LessonFiles(of: lesson, in: checkout).bringMissing(to: checkout)
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "my work")
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/C.swift") == untouched)
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/Mine.swift") == "my own")
+      }
+    }
+  }
+
+  @Test("a reset puts files back to what they were at first, and keeps what it replaces")
+  func resets() throws {
+    try withRepository { checkout in
+      let printed = Printed()
+      let context = Context(checkout: checkout, terminal: printed.terminal)
+      #expect(try ResetCommand(lesson: lesson, names: ["A.swift"]).run(in: context))
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
+      #expect(try checkout.text(of: ".replaced/1-LeaderElection/1/A.swift") == "solved")
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/Mine.swift") == "mine")
+      try checkout.write("again", to: "Labs/1-LeaderElection/A.swift")
+      #expect(try ResetCommand(lesson: lesson).run(in: context))
+      #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
+      #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/Mine.swift") == "mine")
+      #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/A.swift") == "again")
+      #expect(printed.results.contains("What was there before is in .replaced/1-LeaderElection/2."))
+      #expect(try ResetCommand(lesson: lesson).run(in: context))
+      #expect(printed.results.contains("Nothing to reset"))
+      let problem = try #require(throws: Problem.self) {
+        try ResetCommand(lesson: lesson, names: ["B.swift"]).run(in: context)
+      }
+      #expect(problem.message.contains("lesson 1 has no file \"B.swift\"; it has A.swift"))
+    }
+  }
+
+  @Test("a reset refuses where it is not known what the files were at first")
+  func refusesReset() throws {
+    try withCheckout(of: []) { checkout in
+      try checkout.write("mine", to: "Labs/1-LeaderElection/A.swift")
+      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let problem = try #require(throws: Problem.self) { try ResetCommand(lesson: lesson).run(in: context) }
+      #expect(problem.kind == .environment)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "mine")
+    }
+  }
+
+  @Test("nothing is cut out of a solution whose marks are wrong")
+  func refusesFaults() throws {
+    try withCheckout(of: []) { checkout in
+      try checkout.write("// hole 1.1\nx\n", to: "Sources/1-LeaderElection/A.swift")
+      let problem = try #require(throws: Problem.self) { try LessonFiles(of: lesson, in: checkout) }
+      #expect(problem.message.contains("Sources/1-LeaderElection/A.swift, line 1"))
+    }
+  }
+
+  @Test("without a solution, files come back as they were in the handout", .enabled(if: hasGit))
+  func takesFromGit() throws {
+    try withRepository { checkout in
+      #expect(
+        try states(in: checkout) == [
+          "Labs/1-LeaderElection/A.swift": .yours, "Labs/1-LeaderElection/Mine.swift": .yours,
+          "Labs/1-LeaderElection/README.md": .untouched,
+        ])
+      try FileManager.default.removeItem(at: checkout.url("Labs"))
+      try LessonFiles(of: lesson, in: checkout).bringMissing(to: checkout)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/README.md") == "read")
+      // What the student made is the student's, also when it is gone.
+      #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
+    }
+  }
+
+  @Test("files whose first text is unknown are not made")
+  func makesNothingUp() throws {
+    try withCheckout(of: ["Labs/1-LeaderElection/README.md"]) { checkout in
+      let files = try LessonFiles(of: lesson, in: checkout)
+      #expect(!files.haveCode)
+    }
+  }
+
+  @Test("start says what to read, how many holes there are and where, and what to do first")
+  func tells() throws {
+    let holes = [("1.1", "B"), ("1.2", "A"), ("1.3", "A")].map {
+      OpenHole(number: $0, file: "Labs/1-LeaderElection/\($1).swift", line: 3)
+    }
+    let files = [
+      LessonFiles.File(path: "Labs/1-LeaderElection/A.swift", state: .yours, text: ""),
+      LessonFiles.File(path: "Labs/1-LeaderElection/B.swift", state: .missing, text: ""),
+    ]
+    let beginning = Beginning(lesson: lesson, files: files, open: holes, hasHandout: true, next: "read")
+    let text = beginning.text(on: Terminal())
+    for line in [
+      "  yours      Labs/1-LeaderElection/A.swift", "  made       Labs/1-LeaderElection/B.swift",
+      "  - Labs/1-LeaderElection/README.md", "3 holes are open: 1 in B.swift, 2 in A.swift. Help with the first:",
+      "`swift run lab hint 1.1`",
+      "Next: read",
+    ] {
+      #expect(text.lines.contains(line[...]), "\(text)")
+    }
+  }
+
+  @Test("start and the lab's handout name the same sections of the paper", arguments: Lesson.all)
+  func agreesWithHandout(lesson: Lesson) throws {
+    let handout = try Checkout.own.text(of: lesson.handout)
+    for section in lesson.reading.matches(of: /§\d+(\.\d+)*|Figures? \d+/) {
+      #expect(handout.contains(section.0), "\(lesson.handout) does not say \(section.0)")
+    }
+  }
+}
+
+private let hasGit = Toolchain.onPath("git") != nil

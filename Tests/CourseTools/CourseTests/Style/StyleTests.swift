@@ -1,0 +1,66 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+
+/// Rules about the structure of the sources that neither the compiler nor the formatter checks.
+@Suite("Style")
+struct StyleTests {
+  private let checkout = Checkout.own
+
+  @Test("lessons import only earlier lessons and the vocabulary; the simulator and the tools import no lesson")
+  func layers() throws {
+    for layer in Array(Layers.closed.keys) + Layers.withoutLessons {
+      let files = try checkout.sources(in: Layout.folder(of: layer))
+      #expect(!files.isEmpty, "\(layer) has no sources")
+      for (path, text) in files {
+        let forbidden = text.lines.compactMap(Layers.module).filter { !Layers.allows(layer, toImport: $0) }
+        #expect(forbidden == [], "\(path) must not import these; see Notes/development/architecture.md")
+      }
+    }
+  }
+
+  @Test("no file has more than 400 lines")
+  func fileLength() throws {
+    #expect(try checkout.sources(in: "Sources").filter { $0.text.lines.count > 400 }.map(\.path) == [])
+  }
+
+  @Test("marks are well formed, and numbered without gaps", arguments: Lesson.all)
+  func marks(lesson: Lesson) throws {
+    let faults = try LabFiles(lesson: lesson, checkout: checkout).faults()
+    #expect(faults.map { "\($0.file):\($0.line): \($0.message)" } == [])
+  }
+}
+
+/// Which modules may import which.
+private enum Layers {
+  /// The modules that run without a clock or I/O, and everything that each may import.
+  static let closed: [String: Set<String>] = Lesson.all.reduce(into: [
+    "Vocabulary": ["Synchronization"],
+    "Bytes": [],
+    "Holes": ["Synchronization"],
+    "EmptyServers": ["KeyValue", "Vocabulary", "Bytes"],
+    "Simulator": ["Vocabulary", "Synchronization"],
+    "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
+  ]) { imports, lesson in
+    imports[lesson.name] = Set(Lesson.all.prefix(lesson.number - 1).map(\.name) + ["Vocabulary", "Bytes"])
+  }
+
+  /// The modules that must still work when a student's lesson does not compile.
+  static let withoutLessons: Set = ["Linearizability", "Console", "SuiteProtocol", "Course", "lab", "author", "grader"]
+
+  static func allows(_ layer: String, toImport module: String) -> Bool {
+    if let allowed = closed[layer] { return allowed.contains(module) }
+    return !withoutLessons.contains(layer) || !Lesson.all.contains { $0.name == module }
+  }
+
+  static func module(importedBy line: Substring) -> String? {
+    // Few lines hold the word, and to look for it takes less time.
+    guard line.contains("import ") else { return nil }
+    return line.firstMatch(
+      of: /^\s*(?:@\w+(?:\(\w+\))? )*(?:\w+ )?import (?:(?:struct|class|enum|func|protocol|typealias|var|let) )?(\w+)/
+    ).map { String($0.1) }
+  }
+}

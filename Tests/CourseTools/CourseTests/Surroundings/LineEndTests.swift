@@ -1,0 +1,64 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Files with the line ends of Windows")
+struct LineEndTests {
+  private let lesson = Lesson.all[0]
+  private let solution = "func f() -> Bool {\n  // hole 1.1: return false\n  return true\n  // end of hole 1.1\n}\n"
+  private let untouched = "func f() -> Bool {\n  return hole(\"1.1\", false)\n}\n"
+
+  /// A checkout in which a carriage return stands before every line feed.
+  private func withWindowsCheckout(_ body: (Checkout) throws -> Void) throws {
+    try withCheckout(of: []) { checkout in
+      let texts = [
+        "Sources/1-LeaderElection/A.swift": solution, "Labs/1-LeaderElection/A.swift": untouched,
+        "Labs/1-LeaderElection/README.md": "# Lab 1\n\n| hole | |\n| --- | --- |\n| 1.1 | a majority |\n",
+        "Notes/Hints/1-leader-election.md": "# Hints\n\n## 1.1 A majority\n\n1. Half?\n2. §5.2\n3. More:\n\n       a\n",
+        "Tests/1-LeaderElection/points.txt": "# Points\nVotes/late 2\n",
+      ]
+      for (path, text) in texts { try checkout.write(text.replacing("\n", with: "\r\n"), to: path) }
+      try body(checkout)
+    }
+  }
+
+  @Test("marks, labs and tests are read")
+  func reads() throws {
+    try withWindowsCheckout { checkout in
+      let labs = LabFiles(lesson: lesson, checkout: checkout)
+      #expect(try labs.faults().isEmpty)
+      let cuts = try labs.cuts()
+      #expect(cuts.map(\.text) == [untouched])
+      #expect(try checkout.openHoles(of: lesson).map(\.place) == ["Labs/1-LeaderElection/A.swift:2"])
+      #expect(try checkout.holeCount(of: lesson) == 1)
+      #expect(try checkout.testNames(of: lesson).names == ["Votes/late"])
+      #expect(checkout.suiteSize(of: lesson) == SuiteSize(tests: 1, points: 2))
+      #expect(try LessonFiles(of: lesson, in: checkout).files.map(\.state) == [.untouched])
+    }
+  }
+
+  @Test("hints and the progress are read, and a comparison shows no line that is the same")
+  func showsHints() throws {
+    try withWindowsCheckout { checkout in
+      let printed = Printed()
+      let context = Context(checkout: checkout, terminal: printed.terminal)
+      #expect(try HintCommand(subject: .hole("1.1", of: lesson), extent: .all).run(in: context))
+      #expect(printed.results.contains("  3. More:\n\n         a\n"))
+      let progress = try checkout.text(of: Progress.file).replacing("\n", with: "\r\n")
+      try checkout.write(progress, to: Progress.file)
+      #expect(try checkout.progress.hintsShown(for: "1.1") == 3)
+      let passages = try SolutionComparison(of: lesson, in: checkout).passages
+      #expect(passages.map(\.own) == [["  return hole(\"1.1\", false)"]])
+      #expect(passages.map(\.solution) == [["  return true"]])
+    }
+  }
+
+  @Test("git writes line feeds in every checkout")
+  func hasAttributes() throws {
+    #expect(try Checkout.own.text(of: ".gitattributes").contains("* text=auto eol=lf\n"))
+  }
+}

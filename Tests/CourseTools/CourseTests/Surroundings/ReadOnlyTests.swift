@@ -1,0 +1,68 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("A checkout in which nothing can be written")
+struct ReadOnlyTests {
+  private let lesson = Lesson.all[0]
+
+  /// A checkout in which files stand where the commands would make folders, and a folder where they would write a file:
+  /// the user that runs the tests may have the right to write everywhere else.
+  private func withReadOnlyCheckout(_ body: (Context, Printed) throws -> Void) throws {
+    let zoo = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
+    try withCheckout(of: [".build", "\(Progress.file)/.keep"] + zoo) { checkout in
+      try checkout.write("// hole 1.1\nx\n// end of hole 1.1\n", to: "Sources/1-LeaderElection/A.swift")
+      try checkout.write("hole(\"1.1\")\n", to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write("| 1.1 | a |\n", to: "Labs/1-LeaderElection/README.md")
+      try checkout.write("## 1.1 A majority\n1. a\n2. b\n3. c\n", to: lesson.hints)
+      let printed = Printed()
+      let before = checkout.entries(in: "")
+      try body(Context(checkout: checkout, terminal: printed.terminal), printed)
+      #expect(checkout.entries(in: "") == before)
+    }
+  }
+
+  @Test("the map is shown")
+  func showsMap() throws {
+    try withReadOnlyCheckout { context, printed in
+      let isGood = try MapCommand().run(in: context)
+      #expect(isGood)
+      #expect(printed.results.contains("1  Leader election"))
+      #expect(printed.notes.isEmpty)
+    }
+  }
+
+  @Test("a hint is shown, and a note says that it is not recorded")
+  func showsHint() throws {
+    try withReadOnlyCheckout { context, printed in
+      let isGood = try HintCommand(subject: .hole("1.1", of: lesson)).run(in: context)
+      #expect(isGood)
+      #expect(printed.results.contains("  1. a\n"))
+      #expect(printed.notes.contains("this hint is not recorded"))
+      #expect(try HintCommand(subject: .lesson(lesson)).run(in: context))
+    }
+  }
+
+  @Test("the comparison with the solution is shown")
+  func showsDifference() throws {
+    try withReadOnlyCheckout { context, printed in
+      let isGood = try DiffCommand(lesson: lesson, spoil: true).run(in: context)
+      #expect(isGood)
+      #expect(printed.results.contains("Hole 1.1"))
+      #expect(printed.notes.isEmpty)
+    }
+  }
+
+  @Test("a command that must write says what it cannot write")
+  func refusesToStart() throws {
+    try withReadOnlyCheckout { context, _ in
+      let problem = try #require(throws: Problem.self) { try StartCommand(lesson: lesson).run(in: context) }
+      #expect(problem.kind == .environment)
+      #expect(problem.message.contains(".build/lab"))
+    }
+  }
+}

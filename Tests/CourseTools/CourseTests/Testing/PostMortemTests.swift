@@ -1,0 +1,108 @@
+import Console
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Tests that end their process")
+struct PostMortemTests {
+  private let output = """
+    Swift/ContiguousArrayBuffer.swift:692: Fatal error: Index out of range
+
+    Thread 2 crashed:
+
+    0 [inlined]      0x00007f4dd4f6df70 Index.next.getter in tests at /p/Sources/0-Vocabulary/Logs/Index.swift:12:3
+    0                0x00007f4dd4f6df7f _assertionFailure(_:_:file:line:flags:) + 623 in libswiftCore.so
+    1 [ra]           0x00005587c69e2049 Log.receive(_:into:) + 40 in tests at /p/Labs/2-LogReplication/Log.swift:88:19
+    2 [ra] [inlined] 0x00005587c69e1eeb Logs.request(_:) in tests at /p/Tests/2-LogReplication/Logs.swift:20:5
+    3 [ra]           0x5587c69e1eec closure #1 in Logs.receives() in tests at /p/Tests/2-LogReplication/Logs.swift:212:9
+    4 [ra]           0x00005587c69e2169 Lab.inspect(at:_:) + 8 in tests at /p/Tests/LabSuite/Lab.swift:80:7
+    5 [ra]           0x00005587c69e2170 Logs.receives() + 8 in tests at /p/Tests/2-LogReplication/Logs.swift:200:5
+    """
+
+  private func dead(_ run: Run?) -> TestResult {
+    TestResult(
+      test: "Logs/receives", title: "", points: 1, section: "", lastRun: run,
+      death: Death(kind: .trapped, words: "trapped: Index out of range"))
+  }
+
+  @Test("the calls are those in files of the package: the innermost in a lesson, and the statement of the test")
+  func findsCalls() {
+    let stack = CallStack(in: output, of: URL(filePath: "/p"))
+    #expect(stack.calls.count == 6)
+    #expect(
+      stack.inLesson
+        == CallStack.Call(function: "Log.receive(_:into:)", path: "Labs/2-LogReplication/Log.swift", line: 88))
+    #expect(stack.inTest?.place == "Tests/2-LogReplication/Logs.swift:212")
+    #expect(CallStack(in: output, of: URL(filePath: "/q")) == CallStack())
+    #expect(CallStack(in: "nothing of the kind", of: URL(filePath: "/p")).inLesson == nil)
+  }
+
+  @Test("a test that calls the code itself tells the place, the call, and what was printed")
+  func tellsOfDirectCalls() {
+    var postMortem = PostMortem(result: dead(nil), lesson: 2, source: .labs, again: .died(trace: []))
+    postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+    postMortem.testCall.lines = ["let received = request(&log)"]
+    postMortem.printed = ["here"]
+    #expect(
+      postMortem.text == """
+        The run trapped: Index out of range
+
+        It was in Log.receive(_:into:), Labs/2-LogReplication/Log.swift:88
+        The test called it in Tests/2-LogReplication/Logs.swift:212:
+
+          let received = request(&log)
+
+        Your code printed:
+          here
+        """)
+  }
+
+  @Test("a call is shown whole, with the declarations of its names and the values of its loops")
+  func tellsArguments() {
+    let text = """
+        func stores() {
+          for (terms, _, index) in noted(cases) {
+            var log = Log(terms)
+            let other = 1
+            for zeros in noted([0, 9]) {
+              log.store(
+                zeros, after: index)
+      """
+    let cases = ["T\t2\t([1, 2], 7, 3)\t[1, 2]\t7\t3", "T\t5\t9", "T\t-1\t9", "cut sho"]
+    let call = TestCall(at: 6, in: text, cases: cases) { _ in text }
+    #expect(call.lines == ["var log = Log(terms)", "…", "log.store(", "  zeros, after: index)"])
+    #expect(call.values == ["terms = [1, 2]", "index = 3", "zeros = 9"])
+    #expect(TestCall(at: 0, in: text, cases: []) { _ in nil } == TestCall())
+  }
+
+  @Test("of a run the event is told, and not how the test made it happen")
+  func tellsOfRuns() {
+    var postMortem = PostMortem(
+      result: dead(Run(servers: 3, seed: 7)), lesson: 2, source: .labs, again: .died(trace: ["names", "an event"]))
+    postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+    #expect(postMortem.text.contains("It was in Log.receive(_:into:), Labs/2-LogReplication/Log.swift:88\n\nIts last"))
+    #expect(postMortem.text.contains("It was handling this event:\n\n  an event"))
+  }
+
+  @Test("an editor is told of open holes, of the trap, and of failed tests, in the words of a compiler")
+  func tellsEditors() {
+    var bad = dead(nil)
+    bad.place = "Logs.swift:199"
+    var open = TestResult(test: "Logs/hints", title: "", points: 1, section: "")
+    open.failures = [Failure(property: "P", section: "", holes: ["2.1"], headline: "x", report: "")]
+    let grade = Grade(
+      lesson: Lesson.all[1], source: .labs, results: [bad, open],
+      openHoles: [OpenHole(number: "2.1", file: "Labs/2-LogReplication/Log.swift", line: 30)])
+    var postMortem = PostMortem(result: bad, lesson: 2, source: .labs, again: .died(trace: []))
+    postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+    #expect(
+      EditorProblems(grade: grade, postMortem: postMortem).text == """
+        Labs/2-LogReplication/Log.swift:30:1: warning: hole 2.1 is open
+        Labs/2-LogReplication/Log.swift:88:1: error: trapped: Index out of range
+        Tests/2-LogReplication/Logs.swift:199:1: error: Logs/receives: trapped: Index out of range
+        """)
+    #expect(EditorProblems(grade: Grade(lesson: Lesson.all[1], source: .labs, results: [])).text.isEmpty)
+  }
+}

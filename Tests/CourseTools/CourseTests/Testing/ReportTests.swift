@@ -1,0 +1,298 @@
+import Console
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("The report for a person")
+struct ReportTests {
+  private let lesson = Lesson.all[0]
+  private let plain = Terminal(columns: 120)
+
+  private func result(_ test: String, failures: [Failure] = [], death: Death? = nil) -> TestResult {
+    TestResult(
+      test: test, title: "a title", points: 5, section: "§5.2", seconds: 0.125, failures: failures,
+      lastRun: Run(servers: 3, seed: 7), death: death)
+  }
+
+  private func failure(_ headline: String, holes: [String]) -> Failure {
+    Failure(property: "Election Safety", section: "§5.2", holes: holes, headline: headline, report: "REPORT")
+  }
+
+  @Test("what the code printed in a test that passes stands under that test's name, unless many have printed")
+  func showsPrintouts() {
+    func text(of count: Int) -> String {
+      var results = (1...count).map { result("A/t\($0)") }
+      for place in results.indices { results[place].printed = "one\ntwo" }
+      return Report(grade: Grade(lesson: lesson, source: .labs, results: results), terminal: plain).text
+    }
+    #expect(text(of: 1).contains("In A/t1 your code printed:\n  one\n  two"))
+    #expect(text(of: 4).contains("in 4 tests that pass. To read it, add `--only A/t1`."))
+  }
+
+  @Test("all results, the other failures in a line each, and the one about the first hole in full")
+  func showsFirstFailure() {
+    var good = result("A/good")
+    good.seeds = 20
+    let grade = Grade(
+      lesson: lesson, source: .labs,
+      results: [
+        good, result("A/bad", failures: [failure("two leaders", holes: ["1.10"])]),
+        result("B/worse", failures: [failure("no leader", holes: ["1.9"])]),
+      ],
+      openHoles: [OpenHole(number: "1.9", file: "A.swift", line: 3)])
+    #expect(
+      Report(grade: grade, terminal: plain).text == """
+        Lesson 1, leader election: your files in Labs/1-LeaderElection
+
+                points  seeds    time  test
+        A
+          ok       5/5     20  0.13 s  good   a title
+          open     0/5      -  0.13 s  bad    a title
+        B
+          open     0/5      -  0.13 s  worse  a title
+
+        1 of 3 tests passed, 2 open, 5 of 15 points.
+
+        1 other test reached open holes, and cannot be judged yet.
+
+        Fill hole 1.9 first, A.swift:3
+
+        open  B/worse: a title
+
+        REPORT
+        """)
+  }
+
+  @Test("tests that were not run are counted")
+  func countsMissing() {
+    let grade = Grade(lesson: lesson, source: .labs, results: [result("A/bad", death: nil)])
+    #expect(!Report(grade: grade, terminal: plain).text.contains("not run"))
+    #expect(
+      Report(grade: grade, missing: 2, terminal: plain).text.contains(
+        "\n2 other tests were not run: too many did not end."))
+  }
+
+  @Test("an open hole of an earlier lesson comes first, whichever holes the tests reached")
+  func namesEarlierHoles() {
+    let grade = Grade(
+      lesson: Lesson.all[1], source: .ownStack,
+      results: [result("A/bad", failures: [failure("no leader", holes: ["1.7", "2.3"])])],
+      openHoles: [
+        OpenHole(number: "1.1", file: "A.swift", line: 3), OpenHole(number: "1.7", file: "B.swift", line: 5),
+        OpenHole(number: "2.3", file: "C.swift", line: 7),
+      ])
+    #expect(Report(grade: grade, terminal: plain).text.contains("Fill hole 1.1 first, A.swift:3"))
+  }
+
+  @Test("after a save, the report is the first thing to do and the count")
+  func tellsTheGist() {
+    let bad = result("A/bad", failures: [failure("two leaders", holes: [])])
+    let open = result("B/open", failures: [failure("no leader", holes: ["1.9"])])
+    let grade = Grade(lesson: lesson, source: .labs, results: [result("A/good"), bad, open])
+    #expect(
+      Report(grade: grade, terminal: plain).gist == """
+        FAIL  A/bad: a title
+
+        REPORT
+
+        Fill hole 1.9 after that
+
+        1 of 3 tests passed, 1 failed, 1 open, 5 of 15 points.
+        """)
+  }
+
+  @Test("a test that ends its process has failed, whatever holes it reached before")
+  func judgesDeaths() {
+    let dead = result(
+      "A/dies", failures: [failure("x", holes: ["1.1"])], death: Death(kind: .trapped, words: "trapped"))
+    #expect(dead.verdict == .failed)
+    #expect(result("A/open", failures: [failure("x", holes: ["1.1"])]).verdict == .open)
+    #expect(result("A/good").verdict == .passed)
+  }
+
+  @Test("the heading names the files under test and the own lessons below them")
+  func namesStack() {
+    let third = Lesson.all[2]
+    func heading(_ source: CodeSource) -> String {
+      let grade = Grade(lesson: third, source: source, results: [result("A/good")])
+      return String(Report(grade: grade, terminal: plain).text.lines[0])
+    }
+    #expect(heading(.labs) == "Lesson 3, persistence: your files in Labs/3-Persistence")
+    #expect(heading(.ownStack) == heading(.labs) + ", on your own lessons 1 and 2")
+    #expect(CodeSource.ownStack.words(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
+  }
+
+  private func failure(_ servers: Int, failing: Int = 1, of played: Int = 1, _ headline: String) -> Failure {
+    Failure(
+      run: Run(servers: servers, seed: 7), failing: failing, played: played, property: "Liveness", section: "§5.2",
+      headline: headline, report: "REPORT")
+  }
+
+  @Test("the other failures stand in a line each, with the sizes and seeds on which they fail, if not on all")
+  func listsOthers() {
+    var some = result("B/some", failures: [failure(5, failing: 2, of: 20, "no leader")])
+    some.sizes = [1, 3, 5]
+    var all = result("C/all", failures: [failure(3, "two leaders\nsecond line"), failure(5, "two")])
+    all.sizes = [3, 5]
+    let long = result("D/long", failures: [failure(3, String(repeating: "long ", count: 30))])
+    let cut = String(repeating: "long ", count: 30).prefix(120 - "  D/long  …".count)
+    let open = result("E/open", failures: [failure("two", holes: ["1.2"])])
+    let focus = result("A/bad", failures: [failure(1, "bad")])
+    let grade = Grade(lesson: lesson, source: .labs, results: [focus, some, all, long, open])
+    let text = Report(grade: grade, terminal: plain).text
+    #expect(
+      text.contains(
+        """
+        Failing, besides the one below:
+          B/some  with 5 servers, on 2 of 20 seeds: no leader
+          C/all   two leaders
+          D/long  \(cut)…
+
+        1 other test reached open holes, and cannot be judged yet.
+
+        FAIL  A/bad
+        """), "\(text)")
+    #expect(text.hasSuffix("REPORT\n\nFill hole 1.2 after that"))
+  }
+
+  @Test("the failure in full says with how many servers the test fails, and with how many it passes")
+  func tellsOfSizes() {
+    var result = result("A/bad", failures: [failure(3, "bad"), failure(5, "bad")])
+    #expect(result.otherCases == "1 other case of it failed, too.")
+    result.sizes = [3, 5]
+    #expect(result.otherCases == "It fails with 3 and 5 servers.")
+    result.sizes = [1, 2, 3, 4, 5]
+    #expect(result.otherCases == "It fails with 3 and 5 servers, and passes with 1, 2 and 4.")
+    result.failures = [failure(3, failing: 1, of: 20, "bad"), failure(5, failing: 2, of: 20, "bad")]
+    #expect(result.occasion == "with 3 and 5 servers, on some seeds")
+    result.failures = [failure(1, "bad")]
+    #expect(result.otherCases == "It fails with 1 server, and passes with 2, 3, 4 and 5.")
+    #expect(self.result("A/bad", failures: [failure(1, "bad")]).otherCases == nil)
+  }
+
+  @Test("tests stand in the order of the lesson's chapters, and of the suite within them")
+  func ordersByChapter() {
+    let results = ["Timers/b", "Timers/a", "Unknown/x", "Quorums/c", "Rules/d"].map { result($0) }
+    let grade = Grade(lesson: lesson, source: .labs, results: results)
+    #expect(grade.results.map(\.test) == ["Quorums/c", "Rules/d", "Timers/b", "Timers/a", "Unknown/x"])
+  }
+
+  @Test("if all tests pass, the report is the table")
+  func showsSuccess() {
+    let grade = Grade(lesson: lesson, source: .reference, results: [result("A/good")])
+    let text = Report(grade: grade, terminal: plain).text
+    #expect(text.hasSuffix("1 of 1 test passed, 5 of 5 points."))
+    #expect(Report(grade: grade, next: "NEXT", terminal: plain).text == text + "\n\nNEXT")
+    #expect(text.hasPrefix("Lesson 1, leader election: the solution in Sources/1-LeaderElection"))
+  }
+
+  @Test("the end of a process is reported with the event that it handled and the command that plays the run again")
+  func tellsOfDeath() {
+    let dead = result("A/dies", death: Death(kind: .trapped, words: "trapped"))
+    let trace = ["names"] + (1...30).map { "event \($0)" }
+    let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .died(trace: trace)).text
+    #expect(text.contains("The run of 3 servers with seed 7 trapped"))
+    #expect(text.contains("\n\n  names\n  … 5 lines before\n  event 6\n"))
+    #expect(text.contains("It was handling this event:\n\n  event 30"))
+    #expect(text.hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
+    #expect(
+      PostMortem(result: dead, lesson: 2, source: .ownStack, again: .died(trace: trace)).text.hasSuffix(
+        "--seed 7 --mine"))
+  }
+
+  @Test("a process that does not end again when the run is repeated ran code that is not deterministic")
+  func tellsOfChance() {
+    let dead = result("A/dies", death: Death(kind: .exited, words: "called exit"))
+    let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .ended).text
+    #expect(text.contains("the code is not deterministic"))
+  }
+
+  @Test("the student's errors come first, and no error comes twice")
+  func sortsCompilerOutput() {
+    let output = """
+      [3/6] Compiling LeaderElection Quorum.swift
+      /p/Sources/B.swift:1:1: error: other
+      1 | other
+      /p/Labs/1-LeaderElection/A.swift:2:5: warning: unused
+       2 | unused
+      /p/Labs/1-LeaderElection/A.swift:3:5: error: mine
+       3 | mine
+         | `- error: mine
+
+      [4/6] Emitting module LeaderElection
+      /p/Labs/1-LeaderElection/A.swift:3:5: error: mine
+       3 | mine
+         | `- error: mine
+      """
+    #expect(
+      CompilerOutput(output, of: "/p").summary == """
+        Labs/1-LeaderElection/A.swift:3:5: error: mine
+         3 | mine
+           | `- error: mine
+
+        Sources/B.swift:1:1: error: other
+        1 | other
+        """)
+    #expect(
+      CompilerOutput(output, of: "/p").files == ["Labs/1-LeaderElection/A.swift", "Sources/B.swift"])
+    #expect(CompilerOutput("error: no such module\n", of: "/p").summary == "error: no such module")
+    #expect(CompilerOutput("error: No space left on device", of: "/p").saysDiskIsFull)
+    let killed = "error: compile command failed due to signal 9 (use -v to see invocation)"
+    #expect(CompilerOutput(killed, of: "/p").saysToolWasKilled)
+    #expect(!CompilerOutput("/p/Labs/A.swift:1:1: \(killed)", of: "/p").saysToolWasKilled)
+  }
+
+  /// What the compiler says about errors in these places, a line each.
+  private func errors(in places: [String]) -> CompilerOutput {
+    CompilerOutput(places.map { "/p/\($0): error: wrong\n 1 | wrong\n\n" }.joined(), of: "/p")
+  }
+
+  @Test("of many errors a screenful is shown, and the others are counted")
+  func limitsCompilerOutput() {
+    let many = errors(in: (1...30).map { "Labs/1-LeaderElection/A.swift:\($0):1" })
+    #expect(many.screenful.lines.count <= 45)
+    #expect(many.screenful.hasSuffix("A.swift:13:1: error: wrong\n 1 | wrong\n\n… and 17 errors more"))
+    #expect(errors(in: ["Labs/A.swift:1:1"]).screenful == "Labs/A.swift:1:1: error: wrong\n 1 | wrong")
+  }
+
+  @Test("of a flood of errors only the beginning is read: the rest would take minutes")
+  func endsFloods() {
+    let flood = errors(in: (1...40_000).map { "Labs/1-LeaderElection/A.swift:\($0):1" })
+    #expect(flood.summary.hasPrefix("Labs/1-LeaderElection/A.swift:1:1: error: wrong"))
+    #expect(flood.summary.utf8.count < 1 << 20)
+  }
+
+  @Test("a missing file is named, with the command that brings it back")
+  func tellsWhatIsMissing() {
+    let broken = BrokenBuild(
+      output: errors(in: ["Labs/1-LeaderElection/B.swift:1:1"]), lesson: Lesson.all[0], source: .labs,
+      missing: ["Labs/1-LeaderElection/Election.swift"])
+    #expect(
+      broken.text.lines.last?.hasPrefix(
+        "Labs/1-LeaderElection/Election.swift is missing: `swift run lab start 1` restores the original") == true)
+  }
+
+  @Test("the verdict names the lesson whose files do not compile")
+  func tellsWhoseErrors() {
+    func verdict(on places: [String], _ source: CodeSource = .ownStack) -> String {
+      let broken = BrokenBuild(output: errors(in: places), lesson: Lesson.all[1], source: source)
+      return String(broken.text.lines.last ?? "")
+    }
+    let (first, second) = ("Labs/1-LeaderElection/A.swift:1:1", "Labs/2-LogReplication/A.swift:1:1")
+    #expect(verdict(on: [second]) == "Your files of lesson 2 do not compile yet.")
+    #expect(
+      verdict(on: [second, first])
+        == "Your files of lesson 1, on which lesson 2 builds, do not compile: see `swift run lab test 1`.")
+    #expect(verdict(on: ["Tests/2-LogReplication/A.swift:1:1"]).hasPrefix("The errors are in code that uses"))
+    #expect(verdict(on: [], .labs) == "The code does not compile yet.")
+    #expect(verdict(on: [first], .reference) == "The solution of lesson 2 does not compile.")
+  }
+
+  @Test(
+    "times are written with a point and two digits",
+    arguments: [(0, "0.00"), (0.004, "0.00"), (0.129, "0.13"), (1.999, "2.00"), (12.5, "12.50")])
+  func writesTimes(seconds: Double, text: String) {
+    #expect(seconds.twoDecimals == text)
+  }
+}

@@ -1,0 +1,198 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Synchronization
+import Testing
+
+@testable import Course
+@testable import grader
+
+/// What can be done with folders of grades, and with submissions, without grading.
+@Suite("Merging, comparing, and what else grade does")
+struct GradeFolderTests {
+  /// A context that keeps what is said.
+  private final class Listener: Sendable {
+    private let text = Mutex("")
+
+    var said: String { text.withLock(\.self) }
+
+    func context(in checkout: Checkout) -> Context {
+      Context(checkout: checkout, terminal: Terminal { line, _ in self.text.withLock { $0 += line } })
+    }
+  }
+
+  private func plan(_ line: String = "--seed-base 7") throws -> GradingPlan {
+    let words = "a --output b --labs 1 \(line)".split(separator: " ").map(String.init)
+    return try GradingPlan(
+      for: try GradeOptions(parsing: words), course: "x",
+      tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), kept: nil)
+  }
+
+  private func write(_ grades: [SubmissionGrade], _ plan: GradingPlan, to folder: URL) throws {
+    let reports = GradeReports(in: folder)
+    try reports.write(plan)
+    for grade in grades { try reports.write(grade) }
+  }
+
+  @Test("the grades of several machines become one table, if they were made in one way")
+  func merges() throws {
+    try withCheckout(of: []) { folder in
+      try write([SampleGrades.alice], plan(), to: folder.url("1"))
+      try write([SampleGrades.bob, SampleGrades.carol], plan(), to: folder.url("2"))
+      try write([], plan(), to: folder.url("3"))
+      try write([], plan("--seed-base 8"), to: folder.url("4"))
+      let parts = ["1", "2", "3", "4"].map { folder.url($0).path }
+      let output = folder.url("all").path
+      let listener = Listener()
+      try MergeCommand(parsing: parts.dropLast() + ["--output", output]).run(in: listener.context(in: folder))
+      #expect(listener.said.hasPrefix("3 submissions: mean 4.00"))
+      #expect(try folder.text(of: "all/grades.csv").lines.map { $0.prefix(4) } == ["stud", "alic", "bob,", "caro"])
+      let problem = #expect(throws: Problem.self) {
+        try MergeCommand(parsing: parts + ["--output", output]).run(in: listener.context(in: folder))
+      }
+      #expect(problem?.message.contains("was graded with another --seed-base") == true)
+    }
+  }
+
+  @Test("merged grades keep their visibility, and every attempt of a student unless only the latest counts")
+  func keepsAttempts() throws {
+    struct Results: Decodable {
+      struct Test: Decodable { let visibility: String }
+      let tests: [Test]
+    }
+    try withCheckout(of: []) { folder in
+      let second = SubmissionGrade(
+        submission: "alice", digest: "0123456789", labs: SampleGrades.bob.labs,
+        attempt: Attempt(student: "alice", changed: 1), visibility: .hidden)
+      try write([SampleGrades.alice], plan(), to: folder.url("1"))
+      try write([second], plan(), to: folder.url("2"))
+      for (rule, names) in [("latest", ["alice"]), ("all", ["alice", "alice-01234567"])] {
+        let words = ["1", "2", "--output", rule].map { $0.hasPrefix("--") ? $0 : folder.url($0).path }
+        try MergeCommand(parsing: words + ["--attempts", rule]).run(in: Listener().context(in: folder))
+        #expect(GradeReports(in: folder.url(rule)).readGrades().map(\.submission).sorted() == names)
+        let results = try folder.bytes(of: "\(rule)/submissions/\(names[names.count - 1])/results.json")
+        let tests = try JSONDecoder().decode(Results.self, from: Data(results)).tests
+        #expect(Set(tests.map(\.visibility)) == ["hidden"])
+      }
+    }
+  }
+
+  @Test(
+    "the attempt that counts depends neither on the order of gradings nor on options that are left out later",
+    arguments: [AttemptRule.latest, .best])
+  func countsByRule(rule: AttemptRule) throws {
+    try withCheckout(of: []) { folder in
+      let worse = SubmissionGrade(
+        submission: "alice", digest: "0123456789", labs: SampleGrades.carol.labs,
+        attempt: Attempt(student: "alice", changed: 1))
+      try write([worse], plan(), to: folder.url("new"))
+      try write([SampleGrades.alice], plan(), to: folder.url("old"))
+      let listener = Listener()
+      for words in [[folder.url("new").path, "--attempts", rule.rawValue], [folder.url("old").path]] {
+        try MergeCommand(parsing: words + ["--output", folder.url("all").path]).run(in: listener.context(in: folder))
+      }
+      #expect(listener.said.contains("mean 3.00") == (rule == .best))
+      #expect(try folder.text(of: "all/grades.csv").contains("the \(rule.rawValue) of 2 submissions counts"))
+    }
+  }
+
+  @Test("merging keeps the options of the parts, even if their files are gone, and refuses options that differ")
+  func keepsOptions() throws {
+    try withCheckout(of: []) { folder in
+      func merge(_ line: String) throws {
+        let words = line.split(separator: " ").map {
+          $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)"
+        }
+        try MergeCommand(parsing: words).run(in: Listener().context(in: folder))
+      }
+      try SampleClass.write(
+        [SampleClass.grade("a_101_901_x", 80), SampleClass.grade("a_101_902_x", 40)], to: folder.url("a"))
+      try folder.write("name,id,days late\na,101,1\n", to: "class.csv")
+      try folder.write(#"{"late": {"percentPerDay": 50}}"#, to: "late.json")
+      try merge("@a --output @best --attempts best --roster @class.csv --settings @late.json --points 10")
+      try merge("@a --output @latest --attempts latest")
+      for name in ["class.csv", "late.json"] { try FileManager.default.removeItem(at: folder.url(name)) }
+      try merge("@best @a --output @all")
+      #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,1,4.00\n"))
+      let problem = #expect(throws: Problem.self) { try merge("@best @latest --output @mixed") }
+      #expect(problem?.message.contains("different --attempts") == true)
+      try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")
+      #expect(#expect(throws: Problem.self) { try merge("@a --output @cut") }?.message.contains("damaged") == true)
+    }
+  }
+
+  @Test("received.json opens in format 1, and a newer format is refused as such")
+  func readsReceived() throws {
+    let fixture = Checkout.own.url("Tests/Grading/GraderTests/Fixtures/received-1")
+    #expect(try GradeReports(in: fixture).readUngraded(counting: .latest).map(\.attempt.account) == ["4101"])
+    try withCheckout(of: []) { folder in
+      try folder.write(#"{"format": 2}"#, to: "received.json")
+      let problem = #expect(throws: Problem.self) { try GradeReports(in: folder.root).readUngraded(counting: .latest) }
+      #expect(problem?.message.contains("newer version") == true)
+    }
+  }
+
+  @Test("before its tests are visible, Gradescope shows what was submitted, and no points")
+  func hidesPoints() {
+    var grade = SampleGrades.alice
+    #expect(GradescopeResults(grade).output.contains("3 of 5 points"))
+    grade.visibility = .afterDueDate
+    #expect(!GradescopeResults(grade).output.contains("3 of"))
+  }
+
+  @Test("a regrade says what has changed")
+  func compares() throws {
+    var better = SampleGrades.alice
+    better.labs[0] = SampleGrades.lab(
+      1, .reference, ["FirstLeader/isElected", "Votes/late"].map { SampleGrades.test($0, of: 2) })
+    let changes = GradeChange.changes(
+      from: [SampleGrades.alice, SampleGrades.bob], to: [better, SampleGrades.bob, SampleGrades.carol])
+    #expect(
+      changes.map(\.description) == [
+        "alice  3 of 9 → 4 of 8 points; now pass Votes/late (lab 1)", "carol  0 of 9 points, not graded before",
+      ])
+  }
+
+  @Test("submissions with the same unusual code are named; what the course itself has is not")
+  func findsSimilar() {
+    func code(_ seed: Int) -> String {
+      (0..<60).map { line in
+        let signs = ["+", "-", "*", "/", "%", "<", ">", "&", "|", "^"]
+        let sign = signs[(line * line * seed + line * 7 + seed) % signs.count]
+        return "let value\(line) = (a\(line) \(sign) \(line)) \(signs[(line + seed) % signs.count]) b // remark \(seed)"
+      }.joined(separator: "\n")
+    }
+    let copied = code(1).replacing("value", with: "other").replacing("remark", with: "note")
+    let submissions = [("ann", code(1)), ("ben", copied), ("cyd", code(2)), ("dan", "")].map {
+      (name: $0.0, fingerprint: Fingerprint(of: $0.1))
+    }
+    let pairs = SimilarPair.pairs(among: submissions, besides: [])
+    #expect(pairs.map(\.one) == ["ann"] && pairs.map(\.other) == ["ben"])
+    #expect(SimilarPair.pairs(among: submissions, besides: submissions[0].fingerprint.marks).isEmpty)
+  }
+
+  @Test("a service gets its files, once", arguments: GradingService.allCases.filter { $0 != .gradescope })
+  func setsUp(service: GradingService) throws {
+    try withCheckout(of: []) { folder in
+      let listener = Listener()
+      let command = try SetupCommand(parsing: [service.rawValue, folder.url("new").path])
+      try command.run(in: listener.context(in: folder))
+      for file in service.files { #expect(try folder.text(of: "new/\(file.path)") == file.text) }
+      #expect(throws: Problem.self) { try command.run(in: listener.context(in: folder)) }
+    }
+  }
+
+  @Test("the commands that a service runs are understood")
+  func usesOwnOptions() throws {
+    let values = [
+      "${{ matrix.part }}": "1", "$CI_NODE_INDEX/$CI_NODE_TOTAL": "1/4", "$SEED_BASE": "7", "$LABS": "1",
+      "$POINTS": "20", "\"": "",
+    ]
+    for script in [GradingWorkflow.github, GradingWorkflow.gitlab] {
+      let oneLine = script.replacing(/\\?\n +--/, with: " --")
+      let command = values.reduce(oneLine) { $0.replacing($1.key, with: $1.value) }
+      let words = try #require(command.firstMatch(of: /lab grade (.+)/)?.1.split(separator: " ").map(String.init))
+      #expect(throws: Never.self, "\(words)") { try GradeOptions(parsing: words) }
+    }
+  }
+}

@@ -1,0 +1,189 @@
+import Foundation
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// What a server checks by itself before it starts.
+@Suite("A data folder and the start options", .serialized)
+struct DataFolderTests {
+  /// One stopped server with three groups, which has stored a key and recorded that it has.
+  private func usedCluster(storing value: String = "precious") throws -> TestCluster {
+    let clock = TestClock()
+    let cluster = try TestCluster(of: 1, groups: 3, clock: clock)
+    #expect(try cluster.ask(1, "SET a \(value)") == "+OK")
+    clock.advance(by: .seconds(3600))
+    try cluster.nodes[1]?.turn(waitingAtMost: .zero)
+    cluster.kill(1)
+    return cluster
+  }
+
+  private func contents(of folder: URL) throws -> [String: Data] {
+    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+    return Dictionary(uniqueKeysWithValues: try names.map { ($0, try Data(contentsOf: folder.appending(path: $0))) })
+  }
+
+  /// The reason for which S1 does not start. Its folder must stay as it is.
+  private func refusal(
+    _ cluster: TestCluster, naming named: ServerSet? = nil, _ change: (inout NodePlan) -> Void = { _ in }
+  ) throws -> String {
+    let before = try contents(of: cluster.folder(of: 1))
+    let failure = try #require(throws: ClusterFailure.self) { try cluster.start(1, naming: named, change) }
+    #expect(try contents(of: cluster.folder(of: 1)) == before, "a refused folder was written to")
+    return failure.description
+  }
+
+  @Test("a missing file is refused by its name", arguments: ["owner", "journal", "2-journal", "shared"])
+  func missing(file: String) throws {
+    let cluster = try usedCluster()
+    try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: file))
+    let reason = try refusal(cluster)
+    #expect(reason.contains("\"\(file)\" is missing") && reason.contains("--join"), "\(reason)")
+  }
+
+  @Test("a file that was emptied or cut short is refused", arguments: ["owner", "journal", "shared"], [0, 60])
+  func shortened(file: String, length: Int) throws {
+    let cluster = try usedCluster()
+    if file == "journal" {
+      // A start moves the shared writes into the journals.
+      try cluster.start(1)
+      cluster.kill(1)
+    }
+    let url = cluster.folder(of: 1).appending(path: file)
+    try Data(contentsOf: url).prefix(length).write(to: url)
+    #expect(try refusal(cluster).contains("S1"))
+  }
+
+  @Test("a journal of another cluster is refused, although it is as long")
+  func foreignJournal() throws {
+    let (cluster, other) = (try usedCluster(), try usedCluster(storing: "foreign!"))
+    for file in ["journal", "shared"] {
+      try Data(contentsOf: other.folder(of: 1).appending(path: file)).write(
+        to: cluster.folder(of: 1).appending(path: file))
+    }
+    #expect(try refusal(cluster).contains("has another entry at index"))
+  }
+
+  @Test("options that contradict the folder are refused, and it still opens afterwards")
+  func options() throws {
+    let cluster = try usedCluster()
+    #expect(try refusal(cluster) { $0.groups = 2 }.contains("start it with --groups 3"))
+    #expect(try refusal(cluster) { $0.lesson = 4 }.contains("--lesson 7 or later"))
+    #expect(try refusal(cluster) { $0.isJoining = true }.contains("holds a cluster of its own"))
+    cluster.name = "other"
+    #expect(try refusal(cluster).contains("belongs to S1 of test, not to S1 of other"))
+    cluster.name = "test"
+    try cluster.start(1, naming: [1, 2, 3]) { $0.groups = 4 }
+    #expect(try cluster.ask(1, "GET a") == "precious")
+    #expect(cluster.nodes[1]?.servers.map(\.members) == [[1], [1], [1], [1]], "a new group has the folder's founders")
+  }
+
+  @Test("where the configuration is not in the log, --servers cannot change")
+  func fixedMembers() throws {
+    let cluster = try TestCluster(of: 1) { $0.lesson = 3 }
+    cluster.kill(1)
+    #expect(try refusal(cluster, naming: [1, 2]).contains("before lesson 5 the members cannot change"))
+  }
+
+  @Test("a folder that was never used takes new options")
+  func unused() throws {
+    let cluster = try TestCluster(of: 3, starts: false)
+    try cluster.start(1)
+    cluster.kill(1)
+    try cluster.start(1, naming: [1])
+    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+  }
+
+  @Test("a folder of a later format is refused as such")
+  func laterFormat() throws {
+    let cluster = try usedCluster()
+    try Data("RaftLabs data folder, format 3\n".utf8).write(to: cluster.folder(of: 1).appending(path: "owner"))
+    #expect(try refusal(cluster) { $0.trustsFolder = true }.contains("use a newer release"))
+  }
+
+  @Test("the last server of a cluster gets its data back from a folder without an owner, if it is told to")
+  func trusted() throws {
+    let cluster = try usedCluster()
+    try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "owner"))
+    try cluster.start(1) { $0.trustsFolder = true }
+    #expect(try cluster.ask(1, "GET a") == "precious")
+  }
+
+  // MARK: Stored formats
+
+  @Test("a journal in a newer format is refused as newer, not as damaged", arguments: ["journal", "shared"])
+  func newerJournal(file: String) throws {
+    let cluster = try usedCluster()
+    // A start moves the shared writes into the journals.
+    try cluster.start(1)
+    cluster.kill(1)
+    if file == "journal" { try Data().write(to: cluster.folder(of: 1).appending(path: "shared")) }
+    try Data("RaftLab3 and records".utf8).write(to: cluster.folder(of: 1).appending(path: file))
+    let reason = try refusal(cluster)
+    #expect(reason.contains("\"\(file)\" was written by a newer version") && !reason.contains("damaged"), "\(reason)")
+  }
+
+  @Test("a folder with only a journal in format 1 is upgraded if it is trusted")
+  func format1Journal() throws {
+    let cluster = try TestCluster(of: 1, starts: false)
+    let journal = cluster.folder(of: 1).appending(path: "journal")
+    try FileManager.default.createDirectory(at: cluster.folder(of: 1), withIntermediateDirectories: true)
+    // The first frame of the example in Notes/reference/journal-format.md: term 3, with a vote for S2.
+    let frame: [UInt8] = [10, 0, 0, 0, 0x59, 0x4b, 0xd6, 0xdb, 1, 3, 0, 0, 0, 0, 0, 0, 0, 2, 0x07, 0xdb, 0xaf, 0xc1]
+    try Data("RaftLab1".utf8 + frame).write(to: journal)
+    try cluster.start(1) { $0.trustsFolder = true }
+    #expect(try cluster.ask(1, "SET a upgraded") == "+OK")
+    cluster.kill(1)
+    #expect(try Data(contentsOf: journal).starts(with: "RaftLab2".utf8 + frame))
+    try cluster.start(1)
+    #expect(try cluster.ask(1, "GET a") == "upgraded")
+  }
+
+  /// Three stopped servers with two groups, in the folders of a fixture.
+  private func cluster(of format: Int) throws -> TestCluster {
+    let cluster = try TestCluster(of: 3, groups: 2, starts: false) { $0.settings.election = NodePlan.settings.election }
+    for id in cluster.servers {
+      let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(
+        path: "Fixtures/format-\(format)/\(id)")
+      try FileManager.default.copyItem(at: fixture, to: cluster.folder(of: id))
+    }
+    return cluster
+  }
+
+  /// Format 1 was written by release cd285d9e. It has a snapshot, a shared journal, and an `INCR` of `007`. Format 2 is
+  /// the same cluster after an upgrade, a `WATCH`, a binary key and a further snapshot.
+  @Test("folders of every format open with all their data, and again after that", arguments: [1, 2])
+  func fixtures(format: Int) throws {
+    let cluster = try cluster(of: format)
+    for _ in 1...2 {
+      for id in cluster.servers { try cluster.start(id) }
+      let client = try cluster.connect(to: 2)
+      for (command, reply) in [
+        ("GET early", "one+two"), ("GET ключ", "значение"), ("GET n", "8"), ("GET gone", "$-1"), ("GET once", "2"),
+        ("GET both", "3"), (#"GET "\xff""#, format == 1 ? "$-1" : "binary"), ("SELECT 1", "+OK"),
+        ("GET early", "other"), ("GET both", "3"), ("DBSIZE", ":2"),
+      ] { #expect(try cluster.reply(to: command, of: client) == reply, "\(command)") }
+      try cluster.run(until: { cluster.nodes.values.allSatisfy { $0.network.connected.count == 2 } }, "all connect")
+      for id in cluster.servers { cluster.kill(id) }
+    }
+  }
+
+  @Test("a folder of format 1 is checked before it is migrated")
+  func oldFolders() throws {
+    let cluster = try cluster(of: 1)
+    #expect(try refusal(cluster) { $0.groups = 1 }.contains("start it with --groups 2"))
+    #expect(try refusal(cluster) { $0.lesson = 3 }.contains("--lesson 5 or later"))
+    try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "journal"))
+    #expect(try refusal(cluster).contains("S1"))
+    for file in ["1-journal", "shared"] {
+      try? FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: file))
+    }
+    #expect(try refusal(cluster).contains("\"journal\" is missing or empty"))
+  }
+
+  @Test("format 1 is read even if the cluster's name has a line break")
+  func oldNames() throws {
+    let found = try FolderRecord.format1(owner: Array("S2 of a\nb\n77".utf8), others: Array("1 5\n".utf8))
+    #expect(found.server == 2 && found.cluster == "a\nb" && found.folders == [1: 5, 2: 77])
+  }
+}

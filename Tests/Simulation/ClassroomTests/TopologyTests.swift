@@ -1,0 +1,51 @@
+import Foundation
+import Testing
+
+@testable import Topologies
+
+/// The comparison in `Notes/reference/systems.md` is what the simulator measures. RAFTLABS_TELL=1 writes it there.
+@Suite("Topologies")
+struct TopologyTests {
+  private static let note = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    .appending(path: "../../../Notes/reference/systems.md").standardizedFileURL
+  private static let costs = ReplicationCost.all
+
+  /// Seven servers on links of 1 ms. A commit takes one hop per level of the topology, and one for the acknowledgement.
+  @Test(
+    "latency follows from the hops, and traffic from the copies that one server sends",
+    arguments: [("Raft", 2, 6), ("fan-out", 2, 6), ("tree", 3, 2), ("chain", 7, 1)])
+  func costs(name: String, hops: Int, copies: Int) throws {
+    let cost = try #require(Self.costs.first { $0.name == name })
+    #expect(cost.latency == .milliseconds(hops))
+    // A command has 1024 bytes; headers add less than a tenth.
+    #expect((copies * 1024..<copies * 1126).contains(cost.bytesOfBusiest))
+    // Only a majority can do without the slow server, whose two hops take 19 ms longer each.
+    #expect(cost.latencyWithSlowServer - cost.latency == .milliseconds(name == "Raft" ? 0 : 38))
+  }
+
+  @Test("the note has the figures that are measured")
+  func figures() throws {
+    let head = "| | an entry is committed after | with one slow server | the busiest server sends | at 1 Gbit/s |"
+    let rows = Self.costs.map { cost in
+      let perSecond = 125_000 / max(1, cost.bytesOfBusiest)
+      return "| \(cost.name) | \(cost.latency.inMilliseconds) | \(cost.latencyWithSlowServer.inMilliseconds) | "
+        + "\(cost.bytesOfBusiest) bytes | \(perSecond) thousand entries a second |"
+    }
+    let table = ([head, "| --- | --- | --- | --- | --- |"] + rows).joined(separator: "\n")
+    let text = try String(contentsOf: Self.note, encoding: .utf8).replacing("\r\n", with: "\n")
+    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1", let start = text.range(of: head) {
+      let end = text.range(of: "\n\n", range: start.lowerBound..<text.endIndex)?.lowerBound ?? text.endIndex
+      try text.replacingCharacters(in: start.lowerBound..<end, with: table)
+        .write(to: Self.note, atomically: true, encoding: .utf8)
+    } else {
+      #expect(text.contains(table), "measured:\n\(table)")
+    }
+  }
+}
+
+extension Duration {
+  fileprivate var inMilliseconds: String {
+    let tenths = (components.seconds * 10_000) + components.attoseconds / 100_000_000_000_000
+    return "\(tenths / 10).\(tenths % 10) ms"
+  }
+}

@@ -1,0 +1,35 @@
+import Testing
+
+@testable import book
+
+@Suite("Markdown")
+struct MarkdownTests {
+  private let markdown = Markdown(
+    references: References(of: [], notes: ["Notes/reference/host.md": "host.html"]))
+
+  @Test(
+    "becomes HTML",
+    arguments: [
+      ("One\nparagraph.\n\nAnother.", "<p>One paragraph.</p>\n<p>Another.</p>"),
+      ("## The *idea*", "<h2 id=\"the-idea\">The <em>idea</em></h2>"),
+      ("- a\n- b\n  c", "<ul><li>a</li>\n<li>b c</li></ul>"),
+      ("9. a\n10. b", "<ol><li>a</li>\n<li>b</li></ol>"),
+      ("- a\n  - b", "<ul><li><p>a</p>\n<ul><li>b</li></ul></li></ul>"),
+      ("```\na < b\n```\nc", "<pre>a &lt; b</pre>\n<p>c</p>"),
+      (
+        "| a | b |\n| --- | --- |\n| `x \\| y` | **c** |",
+        "<div class=\"wide\"><table><tr><th>a</th>\n<th>b</th></tr><tr><td><code>x | y</code></td>\n"
+          + "<td><strong>c</strong></td></tr></table></div>"
+      ),
+      (
+        "See [the page](host.md), [none](a.txt) and `host.md`.",
+        "<p>See <a href=\"host.html\">the page</a>, none and <code><a href=\"host.html\">host.md</a></code>.</p>"
+      ),
+      ("<details>\na\n\n</details>", "<details>\n<p>a</p>\n</details>"),
+      ("See <https://a.b>, or b\n#66](x).", "<p>See <a href=\"https://a.b\">https://a.b</a>, or b #66](x).</p>"),
+      ("`<b>` & \"c\"", "<p><code>&lt;b&gt;</code> &amp; &quot;c&quot;</p>"),
+    ])
+  func html(text: String, html: String) {
+    #expect(markdown.markup(of: text).text == html)
+  }
+}

@@ -1,0 +1,34 @@
+import Course
+import CourseTestSupport
+import Testing
+
+/// The page of a bug hunt, with a bug in line 4 of 5.
+@Suite("Pages of bug hunts", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+struct HuntPageTests {
+  private static let page = """
+    <!doctype html><title></title><div class="panel"><h2>Find the bug</h2></div><span id="score"></span>
+    <div class="hunt" data-first="4" data-last="4"><p class="verdict"></p>
+    <ol class="lines"><li>1</li><li>2</li><li>3</li><li>4</li><li>5</li></ol><div class="answer" hidden></div></div>
+    """
+
+  @Test("a reader finds the bug with the keyboard, and a wrong line costs one try")
+  func keyboard() throws {
+    let steps = """
+      const lines = document.querySelectorAll(".lines li");
+      const enter = line => {
+        line.focus();
+        document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
+      };
+      for (const time of [1, 2, 3]) enter(lines[0]);
+      expect(text(".verdict"), "It is not there: look below. 2 tries are left.", "after a wrong line");
+      enter(lines[3]);
+      expect(text(".verdict"), "That is it.", "after the right one");
+      """
+    try withCheckout(of: []) { folder in
+      try folder.write(
+        "\(Self.page)<script>\(Checkout.own.text(of: "Sources/Visualization/book/hunt.js"))</script>", to: "hunt.html")
+      let outcome = try #require(Browser.installed).play(steps, in: folder.url("hunt.html"))
+      #expect(outcome == "passed")
+    }
+  }
+}

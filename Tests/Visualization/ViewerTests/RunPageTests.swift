@@ -1,0 +1,235 @@
+import Checkers
+import Course
+import CourseTestSupport
+import Foundation
+import LogReplication
+import Simulator
+import Synchronization
+import Testing
+import Vocabulary
+
+@testable import lab
+
+/// Pages of runs, in a browser that is installed here.
+@Suite("Pages of runs", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+struct RunPageTests {
+  /// A run in which a leader crashes, as a recording.
+  private static func recording(violation: Bool = false) throws -> String {
+    let lines = Mutex<[UInt8]>([])
+    var trace = Trace(servers: 3)
+    trace.recording = Recording(servers: 3) { line in lines.withLock { $0 += line } }
+    var cluster = CheckedCluster<ReplicatingServer>(of: 3, seed: 1, trace: trace)
+    try cluster.startAll()
+    let leader = try cluster.awaitLeader()
+    try cluster.accept([0x78], by: leader)
+    try cluster.run(for: .milliseconds(30))
+    try cluster.crash(leader)
+    _ = try cluster.awaitLeader()
+    if violation {
+      cluster.trace?.recording?.fail(
+        property: "Election Safety", section: "§5.2", explanation: "S1 & S2 lead <1>", causedAt: cluster.now)
+    }
+    return String(decoding: lines.withLock { $0 }, as: UTF8.self)
+  }
+
+  /// Opens the page of a run, and expects that the steps pass.
+  private func play(_ steps: String, _ recording: String, link: String = "") throws {
+    try play(steps, .run(recording), link: link)
+  }
+
+  private func play(_ steps: String, _ content: ViewerPage.Content, link: String = "") throws {
+    try withCheckout(of: []) { folder in
+      for file in Checkout.own.files(below: "Sources/Visualization/Viewer") {
+        try folder.write(Checkout.own.text(of: file), to: file)
+      }
+      try ViewerPage(title: "A run", content: content).write(to: folder.url("run.html"), in: folder)
+      let outcome = try #require(Browser.installed).play(steps, in: folder.url("run.html"), link: link)
+      #expect(outcome == "passed")
+    }
+  }
+
+  @Test("a reader steps through the events, and sees each server")
+  func steps() throws {
+    let steps = """
+      expect(text(".panel h2"), "0.000 ms S1 starts", "the first event");
+      press("ArrowRight");
+      expect(text(".panel h2"), "0.000 ms S2 starts", "the next event");
+      press("End");
+      expect([...document.querySelectorAll(".servers .role")].filter(cell => cell.textContent === "leader").length, 1,
+        "leaders at the end");
+      expect(text(".servers .role.down"), "down", "the server that crashed");
+      expect(text(".logs .entry"), "1", "the term of the first entry");
+      expect(document.querySelectorAll(".followers tr:last-child td").length, 2, "followers of the leader");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("a reader asks why, and is led from an effect to its cause")
+  func causes() throws {
+    let steps = """
+      press("End");
+      const search = document.querySelector("[name=search]");
+      search.value = "vote granted";
+      search.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
+      expect(text(".panel h2").includes("vote granted"), true, "the event that was searched for");
+      press("w");
+      expect(text(".panel h2").includes("RequestVote"), true, "what caused the vote");
+      press("w");
+      expect(text(".panel h2").includes("election timer runs out"), true, "what caused the request");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("a reader predicts what happens, and is told why")
+  func quiz() throws {
+    let steps = """
+      const events = text("[name=time]") + document.querySelector("[name=time]").max;
+      click("[name=quiz]");
+      expect(/for its vote in term 1. What does S. reply/.test(text(".story p")), true, "the first question");
+      expect(text(".diagram").includes("vote granted"), false, "the answer in the diagram");
+      document.querySelector("[data-answer='vote granted']").focus();
+      click("[data-answer='vote granted']");
+      expect(text("[data-answer='vote granted']"), "vote granted ✓", "the answer");
+      expect(document.activeElement.textContent, "Go on", "what the next key presses");
+      expect(text(".story").includes("§5.4.1"), true, "the explanation");
+      while (document.querySelector("[data-answer=next]")) {
+        click("[data-answer=next]");
+        document.querySelector("[data-answer]:not([data-answer=end])")?.click();
+      }
+      click("[data-answer=end]");
+      expect(document.querySelector(".story"), null, "the quiz");
+      expect(text("[name=time]") + document.querySelector("[name=time]").max, events, "the events of the run");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("the quiz counts the votes of the configuration, not those of all servers")
+  func voters() throws {
+    let steps = """
+      const before = { name: "S1", term: 1, votes: ["S1"], configuration: "{S1, S2, S3}, learners {S4}" };
+      const { why } = Question.election({}, { by: "S2", term: 1 }, before, { role: "leader" }, 4);
+      expect(why, "It has the votes of S1, S2, and needs those of a majority of {S1, S2, S3} (§5.2).", "the reason");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("only what is asked for is shown")
+  func filter() throws {
+    let steps = """
+      const menu = document.querySelector("[name=shown]");
+      const othersThan = (choice, words) => {
+        menu.value = choice;
+        menu.dispatchEvent(new Event("change"));
+        const events = [...document.querySelectorAll(".event .words")];
+        expect(events.length > 0, true, `events for ${choice}`);
+        return events.filter(event => !event.textContent.includes(words)).length;
+      };
+      expect(othersThan("S2", "S2"), 0, "events of other servers");
+      expect(othersThan("messages RequestVote", "RequestVote"), 0, "other messages");
+      expect(othersThan("no heartbeats", "heartbeat") > 0, true, "other events than heartbeats");
+      expect(text(".diagram").includes("heartbeat"), false, "heartbeats");
+      expect(text(".diagram").includes("AppendEntries matched"), true, "replies with which a leader commits");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("a link opens the page at an event")
+  func links() throws {
+    try play(
+      #"expect(text(".panel h2"), "0.000 ms S3 starts", "the event")"#, Self.recording(), link: "#event=2")
+  }
+
+  @Test("a broken rule is said, and its event is shown first")
+  func violation() throws {
+    let steps = """
+      expect(text(".verdict"), "Election Safety (§5.2) S1 & S2 lead <1>", "the verdict");
+      expect(text(".panel h2").includes("Election Safety (§5.2) is broken"), true, "the event");
+      press("w");
+      expect(document.querySelector(".departure").dataset.event, document.querySelector("[name=time]").value,
+        "the event that broke the rule");
+      """
+    try play(steps, Self.recording(violation: true))
+  }
+
+  @Test("beside another run, the first effect that differs is marked")
+  func comparison() throws {
+    let lines = try Self.recording()
+    let other = lines.replacing("vote granted", with: "vote refused", maxReplacements: 1)
+    let runs = [
+      ["title": "Your servers", "lines": other],
+      ["title": "The solution", "lines": lines],
+    ]
+    let steps = """
+      const marked = [...document.querySelectorAll(".remarkable")].map(item => item.textContent.split(": ")[1]);
+      expect(marked.join(" | "), "vote refused, term 1 | vote granted, term 1", "effects of one run only");
+      expect(text("header p").includes("handles the same event in another way"), true, "what the page says");
+      const difference = location.hash;
+      press("End");
+      click("header a");
+      await ready(() => location.hash === difference && document.querySelector(".remarkable"));
+      """
+    try play(steps, .comparison(runs.json()))
+  }
+
+  @Test("calls without servers are a run, too")
+  func calls() throws {
+    let recording = """
+      {"is":"run","format":1,"servers":0,"order":true}
+      {"is":"call","by":"C1","at":1,"text":"C1 calls: read → ?"}
+      {"is":"call","by":"C2","at":2,"text":"C2 calls: write 2 → ?"}
+      {"is":"return","by":"C1","at":3,"text":"C1: read → 1"}
+      {"is":"violation","cause":3,"property":"Linearizability","text":"C1 reads 1.","drawing":"├──┤ read → 1"}
+      """
+    let steps = """
+      expect(text(".panel pre"), "├──┤ read → 1", "the drawing");
+      press("w");
+      expect(text(".panel h2"), "3. C1: read → 1", "the answer that cannot be explained");
+      press("w");
+      expect(text(".panel h2"), "1. C1 calls: read → ?", "its call");
+      expect(document.querySelectorAll(".calling.lane").length, 2, "clients that wait for a result");
+      """
+    try play(steps, recording)
+  }
+
+  @Test("of many clients the latest have a line, and the words have their place")
+  func manyClients() throws {
+    let calls = (1...30).map { #"{"is":"call","by":"C\#($0)","at":\#($0),"text":"C\#($0) calls: read → ?"}"# }
+    let recording = ([#"{"is":"run","format":1,"servers":0,"order":true}"#] + calls).joined(separator: "\n")
+    let steps = """
+      const names = [...document.querySelectorAll(".names span")].map(name => name.textContent);
+      expect(`${names[0]} to ${names.at(-1)}`, "C7 to C30", "clients with a line");
+      const { scrollWidth, clientWidth } = document.querySelector(".diagram");
+      const words = Number(document.querySelector(".event .words").getAttribute("x"));
+      expect(scrollWidth > clientWidth && scrollWidth > words + 200, true, "place for the words");
+      """
+    try play(steps, recording)
+  }
+
+  @Test("a run in which the code traps is the same when its link is opened again")
+  func trap() throws {
+    let steps = """
+      const obey = () => { throw new Error("unreachable"); };
+      const instance = { obey, memory: new WebAssembly.Memory({ initial: 1 }), fuel: { value: 1 } };
+      for (const name of ["order", "recorded", "recorded_length"]) instance[name] = () => 0;
+      const [times] = Object.assign(new Servers(), { instance }).obey("step", 40);
+      expect(times, 40, "steps that the link asks for");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("an endless loop in a module ends")
+  func fuel() throws {
+    // A module whose function `run` loops for ever.
+    let steps = """
+      const endless = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 4, 1, 0x60, 0, 0, 3, 2, 1, 0, 6, 6, 1, 0x7f,
+        1, 0x41, 0, 0x0b, 7, 7, 1, 3, 0x72, 0x75, 0x6e, 0, 0, 10, 9, 1, 7, 0, 3, 0x40, 0x0c, 0, 0x0b, 0x0b]);
+      const { run, fuel } = new WebAssembly.Instance(new WebAssembly.Module(withFuel(endless))).exports;
+      fuel.value = 1000;
+      let ending = null;
+      try { run(); } catch (error) { ending = error.constructor.name; }
+      expect(ending, "RuntimeError", "how the loop ends");
+      expect(fuel.value, 0, "the fuel that is left");
+      """
+    try play(steps, Self.recording())
+  }
+}
