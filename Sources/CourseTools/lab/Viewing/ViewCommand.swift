@@ -12,10 +12,20 @@ struct ViewCommand: Command {
   /// Where the page goes, if it is not its usual place.
   var output: URL?
 
+  /// The first line of a recording.
+  private struct Header: Decodable {
+    let format: Int
+  }
+
   func run(in context: Context) throws -> Bool {
     let file = URL(fileURLWithPath: recording)
     guard let page = RunPage(title: file.lastPathComponent, recordedIn: file) else {
       throw Problem.usage("\(recording) is no recording; `swift run lab demo --plain --record FILE` records a run")
+    }
+    let header = try? JSONDecoder().decode(Header.self, from: Data(page.lines.prefix { $0 != "\n" }.utf8))
+    if let format = header?.format, format > 1 {
+      throw Problem.environment(
+        "\(recording) is from a newer version of RaftLabs (recording format \(format)). Update the course to use it")
     }
     try page.write(to: output, in: context.checkout)
     try context.terminal.say("Open it in a browser: \(output?.path ?? RunPage.path)")

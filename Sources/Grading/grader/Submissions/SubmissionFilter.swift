@@ -5,7 +5,7 @@ import Foundation
 /// Takes out of an archive what is graded, and says what is left out.
 struct SubmissionFilter {
   private(set) var files: [String: [UInt8]] = [:]
-  /// The version that the submission's manifest states.
+  /// The version that the submission's manifest states, or the record of the handout that it is a copy of.
   let recordedVersion: CourseVersion?
   var remarks: [String] { placement.remarks + missing + omissions.remarks }
 
@@ -34,7 +34,8 @@ struct SubmissionFilter {
     var omissions = Omissions()
     let found = Self.ordinaryFiles(among: Self.inSight(in: archive, &omissions), &omissions)
     // A whole repository may contain other manifests, as test data.
-    let manifest = found.filter { $0.path.name == Self.manifest && !$0.path.components.contains("Tests") }
+    let manifest = found.filter { [Self.manifest, HandoutRecord.file].contains($0.path.name) }
+      .filter { !$0.path.components.contains("Tests") }
       .min { $0.path.components.count < $1.path.components.count }
     recordedVersion = (try? manifest?.entry.contents()).flatMap { CourseVersion(recordedIn: Data($0)) }
     let names = Dictionary(uniqueKeysWithValues: Lesson.all.map { ($0, course.fileNames(of: $0)) })

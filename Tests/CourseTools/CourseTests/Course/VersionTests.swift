@@ -79,6 +79,20 @@ struct VersionTests {
     #expect(broken.text.contains("written for version 1 of the course"))
   }
 
+  @Test("a recorded run of format 1 is shown whole, and one of a newer format is refused as such")
+  func viewsRuns() throws {
+    try withCheckout(of: []) { folder in
+      let run = try fixtures.text(of: "run-1.jsonl")
+      let view = ViewCommand(recording: folder.url("run.jsonl").path, output: folder.url("run.html"))
+      let context = Context(checkout: .own, terminal: Printed().terminal)
+      try folder.write(run, to: "run.jsonl")
+      #expect(try view.run(in: context))
+      #expect(try folder.text(of: "run.html").contains(run.trimmed))
+      try folder.write(run.replacing(#""format":1"#, with: #""format":2"#), to: "run.jsonl")
+      #expect(try #require(throws: Problem.self) { try view.run(in: context) }.message.contains("newer version"))
+    }
+  }
+
   @Test("lab prints its version, and a submission records it")
   func records() throws {
     #expect(try Child.output(of: builtProgram("lab"), ["--version"]) == "RaftLabs \(CourseVersion.current)\n")
