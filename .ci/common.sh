@@ -73,3 +73,15 @@ install_lab() {
   install "$(swift build --show-bin-path)/lab" "$CI_WORK/bin"
   PATH=$CI_WORK/bin:$PATH
 }
+
+# need_release COMMIT: lets the copy read the checkout's history, and ends the stage if that lacks a release.
+need_release() {
+  [ -z "$CI_OBJECTS" ] || echo "$CI_OBJECTS" >.git/objects/info/alternates
+  git cat-file -e "$1^{tree}" 2>/dev/null && return
+  [ -z "${GITHUB_ACTIONS-}" ] || fail "the history lacks release $1; check out with fetch-depth: 0"
+  skip "the checks against release $1, which the git history lacks"
+  exit
+}
+
+# extract COMMIT[:PATH] FOLDER: writes the files of a release, or of one of its folders.
+extract() { mkdir -p "$2" && git archive "$1" | tar -x -C "$2"; }

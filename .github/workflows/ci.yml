@@ -36,6 +36,9 @@ jobs:
         stage: ${{ fromJSON(needs.plan.outputs.stages) }}
     steps:
       - uses: actions/checkout@v4
+        with:
+          # Two stages compare with earlier releases.
+          fetch-depth: 0
       - if: matrix.stage == 'lint'
         uses: actions/setup-node@v4
         with:
