@@ -139,7 +139,9 @@ let folders: [String: [Target]] = [
     tests("GraderTests", "\(toolTests) grader Digest", exclude: ["Fixtures", "teach-one-term.sh"]),
   ],
   "Tests/Visualization": [
-    tests("DemoTests", "\(simulation) \(toolTests) demo LabSuite TerminalPlayer KeyValue StoreHistory Linearizability"),
+    tests(
+      "DemoTests",
+      "\(simulation) \(toolTests) demo LabSuite SuiteProtocol TerminalPlayer KeyValue StoreHistory Linearizability"),
     tests("QuizTests", "\(toolTests) quiz"),
     tests("BookTests", "\(toolTests) book Checkers KnownBugs"),
     tests("ViewerTests", "\(simulation) \(toolTests) lab LessonPlaygrounds Playground KeyValue LogReplication"),
@@ -209,7 +211,7 @@ let package = Package(name: "RaftLabs", platforms: [.macOS(.v15)], products: pro
 // MARK: Compiler flags
 
 enum Build {
-  /// The kind of build that `lab` or the grader asks for: see `Notes/environment.md`.
+  /// The kind of build that `lab` or the grader asks for: see `Notes/reference/environment.md`.
   static let variant = Set(words(in: "RAFTLABS_VARIANT"))
   static let isJudge = variant.contains("judge")
 

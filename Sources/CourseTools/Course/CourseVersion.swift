@@ -3,7 +3,7 @@ import Foundation
 
 /// The version of the course, which handouts, submission archives, progress files and grade folders record.
 ///
-/// It increases when one of these formats or the folder layout changes. `Notes/formats.md` lists the versions.
+/// It increases when one of these formats or the folder layout changes: see `Notes/reference/formats.md`.
 package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, Sendable, CustomStringConvertible {
   package let rawValue: Int
 

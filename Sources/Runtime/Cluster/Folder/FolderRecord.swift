@@ -4,7 +4,7 @@ import Persistence
 import Vocabulary
 
 /// The file `owner`: whose data folder this is, which options it was written with, and what its server knows about the
-/// others. `Notes/guides/operations.md` describes the format.
+/// others. `Notes/reference/formats.md` describes the format.
 struct FolderRecord: Equatable {
   static let file = "owner"
   static let format = 2

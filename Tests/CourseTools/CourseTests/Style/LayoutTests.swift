@@ -74,6 +74,17 @@ struct LayoutTests {
     }
   }
 
+  @Test("the reference lists exactly the environment variables that are used")
+  func variables() throws {
+    func names(in files: [String]) throws -> Set<String> {
+      let lines = try files.flatMap { try checkout.text(of: $0).lines.filter { $0.containsBytes("RAFTLABS_") } }
+      return Set(lines.flatMap { $0.matches(of: /RAFTLABS_[A-Z_]+/).map { String($0.0) } })
+    }
+    let code = ["Sources", "Tests"].flatMap(checkout.files(below:)).filter { $0.hasSuffix(".swift") }
+    let used = try names(in: code + ["Package.swift"] + checkout.files(below: ".ci"))
+    #expect(used.symmetricDifference(try names(in: ["Notes/reference/environment.md"])) == [])
+  }
+
   @Test("every path that a note, a lab or a source file mentions exists")
   func mentionedPaths() throws {
     let files = ["README.md"] + ["Notes", "Labs", "Sources", ".ci"].flatMap(checkout.files(below:))
