@@ -11,7 +11,7 @@ struct SubmissionVersionTests {
   private static let election = "\(Lesson.all[0].labFolder)/Election.swift"
 
   private func archive(_ version: Int) throws -> Submission {
-    try Submission(at: Fixture.url("submission-\(version).zip"), of: .own)
+    try Submission(at: Fixture.url("archive-\(version).zip"), of: .own)
   }
 
   /// An examiner in a folder without Git history.
@@ -114,7 +114,7 @@ struct SubmissionVersionTests {
   func resumes() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       let output = folder.url("grades")
-      let options = try GradeOptions(parsing: [Fixture.url("submission-1.zip").path, "--output", output.path])
+      let options = try GradeOptions(parsing: [Fixture.url("archive-1.zip").path, "--output", output.path])
       let (examiner, reports) = (try examiner(in: folder), GradeReports(in: output))
       let course = try CourseCopy(of: folder)
       let checkout = try GradingCheckout(
