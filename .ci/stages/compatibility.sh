@@ -6,7 +6,8 @@ release=cd285d9e
 need_release $release
 
 step "The public API has no breaking change"
-API
+extract $release "$CI_WORK/release"
+if need python3 python3; then python3 .ci/api-changes.py "$CI_WORK/release" . "$CI_WORK/api"; fi
 
 step "That release's solutions earn full marks"
 for lab in $(git ls-tree --name-only $release:Labs); do

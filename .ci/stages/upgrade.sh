@@ -22,7 +22,16 @@ if grep -A 5 '^Kept' "$CI_WORK/output.txt"; then fail "untouched files were take
 lab handout "$CI_WORK/new" --labs 1-4 >/dev/null
 diff -r -x Labs -x .handout.json -x .replaced "$handout" "$CI_WORK/new"
 cd "$handout"
-expect 0 "100 of 100 points" swift run lab test 3
+cat >Tests/3-Persistence/Extra.swift <<'SWIFT'
+import LabSuite
+import Testing
+
+struct Extra {
+  @Test("An instructor's own test, written for version 2", .graded(2, "§5.2")) func runs() {}
+}
+SWIFT
+expect 0 "102 of 102 points" env -u RAFTLABS_STRICT swift run lab test 3
+rm Tests/3-Persistence/Extra.swift .progress.json
 
 step "Without git or a progress file, the next lesson starts and a file is reset"
 expect 0 "holes are open" lab start 4

@@ -6,7 +6,9 @@ import Testing
 public struct Graded: TestTrait, TestScoping {
   let section: String
   /// The path of the test's source file.
-  let file: String
+  var file: String?
+  /// What the test is worth if no table lists it.
+  var defaultPoints: Int?
 
   /// Writes down that the test begins and ends, around every one of its cases.
   public func provideScope(
@@ -14,7 +16,7 @@ public struct Graded: TestTrait, TestScoping {
   ) async throws {
     let began = ContinuousClock.now
     let place = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
-    let points = try allPoints()[test.shortName]
+    let points = try allPoints()[test.shortName] ?? defaultPoints
     if points == nil {
       let message = "\(test.shortName) has no points. Add it to the \(PointsTable.fileName) in its folder."
       Issue.record("\(message)", sourceLocation: test.sourceLocation)
@@ -28,6 +30,7 @@ public struct Graded: TestTrait, TestScoping {
 
   private func allPoints() throws -> [String: Int] {
     if let points = SuiteOptions.current.points { return points }
+    guard let file else { return [:] }
     let url = URL(filePath: file).deletingLastPathComponent().appending(path: PointsTable.fileName)
     var table = PointsTable()
     try table.add(String(contentsOf: url, encoding: .utf8), from: url.path)
@@ -41,9 +44,15 @@ extension Trait where Self == Graded {
     Graded(section: section, file: file)
   }
 
+  /// The test is worth this many points, and is about this part of the paper.
+  @available(*, deprecated, message: "use graded(_:) and list the test in points.txt")
+  public static func graded(_ points: Int, _ section: String) -> Graded {
+    Graded(section: section, defaultPoints: points)
+  }
+
   /// The test belongs to an exercise that goes beyond the lesson. It has 0 points in `points.txt`, and runs only if it
   /// is selected by name (`onlyByName`).
-  public static func exercise(_ section: String, file: String = #filePath) -> Graded { graded(section, file: file) }
+  public static func exercise(_ section: String) -> Graded { Graded(section: section, defaultPoints: 0) }
 }
 
 extension Trait where Self == ConditionTrait {

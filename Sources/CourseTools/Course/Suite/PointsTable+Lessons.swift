@@ -11,7 +11,8 @@ extension PointsTable {
   package func requireMatch(_ results: [TestResult], expecting expected: [String], of lesson: Lesson) throws {
     let ran = results.map(\.test)
     let tables = "the \(PointsTable.fileName) files of \(lesson.testFolder)"
-    if let test = ran.first(where: { points[$0] == nil }) {
+    // A test that was written for version 2 states its points itself.
+    if let test = results.first(where: { points[$0.test] == nil && $0.points == 0 })?.test {
       throw Problem.environment("the test \(test) is missing from \(tables); add it to the one in its folder")
     }
     if let test = expected.first(where: { !ran.contains($0) }) {

@@ -66,6 +66,8 @@ struct SuitePointsTests {
       try suite.requireMatch(results, expecting: suite.names, of: lesson)
     }
     try check("A/b", "A/a")
+    try suite.requireMatch(
+      [TestResult(test: "Older/own", title: "", points: 2, section: "")], expecting: [], of: lesson)
     #expect(try #require(throws: Problem.self) { try check("A/a", "A/b", "A/c") }.message.contains("A/c is missing"))
     #expect(try #require(throws: Problem.self) { try check("A/a") }.message.contains("list A/b, but no such test"))
   }

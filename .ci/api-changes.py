@@ -1,0 +1,68 @@
+"""Prints the breaking changes of the public Swift API between two copies of the package, and fails if there are any.
+
+    python3 .ci/api-changes.py OLD-PACKAGE NEW-PACKAGE WORK-FOLDER
+
+`swift package diagnose-api-breaking-changes` skips every module that is not in a library product of the baseline, and
+release cd285d9e has no such product. So this runs the same tool, swift-api-digester, on each module with public API.
+"""
+
+import json
+import re
+import shutil
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from graphlib import TopologicalSorter
+from pathlib import Path
+from typing import Any
+
+DIGESTER = Path(shutil.which("swiftc") or "swiftc").resolve().with_name("swift-api-digester")
+
+
+def run(*command: object) -> str:
+    return subprocess.run([str(word) for word in command], check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def without_internal(node: dict[str, Any]) -> dict[str, Any]:
+    """Removes `package` declarations, which the digester includes although no other package can use them."""
+    for key in {"children", "accessors"} & node.keys():
+        node[key] = [child for child in node[key] if not child.get("isInternal")]
+    return node
+
+
+def dump_api(package: Path, work: Path) -> dict[str, Path]:
+    """Returns a dump of the public API of each library module that has one."""
+    work.mkdir(parents=True)
+    description = run("swift", "package", "--package-path", package, "describe", "--type", "json")
+    libraries = {target["name"]: target for target in json.loads(description)["targets"] if target["type"] == "library"}
+    graph = {name: target.get("target_dependencies", []) for name, target in libraries.items()}
+    dumps = {}
+    for name in TopologicalSorter(graph).static_order():
+        sources = [package / libraries[name]["path"] / source for source in libraries[name]["sources"]]
+        run("swiftc", "-emit-module", "-module-name", name, "-package-name", "raftlabs", "-swift-version", "6", "-wmo",
+            "-suppress-warnings", "-Xfrontend", "-experimental-skip-all-function-bodies", "-I", work,
+            "-o", work / f"{name}.swiftmodule", *sources)
+        if any(re.search(r"^\s*public ", source.read_text(), re.MULTILINE) for source in sources):
+            dumps[name] = work / f"{name}.json"
+            run(DIGESTER, "-dump-sdk", "-module", name, "-I", work, "-o", dumps[name], "-abort-on-module-fail")
+            dumps[name].write_text(json.dumps(json.loads(dumps[name].read_text(), object_hook=without_internal)))
+    return dumps
+
+
+def changes(old: Path, new: Path) -> list[str]:
+    report = new.with_suffix(".txt")
+    run(DIGESTER, "-diagnose-sdk", "-input-paths", old, "-input-paths", new, "-o", report)
+    return [line for line in report.read_text().splitlines() if line and not line.startswith("/*")]
+
+
+def main(old_package: Path, new_package: Path, work: Path) -> int:
+    with ThreadPoolExecutor() as pool:
+        old, new = pool.map(dump_api, [old_package, new_package], [work / "old", work / "new"])
+    problems = [f"{name}: the module has no public API any more" for name in old if name not in new]
+    problems += [f"{name}: {line}" for name in old if name in new for line in changes(old[name], new[name])]
+    print("\n".join(problems + [f"{len(problems)} breaking changes in {len(old)} modules"]))
+    return 1 if problems or not old else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(*(Path(word).resolve() for word in sys.argv[1:])))
