@@ -19,8 +19,6 @@ public struct Recovery: Hashable, Sendable {
   /// The writes that cut off a torn tail, or that upgrade the file. They come before every other write. The last write
   /// of an upgrade is a rename, which needs a sync before it as well as after it.
   public private(set) var repair: [DiskWrite] = []
-  /// Whether the file has an older format, so that `repair` replaces it with a file in the current one.
-  private(set) var isUpgrade = false
 
   /// Reads a journal.
   ///
@@ -31,8 +29,10 @@ public struct Recovery: Hashable, Sendable {
   ///   a format that is too new.
   public init(of bytes: [UInt8]?) throws(CorruptJournal) {
     let bytes = bytes ?? []
-    if let old = Format1Journal(bytes) {
-      upgrade(to: try old.state())
+    // Only `Durable` upgrades a file that holds nothing but the old signature.
+    if let old = Format1Journal(bytes), bytes.count > Journal.signature.count {
+      state = try old.state()
+      for case .write(let write) in journal.replace(with: SavedState.allRecords(of: state)) { repair.append(write) }
       return
     }
     let scan = Scan(bytes)
@@ -40,15 +40,6 @@ public struct Recovery: Hashable, Sendable {
     hole("3.6")
     journal = Journal(length: place)
     if place < bytes.count { repair = [.cut(Journal.file, to: place)] }
-  }
-
-  /// Makes the repair replace the file with a journal in the current format that holds `newState`.
-  mutating func upgrade(to newState: PersistentState) {
-    state = newState
-    isUpgrade = true
-    repair = journal.replace(with: SavedState.allRecords(of: newState)).compactMap { effect in
-      if case .write(let write) = effect { write } else { nil }
-    }
   }
 }
 

@@ -26,18 +26,17 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Durable, [Effect]) {
-    var recovery: Recovery
+    let (file, upgrade) = try Format1Journal.upgrading(disk.files[Journal.file], for: Server.self, settings: settings)
+    let recovery: Recovery
     do throws(CorruptJournal) {
-      recovery = try Recovery(of: Format1Journal.padded(disk.files[Journal.file]))
+      recovery = try Recovery(of: file)
     } catch {
       throw BootFailure(error.description)
     }
-    if recovery.isUpgrade { recovery.upgrade(to: try Server.upgradeFormat1(recovery.state, settings: settings)) }
     let (server, effects) = try Server.boot(
       id, in: configuration, settings: settings, from: DiskImage(kept: recovery.state))
     var durable = Durable(server: server, journal: recovery.journal, saved: SavedState(recovery.state))
-    // An upgrade ends with a rename, which must not reach the disk before the file that it renames.
-    let repair = repairing(recovery.repair.dropLast()) + repairing(recovery.repair.suffix(1))
+    let repair = upgrade + repairing(recovery.repair)
     let allEffects = repair + durable.saving(before: effects)
     return (durable, allEffects)
   }

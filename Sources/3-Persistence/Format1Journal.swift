@@ -12,18 +12,28 @@ struct Format1Journal {
 
   private let scan: Scan
 
-  /// Nil unless the file has the signature of format 1 and at least one more byte.
+  /// Nil unless the file has the signature of format 1.
   init?(_ bytes: [UInt8]) {
-    guard bytes.count > Self.signature.count, bytes.starts(with: Self.signature) else { return nil }
+    guard bytes.starts(with: Self.signature) else { return nil }
     scan = Scan(bytes)
   }
 
-  /// Appends a zero to a file that holds only the signature of format 1, and returns any other file unchanged.
-  ///
-  /// `Recovery` refuses such a file, but a server of the first release left one if its first frame was torn. The zero
-  /// is a torn tail, so the result is an empty journal.
-  static func padded(_ bytes: [UInt8]?) -> [UInt8]? {
-    bytes == signature ? signature + [0] : bytes
+  /// Converts a file of format 1, and returns it with the effects that replace it on the disk. Any other file is
+  /// returned unchanged.
+  static func upgrading<Server: ReplicatedLog>(
+    _ file: [UInt8]?, for _: Server.Type, settings: Settings
+  ) throws(BootFailure) -> (file: [UInt8]?, effects: [Effect]) {
+    guard let old = file.flatMap({ Format1Journal($0) }) else { return (file, []) }
+    let state: PersistentState
+    do throws(CorruptJournal) {
+      state = try old.state()
+    } catch {
+      throw BootFailure(error.description)
+    }
+    let records = SavedState.allRecords(of: try Server.upgradeFormat1(state, settings: settings))
+    var journal = Journal()
+    guard case .bytes(let bytes, _, _)? = journal.append(records) else { return (file, []) }
+    return (bytes, journal.replace(with: records))
   }
 
   /// The state that the journal describes, without its torn tail. `Recovery` reads a copy in the current format.
