@@ -12,6 +12,9 @@ extension Lesson {
   /// The server that the student designs. The lesson is solved in open form if this folder is there.
   package var openFolder: String { "\(labFolder)/Open" }
 
+  /// Where the student's files of a form are while the lesson is solved in the other one.
+  package func shelf(of form: Form) -> String { "Labs/.\(form.rawValue)/\(number)-\(name)" }
+
   /// The empty server with which the open form begins.
   package var emptyServerFolder: String { "\(Layout.folder(of: "EmptyServers"))/\(number)-\(name)" }
 

@@ -1,5 +1,6 @@
 import Console
 import Course
+import Foundation
 
 /// A repository that was made from a handout, as an update finds it.
 ///
@@ -25,8 +26,11 @@ struct ExistingHandout {
     else { throw Problem.usage("\(name) is not a handout; without --update, `lab handout` makes one") }
     let record = try Self.record(of: repository, named: name, version: version, course: course)
     let move = version == .second ? Layout.path(fromVersion2:) : { $0 }
-    let files = ["Sources", "Notes"].flatMap(repository.files(below:))
-    let given = Lesson.all.prefix { lesson in files.contains { move($0).hasPrefix(lesson.sourceFolder + "/") } }
+    let files = ["Sources", "Notes"].flatMap { folder in repository.entries(in: folder).map { "\(folder)/\($0)" } }
+      .filter { repository.exists($0) && !repository.isFolder($0) }
+    // Only a file of the course shows that a solution was handed out. An instructor's own file in its folder does not.
+    let handedOut = files.filter { record.files[$0] != nil }.map(move)
+    let given = Lesson.all.prefix { lesson in handedOut.contains { $0.hasPrefix(lesson.sourceFolder + "/") } }
     let absent = Lesson.all.filter { !repository.holds($0) }
 
     self.repository = repository
@@ -70,6 +74,14 @@ struct ExistingHandout {
 
   /// Where a file is now; nil if the repository does not have it.
   func location(of path: String) -> String? { oldPaths[path] ?? (repository.exists(path) ? path : nil) }
+
+  /// The symbolic link that a path is or leads through, if there is one.
+  func link(in path: String) -> String? {
+    let parts = path.split(separator: "/")
+    return parts.indices.map { parts[...$0].joined(separator: "/") }.first {
+      (try? FileManager.default.destinationOfSymbolicLink(atPath: repository.url($0).path)) != nil
+    }
+  }
 
   /// The text of a file; nil if it is missing or is not text.
   func text(of path: String) -> String? { location(of: path).flatMap { try? repository.text(of: $0) } }

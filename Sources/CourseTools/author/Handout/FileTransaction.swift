@@ -24,7 +24,14 @@ struct FileTransaction {
   init(in folder: Checkout) { self.folder = folder }
 
   /// Restores a folder in which a transaction was killed. It does nothing otherwise.
-  static func undoInterrupted(in folder: Checkout) throws { try FileTransaction(in: folder).undo() }
+  ///
+  /// - Returns: The backups of the transaction's files that someone has edited since.
+  static func undoInterrupted(in folder: Checkout) throws -> [String] {
+    let transaction = FileTransaction(in: folder)
+    let backups = try transaction.backUpEdits()
+    try transaction.undo()
+    return backups
+  }
 
   func apply(_ changes: [String: Change]) throws {
     guard !changes.isEmpty else { return }
@@ -60,10 +67,27 @@ struct FileTransaction {
     if change != .remove { try move(new(path), to: path) }
   }
 
+  private func writtenPaths() throws -> [String] {
+    try JSONDecoder().decode([String].self, from: Data(folder.bytes(of: Self.journal)))
+  }
+
+  private func backUpEdits() throws -> [String] {
+    func date(of path: String) -> Date? {
+      (try? files.attributesOfItem(atPath: folder.url(path).path))?[.modificationDate] as? Date
+    }
+    guard let start = date(of: Self.journal) else { return [] }
+    let backups = folder.newBackupFolder(named: "interrupted-update")
+    let displaced = try writtenPaths().filter { !folder.exists(new($0)) } + folder.entries(in: old(""))
+    return try Set(displaced).sorted().filter { !folder.isFolder($0) && date(of: $0) ?? start > start }.map { path in
+      try files.copyItem(at: folder.url(path), to: makeRoom(for: "\(backups)/\(path)"))
+      return "\(backups)/\(path)"
+    }
+  }
+
   /// Every step can be repeated, so an interrupted undo is finished by the next one.
   private func undo() throws {
     if folder.exists(Self.journal) {
-      for path in try JSONDecoder().decode([String].self, from: Data(folder.bytes(of: Self.journal))) {
+      for path in try writtenPaths() {
         if !folder.exists(new(path)), folder.exists(path) { try move(path, to: new(path)) }
         removeEmptyFolders(above: path)
       }

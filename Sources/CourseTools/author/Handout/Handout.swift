@@ -60,7 +60,8 @@ struct Handout: Equatable {
 
   /// The checksum by which an update recognizes an unedited file. It ignores the manifest's settings.
   static func checksum(of text: String, at path: String) -> String {
-    let text = path == package ? text.replacing(/\nlet (mine:|handout:|lessons = 1\.\.\.).*/, with: "") : text
+    let settings = /\nlet (mine:[^\]]*|handout:|lessons = 1\.\.\.).*/
+    let text = path == package ? text.replacing(settings, with: "") : text
     return String(CRC32.of(Array(text.utf8)), radix: 16)
   }
 

@@ -44,7 +44,7 @@ struct HandoutCommand: Equatable {
   /// Brings a repository in which students work up to date, completely or not at all.
   func update(from course: Checkout) throws -> HandoutUpdate {
     let repository = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true).standardizedFileURL)
-    try FileTransaction.undoInterrupted(in: repository)
+    let rescued = try FileTransaction.undoInterrupted(in: repository)
     let existing = try ExistingHandout(repository, named: folder, course: course)
     let through = max(existing.through, through)
     let last = max(last ?? min(existing.last + 1, Lesson.all.count), existing.last, through)
@@ -54,7 +54,9 @@ struct HandoutCommand: Equatable {
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
     try FileTransaction(in: repository).apply(plan.changes)
-    return plan.report
+    var report = plan.report
+    report.rescued = rescued
+    return report
   }
 
   /// A handout is cut out of all solutions, with marks that are correct.

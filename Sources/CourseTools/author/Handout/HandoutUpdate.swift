@@ -25,6 +25,9 @@ struct HandoutUpdate: Encodable {
   /// Lab files whose corrections were not applied, because they would affect a student's work.
   var withheld: [String] = []
 
+  /// Where files are that were edited after an earlier update was killed, and that undoing it has displaced.
+  var rescued: [String] = []
+
   var refusal: Problem {
     .failed(
       """
@@ -45,14 +48,19 @@ struct HandoutUpdate: Encodable {
       Files: \(counts.joined(separator: ", ")). No student's work was changed.
       """
     let sections = [
+      ("An interrupted update was undone first. Files that were edited since are saved here:", rescued),
       ("Added:", added), ("Replaced:", replaced), ("Removed:", removed), ("Moved:", movedFolders),
       ("Kept as they were edited or deleted there:", kept.filter { !outdated.contains($0) }),
       ("Kept as they were edited; the course's newer versions are in \(backups)/course:", outdated),
       ("Replaced despite edits; the edited files are in \(backups)/edited:", overwritten),
-      ("Not corrected, because their labs hold work; `lab reset` installs the corrected files:", withheld),
+      (
+        "Not corrected, because that would change a student's work (`lab reset` starts a lab over with them):", withheld
+      ),
     ].filter { !$1.isEmpty }.map { title, paths in ([title] + paths.map { "  \($0)" }).joined(separator: "\n") }
     let end =
-      counts.isEmpty ? ["\(folder) is up to date."] : [summary, "Next: commit the changes there, and push them."]
+      counts.isEmpty
+      ? [withheld.isEmpty ? "\(folder) is up to date." : "No file was changed."]
+      : [summary, "Next: commit the changes there, and push them."]
     return (sections + end).joined(separator: "\n\n")
   }
 

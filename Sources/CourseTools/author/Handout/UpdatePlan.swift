@@ -24,10 +24,20 @@ struct UpdatePlan {
     var paths = Set(texts.keys).union(existing.checksums.keys).union(existing.movingPaths).sorted()
     for lesson in Lesson.all.filter(repository.holds) {
       let isLabFile = { (path: String) in path.hasPrefix(lesson.labFolder + "/") && path.hasSuffix(".swift") }
-      updateLab(lesson, paths.filter(isLabFile))
+      let isCorrected = updateLab(lesson, paths.filter(isLabFile))
       paths.removeAll(where: isLabFile)
+      guard !isCorrected else { continue }
+      // A hidden server belongs to its lab, and waits with the lab's other corrections.
+      let hidden = paths.filter { $0.hasPrefix(lesson.hiddenFolder + "/") && repository.exists($0) }
+      for path in hidden { keepChecksums(of: path) }
+      paths.removeAll(where: hidden.contains)
     }
     for path in paths { update(path) }
+    if let link = changes.keys.sorted().lazy.compactMap(existing.link).first {
+      throw Problem.failed(
+        "nothing was changed, because \(link) in \(report.folder) is a symbolic link, which an update cannot replace or"
+          + " move. Replace the link with a copy of its target")
+    }
     let json = try record.json() + "\n"
     if existing.text(of: HandoutRecord.file) != json { changes[HandoutRecord.file] = .write(json) }
   }
@@ -64,10 +74,9 @@ extension UpdatePlan {
 
   /// A new manifest keeps the line `mine`, which students are told to edit.
   private func withSettings(_ text: String, at path: String) -> String {
-    guard path == Handout.package, let mine = existing.text(of: path)?.firstMatch(of: /\nlet mine:.*/) else {
-      return text
-    }
-    return text.replacing(/\nlet mine:.*/, with: mine.0)
+    let setting = /\nlet mine:[^\]]*.*/
+    guard path == Handout.package, let mine = existing.text(of: path)?.firstMatch(of: setting) else { return text }
+    return text.replacing(setting, with: mine.0)
   }
 
   /// Gives a file the course's text, or removes it.
@@ -105,32 +114,48 @@ extension UpdatePlan {
 
 extension UpdatePlan {
   /// Corrects the files of a lab that nobody has edited. The corrections of one lab may depend on one another, so if
-  /// one of them affects a student's work, none is applied. New files are always added: the grader adds them too.
-  private mutating func updateLab(_ lesson: Lesson, _ paths: [String]) {
-    let form = existing.repository.form(of: lesson)
-    var corrections: [(path: String, text: String?)] = []
+  /// one of them affects a student's work, none is applied, and the result is false.
+  private mutating func updateLab(_ lesson: Lesson, _ paths: [String]) -> Bool {
+    var corrections: [(path: String, place: String, text: String?)] = []
+    var additions: [(path: String, place: String, text: String?)] = []
     var affectsWork = false
     for path in paths {
-      let found = existing.text(of: path)
+      let name = String(path.dropFirst(lesson.labFolder.count + 1))
+      let isShelved = !lesson.has(name, in: existing.repository.form(of: lesson))
+      let place = isShelved ? "\(lesson.shelf(of: .guided))/\(name)" : path
+      let found = existing.text(of: place)
       // A server that `lab start` has revealed stays revealed.
       let new = found.map(lesson.isPlaceholder) == false ? handout.cuts[path] : texts[path]
-      guard found != new else { continue }
-      if existing.checksums[path] == nil, existing.location(of: path) == nil {
-        if lesson.has(String(path.dropFirst(lesson.labFolder.count + 1)), in: form) { set(path, to: new) }
+      if existing.location(of: place) == nil {
+        if existing.checksums[path] == nil { additions.append((path, place, new)) }
+      } else if found == new {
+        continue
       } else if existing.isOriginal(found, at: path) {
-        corrections.append((path, new))
+        corrections.append((path, place, new))
       } else if !existing.isOriginal(handout.cuts[path], at: path) {
-        corrections.append((path, new))
+        corrections.append((path, place, new))
         affectsWork = true
       }
     }
-    for (path, text) in corrections {
-      guard affectsWork else {
-        set(path, to: text)
-        continue
-      }
-      report.withheld.append(path)
-      record.files[path] = existing.checksums[path]?.sorted().joined(separator: " ")
+    // The grader adds new files to any submission, so they compile with old ones, unless they replace one.
+    if corrections.contains(where: { $0.text == nil }) {
+      corrections += additions
+    } else {
+      for addition in additions { set(addition.place, to: addition.text) }
     }
+    for (path, place, text) in corrections {
+      if affectsWork {
+        report.withheld.append(place)
+        keepChecksums(of: path)
+      } else {
+        set(place, to: text)
+      }
+    }
+    return !affectsWork
+  }
+
+  /// Records that a file is still the one that the course wrote earlier, so that the next update tries again.
+  private mutating func keepChecksums(of path: String) {
+    record.files[path] = existing.checksums[path]?.sorted().joined(separator: " ")
   }
 }

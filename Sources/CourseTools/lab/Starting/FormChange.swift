@@ -8,9 +8,6 @@ struct FormChange {
   let lesson: Lesson
   let checkout: Checkout
 
-  /// Where the student's files of a form are while the lesson is solved in the other one.
-  private func shelf(of form: Form) -> String { "Labs/.\(form.rawValue)/\(lesson.number)-\(lesson.name)" }
-
   /// Puts the files of this form in place. Returns the folder with the others; nil if there are none.
   @discardableResult
   func make(_ form: Form) throws -> String? {
@@ -20,19 +17,19 @@ struct FormChange {
       throw Problem.failed("lesson \(lesson.number) has no open form")
     }
     let files = names(in: lesson.labFolder).filter { !lesson.has($0, in: form) }
-    let shelf = shelf(of: form)
+    let shelf = lesson.shelf(of: form)
     let returning = names(in: shelf)
     // Nothing is moved unless everything can be.
-    try expectRoom(for: files, from: lesson.labFolder, in: self.shelf(of: former))
+    try expectRoom(for: files, from: lesson.labFolder, in: lesson.shelf(of: former))
     try expectRoom(for: returning, from: shelf, in: lesson.labFolder, without: files)
-    try move(files, from: lesson.labFolder, to: self.shelf(of: former))
+    try move(files, from: lesson.labFolder, to: lesson.shelf(of: former))
     switch form {
     case .open: _ = try checkout.makeFolder(lesson.openFolder)
     case .guided: try remove(lesson.openFolder)
     }
     try move(returning, from: shelf, to: lesson.labFolder)
     if checkout.exists(shelf) { try remove(shelf) }
-    return files.isEmpty ? nil : self.shelf(of: former)
+    return files.isEmpty ? nil : lesson.shelf(of: former)
   }
 
   /// The files below a folder, relative to it. An editor's backup may hold work, so it moves with the others.

@@ -16,6 +16,8 @@ struct StartCommand: Command {
 
   func run(in context: Context) throws -> Bool {
     let checkout = context.checkout
+    // A progress file of a newer version is refused before any file changes.
+    _ = try checkout.progress
     if checkout.gives(lesson), let first = Lesson.all.first(where: checkout.withholds) {
       throw Problem.failed(
         "lesson \(lesson.number) is given, with its solution in \(lesson.sourceFolder); the first that you solve is"

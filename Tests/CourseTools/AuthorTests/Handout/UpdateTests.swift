@@ -80,7 +80,8 @@ struct UpdateTests {
       try handout.write("my work", to: "\(first.labFolder)/A.swift")
       try handout.write("my helper", to: "\(first.labFolder)/Mine.swift")
       try FileManager.default.removeItem(at: handout.url("\(second.labFolder)/A.swift"))
-      let package = try handout.text(of: "Package.swift").replacing(/let mine.*/, with: "let mine: Set<Int> = [1]")
+      let package = try handout.text(of: "Package.swift").replacing(
+        /let mine.*/, with: "let mine: Set<Int> = [\n  1\n]")
       try handout.write(package, to: "Package.swift")
       try course.write(course.text(of: "Package.swift") + "// corrected\n", to: "Package.swift")
       try course.write(Self.code("1.2", given: "// corrected"), to: "\(first.sourceFolder)/Server.swift")
@@ -115,7 +116,41 @@ struct UpdateTests {
     }
   }
 
-  @Test("a revealed server stays revealed, and a lab in open form gets no guided file")
+  @Test("a hidden server and a renamed file wait with their lab's other corrections")
+  func withholdsAll() throws {
+    try withHandout { course, handout in
+      try handout.write("my work", to: "\(second.labFolder)/A.swift")
+      let hidden = try handout.hiddenPages(of: second)
+      try FileManager.default.moveItem(
+        at: course.url("\(second.sourceFolder)/A.swift"), to: course.url("\(second.sourceFolder)/B.swift"))
+      try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
+      #expect(try update(handout, from: course).withheld == ["A", "B"].map { "\(second.labFolder)/\($0).swift" })
+      #expect(try handout.hiddenPages(of: second) == hidden)
+      #expect(!handout.exists("\(second.labFolder)/B.swift"))
+    }
+  }
+
+  @Test("an instructor's file in a solution's folder does not publish the solution")
+  func keepsSolutionsBack() throws {
+    try withHandout { course, handout throws in
+      try handout.write("after the deadline", to: "\(first.sourceFolder)/README.md")
+      #expect(try update(handout, from: course).added == [])
+    }
+  }
+
+  @Test("a symbolic link is never replaced")
+  func refusesLinks() throws {
+    try withHandout { course, handout in
+      try FileManager.default.moveItem(at: handout.url(first.hints), to: handout.url("hints.md"))
+      try FileManager.default.createSymbolicLink(
+        at: handout.url(first.hints), withDestinationURL: handout.url("hints.md"))
+      try course.write("corrected\n", to: first.hints)
+      let problem = try #require(throws: Problem.self) { try update(handout, from: course) }
+      #expect(problem.message.contains("because \(first.hints) in ") && problem.message.contains("is a symbolic link"))
+    }
+  }
+
+  @Test("a revealed server stays revealed, and the guided files of a lab in open form are corrected on their shelf")
   func keepsState() throws {
     try withHandout { course, handout in
       let context = Context(checkout: handout, terminal: Printed().terminal)
@@ -123,7 +158,10 @@ struct UpdateTests {
       try FormChange(lesson: first, checkout: handout).make(.open)
       try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
       try course.write("// new\n", to: "\(first.sourceFolder)/New.swift")
+      try course.write(Self.code("1.1", given: "// corrected"), to: "\(first.sourceFolder)/A.swift")
       _ = try update(handout, from: course)
+      #expect(handout.exists("\(first.shelf(of: .guided))/New.swift"))
+      #expect(try handout.text(of: "\(first.shelf(of: .guided))/A.swift").hasPrefix("// corrected"))
       #expect(try handout.text(of: "\(second.labFolder)/Server.swift").hasPrefix("// corrected"))
       #expect(handout.files(in: first.labFolder, endingIn: ".swift") == [])
     }
@@ -170,7 +208,10 @@ struct UpdateTests {
       let killed = FileTransaction(in: handout)
       try killed.stage(changes)
       for (path, change) in changes where path != "README.md" { try killed.install(change, at: path) }
-      try FileTransaction.undoInterrupted(in: handout)
+      try handout.bring("edited after the crash", to: test)
+      let backups = try FileTransaction.undoInterrupted(in: handout)
+      #expect(try backups.map(handout.text) == ["edited after the crash"])
+      try FileManager.default.removeItem(at: handout.url(".replaced"))
       #expect(contents(of: handout) == before)
     }
   }
