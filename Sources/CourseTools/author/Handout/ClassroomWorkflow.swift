@@ -33,12 +33,10 @@ enum ClassroomWorkflow {
               for lab in Labs/*/; do
                 lab=$(basename "$lab")
                 lesson=${lab%%-*}
-                for page in \#(Layout.folder(of: "EmptyServers"))/"$lab"/*.swift; do
-                  if cmp -s "$page" "Labs/$lab/$(basename "$page")"; then
-                    say "| $lab | | | not begun |"
-                    continue 2
-                  fi
-                done
+                if grep -qs '^// Write nothing here yet' "Labs/$lab"/*.swift; then
+                  say "| $lab | | | not begun |"
+                  continue
+                fi
                 holes=$(grep -cE '^\| [0-9]+\.[0-9]+ \|' "Labs/$lab/README.md")
                 open=$(cat "Labs/$lab"/*.swift | grep -v '^ *//' | grep -oE '\bhole\("[0-9.]+"' | sort -u | wc -l)
                 if [ "$open" -ge "$holes" ]; then

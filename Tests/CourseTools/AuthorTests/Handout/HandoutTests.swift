@@ -219,6 +219,8 @@ struct HandoutTests {
   @Test("the workflow needs no secret, and finds its figures in what `lab test --format json` prints")
   func workflow() throws {
     #expect(!ClassroomWorkflow.text.contains("secrets"))
+    let pattern = try #require(ClassroomWorkflow.text.firstMatch(of: /grep -qs '\^(.*?)'/)).1
+    #expect(try text("Labs/4-Snapshots/CompactingServer.swift", of: handout()).hasPrefix(pattern))
     let result = TestResult(test: "A/b", title: "", points: 3, section: "")
     let lines = try GradeDocument(Grade(lesson: Lesson.all[0], source: .labs, results: [result]), compiler: "").json()
     for line in ["  \"points\" : 3,", "  \"of\" : 3,", "  \"compiler\" : \"\","] {
