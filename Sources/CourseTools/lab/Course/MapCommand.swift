@@ -11,6 +11,10 @@ struct MapCommand: Command {
 
   func run(in context: Context) throws -> Bool {
     let map = try CourseMap(of: context.checkout)
+    if try context.checkout.isProgressDamaged {
+      context.terminal.note(
+        "\(Progress.file) is damaged, so no results are shown. Run the tests again to record new ones.")
+    }
     try context.show(format, text: map.text(on: context.terminal), document: map.document)
     return true
   }

@@ -99,8 +99,12 @@ extension Checkout {
     get throws { try storedProgress() ?? Progress() }
   }
 
+  var isProgressDamaged: Bool {
+    get throws { try exists(Progress.file) && !isFolder(Progress.file) && storedProgress() == nil }
+  }
+
   /// Nil if the file is missing or damaged.
-  fileprivate func storedProgress() throws -> Progress? {
+  private func storedProgress() throws -> Progress? {
     guard let data = FileManager.default.contents(atPath: url(Progress.file).path) else { return nil }
     try CourseVersion.refuseNewer(data, named: Progress.file)
     return try? JSONDecoder().decode(Progress.self, from: data)
@@ -112,7 +116,7 @@ extension Checkout {
     guard !results.isEmpty else { return [] }
     let suite = try suiteChecksum(of: lesson)
     // Older files have no checksum. Version 2 had the same tests and points as version 3, and version 1 had others.
-    let points = (try? testNames(of: lesson, in: form(of: lesson)).points) ?? [:]
+    let points = try testNames(of: lesson, in: form(of: lesson)).points
     let olderMatch = points.isEmpty || results.allSatisfy { $0.suite != nil || points[$0.test] == $0.points }
     return results.filter { $0.suite.map { $0 == suite } ?? olderMatch }
   }
@@ -140,7 +144,7 @@ extension Context {
     change(&changed)
     if try changed == checkout.progress { return }
     try FolderLock.hold(checkout.makeFolder(".build/lab"), on: terminal) {
-      if checkout.exists(Progress.file), try checkout.storedProgress() == nil { try setDamagedProgressAside() }
+      if try checkout.isProgressDamaged { try setDamagedProgressAside() }
       var progress = try checkout.progress
       change(&progress)
       try checkout.write(try progress.json() + "\n", to: Progress.file)

@@ -68,7 +68,7 @@ extension Standing {
     let isToCome = try !checkout.pagesToCome(of: lesson).isEmpty
     let hasBegun = !isToCome && (progress.hasBegun(lesson) || holes.map { open.count < $0 } ?? true)
     self.init(
-      lesson: lesson, form: form, open: open, holes: holes, tests: tests, suite: checkout.suiteSize(of: lesson),
+      lesson: lesson, form: form, open: open, holes: holes, tests: tests, suite: try checkout.suiteSize(of: lesson),
       hasBegun: hasBegun,
       hasChanged: tests.contains { $0.files != nil && $0.files != checksum },
       hasOutdatedResults: tests.count < progress.tests(of: lesson).count,

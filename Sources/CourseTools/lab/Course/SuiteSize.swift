@@ -9,8 +9,8 @@ struct SuiteSize: Equatable {
 extension Checkout {
   /// What the suite of a lesson asks for in the form in which it is solved here, as its files say; nothing if they are
   /// not here.
-  func suiteSize(of lesson: Lesson) -> SuiteSize {
-    guard let tests = try? testNames(of: lesson, in: form(of: lesson)) else { return SuiteSize() }
+  func suiteSize(of lesson: Lesson) throws -> SuiteSize {
+    let tests = try testNames(of: lesson, in: form(of: lesson))
     return SuiteSize(tests: tests.names.count, points: tests.points.values.reduce(0, +))
   }
 }

@@ -10,8 +10,8 @@ struct SuitePointsTests {
   private let lesson = Lesson.all[0]
 
   @Test("the points of a lesson add up to 100", arguments: Lesson.all)
-  func areHundred(lesson: Lesson) {
-    #expect(Checkout.own.suiteSize(of: lesson).points == 100)
+  func areHundred(lesson: Lesson) throws {
+    #expect(try Checkout.own.suiteSize(of: lesson).points == 100)
   }
 
   @Test("each table lists exactly the test functions of its folder", arguments: Lesson.all)
@@ -54,6 +54,7 @@ struct SuitePointsTests {
       try checkout.write("A/a 1\n\n\(line)\n", to: path)
       let problem = try #require(throws: Problem.self) { try checkout.testNames(of: lesson) }
       #expect(problem.message.hasPrefix("\(path):3: "))
+      #expect(throws: problem) { try Standing(of: lesson, in: checkout) }
     }
   }
 

@@ -65,9 +65,12 @@ struct VersionTests {
   func keepsDamaged() throws {
     try withProgress("<<<<<<< HEAD") { checkout in
       let printed = Printed()
-      try Context(checkout: checkout, terminal: printed.terminal).updateProgress { $0.begin(lesson) }
+      let context = Context(checkout: checkout, terminal: printed.terminal)
+      #expect(try MapCommand().run(in: context))
+      #expect(printed.notes.contains("no results are shown"))
+      try context.updateProgress { $0.begin(lesson) }
       #expect(try checkout.text(of: ".replaced/progress/1/.progress.json") == "<<<<<<< HEAD")
-      #expect(printed.notes.contains("is damaged"))
+      #expect(printed.notes.contains("It was moved to .replaced/progress/1"))
       #expect(try checkout.progress.hasBegun(lesson))
     }
   }

@@ -36,7 +36,7 @@ struct LineEndTests {
       #expect(try checkout.openHoles(of: lesson).map(\.place) == ["Labs/1-LeaderElection/A.swift:2"])
       #expect(try checkout.holeCount(of: lesson) == 1)
       #expect(try checkout.testNames(of: lesson).names == ["Votes/late"])
-      #expect(checkout.suiteSize(of: lesson) == SuiteSize(tests: 1, points: 2))
+      #expect(try checkout.suiteSize(of: lesson) == SuiteSize(tests: 1, points: 2))
       #expect(try LessonFiles(of: lesson, in: checkout).files.map(\.state) == [.untouched])
     }
   }
