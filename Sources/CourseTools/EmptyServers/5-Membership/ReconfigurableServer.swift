@@ -1,75 +1,80 @@
 import Vocabulary
 
-/// Lesson 5's server: servers join and leave the cluster while it runs (§6). How it does so is yours to design.
+/// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///
-/// It elects, replicates and compacts as lesson 4's server does. If you have written that one in open form, copy what
-/// you need from it.
+/// Elections, replication and compaction work as in lesson 4. If you wrote that server in open form, copy what you need
+/// from it.
 ///
-/// A configuration is in force on a server from the moment at which its entry is appended there, until another one is
-/// appended or the entry is truncated. The first leader of a cluster begins with the configuration that it was started
-/// with, in the place of a no-op.
+/// A server always uses the latest configuration in its log: a configuration takes effect when its entry is appended,
+/// and is rolled back if the entry is truncated. A cluster's first leader appends its initial configuration instead of
+/// a no-op.
 public struct ReconfigurableServer: Reconfigurable {
-  /// Starts a server, for the first time or again. `disk.kept` is what `persistent` was before the crash, and the
-  /// latest configuration in it replaces `configuration`.
+  /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash. If it contains a
+  /// configuration, the latest one takes precedence over `configuration`.
   ///
-  /// A server that is to be added is started with `Configuration.none`. It starts no election, and ignores RequestVote
-  /// until it holds an entry.
+  /// A server that has not been added to a cluster yet is started with `Configuration.none`. It must not start
+  /// elections, and it ignores RequestVote until its log contains an entry.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReconfigurableServer, [Effect]) {
     (ReconfigurableServer(), [])
   }
 
-  /// What a server must not lose in a crash: the term, the vote, the latest snapshot, and the entries after it.
+  /// The state that must survive a crash: the term, the vote, the latest snapshot and the entries after it.
   public var persistent: PersistentState { PersistentState() }
 
-  /// What Figure 2 says about the server.
+  /// The server's current state, in the terms of Figure 2.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }
 
-  /// The position before the first entry that the server still holds.
+  /// The log position just before the first entry that has not been compacted.
   public var base: LogPosition { .origin }
 
-  /// The configuration that is in force.
+  /// The current configuration: the latest one in the log, whether or not it is committed.
   public var configuration: Configuration { .none }
 
-  /// The index of its entry, or that of the base if the log does not hold it.
+  /// The log index of the current configuration, or the index of `base` if the log contains no configuration.
   public var configurationIndex: Index { .zero }
 
-  /// What the server shows of its cluster's membership. It is sticky while it leads, and for the minimum election
-  /// timeout after a message of its leader: the timer `Timer("stickiness")`.
+  /// The current configuration, its index, and whether the server is sticky. A server is sticky while it is the leader,
+  /// and for the minimum election timeout after each message from its leader. Use `Timer("stickiness")` to measure that
+  /// time.
   public var membership: MembershipStatus? {
     MembershipStatus(configuration: configuration, index: configurationIndex, isSticky: false)
   }
 
-  /// Handles a message: those of lesson 4. A server that is sticky ignores RequestVote, with its term.
+  /// Handles the same messages as lesson 4. A sticky server ignores RequestVote and does not adopt its term.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
-  /// Handles the timeout of a timer that the server armed.
+  /// Handles the expiry of a timer that the server armed.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 
-  /// Appends a command to the log, if the server leads, and replicates it at once.
+  /// Appends a command to the log and starts replicating it. Only the leader accepts commands.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Compacts the log through `index`. `data` is the state machine's snapshot at that index.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     (.outdated(by: base), [])
   }
 
-  /// Handles an administrator's membership change request.
+  /// Handles an administrator's request to change the membership.
   ///
-  /// The leader first brings the log to new servers, which do not vote yet. It does so in rounds: one ends when they
-  /// hold what the leader held as it began, and the last is one that took less than the minimum election timeout
-  /// (thesis §4.2.1). Then the leader appends C_old,new, and when that is committed C_new. When that is committed it
-  /// announces the outcome, and steps down if it is not in C_new. Removed servers are replicated to until they know
-  /// that C_new is committed. Any leader goes on with a change that it finds in its log, once it has committed an entry
-  /// of its own term. `settings.membership` has the limits, and a method with a single step.
+  /// The leader first replicates its log to the new servers, which do not vote yet. This catch-up runs in rounds. A
+  /// round ends when the new servers have every entry that the leader had at the start of the round, and they are ready
+  /// after a round that takes less than the minimum election timeout (thesis §4.2.1).
+  ///
+  /// The leader then appends C_old,new and, once that is committed, C_new. When C_new is committed, the leader
+  /// announces the outcome and steps down if it is not in C_new. It keeps replicating to removed servers for a while,
+  /// so that they learn that C_new is committed. A new leader continues any change that it finds in its log, after it
+  /// has committed an entry from its own term.
+  ///
+  /// `settings.membership` contains the limits, and can select single-server changes, which skip C_old,new.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     (.refused(.notLeader(nil)), [])
   }
 
-  /// Declares these servers to be the cluster, without a majority: in a new term, the server appends that
-  /// configuration, and then starts an election.
+  /// Forces the cluster's voters to be `voters`, as a last resort after a majority is permanently lost. The server
+  /// moves to the next term, appends the new configuration in that term, and then starts an election.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.notLeader(nil)), []) }
 }
