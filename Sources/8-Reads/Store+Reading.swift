@@ -1,7 +1,7 @@
 import KeyValue
 
 extension Store: ReadableMachine {
-  /// The result of a get.
+  /// Returns the encoded result of a `.get`, or nil for any other command or for malformed bytes.
   public func read(_ command: [UInt8]) -> [UInt8]? {
     // hole 8.1: return nil
     guard case .get(let key)? = try? StoreCommand(command) else { return nil }

@@ -1,38 +1,41 @@
 import Vocabulary
 
-/// A client of the service: it sends a user's calls, and retries until it knows the outcome (§8, thesis §6.2 and §6.3).
-/// How it does so is yours to design.
+/// A client of the service. It sends the user's calls to the cluster and retries each until it has an outcome (§8,
+/// thesis §6.2 and §6.3). The design is up to you.
 ///
-/// It opens a session with its first call, and makes one call at a time. Each request has a higher number than the one
-/// before, also that which opens a session. A retry is the same request, with the same number.
+/// The client opens a session on its first call and makes one call at a time. Every request, including a request to
+/// open a session, has a higher number than the previous one. A retry resends the same request with the same number.
 public struct Client: ServiceClient {
-  /// The members of the cluster, as far as the client knows: those of the newest configuration in a response. One
-  /// without members says nothing.
+  /// The members of the cluster, taken from the newest configuration that any response has listed. A response with an
+  /// empty list of members is ignored for this purpose.
   public var members: ServerSet { [] }
 
-  /// A client of the service on these servers.
+  /// Creates a client for the cluster that consists of `servers`.
   public init(of servers: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {}
 
-  /// Calls the service for the user. A call that is made while another one is open waits for its turn.
+  /// Submits a command on behalf of the user. If another call is in progress, this call is queued.
   ///
-  /// The client asks the leader, which is the server that answered last or that was named last. Otherwise it asks the
-  /// members in ascending order, and former members when all of these were tried. It tries each server once, and then
-  /// waits for its timer before it begins anew.
+  /// The client sends the request to the presumed leader: the server that most recently answered a request or was named
+  /// in a redirect. If it knows no leader, it tries the members in ascending order, and then former members. After
+  /// trying each server once, it waits for the retry timer before it starts another round.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] { [] }
 
-  /// Handles a server's response. Of a response to an earlier request only the members count. Of a server that was not
-  /// asked last the outcome counts, too, and nothing else.
+  /// Handles a server's response.
   ///
-  /// The outcome of a call is `.unknown` if the command may have been executed and its result is lost: the session has
-  /// expired, or the result was not kept. If the server that was asked last redirects the client, the next server is
-  /// asked at once. After `.busy` the client waits for its timer. If it knows the leader, it asks that server again.
+  /// A response to an earlier request only updates the members. A response to the current request from a server other
+  /// than the last one contacted can also end the request, but has no other effect.
+  ///
+  /// The outcome is `.unknown` if the command may have been executed but its result is unavailable, because the session
+  /// has expired or the result was not cached. If the last server contacted redirects the client, the client tries the
+  /// next server immediately. After `.busy` it waits for the retry timer and then, if it knows the leader, sends the
+  /// request to the leader again.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] { [] }
 
-  /// Handles the timeout of the retry timer, which runs for `settings.retry` when a request is sent for the first time,
-  /// and is stopped when no call is open.
+  /// Handles the expiry of the retry timer. The timer is armed with `settings.retry` when a request is first sent, and
+  /// is canceled when no call is in progress.
   ///
-  /// With each retry both ends of the range double: the upper one up to `longestRetry`, the lower one up to half of it.
-  /// After as many attempts as `settings.attempts` allows the client gives the call up. If its command was never sent,
-  /// the outcome is `.refused`.
+  /// Each time the timer expires, both bounds of its range double. The upper bound is capped at `longestRetry`, and the
+  /// lower bound at half of that. The client gives up after `settings.attempts` attempts. The outcome is then
+  /// `.refused` if the command was never sent, and `.unknown` otherwise.
   public mutating func retryTimerFired() -> [ClientEffect] { [] }
 }

@@ -1,35 +1,38 @@
 import Vocabulary
 
-/// Lesson 6's server: a replicated state machine that clients use (§8). How it does so is yours to design.
+/// Lesson 6's server: a replicated state machine that serves client requests (§8). The design is up to you.
 ///
-/// The server inside elects a leader and replicates the log. It knows neither clients nor state machines: its effects
-/// say which entries are committed (`.apply`), and which snapshot replaces the state (`.restore`). All its effects are
-/// passed on to the host. A response comes after the entry that it is about.
+/// The wrapped server elects a leader and replicates the log, but knows nothing about clients or state machines. Its
+/// effects report committed entries (`.apply`) and snapshots that replace the state (`.restore`). Pass all of its
+/// effects on to the host. A response must come after the `.apply` effect of its entry.
 ///
-/// A client calls in a session, and numbers its calls in ascending order. A retry is the same request. So a request can
-/// be in the log more than once, and its command is executed once: what a server applies decides, not what arrives.
-/// - An entry can hold bytes that no service has written. It does nothing.
-/// - The entry that opens a session identifies it, by its index.
-/// - The last number of a session again is a duplicate: its answer is the result that the session keeps, or
-///   `.resultNotKept` for a result of more bytes than the limit. An earlier number has no answer.
-/// - The answer to a command of a session that does not exist is `.expired`.
-/// - A session ends when it was idle for longer than its lifetime, by the time in the log. Leaders write that time,
-///   which they count in heartbeats. It does not go back. If there are too many sessions, the one that was idle for
-///   longest ends; of several such sessions the one that was opened first.
-/// - A session is idle since it was opened, or since its last command was executed: a duplicate or an earlier number
-///   does not count as use.
-/// - A leader writes the limits of its settings into each entry that opens a session. From there on they hold for all
-///   sessions, on all servers.
+/// A client sends commands within a session and gives its requests increasing numbers. A retry resends the same
+/// request, so a request can appear in the log more than once. Its command must be executed only once, which requires
+/// detecting duplicates when entries are applied, not when requests arrive.
+/// - An entry may contain bytes that the service did not write. Such an entry has no effect.
+/// - A session's identifier is the index of the entry that opened it.
+/// - A command with the same number as the session's last command is a duplicate. The answer is the cached result, or
+///   `.resultNotKept` if the result exceeded the size limit. A command with a lower number gets no answer.
+/// - A command whose session does not exist is answered with `.expired`.
+/// - A session expires when it has been idle for longer than its lifetime, measured in log time. Leaders count time in
+///   heartbeats and write it into their entries. The log time never moves backward.
+/// - If there are too many sessions, the least recently used one is evicted. In a tie, the one that was opened first is
+///   evicted.
+/// - Opening a session and executing a command count as using it. Duplicates and lower numbers do not.
+/// - A leader writes the session limits from its settings into each entry that opens a session. From that entry onward,
+///   those limits apply to all sessions on all servers.
 public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Service {
-  /// The server inside.
+  /// The wrapped server.
   public private(set) var server: Server
-  /// The state machine, as it is on this server. It observes the events that `ServerEvent` lists: of one event of the
-  /// server first what is committed or restored, with its configuration, then what has ended, and then what begins.
+  /// This server's copy of the state machine. It must be notified of each `ServerEvent`. When one input causes several
+  /// events, report them in this order: committed configurations and restored snapshots (each snapshot followed by its
+  /// configuration), then the role that ended, and then the role that began.
   public private(set) var machine = Machine()
 
-  /// Starts a server. Its state machine begins with the snapshot on the disk, if there is one.
+  /// Starts a server, and restores its state machine from the snapshot on disk if there is one.
   ///
-  /// - Throws: `BootFailure`, if the disk or the snapshot cannot be read. It names the position of the snapshot.
+  /// - Throws: `BootFailure` if the disk or the snapshot cannot be read. For a snapshot, the message must include the
+  ///   snapshot's log position.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ServiceServer, [Effect]) {
@@ -37,43 +40,43 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     return (ServiceServer(server: server), effects)
   }
 
-  /// Handles another server's message.
+  /// Handles a message from another server.
   ///
-  /// It may bring a snapshot that the state machine cannot read. Then the server has failed: it applies no further
-  /// entry, starts no election, and redirects its clients.
+  /// If the message delivers a snapshot that the state machine cannot decode, the server fails: it stops applying
+  /// entries, never starts an election, and redirects its clients.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     handle { server in ((), server.receive(message, from: sender)) }.1
   }
 
-  /// Handles the timeout of a timer.
+  /// Handles an expired timer.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     handle { server in ((), server.timerFired(timer)) }.1
   }
 
-  /// Handles a client's request. A leader puts it into the log, and responds when the entry is applied.
+  /// Handles a client's request. The leader appends it to the log and responds when the entry is applied.
   ///
-  /// - A copy of a request that this client still waits for has no answer of its own.
-  /// - A server that does not lead redirects the client to the leader that it follows, if there is one.
-  /// - A command with a validation error is refused, with the error.
-  /// - While as many requests are pending as `settings.service` allows, the answer to a further one is `.busy`; also if
-  ///   the server inside postpones the command.
-  /// - When the server loses the leadership, it redirects the clients of all pending requests, in the order of their
-  ///   entries. Another leader may have overwritten these.
+  /// - A copy of a request that is still pending gets no separate response.
+  /// - A server that is not the leader redirects the client to the leader that it follows, if any.
+  /// - A command with a validation error is refused with that error.
+  /// - The answer is `.busy` if `settings.service.pendingRequests` requests are already pending, or if the wrapped
+  ///   server postpones the proposal.
+  /// - When the server loses leadership, it redirects the clients of all pending requests in log order, because another
+  ///   leader may overwrite their entries.
   ///
-  /// Each response carries the voters of the configuration that is in force, and its index.
+  /// Every response includes the voters of the current configuration and that configuration's index.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] { [] }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Discards the log through `index`, given a snapshot of the state machine at that index.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     handle { server in server.compact(through: index, data) }
   }
 
-  /// Lets the server inside handle an event, whatever it is. Any event can commit entries.
+  /// Runs an arbitrary operation on the wrapped server. Any operation can commit entries.
   public mutating func handle<Answer>(_ event: (inout Server) -> (Answer, [Effect])) -> (Answer, [Effect]) {
     event(&server)
   }
 
-  /// A snapshot: all that a server needs to go on like those that have applied every entry; and the index of the last
-  /// entry in it. After the same entries it has the same bytes on every server.
+  /// The index of the last applied entry, and a snapshot at that index. A server restored from the snapshot must behave
+  /// exactly like one that applied every entry. Servers that have applied the same entries must produce the same bytes.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { nil }
 }

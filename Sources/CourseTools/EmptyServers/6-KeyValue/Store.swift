@@ -1,26 +1,25 @@
 import Bytes
 import Vocabulary
 
-/// A key-value store, as a state machine. How it keeps its keys is yours to design.
+/// A key-value store that implements `StateMachine`. The internal representation is up to you.
 ///
-/// Its commands and results are bytes, which `StoreCommand` and `StoreResult` read and write. Two keys are the same if
-/// their bytes are, not if they look alike.
+/// Commands and results are bytes, which `StoreCommand` and `StoreResult` encode and decode. Two keys are equal only if
+/// their bytes are equal. Note that Swift's `String` also treats canonically equivalent strings as equal.
 public struct Store: StateMachine {
-  /// An empty store.
+  /// Creates an empty store.
   public init() {}
 
-  /// The store that `serialized` was taken of.
+  /// Restores a store from the bytes that `serialized` returned.
   ///
-  /// - Throws: `Undecodable`, if the bytes are not those of a store.
+  /// - Throws: `Undecodable` if the bytes are malformed.
   public init(serialized bytes: [UInt8]) throws(Undecodable) {}
 
-  /// The whole store as bytes. Equal stores have equal bytes.
+  /// The serialized store. Equal stores must serialize to equal bytes.
   public var serialized: [UInt8] { [] }
 
-  /// Executes commands in order, and returns the result of each, as `StoreCommand` and `StoreResult` say.
+  /// Executes commands in order and returns one result per command, as documented by `StoreCommand` and `StoreResult`.
   public mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] { commands.map { _ in [] } }
 
-  /// The validation error of bytes that are not a command, and of keys and values that are too long; nil if the command
-  /// is valid.
+  /// Returns an error message if the command is malformed or its key or value is too long, and nil otherwise.
   public func validationError(for command: [UInt8]) -> String? { nil }
 }

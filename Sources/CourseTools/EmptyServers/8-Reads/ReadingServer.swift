@@ -1,21 +1,21 @@
 import KeyValue
 import Vocabulary
 
-/// Lesson 8's server: it answers commands that only read without an entry in the log (thesis §6.4). How it does so is
-/// yours to design.
+/// Lesson 8's server: it answers read-only commands without appending them to the log (thesis §6.4). The design is up
+/// to you.
 ///
-/// The service of lesson 6 is inside, on a server of lesson 7. It handles all other commands.
+/// It wraps lesson 6's service, which runs on a lesson 7 server and handles all other commands.
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
-  /// The service inside.
+  /// The wrapped service.
   public private(set) var service: ServiceServer<Machine, Server>
 
   /// Starts a server.
   ///
-  /// One that has been in a cluster before is sticky for the minimum election timeout, by the timer
-  /// `Timer("stickiness")`: it may have received a heartbeat right before it crashed, and that leader's lease may rest
-  /// on it. A sticky server ignores RequestVote and PreVote.
+  /// A server that has taken part in a cluster before starts out sticky: it ignores RequestVote and PreVote for the
+  /// minimum election timeout, measured with `Timer("stickiness")`. It may have acknowledged a heartbeat just before it
+  /// crashed, and the leader's lease may depend on that acknowledgment.
   ///
-  /// - Throws: `BootFailure`, if the disk or the state machine's snapshot cannot be read.
+  /// - Throws: `BootFailure` if the disk or the state machine's snapshot cannot be read.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ReadingServer, [Effect]) {
@@ -24,47 +24,50 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     return (ReadingServer(service: service), effects)
   }
 
-  /// What the server shows of its cluster's membership, and whether it is sticky.
+  /// The server's membership status, including whether it is sticky.
   public var membership: MembershipStatus? { service.membership }
 
-  /// Handles a message: those of lesson 7, ConfirmLeadership and ReadIndex, and the replies to both.
+  /// Handles the messages of lesson 7, as well as ConfirmLeadership, ReadIndex and their replies.
   ///
-  /// A leader may have been deposed without knowing it. Before it answers a read, it asks the other voters by
-  /// ConfirmLeadership whether they know a newer leader. It asks for all waiting reads at once, for one round at a
-  /// time, and repeats lost questions with the next heartbeat. A round says nothing about reads that arrived after it
-  /// began, and nothing before an entry of the leader's own term is committed.
+  /// A leader may have been deposed without knowing it. Before it answers a read, it sends ConfirmLeadership to the
+  /// other voters to check that they know of no newer term. It runs one round at a time, each covering all waiting
+  /// reads, and resends unanswered requests with the next heartbeat. A round does not confirm reads that arrived after
+  /// it began. No read can be confirmed until an entry from the leader's own term is committed.
   ///
-  /// Any other server asks its leader by ReadIndex up to which index it has to apply the log, and answers from its own
-  /// state then. It asks again after each heartbeat interval, until the leader has replied.
+  /// Any other server sends ReadIndex to the leader, waits until it has applied the log up to the index in the reply,
+  /// and then answers from its own state. It resends the request every heartbeat interval until the leader replies.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     handle { service in ((), service.receive(message, from: sender)) }.1
   }
 
-  /// Handles the timeout of a timer.
+  /// Handles an expired timer.
   ///
-  /// If `settings.reads` says so, a leader answers at once while it has a lease: a quorum has replied to heartbeats,
-  /// and since these left, the minimum election timeout less the percentage by which clocks may differ has not passed.
-  /// A refusal is no such reply: it answers a request of an earlier term. A leader that is no voter any more has no
-  /// lease.
+  /// If `settings.reads` enables leases, a leader with a valid lease answers reads immediately. A lease is valid once a
+  /// quorum has acknowledged a round of heartbeats. It starts when those heartbeats are sent and lasts for the minimum
+  /// election timeout, reduced by `clockDrift` percent. A `.refused` reply is not an acknowledgment, because it answers
+  /// a request from an earlier term. A leader that is no longer a voter has no lease.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     handle { service in ((), service.timerFired(timer)) }.1
   }
 
-  /// Handles a client's request. Of a command that only reads, `request.consistency` says what the client wants: any
-  /// server answers it, and a stale read at once. Without a consistency a leader answers in the way that
-  /// `settings.reads` names, and any other server redirects the client.
+  /// Handles a client's request.
   ///
-  /// While as many reads wait as `settings.service` allows for requests, the answer to a further one is `.busy`. A
-  /// server that knows no leader redirects the client, and a leader that is deposed redirects those whose reads wait.
-  /// Reads that wait at any other server wait for the next leader.
+  /// If a read-only command specifies `request.consistency`, any server answers it, and does so immediately for
+  /// `.stale`. If it specifies no consistency, the leader uses the method in `settings.reads.way`, and other servers
+  /// redirect the client.
   ///
-  /// - If the way is `.log`, a read with the consistency `.linearizable` still takes no entry: a round confirms it.
-  /// - A read that takes no entry is not validated: it has the result of `machine.read`, even with a validation error.
-  /// - A server whose service has failed returns no result: when it would answer a read, even a stale one, it redirects
-  ///   the client to the leader that it follows, if there is one.
+  /// If `settings.service.pendingRequests` reads are already waiting, the answer is `.busy`. A server that knows no
+  /// leader redirects the client. A deposed leader redirects the clients of its waiting reads. Reads that are already
+  /// waiting at any other server continue to wait for the next leader.
+  ///
+  /// - A `.linearizable` read bypasses the log and is confirmed by a round even if `settings.reads.way` is `.log`.
+  /// - A read that bypasses the log is not validated. It gets the result of `machine.read` even if the command has a
+  ///   validation error.
+  /// - A server whose service has failed never returns a result, even for a stale read. Instead it redirects the client
+  ///   to the leader that it follows, if any.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] { [] }
 
-  /// Lets the service inside handle an event, whatever it is.
+  /// Runs an arbitrary operation on the wrapped service.
   mutating func handle<Answer>(
     _ event: (inout ServiceServer<Machine, Server>) -> (Answer, [Effect])
   ) -> (Answer, [Effect]) {
@@ -73,8 +76,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 }
 
 extension ReadingServer: LeadershipTransferring {
-  /// Handles an administrator's request to transfer the leadership. From then on there is no lease in this term, even
-  /// if the transfer is given up.
+  /// Handles an administrator's request to transfer leadership. Once a transfer is accepted, the leader has no lease
+  /// for the rest of the term, even if the transfer is aborted.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     handle { service in service.handle { server in server.transferLeadership(to: target) } }
   }
