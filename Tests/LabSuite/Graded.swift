@@ -21,11 +21,12 @@ public struct Graded: TestTrait, TestScoping {
       let message = "\(test.shortName) has no points. Add it to the \(PointsTable.fileName) in its folder."
       Issue.record("\(message)", sourceLocation: test.sourceLocation)
     }
-    Ledger.write(.began(title: test.title, points: points ?? 0, section: section, place: place), of: test.shortName)
+    EventStream.write(
+      .began(title: test.title, points: points ?? 0, section: section, place: place), of: test.shortName)
     try await body()
     let time = ContinuousClock.now - began
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
-    Ledger.write(.ended(seconds: seconds), of: test.shortName)
+    EventStream.write(.ended(seconds: seconds), of: test.shortName)
   }
 
   private func allPoints() throws -> [String: Int] {

@@ -71,7 +71,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     }
     for run in options.furtherRuns(after: runs)
     where failed.isEmpty && openHole == nil && unseen(counters, in: coverage) != nil { play(run) }
-    Ledger.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
+    EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
     if let (run, found, _) = failed.min(by: { $0.events < $1.events }) {
       let recording = recordingFile(about: scenario.test, run)
@@ -104,7 +104,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     CodeOrigin.announce(lesson)
     let test = Test.current?.shortName ?? "?"
     let run = Run.direct
-    Ledger.write(.run(run), of: test)
+    EventStream.write(.run(run), of: test)
     // The parts of code that runs in another process are out of reach.
     guard !TestedCode.isRemote else { return }
     let (violation, printed) = Printout.collect { () -> Violation? in
@@ -121,7 +121,7 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   /// Keeps what the code under test has printed, for the case that the test passes.
   private func keep(_ printed: String, of test: String) {
-    if !printed.isEmpty { Ledger.write(.printed(printed), of: test) }
+    if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
 
   private func streamedTrace(of run: Run) -> Trace? {
@@ -157,7 +157,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     ).failure
     Holes.forget()
     FailureFiles.keep(options.trace, of: test)
-    Ledger.write(.failed(failure), of: test)
+    EventStream.write(.failed(failure), of: test)
     Issue.record("\(failure.report)", sourceLocation: location)
   }
 

@@ -30,11 +30,11 @@ struct RunPlayer<Server: RaftServer> {
   /// A player that stands right before the last event of a run that fails, or after the first one of a run that passes.
   init(_ scenario: Scenario<Server>, _ run: Run, abilities: [Ability<Server>]) {
     (self.scenario, self.run, self.abilities) = (scenario, run, abilities)
-    let (cluster, violation) = scenario.film(of: run)
+    let (cluster, violation) = scenario.record(of: run)
     self.violation = violation
     length = cluster.coverage.events
     branch = violation == nil ? 1 : max(1, length - 1)
-    playground = Playground(from: scenario.film(of: run, until: branch).cluster, abilities: abilities)
+    playground = Playground(from: scenario.record(of: run, until: branch).cluster, abilities: abilities)
   }
 
   var cluster: CheckedCluster<Server> { playground.cluster }
@@ -51,7 +51,7 @@ struct RunPlayer<Server: RaftServer> {
   // MARK: Orders
 
   /// Does what the person has typed, and returns what happened then, and how the servers are.
-  mutating func obey(_ line: String) -> String {
+  mutating func execute(_ line: String) -> String {
     let words = line.split(separator: " ")
     if words.first == "to" {
       guard words.count == 2, let event = Int(words[1]), (1...length).contains(event) else {
@@ -66,7 +66,7 @@ struct RunPlayer<Server: RaftServer> {
     } else if broken?.moment != nil {
       return "A rule is broken, so nothing goes on from here. Go back, as in `to \(max(1, length - 1))`."
     } else {
-      guard let order = order(for: line), playground.obey(order) > 0 else {
+      guard let order = order(for: line), playground.execute(order) > 0 else {
         return "That cannot be done now, or is no order."
       }
       isOwn = true
@@ -76,14 +76,14 @@ struct RunPlayer<Server: RaftServer> {
 
   /// Plays the test's run again, up to an event.
   private mutating func go(to event: Int) {
-    playground = Playground(from: scenario.film(of: run, until: event).cluster, abilities: abilities)
+    playground = Playground(from: scenario.record(of: run, until: event).cluster, abilities: abilities)
     (isOwn, branch) = (false, event)
   }
 
   /// The order for a key or a typed line. An empty line plays the next event.
-  private func order(for line: String) -> Order? {
+  private func order(for line: String) -> PlaygroundCommand? {
     if let key = Key(typed: line) { return key.order(in: cluster, proposing: "x") }
-    return line.isEmpty ? .step : Order(line)
+    return line.isEmpty ? .step : PlaygroundCommand(line)
   }
 
   // MARK: Words
@@ -141,7 +141,7 @@ struct RunPlayer<Server: RaftServer> {
       fflush(nil)
       guard let line = readLine(), line != "q" else { break }
       if isatty(0) == 0 { print(line) }
-      print(Watchdog.shared.watch(scenario.test) { obey(line) })
+      print(Watchdog.shared.watch(scenario.test) { execute(line) })
     }
     print("")
   }
@@ -180,7 +180,7 @@ extension RunPlayer: Playable {
 
   /// What the code under test prints would spoil the picture.
   private mutating func obeyQuietly(_ line: String) {
-    _ = Printout.discard { Watchdog.shared.watch(scenario.test) { obey(line) } }
+    _ = Printout.discard { Watchdog.shared.watch(scenario.test) { execute(line) } }
   }
 
   /// From top to bottom: the servers, the latest events, the rule that is broken, and the keys.

@@ -17,12 +17,12 @@ struct Scenario<Server: RaftServer> {
 
   /// Plays one run, up to its end or its first violation, and returns what the code under test printed, too.
   func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: Played, printed: String) {
-    Ledger.write(.run(run), of: test)
+    EventStream.write(.run(run), of: test)
     return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
   }
 
   /// Plays a run up to its end, or up to one of its events, for a person who watches it.
-  func film(of run: Run, until end: Int? = nil) -> Played {
+  func record(of run: Run, until end: Int? = nil) -> Played {
     Printout.discard { watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end) }
   }
 

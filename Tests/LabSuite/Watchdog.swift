@@ -58,8 +58,8 @@ final class Watchdog: Sendable {
     if let watch = watches.withLock({ $0.values.first }) { stop(watch, .exited, "called exit") }
   }
 
-  private func stop(_ watch: Watch, _ kind: Death.Kind, _ why: String) -> Never {
-    Ledger.write(.stopped(Death(kind: kind, words: why)), of: watch.test)
+  private func stop(_ watch: Watch, _ kind: Termination.Kind, _ why: String) -> Never {
+    EventStream.write(.stopped(Termination(kind: kind, words: why)), of: watch.test)
     if SuiteOptions.current.trace != nil, kind != .exited {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
       if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }

@@ -31,7 +31,7 @@ extension Benchmark {
   static func all(named text: String?) throws -> [Benchmark] {
     guard let text else { return all }
     let chosen = all.dropFirst().filter { $0.name.contains(text) }
-    guard !chosen.isEmpty else { throw Problem.usage("no benchmark has \"\(text)\" in its name") }
+    guard !chosen.isEmpty else { throw CommandError.usage("no benchmark has \"\(text)\" in its name") }
     return all.prefix(1) + chosen
   }
 

@@ -14,7 +14,7 @@ Program(name: "fuzz", help: help).run { words, terminal in
   for number in 0..<inputs {
     if number % 1_000_000 == 0, number > 0 { try terminal.say("\(number) inputs …") }
     if let complaint = number % 2 == 0 ? journals.tryNext() : frames.tryNext() {
-      throw Problem.failed("input \(number) of seed \(seed): \(complaint)")
+      throw CommandError.failed("input \(number) of seed \(seed): \(complaint)")
     }
   }
   try terminal.say("\(journals.summary); \(frames.summary); in \(ContinuousClock.now - start)")

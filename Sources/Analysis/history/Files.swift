@@ -4,7 +4,7 @@ import Foundation
 /// The files that a command line names.
 enum Files {
   /// All files, those of a folder in alphabetical order. The folder of a Jepsen run stands for its history.
-  static func named(by paths: [String]) throws(Problem) -> [String] {
+  static func named(by paths: [String]) throws(CommandError) -> [String] {
     var files: [String] = []
     for path in paths {
       var isFolder = ObjCBool(false)
@@ -16,7 +16,7 @@ enum Files {
     return files
   }
 
-  private static func files(in folder: String) throws(Problem) -> [String] {
+  private static func files(in folder: String) throws(CommandError) -> [String] {
     let names: [String]
     do {
       names = try FileManager.default.contentsOfDirectory(atPath: folder)
@@ -44,7 +44,7 @@ enum Files {
   }
 
   /// The history in a file.
-  static func history(in file: String) throws(Problem) -> RecordedHistory {
+  static func history(in file: String) throws(CommandError) -> RecordedHistory {
     let data: Data
     do {
       data = try Data(contentsOf: URL(fileURLWithPath: file))
@@ -59,7 +59,7 @@ enum Files {
   }
 
   /// Writes a page, and returns where it is.
-  static func write(_ page: String, named name: String, in folder: String) throws(Problem) -> String {
+  static func write(_ page: String, named name: String, in folder: String) throws(CommandError) -> String {
     let place = URL(fileURLWithPath: folder, isDirectory: true).appending(path: name)
     do {
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)

@@ -34,7 +34,7 @@ struct HistoryCommand {
   private mutating func judge(_ place: Int) throws {
     let file = files[place]
     let history: RecordedHistory
-    do throws(Problem) {
+    do throws(CommandError) {
       history = try Files.history(in: file)
     } catch {
       return add(error)
@@ -55,7 +55,7 @@ struct HistoryCommand {
     let page = ViewerPage(title: title, content: .run(try violation.recording.text()))
     let html = try page.html(in: Context.current(terminal).checkout)
     let path: String
-    do throws(Problem) {
+    do throws(CommandError) {
       path = try Files.write(html, named: Report.pageNames(for: files)[place], in: folder)
     } catch {
       return add(error)
@@ -63,7 +63,7 @@ struct HistoryCommand {
     try say("  \(path)")
   }
 
-  private mutating func add(_ problem: Problem) {
+  private mutating func add(_ problem: CommandError) {
     tally.problems += 1
     verdicts.problems.append(problem.message)
     terminal.note("\(CommandName.history.prefix): \(problem.message)")

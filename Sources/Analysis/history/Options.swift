@@ -24,7 +24,7 @@ extension Options {
       words, of: "history", flags: ["--whole", "--timeline", "--strict-cas", "--ignore-nil-reads"],
       values: ["--page", "--seconds", "--mebibytes", "--format", "--initial"], help: CommandName.history.helpCommand)
     guard !arguments.operands.isEmpty else {
-      throw Problem.usage("history needs a file or a folder, as in `\(CommandName.history.command) history.edn`")
+      throw CommandError.usage("history needs a file or a folder, as in `\(CommandName.history.command) history.edn`")
     }
     paths = arguments.operands
     whole = arguments.has("--whole")
@@ -41,7 +41,7 @@ extension Options {
   private static func registerValue(_ text: String) throws -> EDN {
     var reader = EDNReader(Array(text.utf8)[...])
     guard let value = try? reader.next(), value.isScalar, reader.unread.isEmpty else {
-      throw Problem.usage("--initial takes an EDN scalar such as 0, nil, :empty or '\"text\"', not \"\(text)\"")
+      throw CommandError.usage("--initial takes an EDN scalar such as 0, nil, :empty or '\"text\"', not \"\(text)\"")
     }
     return value
   }

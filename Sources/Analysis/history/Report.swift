@@ -23,7 +23,7 @@ struct Tally: Equatable {
   /// 0 if all histories are linearizable, 70 if a file could not be read, 1 otherwise.
   var exitCode: ExitCode {
     problems > 0
-      ? ExitCode(Problem.Kind.environment.rawValue) : ExitCode(isGood: notLinearizable + unknown == 0)
+      ? ExitCode(CommandError.Kind.environment.rawValue) : ExitCode(isGood: notLinearizable + unknown == 0)
   }
 }
 

@@ -16,7 +16,7 @@ package struct Checkout: Sendable {
       guard parent.path.count < candidate.path.count else { break }
       candidate = parent
     }
-    throw Problem.environment(
+    throw CommandError.environment(
       "no RaftLabs package here or above; change to the folder that holds its Package.swift, or create one with"
         + " `lab init DIR --from SOURCE`")
   }
@@ -52,7 +52,7 @@ extension Checkout {
     do {
       return try read()
     } catch {
-      throw Problem.environment("cannot read \(path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot read \(path): \(error.localizedDescription)")
     }
   }
 
@@ -97,7 +97,7 @@ extension Checkout {
         at: url(path).deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(text.utf8).write(to: url(path), options: .atomic)
     } catch {
-      throw Problem.environment("cannot write \(path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot write \(path): \(error.localizedDescription)")
     }
   }
 
@@ -112,7 +112,7 @@ extension Checkout {
       let date = Date(timeIntervalSinceNow: 2)
       try FileManager.default.setAttributes([.modificationDate: date], ofItemAtPath: url(path).path)
     } catch {
-      throw Problem.environment("cannot date \(path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot date \(path): \(error.localizedDescription)")
     }
   }
 
@@ -128,10 +128,10 @@ extension Checkout {
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
-      throw Problem.environment("cannot make the folder \(name): \(error.localizedDescription)")
+      throw CommandError.environment("cannot make the folder \(name): \(error.localizedDescription)")
     }
     guard FileManager.default.isWritableFile(atPath: folder.path) else {
-      throw Problem.environment("the folder \(name) cannot be written to")
+      throw CommandError.environment("the folder \(name) cannot be written to")
     }
     return folder
   }

@@ -31,27 +31,30 @@ package struct Context: Sendable {
   package func require(_ lesson: Lesson, from source: CodeSource) throws {
     for needed in source.isOwn ? source.ownLessons(for: lesson) : [lesson] {
       let folder = source.isOwn ? needed.labFolder : needed.sourceFolder
-      if let loss = Loss(of: needed, in: checkout), loss.folder == folder { throw Problem.environment(loss.text) }
+      if let loss = MissingFiles(of: needed, in: checkout), loss.folder == folder {
+        throw CommandError.environment(loss.text)
+      }
       guard !checkout.exists(folder) else { continue }
       if !source.isOwn, checkout.holds(needed) {
-        throw Problem.environment(
+        throw CommandError.environment(
           "the solution of lesson \(needed.number) is not in this checkout (\(folder) is missing)")
       }
       let here = Lesson.all.filter { checkout.holds($0) }.map { "\($0.number)" }.joined(separator: ", ")
-      throw Problem.usage(
+      throw CommandError.usage(
         "lesson \(needed.number) is not in this checkout (\(folder) is missing); what is here: \(here)")
     }
     guard source.isOwn else { return }
     try requireParts(for: lesson, source)
     for own in checkout.ownLessons(for: lesson, source) where try !checkout.pagesToCome(of: own).isEmpty {
-      throw Problem.usage("lesson \(own.number) is not begun: `swift run lab start \(own.number)` brings its server")
+      throw CommandError.usage(
+        "lesson \(own.number) is not begun: `swift run lab start \(own.number)` brings its server")
     }
   }
 
   /// Refuses a guided lesson that would have to build on one in open form.
   package func requireParts(for lesson: Lesson, _ source: CodeSource = .labs) throws {
     guard let open = checkout.missingParts(for: lesson, source) else { return }
-    throw Problem.failed(
+    throw CommandError.failed(
       "in guided form lesson \(lesson.number) builds on the parts of lesson \(open.number), and you have designed your"
         + " own; go on in open form (`swift run lab start \(lesson.number) --open`), or solve lesson \(open.number) in"
         + " guided form, too (`swift run lab start \(open.number) --guided`)")

@@ -36,7 +36,7 @@ extension CourseVersion {
   /// Throws if a JSON document was written by a newer version. Call it before decoding the document.
   package static func refuseNewer(_ document: Data, named name: String) throws {
     guard let version = CourseVersion(recordedIn: document), version > current else { return }
-    throw Problem.environment(version.refusal(of: name))
+    throw CommandError.environment(version.refusal(of: name))
   }
 
   /// The message for data of this version, if it is newer than the running program.

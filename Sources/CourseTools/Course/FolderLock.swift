@@ -14,7 +14,7 @@ package struct FolderLock {
     let file = folder.appending(path: ".lab-lock")
     descriptor = open(file.path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
     guard descriptor >= 0 else {
-      throw Problem.environment("cannot write \(file.path): \(String(cString: strerror(errno)))")
+      throw CommandError.environment("cannot write \(file.path): \(String(cString: strerror(errno)))")
     }
     if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { return }
     close(descriptor)

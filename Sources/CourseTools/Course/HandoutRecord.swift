@@ -24,7 +24,7 @@ package struct HandoutRecord: Codable, Equatable {
     let data = Data(try checkout.bytes(of: path))
     try CourseVersion.refuseNewer(data, named: checkout.url(path).path)
     guard let record = try? JSONDecoder().decode(Self.self, from: data) else {
-      throw Problem.environment("\(checkout.url(path).path) is damaged; restore it from git or from the download")
+      throw CommandError.environment("\(checkout.url(path).path) is damaged; restore it from git or from the download")
     }
     self = record
   }

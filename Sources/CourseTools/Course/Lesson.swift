@@ -133,7 +133,7 @@ extension Lesson {
   /// The lesson that a word of the command line names.
   package static func named(_ word: String) throws -> Lesson {
     guard let lesson = all.first(where: { String($0.number) == word }) else {
-      throw Problem.usage("there is no lesson \"\(word)\"; lessons are numbered 1 to \(all.count)")
+      throw CommandError.usage("there is no lesson \"\(word)\"; lessons are numbered 1 to \(all.count)")
     }
     return lesson
   }

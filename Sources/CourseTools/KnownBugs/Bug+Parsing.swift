@@ -7,8 +7,8 @@ extension Bug {
     for (number, line) in text.lines.enumerated() {
       do {
         try reader.read(String(line))
-      } catch let problem as Problem {
-        throw Problem.failed("line \(number + 1): \(problem.message)")
+      } catch let problem as CommandError {
+        throw CommandError.failed("line \(number + 1): \(problem.message)")
       }
     }
     self = try reader.bug()
@@ -32,7 +32,7 @@ extension Bug {
       switch (line, part) {
       case ("---- find", .head), ("---- find", .replacement): try beginEdit()
       case ("---- replace", .find): part = .replacement
-      case ("---- find", _), ("---- replace", _): throw Problem.failed("\"\(line)\" is out of order")
+      case ("---- find", _), ("---- replace", _): throw CommandError.failed("\"\(line)\" is out of order")
       case (_, .title): try readTitle(line)
       case (_, .head): try readField(line)
       case (_, .find): find.append(line)
@@ -42,7 +42,7 @@ extension Bug {
 
     private mutating func readTitle(_ line: String) throws {
       guard let match = line.wholeMatch(of: /(\w+): (.+)/) else {
-        throw Problem.failed("a bug begins with its name, as in \"E01: Timer reset on a refused RequestVote\"")
+        throw CommandError.failed("a bug begins with its name, as in \"E01: Timer reset on a refused RequestVote\"")
       }
       title = (String(match.1), String(match.2))
       part = .head
@@ -55,7 +55,7 @@ extension Bug {
       } else if lastField == "why" || lastField == "inside" {
         fields[lastField, default: ""] += " " + line.trimmed
       } else if !line.isEmpty {
-        throw Problem.failed("\"\(line)\" is none of property:, file:, why:, inside:, test: and ---- find")
+        throw CommandError.failed("\"\(line)\" is none of property:, file:, why:, inside:, test: and ---- find")
       }
     }
 
@@ -71,7 +71,7 @@ extension Bug {
 
     private mutating func beginEdit() throws {
       if part == .replacement { endEdit() }
-      guard fields["file"] != nil else { throw Problem.failed("there is no file: before this ---- find") }
+      guard fields["file"] != nil else { throw CommandError.failed("there is no file: before this ---- find") }
       part = .find
     }
 
@@ -83,11 +83,11 @@ extension Bug {
     }
 
     mutating func bug() throws -> Bug {
-      guard part == .replacement else { throw Problem.failed("the file ends before its last ---- replace") }
+      guard part == .replacement else { throw CommandError.failed("the file ends before its last ---- replace") }
       endEdit()
-      guard edits.allSatisfy({ !$0.find.isEmpty }) else { throw Problem.failed("there is nothing to find") }
+      guard edits.allSatisfy({ !$0.find.isEmpty }) else { throw CommandError.failed("there is nothing to find") }
       let properties = (fields["property"] ?? "").split(separator: "/").map { $0.trimmed }.filter { !$0.isEmpty }
-      guard !properties.isEmpty else { throw Problem.failed("there is no property: that the suite is to name") }
+      guard !properties.isEmpty else { throw CommandError.failed("there is no property: that the suite is to name") }
       let why = fields["why"].map { $0.trimmed }
       let equivalence = why.flatMap { $0.hasPrefix("equivalent:") ? $0.dropFirst("equivalent:".count).trimmed : nil }
       return Bug(

@@ -51,7 +51,7 @@ extension Bug.Edit {
     let places = text.byteRanges(of: find)
     guard places.count == 1 else {
       let line = find.lines.first.map { $0.trimmed } ?? ""
-      throw Problem.failed("\"\(line)\" … occurs \(counted(places.count, "time")) in \(file); it must occur once")
+      throw CommandError.failed("\"\(line)\" … occurs \(counted(places.count, "time")) in \(file); it must occur once")
     }
     return text.replacingCharacters(at: places[0], with: replacement)
   }

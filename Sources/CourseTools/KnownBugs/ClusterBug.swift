@@ -16,17 +16,17 @@ package struct ClusterBug: Sendable {
     try checkout.files(in: folder, endingIn: ".bug").map { file in
       do {
         return try ClusterBug(try Bug(parsing: try checkout.text(of: "\(folder)/\(file)")), in: checkout)
-      } catch let problem as Problem {
-        throw Problem(kind: problem.kind, message: "\(folder)/\(file): \(problem.message)")
+      } catch let problem as CommandError {
+        throw CommandError(kind: problem.kind, message: "\(folder)/\(file): \(problem.message)")
       }
     }
   }
 
   private init(_ bug: Bug, in checkout: Checkout) throws {
-    guard let test = bug.test else { throw Problem.failed("there is no test: that is to catch it") }
+    guard let test = bug.test else { throw CommandError.failed("there is no test: that is to catch it") }
     (self.bug, self.test) = (bug, test)
     texts = try bug.edits.reduce(into: [:]) { texts, edit in
-      guard let path = Layout.path(of: edit.file) else { throw Problem.failed("\(edit.file) is in no module") }
+      guard let path = Layout.path(of: edit.file) else { throw CommandError.failed("\(edit.file) is in no module") }
       texts[path] = try edit.applied(to: texts[path] ?? checkout.text(of: path))
     }
   }

@@ -16,7 +16,7 @@ package struct Zoo: Sendable {
   package struct Entry: Sendable {
     /// The file, by its path in the package.
     package let path: String
-    package let bug: Result<Bug, Problem>
+    package let bug: Result<Bug, CommandError>
 
     /// The bug's identifier, which the name of the file begins with.
     package var id: String {
@@ -30,11 +30,11 @@ package struct Zoo: Sendable {
   package func entries() throws -> [Entry] {
     let files = checkout.files(in: lesson.zooFolder, endingIn: ".bug")
     guard !files.isEmpty else {
-      throw Problem.usage("there are no bugs of lesson \(lesson.number) in \(lesson.zooFolder)")
+      throw CommandError.usage("there are no bugs of lesson \(lesson.number) in \(lesson.zooFolder)")
     }
     let entries = files.map { file in
       let path = "\(lesson.zooFolder)/\(file)"
-      return Entry(path: path, bug: Result { () throws(Problem) in try bug(in: path) })
+      return Entry(path: path, bug: Result { () throws(CommandError) in try bug(in: path) })
     }
     let count = Dictionary(entries.compactMap { try? $0.bug.get().id }.map { ($0, 1) }, uniquingKeysWith: +)
     return entries.map { entry in
@@ -54,13 +54,13 @@ package struct Zoo: Sendable {
     }
   }
 
-  private func bug(in path: String) throws(Problem) -> Bug {
+  private func bug(in path: String) throws(CommandError) -> Bug {
     do {
       let bug = try Bug(parsing: try checkout.text(of: path))
       _ = try edited(bug)
       return bug
-    } catch let problem as Problem {
-      throw Problem(kind: problem.kind, message: "\(path): \(problem.message)")
+    } catch let problem as CommandError {
+      throw CommandError(kind: problem.kind, message: "\(path): \(problem.message)")
     } catch {
       throw .failed("\(path): \(error.localizedDescription)")
     }

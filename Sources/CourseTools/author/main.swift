@@ -15,7 +15,7 @@ Program(name: "lab").run { words, terminal in
     case "bugs": try BugsRequest(parsing: rest).run(in: context)
     case "mutate": try MutateRequest(parsing: rest).run(in: context)
     case "hunt": try HuntCommand(parsing: rest).run(in: context)
-    default: throw Problem.usage("the commands of this program are cut, steps, handout, bugs, mutate, hunt")
+    default: throw CommandError.usage("the commands of this program are cut, steps, handout, bugs, mutate, hunt")
     }
   return ExitCode(isGood: isGood)
 }

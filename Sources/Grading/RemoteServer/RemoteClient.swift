@@ -10,7 +10,7 @@ package struct RemoteClient<Client: ServiceClient>: ServiceClient {
     let process = Submission.process(holding: "\(Client.self)")
     held = HeldValue(in: process)
     let call = ClientCall.make(knowing: servers, settings, as: held.number)
-    if let answer = process.call(call) { process.rehearse(Rehearsal(call: call, answer: answer)) }
+    if let answer = process.call(call) { process.rehearse(DeterminismProbe(call: call, answer: answer)) }
   }
 
   package mutating func call(_ command: [UInt8]) -> [ClientEffect] { handle(.call(command)) }
@@ -28,7 +28,7 @@ package struct RemoteClient<Client: ServiceClient>: ServiceClient {
     if isShared || isRehearsed { held = HeldValue(in: process) }
     let call = ClientCall.handle(event, by: origin.number, as: held.number)
     guard let bytes = process.call(call), let effects: ClientEffects = process.decode(bytes) else { return [] }
-    if isRehearsed { process.rehearse(Rehearsal(call: call, answer: bytes, origin: origin)) }
+    if isRehearsed { process.rehearse(DeterminismProbe(call: call, answer: bytes, origin: origin)) }
     return effects.list
   }
 

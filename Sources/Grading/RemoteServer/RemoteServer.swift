@@ -29,7 +29,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     var server = RemoteServer(HeldValue(in: process))
     let call = ServerCall.boot(id, in: configuration, settings: settings, from: disk, as: server.held.number)
     guard let bytes = process.call(call), let start: Start = process.decode(bytes) else { return (server, []) }
-    process.rehearse(Rehearsal(call: call, answer: bytes))
+    process.rehearse(DeterminismProbe(call: call, answer: bytes))
     switch start {
     case .failed(let failure): throw failure
     case .started(let outcome):
@@ -71,7 +71,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     if isShared || isRehearsed { held = HeldValue(in: process) }
     let call = ServerCall.handle(event, by: origin.number, as: held.number)
     guard let bytes = process.call(call), let outcome: Outcome = process.decode(bytes) else { return (.none, []) }
-    if isRehearsed { process.rehearse(Rehearsal(call: call, answer: bytes, origin: origin)) }
+    if isRehearsed { process.rehearse(DeterminismProbe(call: call, answer: bytes, origin: origin)) }
     return (outcome.reply, adopt(outcome))
   }
 

@@ -198,7 +198,7 @@ package final class ServerProcess: Sendable {
   var isDueForRehearsal: Bool { rehearsals.withLock { $0.isDue() } }
 
   /// Has a call answered once more later, and one of the earlier calls now.
-  func rehearse(_ rehearsal: Rehearsal) {
+  func rehearse(_ rehearsal: DeterminismProbe) {
     if let earlier = rehearsals.withLock({ $0.exchange(rehearsal) }) { repeatCall(earlier) }
   }
 
@@ -211,7 +211,7 @@ package final class ServerProcess: Sendable {
     left.forEach(repeatCall)
   }
 
-  private func repeatCall(_ rehearsal: Rehearsal) {
+  private func repeatCall(_ rehearsal: DeterminismProbe) {
     repeatCall(rehearsal.call, answeredWith: rehearsal.answer)
   }
 

@@ -39,7 +39,7 @@ public struct FileDisk: Disk, Sendable {
   private var failure: DiskFailure?
 
   /// How many files are held open at most. One more, and one of them is closed, after an early sync if it needs one.
-  package static let mostHeldFiles = 16
+  package static let maxHeldFiles = 16
 
   /// The disk in a folder, which is made if it is not there.
   ///
@@ -138,7 +138,7 @@ public struct FileDisk: Disk, Sendable {
     }
     let isThere = try place.hasFile(name)
     guard isThere || orMake else { return nil }
-    if opened.count == Self.mostHeldFiles {
+    if opened.count == Self.maxHeldFiles {
       let position = opened.firstIndex { !$0.isChanged } ?? 0
       try syncFile(at: position)
       opened.remove(at: position)

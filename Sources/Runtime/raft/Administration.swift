@@ -27,22 +27,22 @@ struct Administration {
     do throws(ClusterFailure) {
       addresses = try Address.alternatives(arguments.text("--at") ?? Self.localServers)
     } catch {
-      throw Problem.usage(error.description)
+      throw CommandError.usage(error.description)
     }
   }
 
   func run(on terminal: Terminal) throws {
     if words[0] == "reset", !isForced { try askTwice(terminal) }
-    try Self.report(try Administrator.carryOut(words, in: group, atOneOf: addresses, password: password), on: terminal)
+    try Self.report(try Administrator.execute(words, in: group, atOneOf: addresses, password: password), on: terminal)
   }
 
   /// Prints what has become of an order. Each kind of outcome has an exit code of its own.
-  static func report(_ outcome: OrderOutcome, on terminal: Terminal) throws {
+  static func report(_ outcome: AdminResult, on terminal: Terminal) throws {
     switch outcome.kind {
     case .done: try terminal.say(outcome.text.trimmed)
-    case .failed: throw Problem.failed(outcome.text)
-    case .tooEarly: throw Problem.environment(outcome.text)
-    case .unknown: throw Problem(kind: .unknown, message: outcome.text)
+    case .failed: throw CommandError.failed(outcome.text)
+    case .tooEarly: throw CommandError.environment(outcome.text)
+    case .unknown: throw CommandError(kind: .unknown, message: outcome.text)
     }
   }
 
@@ -55,7 +55,7 @@ struct Administration {
       """)
     for question in ["Are the other servers shut down for good? (yes)", "Reset the cluster? (yes)"] {
       terminal.note(question)
-      guard readLine() == "yes" else { throw Problem.failed("nothing was changed") }
+      guard readLine() == "yes" else { throw CommandError.failed("nothing was changed") }
     }
   }
 }

@@ -78,7 +78,7 @@ struct LocalCluster {
     for number in all.map(\.number) {
       if folders.isNew(number) {
         guard lesson >= 5 else {
-          throw Problem.usage("\(folder.path) holds a smaller cluster, and before lesson 5 no server can be added")
+          throw CommandError.usage("\(folder.path) holds a smaller cluster, and before lesson 5 no server can be added")
         }
         try folders.setJoining(true, number)
       } else if folders.isLost(number) {
@@ -97,7 +97,7 @@ struct LocalCluster {
       for number in joining {
         for group in 0..<groups {
           while true {
-            let outcome = try? Administrator.carryOut(
+            let outcome = try? Administrator.execute(
               ["ADD", "\(number)"], in: group, atOneOf: addresses, password: password)
             // An earlier attempt may have succeeded without a reply.
             if outcome?.kind == .done || outcome?.text == "\(ChangeAnswer.Refusal.unchanged)" { break }
@@ -107,10 +107,10 @@ struct LocalCluster {
         try? folders.setJoining(false, number)
       }
     }
-    let end = Moment.now + .seconds(60)
+    let end = MonotonicInstant.now + .seconds(60)
     while joining.contains(where: folders.isJoining), !isEnding.load(ordering: .relaxed) {
       try requireRunning(servers)
-      guard Moment.now < end else {
+      guard MonotonicInstant.now < end else {
         return terminal.note("The new servers are not voters yet. Adding them continues in the background.")
       }
       Thread.sleep(forTimeInterval: 0.1)
@@ -119,7 +119,7 @@ struct LocalCluster {
 
   private func requireRunning(_ servers: [LocalServer]) throws {
     guard let server = servers.first(where: \.hasEnded), !isEnding.load(ordering: .relaxed) else { return }
-    throw Problem.failed("S\(server.number) has ended: \(server.lastWords ?? "it has said why")")
+    throw CommandError.failed("S\(server.number) has ended: \(server.lastWords ?? "it has said why")")
   }
 
   private func folder() throws -> URL {
@@ -128,14 +128,14 @@ struct LocalCluster {
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
-      throw Problem.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
     }
     return folder
   }
 
   /// Waits for the end, and kills a server now and then if that is asked for.
   private func watch(_ servers: [LocalServer], on terminal: Terminal) throws {
-    var nextKill = killInterval.map { Moment.now + .seconds($0) }
+    var nextKill = killInterval.map { MonotonicInstant.now + .seconds($0) }
     var status = LiveStatus(of: servers, on: terminal)
     while !isEnding.load(ordering: .relaxed) {
       if LiveStatus.isPossible(on: terminal) { status.renew() }

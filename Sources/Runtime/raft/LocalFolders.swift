@@ -30,7 +30,7 @@ struct LocalFolders {
   /// How many servers the cluster has: as many as before, unless more are wanted. Fewer may have no majority.
   func count(_ wanted: Int?) throws -> Int {
     guard let wanted, let kept = known.max(), wanted < kept else { return wanted ?? known.max() ?? 3 }
-    throw Problem.usage(
+    throw CommandError.usage(
       "\(root.path) has the files of \(kept) servers, and without some of them there may be no majority: leave"
         + " --servers out, or take another folder")
   }
@@ -53,7 +53,7 @@ struct LocalFolders {
     do {
       try isJoining ? Data().write(to: marker(number)) : FileManager.default.removeItem(at: marker(number))
     } catch {
-      throw Problem.environment("cannot change \(marker(number).path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot change \(marker(number).path): \(error.localizedDescription)")
     }
   }
 }

@@ -82,7 +82,7 @@ final class LocalServer {
     process.standardInput = input
     if let log { process.standardError = try appending(to: log) }
     do { try process.run() } catch {
-      throw Problem.environment("cannot start S\(number): \(error.localizedDescription)")
+      throw CommandError.environment("cannot start S\(number): \(error.localizedDescription)")
     }
   }
 

@@ -8,7 +8,7 @@ extension Arguments {
     do throws(ClusterFailure) {
       return try Password(contentsOfFile: path)
     } catch {
-      throw Problem.usage(error.description)
+      throw CommandError.usage(error.description)
     }
   }
 }

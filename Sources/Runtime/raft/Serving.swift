@@ -31,14 +31,14 @@ struct Serving {
     try arguments.refuseOperands(after: 0)
     endsWithParent = arguments.has("--end-with-parent")
     guard let number: Int = try arguments.number("--id", atLeast: 1, atMost: 64) else {
-      throw Problem.usage("cluster serve needs --id, the number of this server")
+      throw CommandError.usage("cluster serve needs --id, the number of this server")
     }
     let lesson = try Self.lesson(in: arguments)
     let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
     let spareDelay: Int = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? 0
     let password = try arguments.password()
     guard let list = arguments.text("--servers"), let folder = arguments.text("--data") else {
-      throw Problem.usage("cluster serve needs --servers, as in 1=host:7101,2=host:7102, and --data, a folder")
+      throw CommandError.usage("cluster serve needs --servers, as in 1=host:7101,2=host:7102, and --data, a folder")
     }
     do throws(ClusterFailure) {
       var redis: Address?
@@ -55,7 +55,7 @@ struct Serving {
       if let text = arguments.text("--status") { plan.status = try Address(text) }
       self.plan = plan
     } catch {
-      throw Problem.usage(error.description)
+      throw CommandError.usage(error.description)
     }
   }
 
@@ -73,7 +73,7 @@ struct Serving {
     case 5, 6: try serve(WithStore<WithoutTransfers<ReconfigurableServer>>.self, terminal)
     case 7: try serve(WithStore<AvailableServer>.self, terminal)
     case 8: try serve(Durable<ReadingServer<Batched<CountingStore>, AvailableServer>>.self, terminal)
-    default: throw Problem.environment("this program was built without the servers of lesson \(plan.lesson)")
+    default: throw CommandError.environment("this program was built without the servers of lesson \(plan.lesson)")
     }
   }
 

@@ -8,7 +8,7 @@ CommandName.raft.program(help: help).run { words, terminal in
   do {
     return ExitCode(isGood: try run(words, on: terminal))
   } catch let failure as ClusterFailure {
-    throw Problem.environment(failure.description)
+    throw CommandError.environment(failure.description)
   }
 }
 

@@ -11,8 +11,8 @@ package protocol AnyPlayground: Sendable {
   var violation: Violation? { get }
   var verbs: [String] { get }
 
-  @discardableResult mutating func obey(_ text: String, times: Int) -> Int
-  @discardableResult mutating func perform(_ order: Order) throws(Violation) -> String?
+  @discardableResult mutating func execute(_ text: String, times: Int) -> Int
+  @discardableResult mutating func perform(_ order: PlaygroundCommand) throws(Violation) -> String?
   mutating func next() -> Step?
 }
 
@@ -21,5 +21,5 @@ extension Playground: AnyPlayground {}
 extension AnyPlayground {
   /// Carries out an order once. Returns 1, or 0 if it cannot be carried out.
   @discardableResult
-  package mutating func obey(_ text: String) -> Int { obey(text, times: 1) }
+  package mutating func execute(_ text: String) -> Int { execute(text, times: 1) }
 }

@@ -24,7 +24,7 @@ package struct LessonServers {
 
   /// Looks up a lesson.
   ///
-  /// - Throws: `Problem` if the lesson does not exist, or if `RAFTLABS_PLAYED` left it out of this build.
+  /// - Throws: `CommandError` if the lesson does not exist, or if `RAFTLABS_PLAYED` left it out of this build.
   package init(lesson: Int) throws {
     switch lesson {
     #if LESSON_1
@@ -51,7 +51,7 @@ package struct LessonServers {
     #if LESSON_8
       case 8: self.init(Playground<Lesson8Server>.ofLesson, features: [.preVote, .readIndex]) { .init(of: $0, $1) }
     #endif
-    default: throw Problem.environment("this program was built without the servers of lesson \(lesson)")
+    default: throw CommandError.environment("this program was built without the servers of lesson \(lesson)")
     }
   }
 

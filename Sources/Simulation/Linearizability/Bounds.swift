@@ -23,13 +23,13 @@ public struct Bounds: Sendable {
 
   /// The limit of memory or time that a search of this many bytes has reached.
   func exceeded(by bytes: Int) -> Limit? {
-    if bytes > min(self.bytes, Self.mostBytes) { return .bytes }
+    if bytes > min(self.bytes, Self.maxBytes) { return .bytes }
     if let deadline, ContinuousClock.now > deadline { return .time }
     return nil
   }
 
   // Beyond this, 32 bits would not be enough to number the nodes.
-  private static var mostBytes: Int { 32 << 30 }
+  private static var maxBytes: Int { 32 << 30 }
 }
 
 /// What a search has run out of.

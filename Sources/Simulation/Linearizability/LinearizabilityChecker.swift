@@ -64,8 +64,8 @@ private struct Check<Model: SequentialModel> {
   private var isLinearizable: [Bool]
   /// How many steps the rounds have taken.
   private var stepsTaken = 0
-  private let mostSteps: Int
-  private var stepsLeft: Int { mostSteps - stepsTaken }
+  private let maxSteps: Int
+  private var stepsLeft: Int { maxSteps - stepsTaken }
 
   /// The searches that are undecided after a round.
   private var paused: [(partition: Int, search: PartitionSearch<Model>)] = []
@@ -79,7 +79,7 @@ private struct Check<Model: SequentialModel> {
     let operations = history.effective
     partitions = options.isSplitting ? Self.split(operations, model) : [operations]
     isLinearizable = Array(repeating: false, count: partitions.count)
-    mostSteps = options.bounds.steps(for: operations.count)
+    maxSteps = options.bounds.steps(for: operations.count)
   }
 
   private static func split(_ operations: [History<Model>.Operation], _ model: Model) -> [[History<Model>.Operation]] {
@@ -147,7 +147,7 @@ private struct Check<Model: SequentialModel> {
 
   private func reason(_ limit: Limit) -> String {
     switch limit {
-    case .steps: "the search has reached its limit of \(mostSteps) steps"
+    case .steps: "the search has reached its limit of \(maxSteps) steps"
     case .bytes: "the search has reached its limit of \(options.bounds.bytes >> 20) MiB of memory"
     case .time: "the search has reached its limit of time"
     }

@@ -23,9 +23,9 @@ struct Lookahead {
   private var reached: [Int32] = []
 
   /// How many demands are looked at. An operation often leads to one answer and puts the next one out of reach.
-  private static var mostDemands: Int { 4 }
+  private static var maxDemands: Int { 4 }
   /// How many states are looked at on the way to the first demand. Beyond that, its answer counts as within reach.
-  private static var mostStates: Int { 64 }
+  private static var maxStates: Int { 64 }
   /// In place of a demand, or of an invocation: there is none.
   private static var none: Int { -1 }
 
@@ -59,7 +59,7 @@ struct Lookahead {
   /// of linearized operations.
   mutating func stageOutOfReach(from stage: Int, in state: Int32, _ node: [UInt64]) -> Int? {
     var (demand, count) = (nextDemand[stage], 0)
-    while demand != Self.none, count < Self.mostDemands {
+    while demand != Self.none, count < Self.maxDemands {
       let operation = stages.stages[demand].operation
       if !isLinearized(operation, at: stage, node) {
         let kind = numbered.kind(of: operation)
@@ -149,6 +149,6 @@ struct Lookahead {
         return true
       }
     }
-    return reached.count > Self.mostStates
+    return reached.count > Self.maxStates
   }
 }

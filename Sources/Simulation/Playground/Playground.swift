@@ -42,16 +42,21 @@ public struct Playground<Server: RaftServer>: Sendable {
   ///
   /// `Notes/reference/pages.md` lists the orders.
   @discardableResult
-  public mutating func obey(_ text: String, times: Int = 1) -> Int {
-    guard let order = Order(text) else { return 0 }
-    return obey(order, times: times)
+  public mutating func execute(_ text: String, times: Int = 1) -> Int {
+    guard let order = PlaygroundCommand(text) else { return 0 }
+    return execute(order, times: times)
   }
 
+  /// The former name of `execute(_:times:)`.
+  @available(*, deprecated, renamed: "execute(_:times:)")
+  @discardableResult
+  public mutating func obey(_ text: String, times: Int = 1) -> Int { execute(text, times: times) }
+
   /// Carries out a parsed order this many times, or until it cannot be carried out. Returns how often it was.
-  package mutating func obey(_ order: Order, times: Int = 1) -> Int {
+  package mutating func execute(_ order: PlaygroundCommand, times: Int = 1) -> Int {
     var done = 0
-    while done < times, violation == nil, cluster.canCarryOut(order, abilities) {
-      carryOut(order)
+    while done < times, violation == nil, cluster.canApply(order, abilities) {
+      apply(order)
       noteHoles()
       done += 1
     }
@@ -60,10 +65,10 @@ public struct Playground<Server: RaftServer>: Sendable {
 
   /// Carries out an order if that is possible now, and returns the server's answer if there is one.
   ///
-  /// Unlike `obey`, it throws a violation to the caller instead of recording it.
+  /// Unlike `execute`, it throws a violation to the caller instead of recording it.
   @discardableResult
-  package mutating func perform(_ order: Order) throws(Violation) -> String? {
-    cluster.canCarryOut(order, abilities) ? try cluster.carryOut(order, abilities) : nil
+  package mutating func perform(_ order: PlaygroundCommand) throws(Violation) -> String? {
+    cluster.canApply(order, abilities) ? try cluster.apply(order, abilities) : nil
   }
 
   /// The first words of the orders that only these servers understand.
@@ -80,9 +85,9 @@ public struct Playground<Server: RaftServer>: Sendable {
     }
   }
 
-  private mutating func carryOut(_ order: Order) {
+  private mutating func apply(_ order: PlaygroundCommand) {
     do throws(Violation) {
-      _ = try cluster.carryOut(order, abilities)
+      _ = try cluster.apply(order, abilities)
     } catch {
       violation = error
       cluster.trace?.recording?.fail(with: error)

@@ -30,7 +30,7 @@ enum Transit {
 
 extension CheckedCluster {
   /// The messages that an order is about, the oldest first.
-  func onTheirWay(_ messages: Order.Messages) -> [Transit] {
+  func onTheirWay(_ messages: PlaygroundCommand.Messages) -> [Transit] {
     let ofServers = simulation.world.inFlight.map { Transit.ofServers($0) }
     let ofClients = simulation.world.inFlightOfClients.map { Transit.ofClient($0) }
     let all = (ofServers + ofClients).sorted { $0.number < $1.number }
@@ -42,7 +42,7 @@ extension CheckedCluster {
   }
 
   /// Those of them that can arrive now: the receiver is not down.
-  func arriving(_ messages: Order.Messages) -> [Transit] {
+  func arriving(_ messages: PlaygroundCommand.Messages) -> [Transit] {
     let down = servers.subtracting(running).map { "\($0)" }
     return onTheirWay(messages).filter { !down.contains($0.ends.receiver) }
   }

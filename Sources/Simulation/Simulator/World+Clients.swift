@@ -81,7 +81,7 @@ extension World {
     return .server(.request(request, from: envelope.client), server)
   }
 
-  mutating func ring(_ client: ClientID) -> Occurrence? {
+  mutating func fire(_ client: ClientID) -> Occurrence? {
     switch retryAlarms[client.position].ring(at: now) {
     case .outdated: return nil
     case .postponed(let due):

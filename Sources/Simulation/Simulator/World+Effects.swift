@@ -55,13 +55,13 @@ extension World {
     case .sync: return sync(id)
     case .apply(let entry, let index):
       trace?.add(.applied(entry, index, id), at: now)
-      hand(.entry(entry, at: index), to: id)
+      enqueue(.entry(entry, at: index), to: id)
     case .restore(let snapshot):
       trace?.add(.restored(snapshot.metadata, id), at: now)
-      hand(.restoration(snapshot), to: id)
+      enqueue(.restoration(snapshot), to: id)
     // A server that has a state machine inside is asked for the snapshot when all effects are performed.
     case .takeSnapshot(let index):
-      if !machines[id.position].applier.onlyCounts { hand(.snapshot(through: index), to: id) }
+      if !machines[id.position].applier.onlyCounts { enqueue(.snapshot(through: index), to: id) }
     case .announce(let outcome):
       trace?.add(.announced(outcome, id), at: now)
       outcomes.append(outcome)
@@ -124,7 +124,7 @@ extension World {
 
   // MARK: State machines
 
-  private mutating func hand(_ work: Applier.Work, to id: ServerID) {
+  private mutating func enqueue(_ work: Applier.Work, to id: ServerID) {
     let isIdle = machines[id.position].applier.take(work)
     if isIdle { planWork(of: id) }
   }

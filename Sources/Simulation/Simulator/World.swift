@@ -92,22 +92,22 @@ public struct World: Sendable {
   mutating func next(until end: Instant) -> Occurrence? {
     while let time = queue.nextTime, time <= end {
       now = time
-      if let event = queue.takeNext(), let occurrence = happen(event) { return occurrence }
+      if let event = queue.takeNext(), let occurrence = process(event) { return occurrence }
     }
     if end != .distantFuture { now = max(now, end) }
     return nil
   }
 
   /// The result is nil where there is nothing to handle: the message's receiver is down, the timer was restarted.
-  private mutating func happen(_ event: Event) -> Occurrence? {
+  private mutating func process(_ event: Event) -> Occurrence? {
     switch event {
     case .arrival(let envelope): arrive(envelope)
     case .clientArrival(let envelope): arrive(envelope)
-    case .alarm(let slot, let id): ring(slot, of: id)
-    case .retry(let client): ring(client)
+    case .alarm(let slot, let id): fire(slot, of: id)
+    case .retry(let client): fire(client)
     case .resumption(let id): resume(id)
     case .work(let id): work(of: id)
-    case .snapshot(let index, let data, let id): bring(data, through: index, to: id)
+    case .snapshot(let index, let data, let id): deliverSnapshot(data, through: index, to: id)
     }
   }
 
@@ -119,7 +119,7 @@ public struct World: Sendable {
     return nil
   }
 
-  private mutating func bring(_ snapshot: [UInt8], through index: Index, to id: ServerID) -> Occurrence? {
+  private mutating func deliverSnapshot(_ snapshot: [UInt8], through index: Index, to id: ServerID) -> Occurrence? {
     guard machines[id.position].isUp else { return nil }
     if let until = machines[id.position].stalledUntil {
       queue.plan(.snapshot(through: index, snapshot, of: id), at: until)
@@ -142,7 +142,7 @@ public struct World: Sendable {
     return .server(.message(envelope.message, from: envelope.sender), receiver)
   }
 
-  private mutating func ring(_ slot: Int, of id: ServerID) -> Occurrence? {
+  private mutating func fire(_ slot: Int, of id: ServerID) -> Occurrence? {
     let earliest = machines[id.position].stalledUntil ?? .start
     switch machines[id.position].alarms[slot].ring(at: now, notBefore: earliest) {
     case .outdated: return nil

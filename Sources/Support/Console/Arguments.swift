@@ -28,13 +28,13 @@ package struct Arguments {
       }
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
       if known.contains(word) {
-        guard flags.insert(word).inserted else { throw Problem.usage("\(word) is given twice") }
+        guard flags.insert(word).inserted else { throw CommandError.usage("\(word) is given twice") }
       } else if valued.contains(parts[0]) {
         guard let value = parts.count == 2 ? parts[1] : words.popFirst(), !value.isEmpty else {
-          throw Problem.usage("\(parts[0]) needs a value; see `\(self.help)`")
+          throw CommandError.usage("\(parts[0]) needs a value; see `\(self.help)`")
         }
         guard values.updateValue(value, forKey: parts[0]) == nil else {
-          throw Problem.usage("\(parts[0]) is given twice")
+          throw CommandError.usage("\(parts[0]) is given twice")
         }
       } else {
         throw unknown(parts[0], in: word, known + valued)
@@ -42,7 +42,7 @@ package struct Arguments {
     }
   }
 
-  private func unknown(_ option: String, in word: String, _ accepted: [String]) -> Problem {
+  private func unknown(_ option: String, in word: String, _ accepted: [String]) -> CommandError {
     let list = accepted.isEmpty ? "no options" : accepted.joined(separator: ", ")
     let suggestion = accepted.contains(option) ? "" : Spelling.suggestion(for: option, among: accepted)
     return .usage("\(command) does not take \"\(word)\"; it takes \(list)\(suggestion)")
@@ -60,7 +60,7 @@ package struct Arguments {
     let digits = value.hasSuffix(unit) ? value.dropLast(unit.count) : value[...]
     guard let number = Number(digits), number >= least, number <= most else {
       let bounds = most == .max ? "from \(least) on" : "from \(least) to \(most)"
-      throw Problem.usage("\(option) takes a whole number \(bounds), not \"\(value)\"")
+      throw CommandError.usage("\(option) takes a whole number \(bounds), not \"\(value)\"")
     }
     return number
   }
@@ -70,7 +70,7 @@ package struct Arguments {
     guard let value = values[option] else { return nil }
     guard words.contains(value) else {
       let suggestion = Spelling.suggestion(for: value, among: words)
-      throw Problem.usage("\(option) is one of \(words.joined(separator: ", ")), not \"\(value)\"\(suggestion)")
+      throw CommandError.usage("\(option) is one of \(words.joined(separator: ", ")), not \"\(value)\"\(suggestion)")
     }
     return value
   }
@@ -78,7 +78,7 @@ package struct Arguments {
   package func format() throws -> OutputFormat {
     guard let value = values["--format"] else { return .text }
     guard let format = OutputFormat(rawValue: value) else {
-      throw Problem.usage("--format is text or json, not \"\(value)\"")
+      throw CommandError.usage("--format is text or json, not \"\(value)\"")
     }
     return format
   }
@@ -86,6 +86,6 @@ package struct Arguments {
   /// Refuses operands after the first `count`.
   package func refuseOperands(after count: Int) throws {
     guard operands.count > count else { return }
-    throw Problem.usage("\(command) does not know what to do with \"\(operands[count])\"; see `\(help)`")
+    throw CommandError.usage("\(command) does not know what to do with \"\(operands[count])\"; see `\(help)`")
   }
 }

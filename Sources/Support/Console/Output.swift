@@ -4,7 +4,7 @@ import Foundation
 package enum Output {
   /// Writes all of a text.
   ///
-  /// - Throws: `Problem`, if the disk is full, or the reader has closed the pipe.
+  /// - Throws: `CommandError`, if the disk is full, or the reader has closed the pipe.
   package static func write(_ text: String, to descriptor: Int32) throws {
     var bytes = Array(text.utf8)[...]
     while !bytes.isEmpty {
@@ -16,7 +16,7 @@ package enum Output {
         var wanted = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
         poll(&wanted, 1, 100)
       } else if errno != EINTR {
-        throw Problem.environment("cannot write the output: \(String(cString: strerror(errno)))")
+        throw CommandError.environment("cannot write the output: \(String(cString: strerror(errno)))")
       }
     }
   }

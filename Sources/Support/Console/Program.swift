@@ -7,7 +7,7 @@ package struct ExitCode: Equatable, Sendable {
   package init(_ rawValue: Int32) { self.rawValue = rawValue }
 
   /// 0 if all is well, 1 if a test or a check failed.
-  package init(isGood: Bool) { self.init(isGood ? 0 : Problem.Kind.failed.rawValue) }
+  package init(isGood: Bool) { self.init(isGood ? 0 : CommandError.Kind.failed.rawValue) }
 }
 
 /// What all programs of this package have in common: `--help`, problems in one line, and exit codes.
@@ -41,12 +41,12 @@ package struct Program {
         return ExitCode(isGood: true)
       }
       return try body(words, terminal)
-    } catch let problem as Problem {
+    } catch let problem as CommandError {
       terminal.note("\(name): \(problem.message)")
       return ExitCode(problem.kind.rawValue)
     } catch {
       terminal.note("\(name): \(error.localizedDescription)")
-      return ExitCode(Problem.Kind.environment.rawValue)
+      return ExitCode(CommandError.Kind.environment.rawValue)
     }
   }
 }

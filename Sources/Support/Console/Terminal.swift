@@ -56,7 +56,7 @@ package struct Terminal: Sendable {
 
   /// Writes a line of the result.
   ///
-  /// - Throws: `Problem`, if it cannot be written: a result that is lost is a failure of the command.
+  /// - Throws: `CommandError`, if it cannot be written: a result that is lost is a failure of the command.
   package func say(_ line: String) throws { try write(line + "\n") }
 
   /// Writes a part of the result.

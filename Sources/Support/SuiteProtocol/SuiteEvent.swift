@@ -15,7 +15,7 @@ package struct SuiteEvent: Equatable {
     case printed(String)
     case failed(Failure)
     /// The suite's watchdog is ending the process.
-    case stopped(Death)
+    case stopped(Termination)
     /// The test, or one of its cases, has finished.
     case ended(seconds: Double)
   }
@@ -87,7 +87,7 @@ extension SuiteEvent: Codable {
       let run = try Run(from: decoder)
       failure.run = run == .direct ? nil : run
       payload = .failed(failure)
-    case .stopped: payload = try .stopped(Death(from: decoder))
+    case .stopped: payload = try .stopped(Termination(from: decoder))
     case .ended: payload = try .ended(seconds: read(.seconds))
     }
     // The code under test may have written the line, and sums of these numbers must not overflow.

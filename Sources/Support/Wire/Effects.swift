@@ -54,12 +54,12 @@ extension Effect: WireValue {
 
 extension ByteReader {
   /// The longest duration of a timer: some decades. Hosts add it to the present time.
-  private static var longestTimeout: Duration { .seconds(Int64(1) << 31) }
+  private static var maxTimeout: Duration { .seconds(Int64(1) << 31) }
 
   /// Reads from which range the duration of a timer is drawn.
   mutating func timeout() throws(Undecodable) -> ClosedRange<Duration> {
     let range: ClosedRange<Duration> = try value()
-    guard range.upperBound <= Self.longestTimeout else { throw Undecodable("a timer runs for too long") }
+    guard range.upperBound <= Self.maxTimeout else { throw Undecodable("a timer runs for too long") }
     return range
   }
 }

@@ -45,7 +45,7 @@ package struct Pace: Hashable, Sendable {
   private var lastReading: Duration?
 
   /// A longer time between two readings than this means that the program was stopped. It does not count.
-  static let longestGap = Duration.milliseconds(200)
+  static let maxGap = Duration.milliseconds(200)
 
   package init(speed: Speed = .usual, isPaused: Bool = false) {
     self.speed = speed
@@ -56,6 +56,6 @@ package struct Pace: Hashable, Sendable {
   package mutating func advance(to reading: Duration) -> Duration {
     defer { lastReading = reading }
     guard let lastReading, !isPaused, reading > lastReading else { return .zero }
-    return min(reading - lastReading, Self.longestGap) * speed.factor
+    return min(reading - lastReading, Self.maxGap) * speed.factor
   }
 }

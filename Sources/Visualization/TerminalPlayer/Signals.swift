@@ -35,7 +35,7 @@ package enum Signals {
   }
 
   /// Does to this program what a signal would have done.
-  package static func obey(_ number: Int32) {
+  package static func terminate(_ number: Int32) {
     signal(number, SIG_DFL)
     raise(number)
   }

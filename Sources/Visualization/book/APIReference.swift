@@ -22,7 +22,9 @@ struct APIReference {
         "package", "--package-path", checkout.root.path, "--build-system", BuildFolder.System.native.rawValue,
         "dump-symbol-graph", "--skip-synthesized-members", "--minimum-access-level", "public",
       ], in: work)
-    guard let found = words.firstMatch(of: /Files written to (.+)/) else { throw Problem.environment(words.lastLines) }
+    guard let found = words.firstMatch(of: /Files written to (.+)/) else {
+      throw CommandError.environment(words.lastLines)
+    }
     let graphs = URL(fileURLWithPath: String(found.1), isDirectory: true)
     for file in try FileManager.default.contentsOfDirectory(atPath: graphs.path)
     where modules.contains(String(file.prefix { $0.isLetter })) {
@@ -44,7 +46,7 @@ struct APIReference {
     var progress = BuildProgress(log: log, on: terminal)
     let ending = try progress.follow(Child(program: program, arguments: arguments, output: .file(log)))
     let words = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
-    guard ending == .exited(0) else { throw Problem.environment("\(name) failed:\n\(words.lastLines)") }
+    guard ending == .exited(0) else { throw CommandError.environment("\(name) failed:\n\(words.lastLines)") }
     return words
   }
 }

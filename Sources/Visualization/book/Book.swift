@@ -5,9 +5,9 @@ import Course
 /// kept by hand.
 struct Book {
   private let checkout: Checkout
-  private let lessons: [Room]
-  private let tests: [Room]
-  private let others: [Room]
+  private let lessons: [SourcePage]
+  private let tests: [SourcePage]
+  private let others: [SourcePage]
   private let notes: [Note]
   private let markdown: Markdown
 
@@ -21,14 +21,15 @@ struct Book {
   init(of checkout: Checkout) throws {
     self.checkout = checkout
     lessons = try Lesson.all.map {
-      try Room(name: $0.page, title: $0.title, folder: $0.sourceFolder, lesson: $0, in: checkout)
+      try SourcePage(name: $0.page, title: $0.title, folder: $0.sourceFolder, lesson: $0, in: checkout)
     }
     tests = try Lesson.all.map {
       let title = "The tests of lesson \($0.number)"
-      return try Room(name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
+      return try SourcePage(
+        name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
     }
     others = try Self.surroundings.map { folder, title in
-      try Room(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
+      try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
     // Hints and stories have pages of other kinds.
     notes = try checkout.files(in: "Notes", endingIn: ".md").filter {
@@ -47,14 +48,14 @@ struct Book {
     let breakages = try Lesson.all.map { try Breakages(of: $0, in: checkout) }
     let runs = try RunPages(in: checkout, breakages: breakages)
     let chapters = zip(Lesson.all, zip(lessons, breakages)).map { lesson, parts in
-      let code = RoomMarkup(room: parts.0, markdown: markdown.about(lesson), breakages: parts.1)
+      let code = SourcePageMarkup(room: parts.0, markdown: markdown.about(lesson), breakages: parts.1)
       return LessonPage(
         lesson: lesson, note: notes.first { $0.path == lesson.note }, code: code, stories: runs.stories(of: lesson),
         checkout: checkout
       ).page
     }
     let rooms = (others + tests).map { room in
-      let code = RoomMarkup(room: room, markdown: markdown)
+      let code = SourcePageMarkup(room: room, markdown: markdown)
       let content: Markup = "<h1>\(room.title)</h1>\n\(code.contents)\n\(code.markup())"
       return SitePage(name: room.name, title: room.title, content: content)
     }

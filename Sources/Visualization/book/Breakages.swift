@@ -50,7 +50,7 @@ struct Breakages {
   }
 
   /// The places of bugs that break a rule, with what is declared there.
-  func places(of rule: Rule, in room: Room) -> [(declaration: String, address: String)] {
+  func places(of rule: Rule, in room: SourcePage) -> [(declaration: String, address: String)] {
     room.files.flatMap { file in
       file.passages.filter { passage in bugs(in: passage, of: file).contains { $0.breaks(rule.property.name) } }
         .map { ("\($0.declaration ?? "line \($0.line)") in \(file.name)", room.address(of: $0, in: file)) }

@@ -4,7 +4,7 @@ import Course
 /// The first page: where to begin, and what there is.
 struct FrontPage {
   let notes: [Note]
-  let rooms: [Room]
+  let rooms: [SourcePage]
 
   var page: SitePage {
     let lessons = Lesson.all.map { lesson -> Markup in

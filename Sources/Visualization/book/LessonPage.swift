@@ -5,7 +5,7 @@ import Course
 struct LessonPage {
   let lesson: Lesson
   let note: Note?
-  let code: RoomMarkup
+  let code: SourcePageMarkup
   let stories: [RunPages.StoryPage]
   let checkout: Checkout
 
@@ -71,7 +71,7 @@ struct LessonPage {
   /// What the lesson's server page adds to that of the last lesson before it that has one.
   private var step: Markup? {
     let earlier = Lesson.all.prefix(lesson.number - 1).reversed()
-    guard let step = earlier.lazy.compactMap({ try? PageComparison(from: $0, to: lesson, in: checkout) }).first else {
+    guard let step = earlier.lazy.compactMap({ try? ServerComparison(from: $0, to: lesson, in: checkout) }).first else {
       return nil
     }
     let names = [step.earlier, step.later].map { String($0.split(separator: "/").last ?? "") }

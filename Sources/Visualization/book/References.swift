@@ -18,7 +18,7 @@ struct References {
   init() {}
 
   /// Finds what is declared on pages of annotated code.
-  init(of rooms: [Room], notes: [String: String]) {
+  init(of rooms: [SourcePage], notes: [String: String]) {
     self.notes = notes
     var names: [String: [String]] = [:]
     for room in rooms {
@@ -30,7 +30,7 @@ struct References {
     files = names.filter { $0.value.count == 1 }.compactMapValues(\.first)
   }
 
-  private mutating func add(_ passage: AnnotatedFile.Passage, of file: AnnotatedFile, in room: Room) {
+  private mutating func add(_ passage: AnnotatedFile.Passage, of file: AnnotatedFile, in room: SourcePage) {
     let address = room.address(of: passage, in: file)
     for declaration in passage.code.compactMap({ Declaration($0) }) {
       if room.isOfTests, let lesson = room.lesson, declaration.kind == "func" {

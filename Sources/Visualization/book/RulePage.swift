@@ -6,7 +6,7 @@ struct RulePage {
   let rules: [Rule]
   let markdown: Markdown
   /// The lessons, with what breaks them.
-  let places: [(room: Room, breakages: Breakages)]
+  let places: [(room: SourcePage, breakages: Breakages)]
 
   var page: SitePage {
     let content: Markup = """

@@ -25,8 +25,8 @@ struct Story {
     self.seed = seed
   }
 
-  /// The story as it has to be: with what `obey` says after each order, and with what `state` says after each block.
-  func told(by obey: (_ order: String) -> [String], state: () -> [String]) -> String {
+  /// The story as it has to be: with what `execute` says after each order, and with what `state` says after each block.
+  func told(by execute: (_ order: String) -> [String], state: () -> [String]) -> String {
     var told: [String] = []
     var isPlayed = false
     for line in lines {
@@ -38,7 +38,7 @@ struct Story {
         told.append(line)
       } else if line.hasPrefix("> ") {
         told.append(line)
-        told += obey(String(line.dropFirst(2)))
+        told += execute(String(line.dropFirst(2)))
       }
     }
     return told.joined(separator: "\n")

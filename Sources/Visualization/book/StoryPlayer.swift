@@ -15,7 +15,7 @@ struct PlayedStory {
 extension Story {
   /// Plays the story.
   ///
-  /// - Throws: `Problem` if there is no such lesson.
+  /// - Throws: `CommandError` if there is no such lesson.
   func played() throws -> PlayedStory {
     let lessonServers = try LessonServers(lesson: lesson)
     let recording = RecordedLines()
@@ -30,7 +30,7 @@ extension Story {
     var playground = playground
     return told { order in
       let before = playground.cluster.trace?.records.count ?? 0
-      guard playground.obey(order) == 1 else { return ["this cannot be done now"] }
+      guard playground.execute(order) == 1 else { return ["this cannot be done now"] }
       // While time passes, heartbeats would be all there is.
       let heartbeats: Trace.Details = order.hasPrefix("run") ? [] : .heartbeats
       return (playground.cluster.trace?.transcript(after: before, with: [heartbeats, details]) ?? [])

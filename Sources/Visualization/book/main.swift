@@ -13,7 +13,7 @@ Program(name: "lab", help: help).run { words, terminal in
   let book = try Book(of: context.checkout)
   let pages = try book.pages()
   let broken = SiteLinks(of: pages).broken
-  guard broken.isEmpty else { throw Problem.failed(broken.joined(separator: "\n")) }
+  guard broken.isEmpty else { throw CommandError.failed(broken.joined(separator: "\n")) }
   let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))
   for page in pages { try site.write(page.html, to: page.name) }
   let count = pages.count { $0.name.hasSuffix(".html") }

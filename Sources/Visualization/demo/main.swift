@@ -10,5 +10,5 @@ Program(name: "lab", help: help).run { words, terminal in
   var options = try Options(parsing: words)
   options.source = environment[CommandName.labVariable, default: ""]
   let manner = Manner(options, environment: environment, isTerminal: RawTerminal.isThere)
-  return ExitCode(isGood: try Performance(options, on: terminal).play(as: manner))
+  return ExitCode(isGood: try DemoRunner(options, on: terminal).play(as: manner))
 }

@@ -37,7 +37,7 @@ struct Question {
   let why: String
 
   /// A question about an event, or nil if there is nothing to predict.
-  init?(about moment: Moment) {
+  init?(about moment: QuizEvent) {
     guard let question = Self.question(about: moment), question.answers.contains(question.right) else { return nil }
     self = question
     state = moment.state
@@ -51,7 +51,7 @@ struct Question {
     self.why = why
   }
 
-  private static func question(about moment: Moment) -> Question? {
+  private static func question(about moment: QuizEvent) -> Question? {
     switch moment.happening {
     case .order(let id, let before, let after, wasDown: true): restart(of: id, before, after)
     case .order(let id, let before, let after, wasDown: false): compaction(at: id, before, after)

@@ -9,7 +9,7 @@ struct Quiz {
 
   init(lesson: Lesson, seed: UInt64) throws {
     var texts: Set<String> = []
-    let all = try Moment.moments(ofLesson: lesson.number, seed: seed).compactMap { Question(about: $0) }
+    let all = try QuizEvent.moments(ofLesson: lesson.number, seed: seed).compactMap { Question(about: $0) }
       .filter { texts.insert($0.text).inserted }
     questions = Self.choice(of: all, for: lesson.number)
   }

@@ -7,7 +7,7 @@ let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
   let arguments = try Arguments(words, of: "quiz", values: ["--seed"])
   guard let word = arguments.operands.first else {
-    throw Problem.usage("name the lesson, as in `swift run lab quiz 1`")
+    throw CommandError.usage("name the lesson, as in `swift run lab quiz 1`")
   }
   try arguments.refuseOperands(after: 1)
   let lesson = try Lesson.named(word)

@@ -33,7 +33,7 @@ struct CommandTests {
     ])
   func refuses(line: String, message: String) throws {
     let words = line.split(separator: " ").map(String.init)
-    let problem = try #require(throws: Problem.self) { try Options(parsing: words) }
+    let problem = try #require(throws: CommandError.self) { try Options(parsing: words) }
     #expect(problem.kind == .usage)
     #expect(problem.message.contains(message), "\(problem.message)")
     #expect(!problem.message.contains("\n"))
@@ -75,11 +75,11 @@ struct CommandTests {
   @Test("a missing file or folder is named")
   func missesFiles() throws {
     try withFolder(of: [:]) { folder in
-      let empty = try #require(throws: Problem.self) { try Files.named(by: [folder]) }
+      let empty = try #require(throws: CommandError.self) { try Files.named(by: [folder]) }
       #expect(empty.kind == .environment && empty.message.contains("holds no files"))
-      let missing = try #require(throws: Problem.self) { try Files.named(by: [folder + "/no.log"]) }
+      let missing = try #require(throws: CommandError.self) { try Files.named(by: [folder + "/no.log"]) }
       #expect(missing.kind == .environment && missing.message.contains("no file or folder \(folder)/no.log"))
-      let unreadable = try #require(throws: Problem.self) { try Files.history(in: folder) }
+      let unreadable = try #require(throws: CommandError.self) { try Files.history(in: folder) }
       #expect(unreadable.kind == .environment && unreadable.message.contains("cannot be read"))
     }
   }
@@ -87,7 +87,7 @@ struct CommandTests {
   @Test("a mistake in a file is named with file and line")
   func namesPlaces() throws {
     try withFolder(of: ["a.log": good + "INFO  jepsen.util - 0"]) { folder in
-      let problem = try #require(throws: Problem.self) { try Files.history(in: folder + "/a.log") }
+      let problem = try #require(throws: CommandError.self) { try Files.history(in: folder + "/a.log") }
       #expect(problem.kind == .environment)
       #expect(problem.message.hasPrefix("\(folder)/a.log:3: "))
     }

@@ -83,7 +83,7 @@ struct AuthorCommandLineTests {
     ])
   func refuses(line: String, accepted: String) throws {
     let rest = words(line).dropFirst()
-    let problem = try #require(throws: Problem.self) {
+    let problem = try #require(throws: CommandError.self) {
       switch words(line).first {
       case "cut": _ = try CutCommand(parsing: rest)
       case "handout": _ = try HandoutCommand(parsing: rest)

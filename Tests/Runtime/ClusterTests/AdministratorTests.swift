@@ -33,9 +33,9 @@ struct AdministratorTests {
     let terminal = Terminal { _, _ in }
     for (outcome, code) in [
       (.done(), nil), (.failed("x"), 1), (.tooEarly("x"), 70), (.unknown("x"), 75),
-    ] as [(OrderOutcome, Int32?)] {
-      var problem: Problem?
-      do { try Administration.report(outcome, on: terminal) } catch { problem = error as? Problem }
+    ] as [(AdminResult, Int32?)] {
+      var problem: CommandError?
+      do { try Administration.report(outcome, on: terminal) } catch { problem = error as? CommandError }
       #expect(problem?.kind.rawValue == code)
     }
   }
@@ -44,7 +44,7 @@ struct AdministratorTests {
 /// How a command has ended.
 private enum CommandEnd: Equatable {
   case done(String)
-  case problem(Problem)
+  case problem(CommandError)
 }
 
 /// A command of an administrator, in a thread of its own.
@@ -60,7 +60,7 @@ private final class Command: Sendable {
         try Administration(words).run(on: terminal)
         end = .done(output.withLock { $0 })
       } catch {
-        end = .problem(error as? Problem ?? .environment("\(error)"))
+        end = .problem(error as? CommandError ?? .environment("\(error)"))
       }
       result.withLock { $0 = end }
     }

@@ -38,7 +38,7 @@ struct CommandTests {
     defer { try? FileManager.default.removeItem(at: folder) }
     let folders = LocalFolders(in: folder)
     #expect(try folders.count(nil) == 5 && folders.count(7) == 7)
-    let problem = #expect(throws: Problem.self) { try folders.count(4) }
+    let problem = #expect(throws: CommandError.self) { try folders.count(4) }
     #expect(problem?.message.contains("has the files of 5 servers") == true)
   }
 
@@ -50,7 +50,7 @@ struct CommandTests {
     }
     for text in ["s", "5m", "0s", "5ss"] {
       let arguments = try Arguments(["--every", text], of: "x", values: ["--every"])
-      #expect(throws: Problem.self) { try arguments.number("--every", atLeast: 1, unit: "s") }
+      #expect(throws: CommandError.self) { try arguments.number("--every", atLeast: 1, unit: "s") }
     }
   }
 

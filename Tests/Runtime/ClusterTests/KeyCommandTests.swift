@@ -15,9 +15,9 @@ struct KeyCommandTests {
   }
 
   /// Executes one call with a pipeline for each client.
-  private mutating func call(_ pipelines: [[KeyCommand]]) throws -> [SharedCall.Result] {
-    let bytes = SharedCall(pipelines: pipelines.map { SharedCall.Pipeline(commands: $0) }).bytes
-    return try SharedCall.results(in: store.read(bytes) ?? store.apply([bytes])[0])
+  private mutating func call(_ pipelines: [[KeyCommand]]) throws -> [BatchedRequest.Result] {
+    let bytes = BatchedRequest(pipelines: pipelines.map { BatchedRequest.Pipeline(commands: $0) }).bytes
+    return try BatchedRequest.results(in: store.read(bytes) ?? store.apply([bytes])[0])
   }
 
   private mutating func run(_ commands: KeyCommand...) throws -> String {

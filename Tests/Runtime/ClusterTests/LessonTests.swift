@@ -77,9 +77,9 @@ private final class LessonCluster<Server: ProcessServer> {
   var leaders: Int { nodes.count { $0.servers[0].server.status.isLeader } }
 
   func run(until condition: () -> Bool) throws {
-    let end = Moment.now + .seconds(120)
+    let end = MonotonicInstant.now + .seconds(120)
     while !condition() {
-      guard Moment.now < end else { throw ClusterFailure("not within two minutes") }
+      guard MonotonicInstant.now < end else { throw ClusterFailure("not within two minutes") }
       for node in nodes { try node.turn(waitingAtMost: .milliseconds(1)) }
     }
   }

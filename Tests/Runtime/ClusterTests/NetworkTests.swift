@@ -9,9 +9,9 @@ struct NetworkTests {
 
   /// Lets processes go on until a condition holds, however slow the machine is.
   private func run(_ processes: TestProcess..., until condition: () -> Bool) throws {
-    let end = Moment.now + .seconds(60)
+    let end = MonotonicInstant.now + .seconds(60)
     while !condition() {
-      guard Moment.now < end else { throw ClusterFailure("not within a minute") }
+      guard MonotonicInstant.now < end else { throw ClusterFailure("not within a minute") }
       for process in processes { process.turn() }
       clock.advance(by: .milliseconds(5))
     }
@@ -134,7 +134,7 @@ struct NetworkTests {
     let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
     connection.send(PeerFrame.framed([99]))
     // The process's clock stands still: in the end it closes any connection without a greeting.
-    let end = Moment.now + .seconds(30)
+    let end = MonotonicInstant.now + .seconds(30)
     while connection.isOpen, .now < end {
       connection.flush()
       process.turn()

@@ -9,12 +9,12 @@ struct PeerTests {
   private let greeting = PeerFrame.greeting(
     Greeting(cluster: "test", sender: 1, receiver: 2, address: "x:1", incarnation: 1))
 
-  private func makePeer(at port: UInt16, from now: Moment) -> Peer {
+  private func makePeer(at port: UInt16, from now: MonotonicInstant) -> Peer {
     Peer(2, at: Address(host: "127.0.0.1", port: port), password: nil, from: now) { [greeting] in greeting }
   }
 
   /// Connects a peer, and answers its greeting. Returns the other end, from which nothing is read.
-  private func answer(_ peer: Peer, at listener: Socket, _ now: Moment) throws -> Connection {
+  private func answer(_ peer: Peer, at listener: Socket, _ now: MonotonicInstant) throws -> Connection {
     peer.connect(at: now)
     var sockets = WatchedSockets()
     sockets.add(listener)
@@ -34,7 +34,7 @@ struct PeerTests {
   @Test("the pauses between attempts to connect grow, up to a second")
   func pauses() throws {
     let port = try #require(try TestPorts.take(1).first)
-    var now = Moment.now
+    var now = MonotonicInstant.now
     let peer = makePeer(at: port, from: now)
     var pauses: [Duration] = []
     while pauses.count < 8 {
@@ -54,7 +54,7 @@ struct PeerTests {
   @Test("an attempt to connect to which nothing replies is given up after a second")
   func slowAttempts() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    let now = Moment.now
+    let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
     #expect(peer.connect(at: now) == .begun)
     try peer.receive(WatchedSockets(), at: now + .milliseconds(999), deliver: { _ in })
@@ -67,7 +67,7 @@ struct PeerTests {
   @Test("frames wait until the deadline of the first one, or until a frame follows that cannot wait")
   func waitingFrames() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    let now = Moment.now
+    let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
     let other = try answer(peer, at: listener, now)
     defer { other.close() }
@@ -89,8 +89,8 @@ struct PeerTests {
       let connection = Connection(try #require(Socket.connecting(to: place)))
       connection.socket.breakAfterSilence(of: .milliseconds(300))
       // Nothing is read at the other end, so there is no more room for it after a while.
-      let end = Moment.now + .seconds(60)
-      while connection.isOpen, Moment.now < end {
+      let end = MonotonicInstant.now + .seconds(60)
+      while connection.isOpen, MonotonicInstant.now < end {
         connection.send([UInt8](repeating: 1, count: connection.backlog > 0 ? 0 : 1 << 20))
         connection.flush()
         var sockets = WatchedSockets()
@@ -107,7 +107,7 @@ struct PeerTests {
     let chunk = InstallSnapshot(
       term: 1, snapshot: metadata, offset: 0, data: [UInt8](repeating: 1, count: 1000), isLast: false)
     var pace = SnapshotPace()
-    let now = Moment.now
+    let now = MonotonicInstant.now
     pace.add(chunk, of: 0, to: 2)
     #expect(pace.takeDue(at: now, bytesPerSecond: 1).count == 1)
     pace.add(chunk, of: 0, to: 2)

@@ -20,7 +20,7 @@ struct PowerLossTests {
     var (call, hasFailed) = (0, true)
     while hasFailed {
       call += TestSize.choose(quick: 7, full: 1)
-      let system = SimulatedSystem(.call(call, code: EIO), longestPart: 64)
+      let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
       let counts = try count(on: system, plan)
       hasFailed = system.callsMade.count >= call
       system.crash(losing: loss)
@@ -40,7 +40,7 @@ struct PowerLossTests {
   func sharedSyncs() throws {
     var plan = try SingleServer.plan(of: [1])
     plan.groups = 100
-    let system = SimulatedSystem(longestPart: 1 << 16)
+    let system = SimulatedSystem(maxChunkBytes: 1 << 16)
     do {
       let server = try SingleServer(on: system, plan)
       _ = try server.replies(to: "INCR n")
@@ -94,7 +94,7 @@ struct PowerLossTests {
     var (call, hasFailed, promises) = (0, true, 0)
     while hasFailed {
       call += 1
-      let system = SimulatedSystem(.call(call, code: EIO), longestPart: 64)
+      let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
       try other.speak(to: plan, on: system)
       hasFailed = system.callsMade.count >= call
       system.crash(losing: loss)
@@ -167,9 +167,9 @@ private struct SingleServer {
   }
 
   func run(until condition: () throws -> Bool) throws {
-    let end = Moment.now + .seconds(60)
+    let end = MonotonicInstant.now + .seconds(60)
     while try !condition() {
-      guard Moment.now < end else { throw NoReply() }
+      guard MonotonicInstant.now < end else { throw NoReply() }
       try node.turn(waitingAtMost: .milliseconds(1))
     }
   }

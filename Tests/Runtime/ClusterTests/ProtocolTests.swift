@@ -120,14 +120,14 @@ struct ProtocolTests {
 
   @Test("orders are read as they are written, and other words are none")
   func orders() {
-    let orders: [Order] = [
+    let orders: [AdminCommand] = [
       .settings, .set("snapshot_rate", to: 7),
       .status, .snapshot, .change(.add(4)), .change(.remove(1)), .change(.replace(with: [1, 2, 64])),
       .change(.setLearners([])), .change(.setLearners([5])), .transfer(to: nil), .transfer(to: 2), .reset(to: [1]),
     ]
-    for order in orders { #expect(Order(order.words) == order) }
+    for order in orders { #expect(AdminCommand(order.words) == order) }
     for line in ["", "GO", "ADD", "ADD x", "ADD 0", "ADD 65", "ADD 1 2", "STATUS 1", "RESET", "TRANSFER 1 2"] {
-      #expect(Order(line.split(separator: " ").map(String.init)) == nil, "\(line)")
+      #expect(AdminCommand(line.split(separator: " ").map(String.init)) == nil, "\(line)")
     }
   }
 

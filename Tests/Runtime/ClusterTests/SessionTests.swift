@@ -105,8 +105,8 @@ struct SessionTests {
     }
     func reply() -> String {
       clients.serve()
-      let end = Moment.now + .seconds(60)
-      while client.receive() == 0, Moment.now < end {}
+      let end = MonotonicInstant.now + .seconds(60)
+      while client.receive() == 0, MonotonicInstant.now < end {}
       return client.takeReply()
     }
     let first = try order("ADD 4")

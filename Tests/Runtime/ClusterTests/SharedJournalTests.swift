@@ -11,7 +11,7 @@ struct SharedJournalTests {
   private var disk: FileDisk
   private var shared = SharedJournal()
 
-  init() throws { disk = try FileDisk(folder: "server", calls: SimulatedSystem(longestPart: 1 << 24).calls) }
+  init() throws { disk = try FileDisk(folder: "server", calls: SimulatedSystem(maxChunkBytes: 1 << 24).calls) }
 
   private mutating func append(_ count: Int, at offset: Int, by groups: GroupID...) throws {
     let write = DiskWrite.bytes(Array(repeating: 7, count: count), of: Journal.file, at: offset)

@@ -223,7 +223,7 @@ private enum RedisModel {
       case 5: KeyCommand(transaction: [KeyCommand(.delete, [key]), KeyCommand(.append, [key, value])])
       default: KeyCommand(.append, [key, value])
       }
-    return Batch([SharedCall(pipelines: [SharedCall.Pipeline(commands: [command])]).bytes]).bytes
+    return Batch([BatchedRequest(pipelines: [BatchedRequest.Pipeline(commands: [command])]).bytes]).bytes
   }
 
   /// Throws unless the clients' history is linearizable.
@@ -247,7 +247,7 @@ private enum RedisModel {
   }
 
   private static func input(of bytes: [UInt8]) throws -> KeyValueModel.Input {
-    let command = try SharedCall(decoding: try Batch(decoding: bytes).items[0]).pipelines[0].commands[0]
+    let command = try BatchedRequest(decoding: try Batch(decoding: bytes).items[0]).pipelines[0].commands[0]
     let arguments = (command.commands.last ?? command).arguments.map { String(decoding: $0, as: UTF8.self) }
     let key = arguments[0]
     return switch command.operation {
@@ -258,7 +258,7 @@ private enum RedisModel {
   }
 
   private static func output(of bytes: [UInt8]) throws -> KeyValueModel.Output {
-    let reply = try SharedCall.results(in: try Batch(decoding: bytes).items[0])[0].replies
+    let reply = try BatchedRequest.results(in: try Batch(decoding: bytes).items[0])[0].replies
     guard reply.first == UInt8(ascii: "$") else { return .done }
     let value = reply.drop { $0 != 0x0A }.dropFirst()
     return .value(value.isEmpty ? nil : String(decoding: value.dropLast(2), as: UTF8.self))

@@ -32,7 +32,7 @@ struct SocketTests {
 
   @Test("a deadline can be any time away")
   func distantDeadlines() {
-    let now = Moment.now
+    let now = MonotonicInstant.now
     #expect(now + .seconds(Int64.max) > now + .seconds(1_000_000_000))
     #expect((now + .microseconds(1_500_001)) - now == .microseconds(1_500_001))
   }

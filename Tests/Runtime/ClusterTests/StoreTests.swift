@@ -42,11 +42,11 @@ struct StoreTests {
   func idleSessions() throws {
     var settings = ServiceSettings()
     settings.sessions = SessionLimits(lifetime: .milliseconds(2))
-    let calls = SharedCalls(of: 0, at: [1], settings)
+    let calls = RequestBatcher(of: 0, at: [1], settings)
     var names = ClientNames(at: 1, startedAt: 0)
     /// Has a get executed, and returns the caller's name.
     func get() throws -> ClientID {
-      calls.add(StoreWork(pipeline: SharedCall.Pipeline(commands: [KeyCommand(.count)]), client: 9))
+      calls.add(StoreWork(pipeline: BatchedRequest.Pipeline(commands: [KeyCommand(.count)]), client: 9))
       var caller: ClientID?
       var requests: [StoreRequest] = []
       calls.takeRequests(into: &requests, naming: &names)
@@ -62,8 +62,8 @@ struct StoreTests {
       return try #require(caller)
     }
     let first = try get()
-    let end = Moment.now + .milliseconds(2)
-    while Moment.now < end {}
+    let end = MonotonicInstant.now + .milliseconds(2)
+    while MonotonicInstant.now < end {}
     #expect(try get() != first)
   }
 }

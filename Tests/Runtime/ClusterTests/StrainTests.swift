@@ -171,7 +171,7 @@ struct StrainTests {
   }
 
   @Test("no more clients than the setting allows are connected; further ones wait")
-  func mostClients() throws {
+  func maxClients() throws {
     let cluster = try TestCluster(of: 1)
     let first = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "RAFT SET most_clients 1", of: first) == "OK")

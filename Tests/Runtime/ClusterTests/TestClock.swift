@@ -3,9 +3,9 @@ import Synchronization
 
 /// A clock that goes on when it is told to.
 final class TestClock: Sendable {
-  private let time = Mutex((now: Moment.now, jump: Duration.zero))
+  private let time = Mutex((now: MonotonicInstant.now, jump: Duration.zero))
 
-  @Sendable func now() -> Moment {
+  @Sendable func now() -> MonotonicInstant {
     time.withLock { time in
       defer { (time.now, time.jump) = (time.now + time.jump, .zero) }
       return time.now

@@ -24,7 +24,7 @@ final class TestCluster {
   private(set) var notes: [String] = []
 
   /// A state that is awaited has to come within this time, however slow the machine is.
-  private static let longestWait = Duration.seconds(120)
+  private static let maxWait = Duration.seconds(120)
 
   /// The way of the other servers to one of them, if it can be cut.
   private(set) var link: TrialLink?
@@ -150,9 +150,9 @@ final class TestCluster {
 
   /// Lets all servers go on until a condition holds.
   func run(until condition: () throws -> Bool, _ what: String) throws {
-    let end = Moment.now + Self.longestWait
+    let end = MonotonicInstant.now + Self.maxWait
     while try !condition() {
-      guard Moment.now < end else { throw ClusterFailure("\(what): not within \(Self.longestWait)") }
+      guard MonotonicInstant.now < end else { throw ClusterFailure("\(what): not within \(Self.maxWait)") }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
       clock?.advance(by: tick)
       guard let link else { continue }

@@ -14,7 +14,7 @@ struct TrialTests {
     var history = History<KeyValueModel>()
     try client.call((.delete("k"), "DEL k"), in: &history)
     var server: Connection?
-    let end = Moment.now + .seconds(60)
+    let end = MonotonicInstant.now + .seconds(60)
     while !client.isIdle, .now < end {
       server = server ?? listener?.accepted().map { Connection($0) }
       server?.receive(limit: 100)
@@ -34,7 +34,7 @@ struct TrialTests {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let link = try TrialLink(to: Address(host: "127.0.0.1", port: listener.port))
     func run<Value>(until value: () -> Value?) throws -> Value {
-      let end = Moment.now + .seconds(60)
+      let end = MonotonicInstant.now + .seconds(60)
       while .now < end {
         var sockets = WatchedSockets()
         link.watch(&sockets)

@@ -25,16 +25,16 @@ package final class SimulatedSystem: Sendable {
   }
 
   private let state = Mutex(State())
-  private let longestPart: Int
+  private let maxChunkBytes: Int
 
   /// The calls that were made, by name.
   package var callsMade: [String] { state.withLock { $0.made } }
   /// How many descriptors were open at the same time.
-  package var mostOpen: Int { state.withLock { $0.mostOpen } }
+  package var peakOpen: Int { state.withLock { $0.peakOpen } }
 
   /// A system that reads and writes at most so many bytes in a call.
-  package init(_ fault: Fault? = nil, longestPart: Int = 5) {
-    self.longestPart = longestPart
+  package init(_ fault: Fault? = nil, maxChunkBytes: Int = 5) {
+    self.maxChunkBytes = maxChunkBytes
     state.withLock { $0.fault = fault }
   }
 
@@ -75,12 +75,12 @@ package final class SimulatedSystem: Sendable {
     calls.list = { folder throws(SystemError) in try self.list(folder) }
     calls.read = { number, count, offset throws(SystemError) in
       try self.make("read") { system throws(SystemError) in
-        Array(system.nodes[try system.node(number)].bytes.dropFirst(offset).prefix(min(count, self.longestPart)))
+        Array(system.nodes[try system.node(number)].bytes.dropFirst(offset).prefix(min(count, self.maxChunkBytes)))
       }
     }
     calls.write = { number, bytes, offset throws(SystemError) in
       try self.make("write") { system throws(SystemError) in
-        try system.write(bytes.prefix(self.longestPart), number, offset)
+        try system.write(bytes.prefix(self.maxChunkBytes), number, offset)
       }
     }
     calls.size = { number throws(SystemError) in
@@ -187,7 +187,7 @@ private struct State {
   var lastDescriptor: Int32 = 2
   var locked: [Int: Int32] = [:]
   var made: [String] = []
-  var mostOpen = 0
+  var peakOpen = 0
   var fault: SimulatedSystem.Fault?
 }
 
@@ -249,7 +249,7 @@ extension State {
     }
     lastDescriptor += 1
     files[lastDescriptor] = OpenFile(node: node)
-    mostOpen = max(mostOpen, files.count)
+    peakOpen = max(peakOpen, files.count)
     return lastDescriptor
   }
 

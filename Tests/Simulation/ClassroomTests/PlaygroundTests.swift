@@ -21,11 +21,11 @@ struct PlaygroundTests {
     init(seed: UInt64 = 1) {
       let recording = Recording(servers: 3) { [lines] line in lines.bytes.withLock { $0 += line } }
       playground = Playground(servers: 3, seed: seed, trace: Trace(recording, servers: 3), abilities: [.propose])
-      playground.obey("start all")
+      playground.execute("start all")
     }
 
     @discardableResult
-    mutating func obey(_ order: String, times: Int = 1) -> Int { playground.obey(order, times: times) }
+    mutating func execute(_ order: String, times: Int = 1) -> Int { playground.execute(order, times: times) }
 
     var text: String { String(decoding: lines.bytes.withLock { $0 }, as: UTF8.self) }
 
@@ -37,7 +37,7 @@ struct PlaygroundTests {
   func repetition() {
     let runs = [1, 1, 2].map { (seed: UInt64) in
       var played = Played(seed: seed)
-      played.obey("step", times: 200)
+      played.execute("step", times: 200)
       return played.text
     }
     #expect(runs[0] == runs[1])
@@ -47,14 +47,14 @@ struct PlaygroundTests {
   @Test("a person decides who is elected, and what becomes of each message")
   func election() throws {
     var played = Played()
-    #expect(played.obey("fire S2 election") == 1)
+    #expect(played.execute("fire S2 election") == 1)
     let request = try #require(played.lastMessage)
-    #expect(played.obey("lose \(request)") == 1)
-    #expect(played.obey("deliver \(request)") == 0, "a lost message cannot arrive")
-    #expect(played.obey("deliver \(request - 1)") == 1)
-    #expect(played.obey("deliver \(try #require(played.lastMessage))") == 1)
+    #expect(played.execute("lose \(request)") == 1)
+    #expect(played.execute("deliver \(request)") == 0, "a lost message cannot arrive")
+    #expect(played.execute("deliver \(request - 1)") == 1)
+    #expect(played.execute("deliver \(try #require(played.lastMessage))") == 1)
     #expect(played.text.contains(#""is":"state","role":"leader""#))
-    #expect(played.obey("propose S2 x") == 1)
+    #expect(played.execute("propose S2 x") == 1)
     #expect(played.text.contains(#"[1,"\u0022x\u0022"]"#))
   }
 
@@ -63,7 +63,7 @@ struct PlaygroundTests {
     let run = Recording(servers: 3) { _ in }
     var played = Playground<Durable<AvailableServer>>.ofLesson(servers: 3, seed: 1, trace: Trace(run, servers: 3))
     for order in ["start all", "fire S1 election", "deliver all", "fire S1 quorum check"] {
-      #expect(played.obey(order) == 1, "\(order)")
+      #expect(played.execute(order) == 1, "\(order)")
     }
   }
 
@@ -71,13 +71,13 @@ struct PlaygroundTests {
   func standstill() {
     let run = Recording(servers: 3) { _ in }
     var playground = Playground<ReplicatingServer>(servers: 3, seed: 1, trace: Trace(run, servers: 3))
-    playground.obey("start all")
-    for server in ["S1", "S2", "S3"] { playground.obey("crash \(server)") }
+    playground.execute("start all")
+    for server in ["S1", "S2", "S3"] { playground.execute("crash \(server)") }
     let before = playground.cluster.now
-    playground.obey("step", times: 10)
+    playground.execute("step", times: 10)
     #expect(playground.cluster.now.duration(since: before) < .seconds(1))
-    playground.obey("start all")
-    playground.obey("step", times: 200)
+    playground.execute("start all")
+    playground.execute("step", times: 200)
     #expect(playground.cluster.leader != nil)
   }
 
@@ -87,13 +87,13 @@ struct PlaygroundTests {
     let lines = Lines()
     let recording = Recording(servers: 3) { line in lines.bytes.withLock { $0 += line } }
     var played = Playground<KeyValueServer>.ofLesson(servers: 3, seed: 1, trace: Trace(recording, servers: 3))
-    for order in ["start all", "fire S1 election", "deliver all", "put S1 one"] { played.obey(order) }
-    #expect(played.obey("lose C1 S1") == 1)
-    #expect(played.obey("deliver C1 S1") == 0, "a lost request cannot arrive")
+    for order in ["start all", "fire S1 election", "deliver all", "put S1 one"] { played.execute(order) }
+    #expect(played.execute("lose C1 S1") == 1)
+    #expect(played.execute("deliver C1 S1") == 0, "a lost request cannot arrive")
     // The client retries, and knows its leader from then on.
-    for order in ["run 1000", "deliver all", "put S1 two"] { played.obey(order) }
+    for order in ["run 1000", "deliver all", "put S1 two"] { played.execute(order) }
     for order in ["copy C1 S1", "deliver C1 S1", "deliver S1 S2", "deliver S2 S1", "lose S1 C1"] {
-      #expect(played.obey(order) == 1, "\(order)")
+      #expect(played.execute(order) == 1, "\(order)")
     }
     let text = String(decoding: lines.bytes.withLock { $0 }, as: UTF8.self)
     #expect(text.matches(of: /"is":"lose"/).count == 2)
@@ -108,21 +108,21 @@ struct PlaygroundTests {
       "fly S1", "crash S0",
     ]
     for order in orders {
-      #expect(played.obey(order) == 0, "\(order)")
+      #expect(played.execute(order) == 0, "\(order)")
     }
     #expect(played.text == before)
-    #expect(played.obey("crash S1") == 1)
-    #expect(played.obey("crash S1") == 0)
-    #expect(played.obey("fire S1 election") == 0)
-    #expect(played.obey("start S1") == 1)
+    #expect(played.execute("crash S1") == 1)
+    #expect(played.execute("crash S1") == 0)
+    #expect(played.execute("fire S1 election") == 0)
+    #expect(played.execute("start S1") == 1)
   }
 
   @Test("a server that is cut off is recorded with its links")
   func links() {
     var played = Played()
-    played.obey("isolate S3")
+    played.execute("isolate S3")
     #expect(played.text.contains(#""cut":[["S1","S3"],["S2","S3"],["S3","S1"],["S3","S2"]]"#))
-    played.obey("connect S3")
+    played.execute("connect S3")
     #expect(played.text.contains(#""cut":[]"#))
   }
 }

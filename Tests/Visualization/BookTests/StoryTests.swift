@@ -36,7 +36,7 @@ struct StoryTests {
   @Test("a story for a lesson that does not exist is an error", arguments: [0, Lesson.all.count + 1])
   func unknownLesson(number: Int) throws {
     let story = try #require(Story("Lesson \(number), 3 servers, seed 1."))
-    let problem = try #require(throws: Problem.self) { try story.played() }
+    let problem = try #require(throws: CommandError.self) { try story.played() }
     #expect(problem.message.hasSuffix("without the servers of lesson \(number)"))
   }
 }

@@ -12,7 +12,7 @@ import Vocabulary
 struct FrameTests {
   @Test("in every scene it fits a small terminal, and shows each server's role, term and commit", arguments: [3, 5, 7])
   func fits(servers: Int) throws {
-    var show = try Show(.all, servers: servers, seed: 4)
+    var show = try Demo(.all, servers: servers, seed: 4)
     var scenes: Set<Int> = []
     while !show.isOver {
       scenes.insert(show.place)
@@ -52,8 +52,8 @@ struct FrameTests {
     if let status { #expect(words.contains("\(status.term)") && words.contains("\(status.last)")) }
   }
 
-  private func someShow(at time: Duration) throws -> Show {
-    var show = try Show(.partition, servers: 5, seed: 4)
+  private func someShow(at time: Duration) throws -> Demo {
+    var show = try Demo(.partition, servers: 5, seed: 4)
     try show.play(for: time)
     return show
   }

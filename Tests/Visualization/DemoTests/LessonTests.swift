@@ -14,8 +14,8 @@ import Vocabulary
 struct LessonTests {
   private static let lessons = Lesson.all.map(\.number)
 
-  private func tour(of lesson: Int, servers: Int = 5, seed: UInt64 = 1) throws -> Show {
-    try Show(Scene.tour(of: lesson), of: lesson, servers: servers, seed: seed)
+  private func tour(of lesson: Int, servers: Int = 5, seed: UInt64 = 1) throws -> Demo {
+    try Demo(Scene.tour(of: lesson), of: lesson, servers: servers, seed: seed)
   }
 
   @Test("each lesson's servers are played to a good end, with whatever number of servers", arguments: lessons, 3...7)
@@ -68,7 +68,7 @@ struct LessonTests {
 
   @Test("a key takes over from a story, which goes on when the next scene is asked for")
   func improvises() throws {
-    var show = try Show(.crash, servers: 5, seed: 3)
+    var show = try Demo(.crash, servers: 5, seed: 3)
     try show.skip()
     let leader = try #require(show.stage.cluster.leader)
     try show.improvise { try $0.press(.server(leader.number)) }
@@ -86,7 +86,7 @@ struct LessonTests {
 
   @Test("a story goes on if the key of a server is pressed that is not there; without a leader none is halted")
   func keysWithoutEffect() throws {
-    var player = Player(try Show(.crash, servers: 5, seed: 3), at: Pace(), hasColours: false)
+    var player = Player(try Demo(.crash, servers: 5, seed: 3), at: Pace(), hasColours: false)
     try player.press(.server(9))
     #expect(player.show.scene.title == "The servers start")
     try player.press(.stall)
@@ -95,7 +95,7 @@ struct LessonTests {
 
   @Test("the scene that follows a user's crash has what it is about")
   func scenesAfterCrashes() throws {
-    var show = try Show(.crash, servers: 5, seed: 3)
+    var show = try Demo(.crash, servers: 5, seed: 3)
     while show.place < 2 { try show.skip() }
     for (title, words) in [("The leader crashes", "the leader, is down"), ("The server restarts", "none restarts")] {
       let leader = try #require(show.stage.cluster.leader)
@@ -109,7 +109,7 @@ struct LessonTests {
 
   @Test("a user has clients make calls, as long as one is idle")
   func calls() throws {
-    var show = try Show([.free], of: 6, servers: 5, seed: 1)
+    var show = try Demo([.free], of: 6, servers: 5, seed: 1)
     #expect(Frame(of: show, at: Pace()).lines.last?.text.contains("p call") == true)
     for _ in 1...5 {
       #expect(show.stage.notes.last?.kind == .scene)
@@ -121,7 +121,7 @@ struct LessonTests {
 
   @Test("whatever is done to a cluster, no rule is broken, and it recovers", arguments: lessons, 1...4)
   func anything(lesson: Int, seed: Int) throws {
-    var show = try Show([.free], of: lesson, servers: 5, seed: UInt64(seed))
+    var show = try Demo([.free], of: lesson, servers: 5, seed: UInt64(seed))
     var random = Random(seed: UInt64(seed))
     try show.improvise { try $0.start($0.cast.founders) }
     for _ in 1...60 {
@@ -138,7 +138,7 @@ struct LessonTests {
   @Test("the run that is written down is the one that the demo plays")
   func recordedRun() throws {
     let printed = Printed()
-    _ = try Performance(Options(), on: printed.terminal).play(as: .lines)
+    _ = try DemoRunner(Options(), on: printed.terminal).play(as: .lines)
     let file = Checkout.own.url("Sources/CourseTools/Generated/demo-run.txt")
     let isSame = try String(contentsOf: file, encoding: .utf8) == printed.results
     #expect(isSame, "write it down again: swift run lab demo --plain > Sources/CourseTools/Generated/demo-run.txt")

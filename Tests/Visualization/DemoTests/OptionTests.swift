@@ -40,7 +40,7 @@ struct OptionTests {
       ("--story strom", "all, crash, partition, change, storm, not \"strom\"; did you mean storm?"),
     ])
   func refuses(line: String, accepted: String) throws {
-    let problem = try #require(throws: Problem.self) { try parse(line) }
+    let problem = try #require(throws: CommandError.self) { try parse(line) }
     #expect(problem.kind == .usage)
     #expect(problem.message.contains(accepted), "\(problem.message)")
     #expect(!problem.message.contains("\n"))

@@ -30,7 +30,7 @@ struct PaceTests {
   func gaps() {
     var pace = Pace(speed: Speed(factor: 1))
     _ = pace.advance(to: .zero)
-    #expect(pace.advance(to: .seconds(3600)) == Pace.longestGap)
+    #expect(pace.advance(to: .seconds(3600)) == Pace.maxGap)
     #expect(pace.advance(to: .seconds(3599)) == .zero)
     #expect(pace.advance(to: .seconds(3599) + .milliseconds(20)) == .milliseconds(20))
   }

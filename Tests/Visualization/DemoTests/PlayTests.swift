@@ -14,7 +14,7 @@ import Vocabulary
 struct PlayTests {
   private func lines(of options: Options) throws -> (text: String, isGood: Bool) {
     let printed = Printed()
-    let isGood = try Performance(options, on: printed.terminal).play(as: .lines)
+    let isGood = try DemoRunner(options, on: printed.terminal).play(as: .lines)
     return (printed.results, isGood)
   }
 
@@ -31,9 +31,9 @@ struct PlayTests {
     #expect(try first != lines(of: options).text)
   }
 
-  @Test("a story shows what it is about, and ends well", arguments: zip(Story.allCases, [5, 3, 4, 6, 7]))
-  func stories(story: Story, servers: Int) throws {
-    var show = try Show(story, servers: servers, seed: 11)
+  @Test("a story shows what it is about, and ends well", arguments: zip(DemoScript.allCases, [5, 3, 4, 6, 7]))
+  func stories(story: DemoScript, servers: Int) throws {
+    var show = try Demo(story, servers: servers, seed: 11)
     while !show.isOver { try show.step() }
     let coverage = show.stage.cluster.coverage
     let all = story == .all
@@ -51,7 +51,7 @@ struct PlayTests {
 
   @Test("the run does not depend on the moments at which it is shown")
   func slices() throws {
-    var (whole, sliced) = (try Show(.crash, servers: 3, seed: 5), try Show(.crash, servers: 3, seed: 5))
+    var (whole, sliced) = (try Demo(.crash, servers: 3, seed: 5), try Demo(.crash, servers: 3, seed: 5))
     while !whole.isOver { try whole.step() }
     var random = Random(seed: 1)
     while !sliced.isOver { try sliced.play(for: .microseconds(random.number(in: 1...9000))) }
@@ -61,7 +61,7 @@ struct PlayTests {
 
   @Test("a single step is a single event, and a skip goes to the next scene")
   func steps() throws {
-    var show = try Show(.crash, servers: 3, seed: 5)
+    var show = try Demo(.crash, servers: 3, seed: 5)
     try show.step()
     #expect(show.stage.cluster.coverage.events == 4)
     #expect(show.lastMoment.contains("election timer"))
@@ -75,7 +75,7 @@ struct PlayTests {
   @Test("a scene that comes to no end ends the show")
   func endless() throws {
     let scene = Scene("Nothing", "§0", for: .milliseconds(10), until: { _ in false }) { _ in "Nothing happens." }
-    var show = try Show([scene], of: 6, servers: 3, seed: 1)
+    var show = try Demo([scene], of: 6, servers: 3, seed: 1)
     let violation = try #require(throws: Violation.self) { try show.play(for: .seconds(60)) }
     #expect(violation.explanation.contains("Nothing"))
     #expect(show.stage.cluster.now == .start + Scene.patience)
@@ -86,7 +86,7 @@ struct PlayTests {
     let printed = Printed()
     var options = try Options(parsing: ["--seed", "7", "--story", "crash"])
     options.source = " --mine"
-    try Performance(options, on: printed.terminal).report(Violation(.oneVote, "S1 votes twice."))
+    try DemoRunner(options, on: printed.terminal).report(Violation(.oneVote, "S1 votes twice."))
     #expect(printed.results.contains("One vote per term (§5.2, Figure 2) is broken."))
     #expect(printed.results.contains("S1 votes twice."))
     #expect(printed.results.contains("swift run lab demo --story crash --servers 5 --seed 7 --mine"))
@@ -94,7 +94,7 @@ struct PlayTests {
 
   @Test("events are printed in the order of time", arguments: 1...6)
   func order(seed: UInt64) throws {
-    var show = try Show(.storm, servers: 5, seed: seed)
+    var show = try Demo(.storm, servers: 5, seed: seed)
     while !show.isOver { try show.step() }
     let times = show.stage.notes.map(\.time)
     #expect(zip(times, times.dropFirst()).allSatisfy { $0 <= $1 })

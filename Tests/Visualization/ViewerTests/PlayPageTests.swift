@@ -45,7 +45,7 @@ struct PlayPageTests {
     let recording = Recording(servers: 5) { line in lines.bytes.withLock { $0 += line } }
     var playground = Playground<KeyValueServer>.ofLesson(
       servers: 5, seed: 7, trace: Trace(recording, servers: 5))
-    for (order, times) in orders { playground.obey(order, times: times) }
+    for (order, times) in orders { playground.execute(order, times: times) }
     let bytes = lines.bytes.withLock { $0 }
     let digest = bytes.reduce(0) { (digest: UInt32, byte) in digest &* 31 &+ UInt32(byte) }
 

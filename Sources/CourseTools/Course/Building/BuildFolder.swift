@@ -15,7 +15,7 @@ package struct BuildFolder: Sendable {
     ) throws -> System {
       guard let name = environment["RAFTLABS_BUILD_SYSTEM"], !name.isEmpty else { return .native }
       guard let system = System(rawValue: name) else {
-        throw Problem.usage("RAFTLABS_BUILD_SYSTEM must be native or swiftbuild, not \"\(name)\"")
+        throw CommandError.usage("RAFTLABS_BUILD_SYSTEM must be native or swiftbuild, not \"\(name)\"")
       }
       return system
     }
@@ -126,7 +126,8 @@ extension BuildFolder {
   package func plan() throws -> String {
     let file = root.appending(path: "\(configuration).yaml")
     guard system == .native, let text = try? String(contentsOf: file, encoding: .utf8) else {
-      throw Problem.environment("there is no build plan \(file.path); this command needs SwiftPM's native build system")
+      throw CommandError.environment(
+        "there is no build plan \(file.path); this command needs SwiftPM's native build system")
     }
     return text
   }

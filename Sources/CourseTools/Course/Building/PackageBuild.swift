@@ -26,7 +26,7 @@ package struct PackageBuild: Sendable {
 
   /// Runs `swift build`, and returns the compiler's output if it fails.
   ///
-  /// - Throws: a `Problem`, if the build fails because of the machine and not because of the code.
+  /// - Throws: a `CommandError`, if the build fails because of the machine and not because of the code.
   package func run(
     _ arguments: [String], on terminal: Terminal, while mayGoOn: (pid_t) -> Bool = { _ in true }
   ) throws -> CompilerOutput? {
@@ -42,10 +42,10 @@ package struct PackageBuild: Sendable {
     let output = CompilerOutput((try? String(contentsOf: folder.log, encoding: .utf8)) ?? "", of: package.path)
     // A student's code can contain these words, too.
     guard !output.saysDiskIsFull || Platform.freeMebibytes(at: folder.root) > 64 else {
-      throw Problem.environment("the disk is full: there is no space for the build")
+      throw CommandError.environment("the disk is full: there is no space for the build")
     }
     guard !output.saysTestingIsMissing else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "this toolchain has no Swift Testing, which the tests need. On a Mac, the Command Line Tools are not enough:"
           + " install Xcode 26.4 or later and select it with `xcode-select`, or install Swift with swiftly"
           + " (https://www.swift.org/install)")
@@ -55,7 +55,7 @@ package struct PackageBuild: Sendable {
 
   private func findProducts() throws -> URL {
     guard let path = try Child.output(of: toolchain.swift, ["build", "--show-bin-path"] + options) else {
-      throw Problem.environment("`swift build --show-bin-path` failed, so the built programs cannot be found")
+      throw CommandError.environment("`swift build --show-bin-path` failed, so the built programs cannot be found")
     }
     return URL(filePath: path.trimmed)
   }

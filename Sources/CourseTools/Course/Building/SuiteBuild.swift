@@ -108,7 +108,7 @@ extension SuiteBuild {
         if output == nil, extent == .all { try finish(on: terminal) }
         return output
       }
-      throw Problem.failed(
+      throw CommandError.failed(
         "files of lesson \(lesson.number) changed during the build; run the command again when you have saved them")
     }
   }
@@ -122,11 +122,11 @@ extension SuiteBuild {
   }
 
   /// The proof for the code under test, which is what people edit between two builds.
-  private var proof: BuildProof {
+  private var proof: BuildFingerprint {
     let modules = lesson.stack.map {
-      BuildProof.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
+      BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
     }
-    return BuildProof(package: Checkout(root: package), folder: folder, modules: modules)
+    return BuildFingerprint(package: Checkout(root: package), folder: folder, modules: modules)
   }
 
   private func finish(on terminal: Terminal) throws {

@@ -12,7 +12,7 @@ package struct Toolchain: Sendable {
 
   package static func find() throws -> Toolchain {
     guard let swift = onPath("swift") else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "there is no `swift` on the PATH; install Swift \(minimumVersion) or later from swift.org")
     }
     return Toolchain(swift: swift)
@@ -31,7 +31,7 @@ package struct Toolchain: Sendable {
     let places = [swift, swift.resolvingSymlinksInPath()].map { $0.deletingLastPathComponent().appending(path: name) }
     let found = places.first { FileManager.default.isExecutableFile(atPath: $0.path) }
     guard let program = found ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
-      throw Problem.environment("there is no `\(name)` beside \(swift.path); install the toolchain from swift.org")
+      throw CommandError.environment("there is no `\(name)` beside \(swift.path); install the toolchain from swift.org")
     }
     return program
   }
@@ -59,7 +59,7 @@ extension Toolchain {
     let root = compiler.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
     let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
     guard FileManager.default.isExecutableFile(atPath: helper.path) else {
-      throw Problem.environment("there is no \(helper.path), so the tests cannot be run on the terminal")
+      throw CommandError.environment("there is no \(helper.path), so the tests cannot be run on the terminal")
     }
     let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")
     let frameworks = ["Developer/Library/Frameworks", "Developer/Library/PrivateFrameworks"]

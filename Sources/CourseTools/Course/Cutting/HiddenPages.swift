@@ -28,7 +28,7 @@ extension Checkout {
     try files(in: lesson.hiddenFolder, endingIn: ".base64").reduce(into: [:]) { texts, name in
       let file = "\(lesson.hiddenFolder)/\(name)"
       guard let data = Data(base64Encoded: try text(of: file).trimmed) else {
-        throw Problem.environment("\(file) is damaged; `git restore \(file)` restores it")
+        throw CommandError.environment("\(file) is damaged; `git restore \(file)` restores it")
       }
       texts["\(lesson.labFolder)/\(name.dropLast(".base64".count))"] = String(decoding: data, as: UTF8.self)
     }

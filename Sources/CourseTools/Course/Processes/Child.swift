@@ -44,7 +44,7 @@ package struct Child {
   /// Runs it, and asks several times a second whether it may go on. If the user interrupts the command, the child and
   /// everything that it started end before the command does.
   ///
-  /// - Throws: `Interrupted`, if the user interrupts; a `Problem`, if it cannot be started.
+  /// - Throws: `Interrupted`, if the user interrupts; a `CommandError`, if it cannot be started.
   package func run(
     while mayGoOn: (pid_t) -> Bool = { _ in true }, endingWith end: (pid_t) -> Ending = ProcessTree.end
   ) throws -> Ending {
@@ -79,7 +79,7 @@ package struct Child {
     var status: Int32 = 0
     let result = waitpid(process, &status, WNOHANG)
     if result == 0 || (result < 0 && errno == EINTR) { return nil }
-    guard result == process else { return .exited(Problem.Kind.environment.rawValue) }
+    guard result == process else { return .exited(CommandError.Kind.environment.rawValue) }
     let signal = status & 0x7f
     return signal == 0 ? .exited((status >> 8) & 0xff) : .signalled(signal)
   }
@@ -100,7 +100,7 @@ extension Child {
       }
     }
     guard result == 0 else {
-      throw Problem.environment("cannot run \(program.lastPathComponent): \(String(cString: strerror(result)))")
+      throw CommandError.environment("cannot run \(program.lastPathComponent): \(String(cString: strerror(result)))")
     }
     return process
   }

@@ -21,7 +21,7 @@ package struct FolderTree {
     _ = output(of: "chmod", "-R", "u+rwx", root.path)
     _ = output(of: "rm", "-rf", root.path)
     guard !FileManager.default.fileExists(atPath: root.path) else {
-      throw Problem.environment("cannot remove what the code under test has written; remove \(root.path) yourself")
+      throw CommandError.environment("cannot remove what the code under test has written; remove \(root.path) yourself")
     }
   }
 

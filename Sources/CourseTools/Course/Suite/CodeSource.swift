@@ -46,7 +46,7 @@ extension Arguments {
   /// Which code the flags `--mine` and `--reference` ask for.
   package func source() throws -> CodeSource {
     guard !has("--mine") || !has("--reference") else {
-      throw Problem.usage("--mine takes your own files of all lessons, --reference the solution; give one of them")
+      throw CommandError.usage("--mine takes your own files of all lessons, --reference the solution; give one of them")
     }
     return has("--mine") ? .ownStack : has("--reference") ? .reference : .labs
   }
@@ -54,7 +54,7 @@ extension Arguments {
   /// The lesson that is the first operand.
   package func lesson(for command: String) throws -> Lesson {
     guard let word = operands.first else {
-      throw Problem.usage("\(command) needs the number of a lesson, as in `swift run lab \(command) 1`")
+      throw CommandError.usage("\(command) needs the number of a lesson, as in `swift run lab \(command) 1`")
     }
     return try Lesson.named(word)
   }

@@ -13,10 +13,10 @@ extension PointsTable {
     let tables = "the \(PointsTable.fileName) files of \(lesson.testFolder)"
     // A test that was written for version 2 states its points itself.
     if let test = results.first(where: { points[$0.test] == nil && $0.points == 0 })?.test {
-      throw Problem.environment("the test \(test) is missing from \(tables); add it to the one in its folder")
+      throw CommandError.environment("the test \(test) is missing from \(tables); add it to the one in its folder")
     }
     if let test = expected.first(where: { !ran.contains($0) }) {
-      throw Problem.environment("\(tables) list \(test), but no such test ran; correct or remove that line")
+      throw CommandError.environment("\(tables) list \(test), but no such test ran; correct or remove that line")
     }
   }
 
@@ -63,7 +63,7 @@ extension Checkout {
       do {
         try table.add(text(of: path), from: path)
       } catch let error as SuiteError {
-        throw Problem.environment(error.description)
+        throw CommandError.environment(error.description)
       }
     }
     return form == .guided ? table : table.outOfHundred
@@ -77,6 +77,6 @@ extension Checkout {
     guard chosen.isEmpty else { return chosen }
     let meant = tests.nearest(to: word).map { "; did you mean \($0)?" } ?? ""
     let list = "`swift run lab test \(lesson.number)` lists them"
-    throw Problem.usage("no test of lesson \(lesson.number) is called \(word); \(list)\(meant)")
+    throw CommandError.usage("no test of lesson \(lesson.number) is called \(word); \(list)\(meant)")
   }
 }

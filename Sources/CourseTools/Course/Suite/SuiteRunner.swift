@@ -12,7 +12,7 @@ package struct SuiteRunner {
     package var options = SuiteOptions()
     /// How many tests may be ended because they do not end themselves, or take what belongs to all, before the others
     /// are not run any more.
-    package var mostHangs = Int.max
+    package var maxHangs = Int.max
     /// The end of the time for all tests.
     package var deadline: ContinuousClock.Instant?
     /// The tests that are run, if not all of the lesson.
@@ -96,7 +96,7 @@ package struct SuiteRunner {
       let left = total.map { $0 - choice.skipped.count - outcome.results.count } ?? 0
       if round.stop == .deadline || choice.isOver && left > 0 { outcome.cut = .time }
       let hangs = outcome.results.count { $0.death?.kind == .endless || $0.death?.kind == .crowded }
-      if outcome.cut == nil, hangs >= choice.mostHangs { outcome.cut = .hangs(hangs) }
+      if outcome.cut == nil, hangs >= choice.maxHangs { outcome.cut = .hangs(hangs) }
       // A process that ends between two tests leaves tests that were not run, too.
       if (round.died || left > 0) && !added.isEmpty && outcome.cut == nil { continue }
       if round.ending != .exited(0) && outcome.results.allSatisfy(\.passed) { outcome.unexplained = round.lastWords }
@@ -105,7 +105,7 @@ package struct SuiteRunner {
   }
 
   /// Runs the chosen tests in one process.
-  package func play(_ choice: Choice, skipping done: [String] = [], of total: Int? = nil) throws -> Round {
+  package func play(_ choice: Choice, skipping done: [String] = [], of total: Int? = nil) throws -> TestProcessResult {
     let sandbox = try makeSandbox?()
     let round = Result { try play(choice, skipping: done, of: total, in: sandbox) }
     try sandbox?.remove()
@@ -114,19 +114,19 @@ package struct SuiteRunner {
 
   private func play(
     _ choice: Choice, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
-  ) throws -> Round {
-    let ledger = try LedgerFile(at: (sandbox?.folder ?? build.scratch).appending(path: "ledger.jsonl"))
+  ) throws -> TestProcessResult {
+    let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: "ledger.jsonl"))
     defer { ledger.close() }
     let output = sandbox?.output ?? build.scratch.appending(path: "tests.txt")
     var options = try options(choice, in: sandbox)
     options.ledger = ledger.url.path
     let child = try child(running: tests(choice, skipping: done), with: options, output: output, in: sandbox)
-    var watch = watch(choice, options, ledger, RoundWatch.Count(done: done.count, of: total), in: sandbox)
+    var watch = watch(choice, options, ledger, TestProcessMonitor.Count(done: done.count, of: total), in: sandbox)
     defer { if sandbox != nil { watch.endStragglers() } }
     let ending = try child.run(
       while: { watch.mayGoOn($0) }, endingWith: { sandbox?.end($0) ?? ProcessTree.end($0) })
-    let text = LedgerText(ledger.text, check: watch.check)
-    return Round(
+    let text = EventStreamText(ledger.text, check: watch.check)
+    return TestProcessResult(
       events: try text.events(), ending: ending, output: Self.end(of: output), stop: watch.stop,
       isForged: text.isForged, isSupervised: sandbox != nil)
   }
@@ -139,11 +139,11 @@ package struct SuiteRunner {
   }
 
   private func watch(
-    _ choice: Choice, _ options: SuiteOptions, _ ledger: LedgerFile, _ count: RoundWatch.Count,
+    _ choice: Choice, _ options: SuiteOptions, _ ledger: EventStreamFile, _ count: TestProcessMonitor.Count,
     in sandbox: (any TestSandbox)?
-  ) -> RoundWatch {
+  ) -> TestProcessMonitor {
     let patience = options.timeLimit + (sandbox == nil ? 60 : 15)
-    var watch = RoundWatch(ledger: ledger, patience: patience, count: count, terminal: terminal)
+    var watch = TestProcessMonitor(ledger: ledger, patience: patience, count: count, terminal: terminal)
     watch.deadline = choice.deadline
     watch.isEnough = choice.isEnough
     guard let sandbox else { return watch }
@@ -199,7 +199,7 @@ package struct SuiteRunner {
     do {
       options.timeLimit = try SuiteOptions.timeLimit(in: build.environment) ?? options.timeLimit
     } catch {
-      throw Problem.usage(error.description)
+      throw CommandError.usage(error.description)
     }
     return options
   }

@@ -1,4 +1,4 @@
-// Results consist of the protocol's `Run`, `Failure` and `Death`, so clients of this module get those types too.
+// Results consist of the protocol's `Run`, `Failure` and `Termination`, so clients of this module get those types too.
 @_exported import SuiteProtocol
 
 /// The result of one test.
@@ -24,7 +24,7 @@ package struct TestResult: Equatable {
   /// The end of what the code under test has printed in one of its runs.
   package var printed = ""
   /// Why it did not come to its end, if it did not.
-  package var death: Death?
+  package var death: Termination?
 
   /// The suite that the test belongs to.
   package var chapter: String { String(test.prefix { $0 != "/" }) }
@@ -59,7 +59,7 @@ package struct TestResult: Equatable {
   package var properties: [String] { failures.map(\.property) + (death.map { [$0.property] } ?? []) }
 }
 
-extension Death {
+extension Termination {
   /// The name under which a bug that does this is known.
   package var property: String {
     switch kind {
@@ -90,7 +90,7 @@ extension TestResult {
   ///
   /// A test may begin and end many times, once for each of its cases. A test that began and did not end is the one
   /// during which the process died, of the cause given.
-  static func results(from events: [SuiteEvent], cause: Death?) -> [TestResult] {
+  static func results(from events: [SuiteEvent], cause: Termination?) -> [TestResult] {
     var order: [String] = []
     var results: [String: TestResult] = [:]
     var open: [String: Int] = [:]

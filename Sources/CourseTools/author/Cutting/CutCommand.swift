@@ -14,7 +14,7 @@ struct CutCommand: Equatable {
     let labs = Lesson.all.filter { checkout.exists($0.sourceFolder) && checkout.holds($0) }
       .map { LabFiles(lesson: $0, checkout: checkout) }
     guard !labs.isEmpty else {
-      throw Problem.environment("no lesson is in both Sources/ and Labs/ here, so there is nothing to cut")
+      throw CommandError.environment("no lesson is in both Sources/ and Labs/ here, so there is nothing to cut")
     }
     let report = try report(on: labs, in: checkout)
     try context.show(format, text: report.text, document: report)
@@ -45,10 +45,10 @@ struct CutCommand: Equatable {
   private func refuseUncommitted(_ paths: [String], in checkout: Checkout) throws {
     let status = ["status", "--porcelain", "-z", "--untracked-files=all", "--", "Labs"]
     guard let uncommitted = try Git(of: checkout)?.answer(to: status)?.map({ $0.dropFirst(3) }) else {
-      throw Problem.failed("git cannot tell whether Labs/ holds work of yours; --force overwrites it anyway")
+      throw CommandError.failed("git cannot tell whether Labs/ holds work of yours; --force overwrites it anyway")
     }
     guard let path = paths.first(where: { path in uncommitted.contains { $0.hasSuffix(path) } }) else { return }
-    throw Problem.failed("\(path) has changes that are not committed; commit them, or overwrite them with --force")
+    throw CommandError.failed("\(path) has changes that are not committed; commit them, or overwrite them with --force")
   }
 }
 
@@ -59,6 +59,6 @@ extension CutCommand {
     check = arguments.has("--check")
     force = arguments.has("--force")
     format = try arguments.format()
-    if check && force { throw Problem.usage("--check writes nothing, so it cannot be combined with --force") }
+    if check && force { throw CommandError.usage("--check writes nothing, so it cannot be combined with --force") }
   }
 }

@@ -40,7 +40,7 @@ struct StepsCommand {
       switch try player.play(changed, on: .allScripts, likely: promised, until: { _ in true }) {
       case .played(let results): return results
       case .doesNotCompile(let output):
-        throw Problem.failed("with \(counted(count, "hole")) filled the lab does not compile:\n\(output.summary)")
+        throw CommandError.failed("with \(counted(count, "hole")) filled the lab does not compile:\n\(output.summary)")
       }
     }
     terminal.endProgress()

@@ -23,7 +23,7 @@ struct ExistingHandout {
     let hasAuthorTools = ["Sources/author", Layout.folder(of: "author"), "Tests/Zoo"].contains(where: repository.exists)
     guard repository.exists(Handout.package), repository.exists("Labs"), !hasAuthorTools,
       let version = repository.courseVersion
-    else { throw Problem.usage("\(name) is not a handout; without --update, `lab handout` makes one") }
+    else { throw CommandError.usage("\(name) is not a handout; without --update, `lab handout` makes one") }
     let record = try Self.record(of: repository, named: name, version: version, course: course)
     let move = version == .second ? Layout.path(fromVersion2:) : { $0 }
     let files = ["Sources", "Notes"].flatMap { folder in repository.entries(in: folder).map { "\(folder)/\($0)" } }
@@ -51,9 +51,9 @@ struct ExistingHandout {
   private static func record(
     of repository: Checkout, named name: String, version: CourseVersion, course: Checkout
   ) throws -> HandoutRecord {
-    guard version <= .current else { throw Problem.environment(version.refusal(of: name)) }
+    guard version <= .current else { throw CommandError.environment(version.refusal(of: name)) }
     guard version != .first else {
-      throw Problem.failed(
+      throw CommandError.failed(
         """
         \(name) is a handout of version 1 (release a69725d), and was not changed. Its labs have other files and holes,
         so work in them cannot be carried over automatically. Either:
@@ -63,7 +63,7 @@ struct ExistingHandout {
     }
     let (place, path) = version == .second ? (course, Handout.legacyRecord) : (repository, HandoutRecord.file)
     guard let record = try HandoutRecord(in: place, at: path) else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "\(place.url(path).path) is missing, so edited files cannot be recognized; restore it from git")
     }
     return record

@@ -43,8 +43,8 @@ struct FileTransaction {
       try files.removeItem(at: folder.url(Self.journal))
     } catch {
       try undo()
-      let cause = (error as? Problem)?.message ?? error.localizedDescription
-      throw Problem.environment("nothing was changed in \(folder.root.path): \(cause)")
+      let cause = (error as? CommandError)?.message ?? error.localizedDescription
+      throw CommandError.environment("nothing was changed in \(folder.root.path): \(cause)")
     }
     try? files.removeItem(at: folder.url(Self.staging))
     for (path, change) in changes where change == .remove { removeEmptyFolders(above: path) }
@@ -62,7 +62,7 @@ struct FileTransaction {
   }
 
   func install(_ change: Change, at path: String) throws {
-    guard !folder.isFolder(path) else { throw Problem.environment("\(path) is a folder, and should be a file") }
+    guard !folder.isFolder(path) else { throw CommandError.environment("\(path) is a folder, and should be a file") }
     if (try? files.attributesOfItem(atPath: folder.url(path).path)) != nil { try move(path, to: old(path)) }
     if change != .remove { try move(new(path), to: path) }
   }
@@ -102,7 +102,7 @@ struct FileTransaction {
 
   private func move(_ path: String, to other: String) throws {
     guard try rename(folder.url(path).path, makeRoom(for: other).path) != 0 else { return }
-    throw Problem.environment("cannot move \(path) to \(other): \(String(cString: strerror(errno)))")
+    throw CommandError.environment("cannot move \(path) to \(other): \(String(cString: strerror(errno)))")
   }
 
   /// Creates the folder of a file, and returns the file's URL.

@@ -50,7 +50,7 @@ struct HandoutCommand: Equatable {
     let last = max(last ?? min(existing.last + 1, Lesson.all.count), existing.last, through)
     try requireSolutions(in: course)
     let handout = try Handout(of: course, through: through, last: last, hidden: existing.hidden)
-    if let leak = try leaks(of: course, in: handout).first { throw Problem.failed(leak.message) }
+    if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
     try FileTransaction(in: repository).apply(plan.changes)
@@ -62,13 +62,13 @@ struct HandoutCommand: Equatable {
   /// A handout is cut out of all solutions, with marks that are correct.
   private func requireSolutions(in course: Checkout) throws {
     if let missing = Lesson.all.first(where: { !course.exists($0.sourceFolder) }) {
-      throw Problem.environment(
+      throw CommandError.environment(
         "a handout is made from the whole course; \(missing.sourceFolder) is not in this checkout")
     }
     let faults = try Lesson.all.flatMap { try LabFiles(lesson: $0, checkout: course).faults() }
     guard let fault = faults.first else { return }
     let more = faults.count > 1 ? " (and \(faults.count - 1) more: `swift run lab cut --check`)" : ""
-    throw Problem.failed("\(fault.file):\(fault.line): \(fault.message)\(more)")
+    throw CommandError.failed("\(fault.file):\(fault.line): \(fault.message)\(more)")
   }
 
   /// Where the handout shows solutions that it withholds.
@@ -102,20 +102,20 @@ extension HandoutCommand {
     let arguments = try Arguments(
       words, of: Self.name, flags: ["--update", "--force"], values: ["--through", "--labs", "--format"])
     guard let folder = arguments.operands.first, !folder.isEmpty else {
-      throw Problem.usage("handout needs a new folder, as in `swift run lab handout ../raft-course`")
+      throw CommandError.usage("handout needs a new folder, as in `swift run lab handout ../raft-course`")
     }
     self.folder = folder
     try arguments.refuseOperands(after: 1)
     through = try arguments.number("--through", atLeast: 0) ?? 0
     guard through <= Lesson.all.count else {
-      throw Problem.usage("--through is the number of a lesson, 0 to \(Lesson.all.count), not \"\(through)\"")
+      throw CommandError.usage("--through is the number of a lesson, 0 to \(Lesson.all.count), not \"\(through)\"")
     }
     isUpdate = arguments.has("--update")
     force = arguments.has("--force")
-    guard isUpdate || !force else { throw Problem.usage("--force applies only to --update") }
+    guard isUpdate || !force else { throw CommandError.usage("--force applies only to --update") }
     if let labs = try arguments.text("--labs").map(Self.range) {
       guard isUpdate || arguments.text("--through") == nil else {
-        throw Problem.usage("--labs 3-4 includes the solutions of the lessons before; leave --through out")
+        throw CommandError.usage("--labs 3-4 includes the solutions of the lessons before; leave --through out")
       }
       last = labs.upperBound
       // Students may still work on the earlier lessons: an update gives solutions only if it is asked for them.
@@ -131,7 +131,9 @@ extension HandoutCommand {
     let numbers = word.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
     guard numbers.count <= 2, let first = numbers[0], let last = numbers.last ?? first,
       1 <= first, first <= last, last <= Lesson.all.count
-    else { throw Problem.usage("--labs takes lessons such as 1-2, from 1 to \(Lesson.all.count), not \"\(word)\"") }
+    else {
+      throw CommandError.usage("--labs takes lessons such as 1-2, from 1 to \(Lesson.all.count), not \"\(word)\"")
+    }
     return first...last
   }
 }

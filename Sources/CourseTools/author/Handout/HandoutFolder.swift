@@ -11,15 +11,15 @@ struct HandoutFolder {
     root = URL(fileURLWithPath: path, isDirectory: true).standardizedFileURL.resolvingSymlinksInPath()
     let place = Checkout(root: root)
     if place.exists("") && !place.isFolder("") {
-      throw Problem.usage("\(path) is a file; a handout goes to a folder that is new or empty")
+      throw CommandError.usage("\(path) is a file; a handout goes to a folder that is new or empty")
     }
     if let names = try? FileManager.default.contentsOfDirectory(atPath: root.path), !names.isEmpty {
-      throw Problem.usage("\(path) is not empty; a handout goes to a folder that is new or empty")
+      throw CommandError.usage("\(path) is not empty; a handout goes to a folder that is new or empty")
     }
     let courseFolder = course.root.resolvingSymlinksInPath().path
     guard root.path == courseFolder || root.path.hasPrefix(courseFolder + "/") else { return }
     guard try Git(of: course)?.ignores(root.path) != true else { return }
-    throw Problem.usage("\(path) lies in the course itself; choose a folder outside, or one that git ignores")
+    throw CommandError.usage("\(path) lies in the course itself; choose a folder outside, or one that git ignores")
   }
 
   func write(_ handout: Handout) throws {

@@ -86,7 +86,7 @@ struct HandoutReadme {
   private func section(_ heading: String) throws -> String {
     let lines = course.lines
     guard let start = lines.firstIndex(of: "## \(heading)") else {
-      throw Problem.failed("README.md has no section \"\(heading)\", which a handout takes from it")
+      throw CommandError.failed("README.md has no section \"\(heading)\", which a handout takes from it")
     }
     let end = lines[(start + 1)...].firstIndex { $0.hasPrefix("## ") } ?? lines.count
     return lines[start..<end].joined(separator: "\n").trimmed

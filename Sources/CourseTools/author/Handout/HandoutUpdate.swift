@@ -28,7 +28,7 @@ struct HandoutUpdate: Encodable {
   /// Where files are that were edited after an earlier update was killed, and that undoing it has displaced.
   var rescued: [String] = []
 
-  var refusal: Problem {
+  var refusal: CommandError {
     .failed(
       """
       nothing was changed, because these files were edited in \(folder), and the course has changed them too:

@@ -19,7 +19,7 @@ struct LeakCheck {
   }
 
   /// How many characters of a solution a single line may show at most, and lines in succession together.
-  private static let (mostInLine, mostTogether) = (59, 39)
+  private static let (maxInLine, maxTogether) = (59, 39)
 
   /// The solutions, hole by hole.
   private let solutions: [(hole: String, lines: [String])]
@@ -66,7 +66,7 @@ struct LeakCheck {
         {
           count += 1
         }
-        guard count > 1 || lines[place.line].count > Self.mostInLine else { return nil }
+        guard count > 1 || lines[place.line].count > Self.maxInLine else { return nil }
         let run = Array(lines[place.line..<place.line + count])
         guard tells(run) else { return nil }
         return Leak(
@@ -78,7 +78,7 @@ struct LeakCheck {
   /// Whether lines of a solution that stand together tell too much.
   private func tells(_ run: [String]) -> Bool {
     let new = run.filter { !known.contains($0) }.map(\.count)
-    return new.contains { $0 > Self.mostInLine } || (run.count > 1 && new.reduce(0, +) > Self.mostTogether)
+    return new.contains { $0 > Self.maxInLine } || (run.count > 1 && new.reduce(0, +) > Self.maxTogether)
   }
 }
 

@@ -34,7 +34,7 @@ struct UpdatePlan {
     }
     for path in paths { update(path) }
     if let link = changes.keys.sorted().lazy.compactMap(existing.link).first {
-      throw Problem.failed(
+      throw CommandError.failed(
         "nothing was changed, because \(link) in \(report.folder) is a symbolic link, which an update cannot replace or"
           + " move. Replace the link with a copy of its target")
     }

@@ -41,13 +41,13 @@ struct HuntCommand: Equatable {
     let hunts = try Zoo(lesson: lesson, checkout: checkout).hunts()
     if let id {
       guard let hunt = hunts.first(where: { $0.bug.id == id }) else {
-        throw Problem.usage("there is no hunt for \"\(id)\" in lesson \(lesson.number)")
+        throw CommandError.usage("there is no hunt for \"\(id)\" in lesson \(lesson.number)")
       }
       return hunt
     }
     let found = checkout.exists(solved) ? try checkout.text(of: solved).lines.map { String($0) } : []
     guard let hunt = hunts.filter({ !found.contains($0.bug.id) }).randomElement() else {
-      throw Problem.failed(
+      throw CommandError.failed(
         "you have found all \(hunts.count) bugs of lesson \(lesson.number); delete \(solved) to begin anew")
     }
     return hunt
@@ -62,7 +62,8 @@ struct HuntCommand: Equatable {
     guard case .played(let results) = try player.play(texts, on: .allScripts, until: { _ in true }),
       let focus = results.closest
     else {
-      throw Problem.failed("no test fails with bug \(hunt.bug.id); `swift run lab bugs \(lesson.number)` says more")
+      throw CommandError.failed(
+        "no test fails with bug \(hunt.bug.id); `swift run lab bugs \(lesson.number)` says more")
     }
     let report = focus.shownFailure?.report ?? focus.headline ?? ""
     return "\(focus.test): \(focus.title)\n\n\(report)"

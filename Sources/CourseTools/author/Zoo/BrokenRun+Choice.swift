@@ -4,14 +4,14 @@ import KnownBugs
 
 extension BrokenRun {
   /// A longer recording is no picture of one mistake.
-  private static let mostBytes = 20_000
+  private static let maxBytes = 20_000
 
   /// The shortest run that was recorded in which a test names a rule that the bug breaks. Nil if there is none.
   init?(of bug: Bug, in results: [TestResult]) {
     let files = results.flatMap(\.failures).filter { bug.isNamed(by: [$0.property]) }.compactMap(\.recording)
     let pages = files.compactMap { RunPage(title: bug.name, recordedIn: URL(fileURLWithPath: $0)) }
     guard let shortest = pages.map(\.lines).min(by: { $0.utf8.count < $1.utf8.count }),
-      (1...Self.mostBytes).contains(shortest.utf8.count)
+      (1...Self.maxBytes).contains(shortest.utf8.count)
     else { return nil }
     self.init(bug: bug.id, recording: shortest)
   }

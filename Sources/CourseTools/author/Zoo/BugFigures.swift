@@ -62,7 +62,7 @@ struct BugFigures: Equatable {
     guard let first = text.firstRange(of: begin), let last = text.firstRange(of: end),
       first.upperBound <= last.lowerBound
     else {
-      throw Problem.failed("\(file) needs the lines \"\(begin)\" and \"\(end)\", between which the figures stand")
+      throw CommandError.failed("\(file) needs the lines \"\(begin)\" and \"\(end)\", between which the figures stand")
     }
     return text[first.upperBound..<last.lowerBound]
   }

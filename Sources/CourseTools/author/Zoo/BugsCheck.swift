@@ -85,7 +85,7 @@ struct BugsCheck {
 
 extension BugsCheck.Fault {
   /// A file of the zoo that is no bug, for this reason.
-  fileprivate init(of entry: Zoo.Entry, _ problem: Problem) {
+  fileprivate init(of entry: Zoo.Entry, _ problem: CommandError) {
     // The problem may name the file already.
     let prefix = "\(entry.path): "
     let message = problem.message.hasPrefix(prefix) ? problem.message.dropFirst(prefix.count) : problem.message[...]

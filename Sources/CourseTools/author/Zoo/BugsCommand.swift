@@ -21,7 +21,7 @@ struct BugsCommand {
     /// A run that shows the bug, where all tests were run.
     var run: BrokenRun?
 
-    init(_ bug: Bug, _ outcome: BugPlayer.Outcome, areAll: Bool) {
+    init(_ bug: Bug, _ outcome: BugRunner.Outcome, areAll: Bool) {
       self.bug = bug
       switch outcome {
       case .doesNotCompile(let output): (verdict, failing) = (.doesNotCompile(output.summary), nil)
@@ -57,7 +57,7 @@ struct BugsCommand {
     terminal.note("Building the package for lesson \(lesson.number) …")
     let base = try ZooBase(zoo, on: terminal)
     let players = try base.players(request.jobs, terminal)
-    let catchers = Catchers(of: "bugs", in: lesson, of: context.checkout)
+    let catchers = KillingTestCache(of: "bugs", in: lesson, of: context.checkout)
     let openForm = try context.checkout.openFormTests(of: lesson)
     // What was found out is of use also if a later bug cannot be played.
     defer { try? catchers.save() }
@@ -77,7 +77,7 @@ struct BugsCommand {
   }
 
   /// Plays a bug on one test after the other, until one has caught it.
-  private static func judge(_ bug: Bug, in zoo: Zoo, player: inout BugPlayer, likely: [String]) throws -> Judged {
+  private static func judge(_ bug: Bug, in zoo: Zoo, player: inout BugRunner, likely: [String]) throws -> Judged {
     let outcome = try player.play(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
     return Judged(bug, outcome, areAll: false)
   }
@@ -85,7 +85,7 @@ struct BugsCommand {
   /// Plays a bug on all tests that do not depend on chance, and on the others if these leave open whether it is caught,
   /// or whether the tests of the open form notice what can be seen from outside.
   private static func judge(
-    _ bug: Bug, in zoo: Zoo, player: inout BugPlayer, openForm: Set<String>
+    _ bug: Bug, in zoo: Zoo, player: inout BugRunner, openForm: Set<String>
   ) throws -> Judged {
     let outside = bug.inside == nil ? openForm : nil
     let outcome = try player.play(try zoo.edited(bug), on: .allScripts) { result in

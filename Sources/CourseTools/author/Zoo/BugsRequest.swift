@@ -33,14 +33,16 @@ extension BugsRequest {
     only = Array(arguments.operands.dropFirst())
     sample = try arguments.sample(of: "bug")
     guard only.isEmpty || sample == nil else {
-      throw Problem.usage("--sample chooses among all bugs, so it cannot be combined with names of bugs")
+      throw CommandError.usage("--sample chooses among all bugs, so it cannot be combined with names of bugs")
     }
     isCheck = arguments.has("--check")
     runsAll = arguments.has("--all")
-    guard !isCheck || !runsAll else { throw Problem.usage("--check runs no test, so it cannot be combined with --all") }
+    guard !isCheck || !runsAll else {
+      throw CommandError.usage("--check runs no test, so it cannot be combined with --all")
+    }
     writes = arguments.has("--write")
     guard !writes || !isCheck && only.isEmpty && sample == nil else {
-      throw Problem.usage("--write needs the results of all bugs, so it cannot be combined with a choice of them")
+      throw CommandError.usage("--write needs the results of all bugs, so it cannot be combined with a choice of them")
     }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? Self.processors
     format = try arguments.format()
@@ -66,13 +68,13 @@ extension BugsRequest {
     for id in only where !names.contains(id) {
       let meant = Spelling.nearest(to: id, among: names).map { "did you mean \($0)?" }
       let known = "there are \(names.joined(separator: ", "))"
-      throw Problem.usage("there is no bug \"\(id)\" of lesson \(lesson.number); \(meant ?? known)")
+      throw CommandError.usage("there is no bug \"\(id)\" of lesson \(lesson.number); \(meant ?? known)")
     }
     if !only.isEmpty { return entries.filter { only.contains($0.id) } }
     guard let sample else { return entries }
     let chosen = sample.of(entries)
     guard !chosen.isEmpty else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "there are \(counted(entries.count, "bug")), so none of them is in the sample from \(sample.from)")
     }
     return chosen

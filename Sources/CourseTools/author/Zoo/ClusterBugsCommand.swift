@@ -21,7 +21,7 @@ struct ClusterBugsCommand {
       var tests = try PackageTests(of: checkout.root, in: folder, on: terminal)
       try tests.edit([:])
       if let failing = try Set(bugs.map(\.test)).sorted().first(where: { try !tests.passes($0) }) {
-        throw Problem.failed("\(failing) fails without any bug, or there is no such test")
+        throw CommandError.failed("\(failing) fails without any bug, or there is no such test")
       }
       return try bugs.count { known in
         try tests.edit(known.texts)
@@ -37,9 +37,9 @@ struct ClusterBugsCommand {
 
   private func chosen(from all: [ClusterBug]) throws -> [ClusterBug] {
     let names = all.map(\.bug.id)
-    guard !names.isEmpty else { throw Problem.usage("there are no bugs in \(ClusterBug.folder)") }
+    guard !names.isEmpty else { throw CommandError.usage("there are no bugs in \(ClusterBug.folder)") }
     if let id = only.first(where: { !names.contains($0) }) {
-      throw Problem.usage("there is no bug \"\(id)\" of the cluster; there are \(names.joined(separator: ", "))")
+      throw CommandError.usage("there is no bug \"\(id)\" of the cluster; there are \(names.joined(separator: ", "))")
     }
     return all.filter { only.isEmpty || only.contains($0.bug.id) }
   }
@@ -56,7 +56,7 @@ private struct PackageTests {
     let build = try PackageBuild(
       of: package, in: BuildFolder(package.appending(path: ".build")), environment: PackageBuild.inheritedEnvironment)
     if let output = try build.run(["--build-tests"], on: terminal) {
-      throw Problem.failed("the tests do not compile:\n\(output.summary)")
+      throw CommandError.failed("the tests do not compile:\n\(output.summary)")
     }
     let plan = try CompilePlan(parsing: try build.folder.plan())
     compiler = ModuleCompiler(plan: plan, package: package.resolvingSymlinksInPath(), folder: folder)
@@ -66,7 +66,7 @@ private struct PackageTests {
   mutating func edit(_ texts: [String: String]) throws {
     switch try compiler.compile(texts) {
     case .compiled(let objects): try linker.link(objects, to: program)
-    case .broken(let output): throw Problem.failed("a bug does not compile:\n\(output.summary)")
+    case .broken(let output): throw CommandError.failed("a bug does not compile:\n\(output.summary)")
     }
   }
 

@@ -41,12 +41,12 @@ struct CompilePlan: Sendable {
   init(parsing text: String) throws {
     let commands = try Self.commands(in: text)
     guard let link = commands.first(where: { $0.name.hasSuffix(".test") }) else {
-      throw Problem.environment("the build plan has no command that links the tests")
+      throw CommandError.environment("the build plan has no command that links the tests")
     }
     let compiling = commands.filter { $0.name.hasSuffix(".module") }
     let modules = compiling.compactMap { Self.module($0) }
     guard !modules.isEmpty, modules.count == compiling.count else {
-      throw Problem.environment("the build plan does not say how its modules are compiled")
+      throw CommandError.environment("the build plan does not say how its modules are compiled")
     }
     self.init(
       modules: Self.sorted(modules), linkCommand: link.arguments,
@@ -81,7 +81,7 @@ struct CompilePlan: Sendable {
     do {
       return try JSONDecoder().decode([String].self, from: Data(line.dropFirst(key.count).utf8))
     } catch {
-      throw Problem.environment("the build plan cannot be read: \(line.prefix(200))")
+      throw CommandError.environment("the build plan cannot be read: \(line.prefix(200))")
     }
   }
 

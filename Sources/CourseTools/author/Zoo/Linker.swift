@@ -47,7 +47,7 @@ struct Linker: Sendable {
     return lines[place].shellWords.flatMap { $0.hasPrefix("@") ? inFile ?? [$0] : [$0] }
   }
 
-  private static func failure(_ log: URL) -> Problem {
+  private static func failure(_ log: URL) -> CommandError {
     let output = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
     let end = output.lines.suffix(20).map { String($0).shortened(to: 400) }
     return .environment("the tests cannot be linked:\n\(end.joined(separator: "\n"))")

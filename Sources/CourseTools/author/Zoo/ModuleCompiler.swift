@@ -81,7 +81,7 @@ struct ModuleCompiler {
     for (path, text) in texts.sorted(by: { $0.key < $1.key }) {
       let source = package.appending(path: path).path
       guard plan.modules.contains(where: { $0.sources.contains(source) }) else {
-        throw Problem.environment("\(path) is in no module of the build")
+        throw CommandError.environment("\(path) is in no module of the build")
       }
       try checkout.write(text, to: path)
       replacements[source] = checkout.url(path).path
@@ -127,7 +127,7 @@ extension ModuleCompiler {
     let command = try command(for: source, of: module).map { replacements[$0] ?? $0 }
     try run(command + ["-emit-module-path", interface.path, "-o", object.path])
     guard let data = FileManager.default.contents(atPath: interface.path) else {
-      throw Problem.environment("the compiler has written no \(interface.path)")
+      throw CommandError.environment("the compiler has written no \(interface.path)")
     }
     return (object.path, data)
   }
@@ -140,7 +140,7 @@ extension ModuleCompiler {
       interfaces[source] = interface
       return interface
     } catch let refusal as Refusal {
-      throw Problem.failed("\(module.name) does not compile without any edit:\n\(refusal.output.summary)")
+      throw CommandError.failed("\(module.name) does not compile without any edit:\n\(refusal.output.summary)")
     }
   }
 
@@ -158,7 +158,7 @@ extension ModuleCompiler {
       commands[words[file + 1]] = words
     }
     guard let command = commands[source] else {
-      throw Problem.environment("the compiler does not say how it compiles \(source)")
+      throw CommandError.environment("the compiler does not say how it compiles \(source)")
     }
     return command
   }

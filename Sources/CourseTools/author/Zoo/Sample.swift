@@ -29,7 +29,7 @@ extension Arguments {
   func sample(of thing: String) throws -> Sample? {
     try text("--sample").map { text in
       guard let sample = Sample(parsing: text) else {
-        throw Problem.usage(
+        throw CommandError.usage(
           "--sample is K for every Kth \(thing), or K:k to begin with k, which is less, not \"\(text)\"")
       }
       return sample

@@ -18,7 +18,7 @@ struct ZooBase: Sendable {
     build = try SuiteBuild(
       ofCopy: package, lesson: zoo.lesson, scratch: try checkout.makeFolder(".build/lab/zoo/build"))
     if let output = try build.build(on: terminal) {
-      throw Problem.failed("the solution does not compile:\n\(output.summary)")
+      throw CommandError.failed("the solution does not compile:\n\(output.summary)")
     }
     plan = try CompilePlan(parsing: try build.folder.plan())
   }
@@ -31,15 +31,15 @@ struct ZooBase: Sendable {
 
   /// Runs the suite on the solution: a suite that fails it says nothing about edits. Returns players of edits, as many
   /// as are to work at a time. Where the package itself has to be built for each edit, it is one.
-  func players(_ jobs: Int, _ terminal: Terminal) throws -> [BugPlayer] {
+  func players(_ jobs: Int, _ terminal: Terminal) throws -> [BugRunner] {
     let results = try SuiteRunner(build: build, terminal: terminal).run(SuiteRunner.Choice()).results
-    guard !results.isEmpty else { throw Problem.environment("the suite ran no test") }
+    guard !results.isEmpty else { throw CommandError.environment("the suite ran no test") }
     if let failing = results.first(where: { !$0.passed }) {
-      throw Problem.failed("the suite fails without any bug: \(failing.test): \(failing.headline ?? "")")
+      throw CommandError.failed("the suite fails without any bug: \(failing.test): \(failing.headline ?? "")")
     }
     let linker = build.testProgram == nil ? nil : try Linker(of: plan, in: build.scratch)
     return try (1...(linker == nil ? 1 : jobs)).map { number in
-      BugPlayer(
+      BugRunner(
         base: self, linker: linker, tests: Dictionary(uniqueKeysWithValues: results.map { ($0.test, $0.kind) }),
         quickTests: Self.quick(results),
         compiler: try compiler(number: number))

@@ -86,7 +86,7 @@ struct Commands {
       if case .tool(let tool) = entry, let checkout, !tool.isHere(checkout) { throw tool.absence }
       return entry
     }
-    throw Problem.usage(message(Spelling.suggestion(for: name, among: all.map(\.name) + ["help"])))
+    throw CommandError.usage(message(Spelling.suggestion(for: name, among: all.map(\.name) + ["help"])))
   }
 }
 
@@ -98,7 +98,7 @@ extension Commands {
     func message(_ suggestion: String) -> String {
       "there is no help about \"\(words.joined(separator: " "))\"; there is about \(names)\(suggestion)"
     }
-    guard words.count == 1 else { throw Problem.usage(message("")) }
+    guard words.count == 1 else { throw CommandError.usage(message("")) }
     return try help(about: named(word, orSay: message))
   }
 

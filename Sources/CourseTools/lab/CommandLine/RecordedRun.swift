@@ -10,7 +10,7 @@ struct RecordedRun {
   /// How many times as slowly as the servers the run is played.
   private static let slowness = 10.0
   /// The longest time before a line, in seconds.
-  private static let longestPause = 2.0
+  private static let maxPause = 2.0
 
   private let context: Context
 
@@ -25,7 +25,7 @@ struct RecordedRun {
     for line in try context.checkout.text(of: Self.path).split(separator: "\n", omittingEmptySubsequences: false) {
       if let time = Self.time(of: line) {
         // The verdict at the end begins with a number that is no time.
-        let pause = min(max(0, time - last) * Self.slowness / 1000, Self.longestPause)
+        let pause = min(max(0, time - last) * Self.slowness / 1000, Self.maxPause)
         if isatty(1) == 1 { usleep(UInt32(pause * 1_000_000)) }
         last = time
       }

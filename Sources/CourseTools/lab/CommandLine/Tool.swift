@@ -73,7 +73,7 @@ struct Tool: Equatable, Sendable {
   func isHere(_ checkout: Checkout) -> Bool { checkout.exists(folder) }
 
   /// The problem of a command whose program is not in this checkout.
-  var absence: Problem { .environment("`lab \(name)` is not part of this checkout (\(folder) is not here)") }
+  var absence: CommandError { .environment("`lab \(name)` is not part of this checkout (\(folder) is not here)") }
 
   func help(in checkout: Checkout) throws -> String {
     try checkout.text(of: "\(folder)/\(isOneOfSeveral ? "Help/\(name)" : "help").txt").trimmed
@@ -88,11 +88,11 @@ extension Tool {
 
   /// Builds it with these servers, or with the course's own of all lessons, and runs it.
   func launch(
-    _ words: [String], with lineup: Lineup?, from source: CodeSource = .labs, in context: Context
+    _ words: [String], with selection: LessonSelection?, from source: CodeSource = .labs, in context: Context
   ) throws -> ExitCode {
-    guard let program = try build(with: lineup, in: context) else { return ExitCode(isGood: false) }
+    guard let program = try build(with: selection, in: context) else { return ExitCode(isGood: false) }
     let settings = usesTerminal ? Self.terminalSettings : nil
-    let variables = environment(for: lineup).merging([CommandName.labVariable: source.option]) { $1 }
+    let variables = environment(for: selection).merging([CommandName.labVariable: source.option]) { $1 }
     let child = Child(
       program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
       environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
@@ -101,27 +101,27 @@ extension Tool {
     case .exited(let code): return ExitCode(code)
     case .signalled(let signal):
       if let settings { try restore(settings, on: context.terminal) }
-      throw Problem.environment("\(target) was ended by signal \(signal); did it use too much memory?")
+      throw CommandError.environment("\(target) was ended by signal \(signal); did it use too much memory?")
     }
   }
 
   /// The environment in which it is built with these servers.
-  private func environment(for lineup: Lineup?) -> [String: String] {
+  private func environment(for selection: LessonSelection?) -> [String: String] {
     func list(_ lessons: [Lesson]) -> String { lessons.map { "\($0.number)" }.joined(separator: ",") }
     var environment = PackageBuild.inheritedEnvironment
-    environment["RAFTLABS_MINE"] = list(lineup?.own ?? [])
-    environment["RAFTLABS_PLAYED"] = lineup.map { list($0.lesson.stack) }
+    environment["RAFTLABS_MINE"] = list(selection?.own ?? [])
+    environment["RAFTLABS_PLAYED"] = selection.map { list($0.lesson.stack) }
     environment["RAFTLABS_VARIANT"] = isOptimized ? "fast" : nil
     return environment
   }
 
   /// Builds it. If it does not compile, prints the errors and returns nil.
-  private func build(with lineup: Lineup?, in context: Context) throws -> URL? {
+  private func build(with selection: LessonSelection?, in context: Context) throws -> URL? {
     let terminal = context.terminal
     let folder = BuildFolder(
-      try scratch(for: context.checkout, isMine: lineup?.own.isEmpty == false),
+      try scratch(for: context.checkout, isMine: selection?.own.isEmpty == false),
       configuration: isOptimized ? .release : .debug, system: try .selected())
-    let build = try PackageBuild(of: context.checkout.root, in: folder, environment: environment(for: lineup))
+    let build = try PackageBuild(of: context.checkout.root, in: folder, environment: environment(for: selection))
     return try FolderLock.hold(folder.root, on: terminal) {
       terminal.note("Building \(target) …")
       let product = ["--product", target]

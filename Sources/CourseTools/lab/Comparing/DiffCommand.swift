@@ -17,14 +17,14 @@ struct DiffCommand: Command {
 
   func run(in context: Context) throws -> Bool {
     if let later {
-      let comparison = try PageComparison(from: lesson, to: later, in: context.checkout)
+      let comparison = try ServerComparison(from: lesson, to: later, in: context.checkout)
       try context.show(format, text: comparison.text(for: context.terminal), document: comparison)
       return true
     }
     try requireSolution(in: context.checkout)
     try context.require(lesson, from: .labs)
     guard context.checkout.form(of: lesson) == .guided else {
-      throw Problem.failed(
+      throw CommandError.failed(
         "your server of lesson \(lesson.number) is of your own design, and its lines do not match any solution's;"
           + " the course's design is in \(lesson.sourceFolder), and \(lesson.note) explains it")
     }
@@ -38,7 +38,7 @@ struct DiffCommand: Command {
   /// A handout has no solutions.
   private func requireSolution(in checkout: Checkout) throws {
     guard checkout.files(in: lesson.sourceFolder, endingIn: ".swift").isEmpty else { return }
-    throw Problem.environment(
+    throw CommandError.environment(
       "the solution of lesson \(lesson.number) is not in this checkout (it would be in \(lesson.sourceFolder)), so"
         + " there is nothing to compare with")
   }
@@ -50,7 +50,7 @@ struct DiffCommand: Command {
     let missing = tests.filter { !passed.contains($0) }
     guard !missing.isEmpty else { return }
     let count = "\(tests.count - missing.count) of \(counted(tests.count, "test"))"
-    throw Problem.failed(
+    throw CommandError.failed(
       "\(count) of lesson \(lesson.number) passed in your last run; the solution is shown when all do, or now with"
         + " --spoil")
   }

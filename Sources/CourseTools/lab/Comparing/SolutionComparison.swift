@@ -18,7 +18,7 @@ struct SolutionComparison: Encodable {
     let solutions = try names.map { (name: $0, text: try text(lesson.sourceFolder, $0)) }
     let holes = solutions.flatMap { Marks(in: $0.text).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
     if let word, !names.contains(word), !holes.contains(word) {
-      throw Problem.usage(
+      throw CommandError.usage(
         "\"\(word)\" is neither a hole nor a file of lesson \(lesson.number); there are \(holes.first ?? "none") to"
           + " \(holes.last ?? "none"), and \(listed(names))")
     }

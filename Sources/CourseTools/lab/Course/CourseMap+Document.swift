@@ -21,7 +21,7 @@ extension CourseMap {
       let number: Int
       let title: String
       let teaches: String
-      let state: Standing.State
+      let state: LessonStatus.State
       let form: Form
       /// Whether the student's files are there.
       let isHere: Bool
@@ -49,9 +49,9 @@ extension CourseMap {
 }
 
 extension CourseMap.Document.Part {
-  fileprivate init(_ place: CourseMap.Place, state: Standing.State, progress: Progress) {
+  fileprivate init(_ place: CourseMap.Place, state: LessonStatus.State, progress: Progress) {
     let lesson = place.lesson
-    let own = place.standing ?? Standing(lesson: lesson, open: [], holes: nil, tests: [])
+    let own = place.standing ?? LessonStatus(lesson: lesson, open: [], holes: nil, tests: [])
     self.init(
       number: lesson.number, title: lesson.title, teaches: lesson.teaches,
       state: state, form: own.form, isHere: place.standing != nil,

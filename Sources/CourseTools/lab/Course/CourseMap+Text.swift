@@ -22,7 +22,7 @@ extension CourseMap {
     return "\(painted)  \(terminal.paint(state.rawValue, state.colour))\n\(rest)"
   }
 
-  private static func cells(_ standing: Standing) -> [String] {
+  private static func cells(_ standing: LessonStatus) -> [String] {
     let unknown = standing.form == .open ? "open form" : "\(standing.open.count) open"
     let holes = standing.holes.map { "\(standing.filled ?? 0) of \($0)" } ?? unknown
     return [
@@ -47,7 +47,7 @@ extension CourseMap {
   }
 }
 
-extension Standing {
+extension LessonStatus {
   /// How far a lesson is, in a word.
   enum State: String, Encodable {
     case lost = "files missing"

@@ -3,26 +3,26 @@ import Course
 /// The lessons, what is done, and the one thing to do next.
 struct CourseMap {
   /// A lesson, and how far the student is with it; nil if its files are lost.
-  typealias Place = (lesson: Lesson, standing: Standing?)
+  typealias Place = (lesson: Lesson, standing: LessonStatus?)
 
   let checkout: Checkout
   let progress: Progress
   /// What is lost, in the order of the lessons.
-  let losses: [Loss]
+  let losses: [MissingFiles]
   let places: [Place]
 
   init(of checkout: Checkout) throws {
     self.checkout = checkout
     progress = try checkout.progress
-    losses = Lesson.all.compactMap { Loss(of: $0, in: checkout) }
-    places = try Lesson.all.filter { checkout.holds($0) || Loss(of: $0, in: checkout) != nil }.map { lesson in
-      let isThere = checkout.holds(lesson) && Loss(of: lesson, in: checkout)?.part != .files
-      return (lesson, isThere ? try Standing(of: lesson, in: checkout) : nil)
+    losses = Lesson.all.compactMap { MissingFiles(of: $0, in: checkout) }
+    places = try Lesson.all.filter { checkout.holds($0) || MissingFiles(of: $0, in: checkout) != nil }.map { lesson in
+      let isThere = checkout.holds(lesson) && MissingFiles(of: lesson, in: checkout)?.part != .files
+      return (lesson, isThere ? try LessonStatus(of: lesson, in: checkout) : nil)
     }
   }
 
   /// The standing in the lesson to work on: the first that is asked for, and not done.
-  var current: Standing? { places.filter { !isGiven($0) }.compactMap(\.standing).first { !$0.isDone } }
+  var current: LessonStatus? { places.filter { !isGiven($0) }.compactMap(\.standing).first { !$0.isDone } }
 
   /// The one thing to do next.
   var next: String {
@@ -42,7 +42,7 @@ struct CourseMap {
   }
 
   /// How far a lesson is, in a word.
-  func state(of place: Place) -> Standing.State {
+  func state(of place: Place) -> LessonStatus.State {
     if isGiven(place) { return .given }
     return place.standing?.state ?? .lost
   }
@@ -59,7 +59,7 @@ struct CourseMap {
     let points: Int
     let of: Int
 
-    init(of standings: [Standing]) {
+    init(of standings: [LessonStatus]) {
       holes = standings.reduce(0) { $0 + ($1.holes ?? $1.open.count) }
       filled = standings.reduce(0) { $0 + ($1.filled ?? 0) }
       tests = standings.reduce(0) { $0 + $1.testCount }

@@ -52,15 +52,15 @@ struct HintCommand: Command {
   /// The hole that the map says to fill next.
   private func nextHole(in checkout: Checkout) throws -> (String, Lesson) {
     guard let standing = try CourseMap(of: checkout).current else {
-      throw Problem.failed("all lessons are done; `swift run lab hint 1` lists the holes of lesson 1")
+      throw CommandError.failed("all lessons are done; `swift run lab hint 1` lists the holes of lesson 1")
     }
     if standing.form == .open, standing.open.isEmpty {
-      throw Problem.failed(
+      throw CommandError.failed(
         "you solve lesson \(standing.lesson.number) in open form, which has no holes; what the hints of the guided form"
           + " say about the rules is true all the same: `swift run lab hint \(standing.lesson.number)` lists them")
     }
     guard let hole = standing.open.first else {
-      throw Problem.failed(
+      throw CommandError.failed(
         "all holes of lesson \(standing.lesson.number) are filled, and hints are about holes;"
           + " `swift run lab hint \(standing.lesson.number)` lists them")
     }
@@ -74,11 +74,11 @@ struct HintCommand: Command {
     let page = try checkout.hints(of: lesson)
     guard let hints = page.hints(for: hole) else {
       let last = page.holes.last?.hole ?? ""
-      throw Problem.usage("lesson \(lesson.number) has the holes \(lesson.number).1 to \(last), not \(hole)")
+      throw CommandError.usage("lesson \(lesson.number) has the holes \(lesson.number).1 to \(last), not \(hole)")
     }
     let shown = extent.shown(after: try checkout.progress.hintsShown(for: hole))
     guard shown > 0 else {
-      throw Problem.failed("you have seen no hint for hole \(hole) yet; without --again you see the first")
+      throw CommandError.failed("you have seen no hint for hole \(hole) yet; without --again you see the first")
     }
     if try !checkout.pagesToCome(of: lesson).isEmpty { try context.require(lesson, from: .labs) }
     record(shown, for: hole, in: context)
@@ -95,7 +95,7 @@ struct HintCommand: Command {
     do {
       try context.updateProgress { $0.recordHints(shown: shown, for: hole) }
     } catch {
-      let reason = (error as? Problem)?.message ?? error.localizedDescription
+      let reason = (error as? CommandError)?.message ?? error.localizedDescription
       context.terminal.note("lab: \(reason); this hint is not recorded, so give --all to see more")
     }
   }
@@ -125,13 +125,15 @@ extension HintCommand {
     format = try arguments.format()
     switch (arguments.has("--again"), arguments.has("--all")) {
     case (true, true):
-      throw Problem.usage("--again shows the hints that you have seen, --all shows all of them; give one of the two")
+      throw CommandError.usage(
+        "--again shows the hints that you have seen, --all shows all of them; give one of the two")
     case (true, false): extent = .again
     case (false, true): extent = .all
     case (false, false): extent = .further
     }
     if case .lesson(let lesson) = subject, extent != .further {
-      throw Problem.usage("--again and --all are for one hole, as in `swift run lab hint \(lesson.number).1 --all`")
+      throw CommandError.usage(
+        "--again and --all are for one hole, as in `swift run lab hint \(lesson.number).1 --all`")
     }
   }
 
@@ -159,7 +161,7 @@ extension HintCommand.Subject {
     let numbers = word.split(separator: ".", omittingEmptySubsequences: false)
     guard numbers.count == 2, let hole = Int(numbers[1]), hole > 0 else {
       guard numbers.count == 1, Int(word) != nil else {
-        throw Problem.usage("hint takes a hole such as 1.3, or a lesson such as 1, not \"\(word)\"")
+        throw CommandError.usage("hint takes a hole such as 1.3, or a lesson such as 1, not \"\(word)\"")
       }
       self = .lesson(try .named(word))
       return

@@ -57,12 +57,12 @@ extension Checkout {
   /// The hints of a lesson.
   func hints(of lesson: Lesson) throws -> HintPage {
     guard exists(lesson.hints) else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "\(lesson.hints) is missing, so there are no hints for lesson \(lesson.number);"
           + " `git restore \(lesson.hints)` brings it back if it was here")
     }
     let page = HintPage(try text(of: lesson.hints))
-    if let fault = page.faults.first { throw Problem.environment("\(lesson.hints) cannot be read: \(fault)") }
+    if let fault = page.faults.first { throw CommandError.environment("\(lesson.hints) cannot be read: \(fault)") }
     return page
   }
 }

@@ -14,7 +14,7 @@ struct FormChange {
     let former = checkout.form(of: lesson)
     guard form != former else { return nil }
     guard form == .guided || checkout.exists(lesson.emptyServerFolder) else {
-      throw Problem.failed("lesson \(lesson.number) has no open form")
+      throw CommandError.failed("lesson \(lesson.number) has no open form")
     }
     let files = names(in: lesson.labFolder).filter { !lesson.has($0, in: form) }
     let shelf = lesson.shelf(of: form)
@@ -42,7 +42,7 @@ struct FormChange {
     for files: [String], from folder: String, in other: String, without leaving: [String] = []
   ) throws {
     if let file = files.first(where: { !leaving.contains($0) && checkout.exists("\(other)/\($0)") }) {
-      throw Problem.failed("\(other)/\(file) is in the way of \(folder)/\(file); move one of them away")
+      throw CommandError.failed("\(other)/\(file) is in the way of \(folder)/\(file); move one of them away")
     }
   }
 

@@ -96,7 +96,7 @@ private struct FirstTexts {
   private func cut() throws -> [String: String] {
     let lab = LabFiles(lesson: lesson, checkout: checkout)
     if let fault = try lab.faults().first {
-      throw Problem.failed("nothing can be cut out of \(fault.file), line \(fault.line): \(fault.message)")
+      throw CommandError.failed("nothing can be cut out of \(fault.file), line \(fault.line): \(fault.message)")
     }
     return Dictionary(uniqueKeysWithValues: try lab.cuts())
   }

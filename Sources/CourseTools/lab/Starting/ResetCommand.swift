@@ -16,7 +16,7 @@ struct ResetCommand: Command {
     let checkout = context.checkout
     let files = try LessonFiles(of: lesson, in: checkout).files.filter { $0.path.hasSuffix(".swift") }
     guard files.contains(where: { $0.text != nil }) else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "the original files of lesson \(lesson.number) are unknown: there is no \(lesson.sourceFolder), no"
           + " \(HandoutRecord.file) and no git history of \(lesson.labFolder); download the course again")
     }
@@ -45,7 +45,7 @@ struct ResetCommand: Command {
       : names.map { name in
         guard let file = files.first(where: { $0.path == name || $0.path.hasSuffix("/\(name)") }) else {
           let known = files.map { String($0.path.dropFirst(lesson.labFolder.count + 1)) }
-          throw Problem.usage(
+          throw CommandError.usage(
             "lesson \(lesson.number) has no file \"\(name)\"; it has \(known.joined(separator: ", "))"
               + Spelling.suggestion(for: name, among: known))
         }

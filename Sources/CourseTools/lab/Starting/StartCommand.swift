@@ -19,7 +19,7 @@ struct StartCommand: Command {
     // A progress file of a newer version is refused before any file changes.
     _ = try checkout.progress
     if checkout.gives(lesson), let first = Lesson.all.first(where: checkout.withholds) {
-      throw Problem.failed(
+      throw CommandError.failed(
         "lesson \(lesson.number) is given, with its solution in \(lesson.sourceFolder); the first that you solve is"
           + " lesson \(first.number): `swift run lab start \(first.number)`")
     }
@@ -28,17 +28,17 @@ struct StartCommand: Command {
     try bringPages(in: context)
     let files = try LessonFiles(of: lesson, in: checkout)
     guard files.haveCode else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "the files of lesson \(lesson.number) are not in \(lesson.labFolder), not in git, and \(lesson.sourceFolder) is"
           + " not here; clone the course again")
     }
     try files.bringMissing(to: checkout)
     try context.updateProgress { $0.begin(lesson) }
-    let beginning = Beginning(
+    let beginning = StartSummary(
       lesson: lesson, form: checkout.form(of: lesson), shelf: shelf, files: files.files,
       open: try checkout.openHoles(of: lesson),
       below: try checkout.ownLessons(for: lesson, .labs).dropLast().flatMap { try checkout.openHoles(of: $0) },
-      hasHandout: checkout.exists(lesson.handout), next: try Standing(of: lesson, in: checkout).next)
+      hasHandout: checkout.exists(lesson.handout), next: try LessonStatus(of: lesson, in: checkout).next)
     try context.show(format, text: beginning.text(on: context.terminal), document: beginning.document)
     return true
   }
@@ -63,14 +63,14 @@ struct StartCommand: Command {
   private func requireEarlierLessons(in context: Context) throws {
     let checkout = context.checkout
     for earlier in lesson.stack.dropLast() where checkout.withholds(earlier) && checkout.holds(earlier) {
-      var standing = try Standing(of: earlier, in: checkout)
+      var standing = try LessonStatus(of: earlier, in: checkout)
       guard standing.passed.count < standing.testCount else { continue }
       // The progress file stays on one computer, so a solved lesson may have no results here.
       let isWritten = standing.hasBegun && standing.open.isEmpty && standing.missing.isEmpty && !standing.isBroken
       if isWritten, standing.hasChanged || standing.tests.count < standing.testCount {
         context.terminal.note("Lesson \(earlier.number) has no results for your present files, so its tests run first.")
-        if try Attempt(TestCommand(lesson: earlier), in: context).run().isGood { continue }
-        standing = try Standing(of: earlier, in: checkout)
+        if try TestRun(TestCommand(lesson: earlier), in: context).run().isGood { continue }
+        standing = try LessonStatus(of: earlier, in: checkout)
       }
       let state =
         standing.isBroken
@@ -78,7 +78,7 @@ struct StartCommand: Command {
         : standing.tests.isEmpty || standing.hasChanged
           ? "your present files are not tested yet"
           : "\(standing.passed.count) of \(counted(standing.testCount, "test")) passed in the last run"
-      throw Problem.failed(
+      throw CommandError.failed(
         "lesson \(earlier.number) comes first: \(state) (`swift run lab test \(earlier.number)`). The files of lesson"
           + " \(lesson.number) show parts of its solution; --early brings them now")
     }
@@ -99,7 +99,7 @@ extension StartCommand {
     lesson = try arguments.lesson(for: Self.name)
     try arguments.refuseOperands(after: 1)
     guard !arguments.has("--open") || !arguments.has("--guided") else {
-      throw Problem.usage("a lesson is solved in one form at a time: give --open or --guided")
+      throw CommandError.usage("a lesson is solved in one form at a time: give --open or --guided")
     }
     form = arguments.has("--open") ? .open : arguments.has("--guided") ? .guided : nil
     isEarly = arguments.has("--early")

@@ -54,16 +54,18 @@ struct SubmissionArchive {
     var isFolder = ObjCBool(false)
     let exists = FileManager.default.fileExists(atPath: file.path, isDirectory: &isFolder)
     if isFolder.boolValue {
-      throw Problem.usage("\(file.relativePath) is a folder; --output is a file, as in \(file.relativePath)/mine.zip")
+      throw CommandError.usage(
+        "\(file.relativePath) is a folder; --output is a file, as in \(file.relativePath)/mine.zip")
     }
     if exists, !force, !Self.wrote((try? Array(Data(contentsOf: file))) ?? []) {
-      throw Problem.failed("\(file.relativePath) exists, and is not a submission; choose another name, or add --force")
+      throw CommandError.failed(
+        "\(file.relativePath) exists, and is not a submission; choose another name, or add --force")
     }
     let bytes = try zip()
     do {
       try Data(bytes).write(to: file, options: .atomic)
     } catch {
-      throw Problem.environment("cannot write \(file.relativePath): \(error.localizedDescription)")
+      throw CommandError.environment("cannot write \(file.relativePath): \(error.localizedDescription)")
     }
   }
 }

@@ -6,7 +6,7 @@ struct SubmissionReceipt {
   let archive: String
   let manifest: SubmissionArchive.Manifest
   /// How far the student is with the lessons in it.
-  let standings: [Standing]
+  let standings: [LessonStatus]
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.paint("\(archive): \(counted(manifest.files.count, "file"))", .bold)
@@ -55,7 +55,7 @@ struct SubmissionReceipt {
   }
 }
 
-extension Standing {
+extension LessonStatus {
   /// What the tests said when they were run last.
   fileprivate var lastResult: String {
     let name = "Lesson \(lesson.number), \(lesson.title.lowercased())"

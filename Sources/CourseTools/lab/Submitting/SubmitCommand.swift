@@ -26,7 +26,7 @@ struct SubmitCommand: Command {
     try archive.write(to: file, force: force)
     let receipt = SubmissionReceipt(
       archive: output ?? usualName, manifest: archive.manifest,
-      standings: try lessons.map { try Standing(of: $0, in: context.checkout) })
+      standings: try lessons.map { try LessonStatus(of: $0, in: context.checkout) })
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
   }
@@ -38,7 +38,7 @@ struct SubmitCommand: Command {
     }
     let worked = try Lesson.all.filter { try LessonFiles(of: $0, in: context.checkout).haveWork }
     guard !worked.isEmpty else {
-      throw Problem.failed(
+      throw CommandError.failed(
         "no lesson has work of yours in it; `swift run lab submit 1` submits lesson 1 anyway")
     }
     return worked

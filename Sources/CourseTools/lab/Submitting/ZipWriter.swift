@@ -6,8 +6,8 @@ import Course
 /// The numbers of sections are those of PKWARE's APPNOTE.TXT 6.3.
 struct ZipWriter {
   /// What an archive can count to without the extension for large ones.
-  static let mostFiles = Int(UInt16.max)
-  static let mostBytes = Int(UInt32.max)
+  static let maxFiles = Int(UInt16.max)
+  static let maxBytes = Int(UInt32.max)
 
   private var contents: [UInt8] = []
   private var directory: [UInt8] = []
@@ -19,8 +19,8 @@ struct ZipWriter {
     let place = contents.count
     // A directory entry is 46 bytes, a local header 30, the end 22, and the name stands in two of them.
     let size = place + directory.count + bytes.count + 2 * name.count + 98
-    guard name.count <= UInt16.max, count < Self.mostFiles, size <= Self.mostBytes else {
-      throw Problem.failed("a zip archive has room for \(Self.mostFiles) files and 4 GiB; \(path) is too much")
+    guard name.count <= UInt16.max, count < Self.maxFiles, size <= Self.maxBytes else {
+      throw CommandError.failed("a zip archive has room for \(Self.maxFiles) files and 4 GiB; \(path) is too much")
     }
     let header = Self.header(of: bytes, nameLength: name.count)
     contents += Self.signature(3, 4) + header + name + bytes

@@ -105,7 +105,7 @@ extension SuiteRunner {
     let trace = build.scratch.appending(path: "trace.txt")
     try? FileManager.default.removeItem(atPath: trace.path + ".cases")
     guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
-      throw Problem.environment("cannot write \(trace.path)")
+      throw CommandError.environment("cannot write \(trace.path)")
     }
     return trace
   }
@@ -127,7 +127,7 @@ enum Trace {
   static func lines(of file: URL) throws -> [String] {
     // The last line may be cut short anywhere, also inside a letter.
     guard let data = FileManager.default.contents(atPath: file.path) else {
-      throw Problem.environment("cannot read the trace of the run")
+      throw CommandError.environment("cannot read the trace of the run")
     }
     return String(decoding: data, as: UTF8.self).lines.map(String.init)
   }

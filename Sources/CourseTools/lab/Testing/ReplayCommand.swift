@@ -51,7 +51,7 @@ struct ReplayCommand: Command {
     return try FolderLock.hold(build.scratch, on: context.terminal) {
       context.announce(build)
       if let output = try build.build(on: context.terminal) {
-        let outcome = Attempt.Outcome.broken(
+        let outcome = TestRun.Outcome.broken(
           BrokenBuild(output: output, lesson: lesson, source: source, columns: context.terminal.reportColumns))
         try context.show(format, text: outcome.text, document: outcome.document)
         return nil
@@ -65,7 +65,7 @@ struct ReplayCommand: Command {
     let round = try runner.play(SuiteRunner.Choice(only: test, run: run, trace: trace))
     runner.terminal.endProgress()
     guard var result = round.results.first else {
-      throw Problem.environment("the suite ended before its first test; its last output:\n\(round.lastWords)")
+      throw CommandError.environment("the suite ended before its first test; its last output:\n\(round.lastWords)")
     }
     try refuseNoRun(result, wanted: run)
     // Other runs may have followed the one that failed. The suite keeps the trace of each failure, under its number.
@@ -84,7 +84,7 @@ struct ReplayCommand: Command {
   /// Opens the run at the terminal, where a person can stop it after any event, and take over.
   private func open(_ replay: Replay, in context: Context) throws -> Bool {
     guard let run = replay.run else {
-      throw Problem.usage("\(test) plays no simulated run, so there is nothing to play with")
+      throw CommandError.usage("\(test) plays no simulated run, so there is nothing to play with")
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
@@ -105,7 +105,7 @@ struct ReplayCommand: Command {
   private func requireOneTest(in checkout: Checkout) throws {
     let tests = try checkout.tests(of: lesson, in: checkout.form(of: lesson, from: source), chosenBy: test)
     guard !tests.contains(test), let first = tests.first else { return }
-    throw Problem.usage("\(test) is a group of tests; name one of them, as in \(first)")
+    throw CommandError.usage("\(test) is a group of tests; name one of them, as in \(first)")
   }
 
   /// The run of the test that failed last.
@@ -117,9 +117,9 @@ struct ReplayCommand: Command {
   private func refuseNoRun(_ result: TestResult, wanted run: Run?) throws {
     guard result.lastRun == nil, result.passed else { return }
     if let run {
-      throw Problem.usage("\(test) has no run of \(counted(run.servers, "server")) with seed \(run.seed)")
+      throw CommandError.usage("\(test) has no run of \(counted(run.servers, "server")) with seed \(run.seed)")
     }
-    throw Problem.usage("\(test) plays no simulated run, so there is nothing to replay")
+    throw CommandError.usage("\(test) plays no simulated run, so there is nothing to replay")
   }
 }
 
@@ -130,7 +130,7 @@ extension ReplayCommand {
       values: ["--servers", "--seed"] + TraceFilter.options + ["--format"])
     lesson = try arguments.lesson(for: Self.name)
     guard arguments.operands.count > 1 else {
-      throw Problem.usage("replay needs the name of a test; `swift run lab test \(lesson.number)` lists them")
+      throw CommandError.usage("replay needs the name of a test; `swift run lab test \(lesson.number)` lists them")
     }
     test = arguments.operands[1]
     try arguments.refuseOperands(after: 2)
@@ -139,18 +139,19 @@ extension ReplayCommand {
     switch (servers, seed) {
     case (nil, nil): run = nil
     case (let servers?, let seed?): run = Run(servers: servers, seed: seed)
-    default: throw Problem.usage("--servers and --seed name one run together; give both, or none for the last failure")
+    default:
+      throw CommandError.usage("--servers and --seed name one run together; give both, or none for the last failure")
     }
     filter = try TraceFilter(arguments)
     source = try arguments.source()
     isCompared = arguments.has("--compare")
     guard !isCompared || source.isOwn else {
-      throw Problem.usage("--compare shows the solution beside your servers; leave --reference out")
+      throw CommandError.usage("--compare shows the solution beside your servers; leave --reference out")
     }
     format = try arguments.format()
     isPlayed = arguments.has("--play")
     guard !isPlayed || !isCompared && format == .text else {
-      throw Problem.usage("--play is for a person at a terminal; leave out --compare and --format")
+      throw CommandError.usage("--play is for a person at a terminal; leave out --compare and --format")
     }
   }
 

@@ -19,7 +19,7 @@ struct Report {
   let terminal: Terminal
 
   private static let otherLines = 10
-  private static let mostPrintouts = 3
+  private static let maxPrintouts = 3
 
   /// The whole report.
   var text: String { paragraphs([heading, table] + printouts + [total] + advice) }
@@ -85,7 +85,7 @@ struct Report {
   /// What the student's code has printed in tests that pass. A failure has that in its own report.
   private var printouts: [String] {
     let printing = grade.results.filter { $0.passed && !$0.printed.isEmpty }
-    guard printing.count <= Self.mostPrintouts else {
+    guard printing.count <= Self.maxPrintouts else {
       let words =
         "Your code printed in \(printing.count) tests that pass. To read it, add `--only \(printing[0].test)`."
       return [words.wrapped(to: terminal.reportColumns)]

@@ -14,7 +14,7 @@ struct TestCall: Equatable {
 }
 
 extension TestCall {
-  private static let longestValue = 240
+  private static let maxValueLength = 240
 
   /// The call in a line of a text, counted from 1.
   ///
@@ -61,6 +61,6 @@ extension TestCall {
     else { return [] }
     let (names, parts) = (names(in: String(pattern)), fields.dropFirst(3))
     let pairs = names.count == parts.count ? Array(zip(names, parts)) : [(String(pattern), fields[2])]
-    return pairs.filter { $0.0 != "_" }.map { "\($0) = \($1.shortened(to: longestValue))" }
+    return pairs.filter { $0.0 != "_" }.map { "\($0) = \($1.shortened(to: maxValueLength))" }
   }
 }

@@ -21,7 +21,7 @@ struct TestCommand: Command {
   var isLook: Bool { seeds == 1 }
 
   func run(in context: Context) throws -> Bool {
-    let outcome = try Attempt(self, in: context).run()
+    let outcome = try TestRun(self, in: context).run()
     try context.show(format, text: outcome.text, document: outcome.document)
     try tellEditor(of: outcome, on: context.terminal)
     if case .graded(let report) = outcome, let words = report.unexplained {
@@ -31,7 +31,7 @@ struct TestCommand: Command {
   }
 
   /// Prints what an editor lists, if it is asked for. Compilers print their errors so without being asked.
-  func tellEditor(of outcome: Attempt.Outcome, on terminal: Terminal) throws {
+  func tellEditor(of outcome: TestRun.Outcome, on terminal: Terminal) throws {
     guard tellsEditor, format == .text, case .graded(let report) = outcome else { return }
     let problems = EditorProblems(grade: report.grade, postMortem: report.postMortem).text
     if !problems.isEmpty { try terminal.say("\n\(problems)") }
@@ -57,7 +57,7 @@ extension TestCommand {
     seedBase = try arguments.number("--seed-base", atLeast: 0)
     if let seed: UInt64 = try arguments.number("--seed", atLeast: 0) {
       guard seeds == nil, seedBase == nil else {
-        throw Problem.usage("--seed is a single seed, so it cannot be combined with --seeds or --seed-base")
+        throw CommandError.usage("--seed is a single seed, so it cannot be combined with --seeds or --seed-base")
       }
       (seeds, seedBase) = (1, seed)
     }

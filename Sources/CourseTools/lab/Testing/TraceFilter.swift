@@ -45,7 +45,7 @@ extension TraceFilter {
   private static func milliseconds(_ option: String, _ arguments: Arguments) throws -> Double? {
     try arguments.text(option).map { text in
       guard let number = Double(text), number >= 0 else {
-        throw Problem.usage("\(option) is a time of the run in milliseconds, as in \(option) 250, not \"\(text)\"")
+        throw CommandError.usage("\(option) is a time of the run in milliseconds, as in \(option) 250, not \"\(text)\"")
       }
       return number
     }

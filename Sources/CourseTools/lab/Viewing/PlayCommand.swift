@@ -20,7 +20,7 @@ struct PlayCommand: Command {
 
   func run(in context: Context) throws -> Bool {
     guard lesson != nil || !Lesson.all.contains(where: context.checkout.withholds) else {
-      throw Problem.usage("play needs the number of a lesson, as in `swift run lab play 1`")
+      throw CommandError.usage("play needs the number of a lesson, as in `swift run lab play 1`")
     }
     let lessons = lesson.map { [$0] } ?? Lesson.all
     for lesson in lessons { try context.require(lesson, from: source) }
@@ -78,7 +78,7 @@ extension PlayCommand {
     lesson = arguments.operands.isEmpty ? nil : try arguments.lesson(for: Self.name)
     try arguments.refuseOperands(after: 1)
     guard lesson != nil || !arguments.has("--mine") else {
-      throw Problem.usage("--mine plays the servers of one lesson; name it, as in `swift run lab play 1 --mine`")
+      throw CommandError.usage("--mine plays the servers of one lesson; name it, as in `swift run lab play 1 --mine`")
     }
     source = lesson == nil ? .reference : try arguments.source()
     servers = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? servers

@@ -37,7 +37,7 @@ struct ServersModule {
       var progress = BuildProgress(log: log, on: terminal)
       let ending = try progress.follow(script)
       let words = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
-      if ending == .exited(Self.missingPart) { throw Problem.environment(words.trimmed) }
+      if ending == .exited(Self.missingPart) { throw CommandError.environment(words.trimmed) }
       let module = ending == .exited(0) ? try? Data(contentsOf: folder.appending(path: "run.wasm")) : nil
       return (module, CompilerOutput(words, of: checkout.root.path))
     }

@@ -20,11 +20,11 @@ struct ViewCommand: Command {
   func run(in context: Context) throws -> Bool {
     let file = URL(fileURLWithPath: recording)
     guard let page = RunPage(title: file.lastPathComponent, recordedIn: file) else {
-      throw Problem.usage("\(recording) is no recording; `swift run lab demo --plain --record FILE` records a run")
+      throw CommandError.usage("\(recording) is no recording; `swift run lab demo --plain --record FILE` records a run")
     }
     let header = try? JSONDecoder().decode(Header.self, from: Data(page.lines.prefix { $0 != "\n" }.utf8))
     if let format = header?.format, format > 1 {
-      throw Problem.environment(
+      throw CommandError.environment(
         "\(recording) is from a newer version of RaftLabs (recording format \(format)). Update the course to use it")
     }
     try page.write(to: output, in: context.checkout)
@@ -37,7 +37,7 @@ extension ViewCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(words, of: Self.name, values: ["--output"])
     guard let file = arguments.operands.first else {
-      throw Problem.usage("name the recording: `swift run lab view FILE`")
+      throw CommandError.usage("name the recording: `swift run lab view FILE`")
     }
     try arguments.refuseOperands(after: 1)
     recording = file

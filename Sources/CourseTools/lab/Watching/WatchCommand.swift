@@ -18,7 +18,7 @@ struct WatchCommand: Command {
   private static let interval: UInt32 = 150_000
 
   func run(in context: Context) throws -> Bool {
-    let attempt = try Attempt(test, in: context)
+    let attempt = try TestRun(test, in: context)
     let checkout = context.checkout
     let lessons = checkout.ownLessons(for: test.lesson, test.source)
     var watch = FolderWatch(look: { checkout.labState(of: lessons) }, wait: { usleep(Self.interval) == 0 })
@@ -37,7 +37,7 @@ struct WatchCommand: Command {
     return isGood
   }
 
-  private func play(_ attempt: Attempt, after changed: [String], on terminal: Terminal) throws -> Bool {
+  private func play(_ attempt: TestRun, after changed: [String], on terminal: Terminal) throws -> Bool {
     terminal.clear()
     if !changed.isEmpty { terminal.note("\(listed(changed.map(fileName))) changed") }
     guard let outcome = try tolerate(on: terminal, attempt.run) else { return false }
@@ -50,13 +50,13 @@ struct WatchCommand: Command {
   private func tolerate<Result>(on terminal: Terminal, _ action: () throws -> Result) throws -> Result? {
     do {
       return try action()
-    } catch let problem as Problem {
+    } catch let problem as CommandError {
       terminal.note("lab: \(problem.message)")
       return nil
     }
   }
 
-  private func show(_ outcome: Attempt.Outcome, after changed: [String], on terminal: Terminal) throws {
+  private func show(_ outcome: TestRun.Outcome, after changed: [String], on terminal: Terminal) throws {
     guard test.format == .text else {
       return try terminal.say(Document(changed: changed, grade: outcome.document).jsonLine())
     }

@@ -23,7 +23,7 @@ struct CourseSource {
     guard FileManager.default.fileExists(atPath: local.root.path) else {
       // Git takes `scheme://host/path` and `host:path`.
       guard name.prefix(while: { $0 != "/" }).contains(":") else {
-        throw Problem.usage("there is no file or folder \"\(name)\", and it is not a git URL")
+        throw CommandError.usage("there is no file or folder \"\(name)\", and it is not a git URL")
       }
       (location, kind) = (name, .repository)
       return
@@ -42,7 +42,7 @@ struct CourseSource {
   private static func kind(ofArchive name: String) throws -> Kind {
     if name.lowercased().hasSuffix(".zip") { return .zip }
     if [".tar", ".tar.gz", ".tgz"].contains(where: name.lowercased().hasSuffix) { return .tar }
-    throw Problem.usage("\(name) is not a folder or an archive (.zip, .tar, .tar.gz or .tgz)")
+    throw CommandError.usage("\(name) is not a folder or an archive (.zip, .tar, .tar.gz or .tgz)")
   }
 }
 
@@ -93,7 +93,8 @@ extension CourseSource {
 
   private func requireCourse(_ checkout: Checkout) throws -> Checkout {
     guard checkout.isCourse, checkout.isFolder("Labs") else {
-      throw Problem.usage("\(name) is not a RaftLabs course: expected its Package.swift and Labs/ at the top level")
+      throw CommandError.usage(
+        "\(name) is not a RaftLabs course: expected its Package.swift and Labs/ at the top level")
     }
     return checkout
   }
@@ -109,7 +110,7 @@ extension CourseSource {
   /// Runs a system program. Without a log it uses the terminal.
   private func run(_ name: String, _ arguments: [String], log: URL?) throws {
     guard let program = Toolchain.onPath(name) else {
-      throw Problem.environment("reading \(self.name) needs `\(name)`, which is not on the PATH; install it")
+      throw CommandError.environment("reading \(self.name) needs `\(name)`, which is not on the PATH; install it")
     }
     var environment = ProcessInfo.processInfo.environment
     if log != nil { environment["GIT_TERMINAL_PROMPT"] = "0" }
@@ -119,6 +120,6 @@ extension CourseSource {
     let output = log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }.map {
       ":\n\($0.trimmed.excerpt(of: 1000))"
     }
-    throw Problem.environment("\(name) cannot read \(self.name)\(output ?? "")")
+    throw CommandError.environment("\(name) cannot read \(self.name)\(output ?? "")")
   }
 }

@@ -38,7 +38,7 @@ struct InitCommand: Equatable {
   private func requireEmpty(_ destination: URL) throws {
     guard FileManager.default.fileExists(atPath: destination.path) else { return }
     guard (try? FileManager.default.contentsOfDirectory(atPath: destination.path))?.isEmpty == true else {
-      throw Problem.usage("\(folder) already exists and is not an empty folder; choose another name")
+      throw CommandError.usage("\(folder) already exists and is not an empty folder; choose another name")
     }
   }
 
@@ -54,7 +54,7 @@ struct InitCommand: Equatable {
       for url in isNew ? [destination] : names.map({ destination.appending(path: $0) }) {
         try? files.removeItem(at: url)
       }
-      throw Problem.environment("cannot write \(folder): \(error.localizedDescription)")
+      throw CommandError.environment("cannot write \(folder): \(error.localizedDescription)")
     }
   }
 }
@@ -64,7 +64,7 @@ extension InitCommand {
     let arguments = try Arguments(words, of: Self.name, values: ["--from"], help: "lab help init")
     try arguments.refuseOperands(after: 1)
     guard let folder = arguments.operands.first, !folder.isEmpty, let source = arguments.text("--from") else {
-      throw Problem.usage("init needs a new folder and the course, as in `lab init raft --from RaftLabs.zip`")
+      throw CommandError.usage("init needs a new folder and the course, as in `lab init raft --from RaftLabs.zip`")
     }
     self.init(folder: folder, source: source)
   }

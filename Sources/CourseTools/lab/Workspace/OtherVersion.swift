@@ -10,7 +10,7 @@ extension Context {
     let executable = Bundle.main.executableURL?.resolvingSymlinksInPath().path ?? ""
     // Only a mix of two versions builds a `lab` that differs from its manifest. Running it again would never end.
     guard !executable.hasPrefix(checkout.url(".build").resolvingSymlinksInPath().path + "/") else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "Package.swift is of version \(version), but this lab was built from version \(CourseVersion.current); finish"
           + " updating the checkout, then use `swift run lab`")
     }

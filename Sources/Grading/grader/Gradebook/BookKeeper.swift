@@ -31,9 +31,9 @@ struct BookKeeper {
     let book = Gradebook(grades, ungraded: ungraded, counting: options.rule, by: settings, of: roster)
     do {
       if !isShard || roster != nil { try book.check(missing: options.missing ?? .keep) }
-    } catch let problem as Problem {
+    } catch let problem as CommandError {
       if roster != nil { terminal.note(RosterReport(book: book).text + "\n") }
-      throw Problem(kind: problem.kind, message: "\(problem.message). No marks were written.")
+      throw CommandError(kind: problem.kind, message: "\(problem.message). No marks were written.")
     }
     return book
   }

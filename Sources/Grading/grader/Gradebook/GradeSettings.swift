@@ -42,7 +42,8 @@ struct GradeSettings: Equatable {
   /// Refuses a weight for a lab that is not graded.
   func checkWeights(for labs: [Int]) throws {
     guard let lab = weights.keys.sorted().first(where: { !labs.contains($0) }) else { return }
-    throw Problem.usage("the settings give lab \(lab) a weight, but it is not graded here (graded: \(listed(labs)))")
+    throw CommandError.usage(
+      "the settings give lab \(lab) a weight, but it is not graded here (graded: \(listed(labs)))")
   }
 
   /// Refuses settings that have no effect without a roster.
@@ -50,14 +51,17 @@ struct GradeSettings: Equatable {
     var rules = GradeSettings()
     (rules.weights, rules.late) = (weights, late)
     guard self == rules else {
-      throw Problem.usage("all settings except \"weights\" and \"late\" describe the roster, but there is no --roster")
+      throw CommandError.usage(
+        "all settings except \"weights\" and \"late\" describe the roster, but there is no --roster")
     }
   }
 }
 
 extension GradeSettings {
   init(reading file: URL) throws {
-    guard let data = try? Data(contentsOf: file) else { throw Problem.usage("cannot read the settings \(file.path)") }
+    guard let data = try? Data(contentsOf: file) else {
+      throw CommandError.usage("cannot read the settings \(file.path)")
+    }
     try self.init(Array(data), named: file.lastPathComponent)
   }
 
@@ -66,7 +70,7 @@ extension GradeSettings {
     do throws(Unreadable) {
       try read(try SettingsValue(parsing: try DecodedText(bytes).text))
     } catch {
-      throw Problem.usage("\(name): \(error.reason)")
+      throw CommandError.usage("\(name): \(error.reason)")
     }
   }
 

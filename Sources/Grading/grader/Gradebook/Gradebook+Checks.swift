@@ -9,12 +9,14 @@ extension Gradebook {
   func check(missing: MissingWork) throws {
     guard let roster else {
       try settings.checkWithoutRoster()
-      guard missing == .keep else { throw Problem.usage("--missing zero needs a --roster that lists the students") }
+      guard missing == .keep else {
+        throw CommandError.usage("--missing zero needs a --roster that lists the students")
+      }
       return try checkLatenessSource()
     }
     try checkAssignments()
     guard entries.contains(where: { !$0.students.isEmpty }) else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "no submission matches a student in \(roster.file.name). Check that it is the roster of this assignment, or"
           + " name its identity column in the settings: { \"columns\": { \"id\": \"HEADING\" } }")
     }
@@ -27,12 +29,12 @@ extension Gradebook {
   private func checkAssignments() throws {
     for (name, owner) in settings.submissions.sorted(by: { $0.key < $1.key }) {
       guard let entry = entries.first(where: { $0.name == name || $0.author.student == name }) else {
-        throw Problem.usage(
+        throw CommandError.usage(
           "the settings name the submission \(name.quoted), which does not exist"
             + Spelling.suggestion(for: name, among: entries.map(\.name)).inOneLine)
       }
       guard let owner, let reason = entry.mismatch else { continue }
-      throw Problem.usage("the settings assign \(name.quoted) to \(owner.quoted): \(reason)")
+      throw CommandError.usage("the settings assign \(name.quoted) to \(owner.quoted): \(reason)")
     }
   }
 
@@ -47,7 +49,7 @@ extension Gradebook {
       let versions = Set(entries.compactMap(\.grade?.digest)).count
       guard team.count > Self.maxTeamSize && authors < team.count || authors > 2 && versions > 2 else { continue }
       let (heading, group) = (roster.file.headings[column], roster.students[team.min() ?? 0].groups[0])
-      throw Problem.usage(
+      throw CommandError.usage(
         "\(roster.file.name): \(group.quoted) has \(team.count) members, \(authors) of whom submitted, so it may not be"
           + " a team. Set \"columns\": { \"group\": \(heading.quoted) } to give all members the same mark, or"
           + " \"columns\": { \"group\": null } to mark them individually")
@@ -65,13 +67,14 @@ extension Gradebook {
     let remedy =
       roster.map { "add a column \"days late\" to \($0.file.name), name one with \"columns\": { \"late\": … }," }
       ?? "give a --roster with a column \"days late\","
-    throw Problem.usage("the settings have a late rule, but there is no lateness data; \(remedy) or remove the rule")
+    throw CommandError.usage(
+      "the settings have a late rule, but there is no lateness data; \(remedy) or remove the rule")
   }
 
   private func checkLateness(in roster: Roster) throws {
     guard settings.late != nil else { return }
     for (student, outcome) in zip(roster.students, outcomes) where outcome != .missing {
-      if case .unknown(let message) = roster.lateness(of: student) { throw Problem.usage(message) }
+      if case .unknown(let message) = roster.lateness(of: student) { throw CommandError.usage(message) }
     }
   }
 
@@ -79,13 +82,13 @@ extension Gradebook {
   private func checkThatAllOwnersAreKnown() throws {
     let unmatched = entries.filter { $0.mismatch != nil }.map(\.name)
     if let first = unmatched.first {
-      throw Problem.usage(
+      throw CommandError.usage(
         "--missing zero needs every submission to be matched, but \(shortList(unmatched)) may belong to a student who"
           + " would get 0. Assign each in the settings, as in \"submissions\": { \(first.quoted): \"ID\" }, or write"
           + " null there to leave it out")
     }
     guard let first = teamsWithoutMembers.first else { return }
-    throw Problem.usage(
+    throw CommandError.usage(
       "--missing zero needs the members of every team, and \(first.name.quoted) looks like a team's submission. Add a"
         + " column \"group\" to the roster, or assign the submission to its author with \"submissions\" in the settings"
     )

@@ -53,7 +53,7 @@ final class Batch: Sendable {
           } catch {
             // No submission may stop the class. The problem is the grader's own if others have it too, or if the course
             // cannot be built any more.
-            guard self.state.withLock({ $0.skipped.count }) < Self.mostSkipped else { throw error }
+            guard self.state.withLock({ $0.skipped.count }) < Self.maxSkipped else { throw error }
             try checkout.restore()
             self.skip(place, because: error)
           }
@@ -65,20 +65,20 @@ final class Batch: Sendable {
     }
   }
 
-  private static let mostSkipped = 3
+  private static let maxSkipped = 3
 
   /// Throws a problem that names the submissions that could not be graded, if there are any.
   func expectAllGraded() throws {
     let skipped = state.withLock(\.skipped)
     guard skipped.isEmpty else {
-      throw Problem.failed("not graded, see above: \(shortList(skipped)); the same command tries again")
+      throw CommandError.failed("not graded, see above: \(shortList(skipped)); the same command tries again")
     }
   }
 
   private func skip(_ place: SubmissionList.Place, because error: any Error) {
     state.withLock { $0.skipped.append(place.name) }
     terminal.endProgress()
-    terminal.note("\(place.name.printable): \((error as? Problem)?.message ?? error.localizedDescription)")
+    terminal.note("\(place.name.printable): \((error as? CommandError)?.message ?? error.localizedDescription)")
   }
 
   private func grade(

@@ -14,7 +14,7 @@ struct CompareCommand {
     let arguments = try Arguments(
       words, of: "grade compare", values: ["--format"], help: "swift run lab help grade")
     guard arguments.operands.count == 2 else {
-      throw Problem.usage("grade compare needs two folders of grades, as in `lab grade compare before after`")
+      throw CommandError.usage("grade compare needs two folders of grades, as in `lab grade compare before after`")
     }
     (former, new) = (arguments.operands[0], arguments.operands[1])
     format = try arguments.format()
@@ -37,7 +37,7 @@ struct CompareCommand {
 
   private func read(_ folder: String) throws -> (plan: GradingPlan, grades: [SubmissionGrade]) {
     let reports = GradeReports(in: URL(filePath: folder))
-    guard let plan = try reports.readPlan() else { throw Problem.usage("there are no grades in \(folder)") }
+    guard let plan = try reports.readPlan() else { throw CommandError.usage("there are no grades in \(folder)") }
     return (plan, reports.readGrades().filter { !$0.isWithheld })
   }
 }

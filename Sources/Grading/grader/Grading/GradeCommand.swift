@@ -62,7 +62,9 @@ struct GradeCommand {
     let list = try SubmissionList(
       options.submissions, output: options.output, ignoring: [book.roster, book.settings].compactMap(\.self),
       counting: book.rule, scratch: scratch)
-    guard !list.places.isEmpty else { throw Problem.usage("there are no submissions in \(options.submissions[0])") }
+    guard !list.places.isEmpty else {
+      throw CommandError.usage("there are no submissions in \(options.submissions[0])")
+    }
     if !list.downloads.isEmpty {
       let names = shortList(list.downloads.map(\.lastPathComponent))
       terminal.note("Found \(counted(list.places.count, "submission")) in the class download \(names).")
@@ -97,7 +99,7 @@ struct GradeCommand {
 
   private func requireSolutions() throws {
     for lesson in options.labs where !context.checkout.exists(lesson.sourceFolder) {
-      throw Problem.environment(
+      throw CommandError.environment(
         "the solution of lesson \(lesson.number) is not in this checkout (\(lesson.sourceFolder) is missing)")
     }
   }
@@ -105,7 +107,7 @@ struct GradeCommand {
   /// Locks a folder until this process ends.
   private func lock(_ folder: URL) throws {
     guard try FolderLock(folder) != nil else {
-      throw Problem.environment("another grading is under way in \(folder.path); wait for it, or end it")
+      throw CommandError.environment("another grading is under way in \(folder.path); wait for it, or end it")
     }
   }
 

@@ -40,10 +40,10 @@ extension GradeOptions {
   init(parsing words: [String]) throws {
     let arguments = try Arguments(words, of: "grade", flags: Self.flags, values: Self.values)
     guard !arguments.operands.isEmpty else {
-      throw Problem.usage("grade needs submissions, as in `swift run lab grade submissions/ --output grades`")
+      throw CommandError.usage("grade needs submissions, as in `swift run lab grade submissions/ --output grades`")
     }
     guard let output = arguments.text("--output") else {
-      throw Problem.usage("grade needs --output, the folder for the grades")
+      throw CommandError.usage("grade needs --output, the folder for the grades")
     }
     submissions = arguments.operands
     self.output = output
@@ -59,7 +59,7 @@ extension GradeOptions {
     isCumulative = arguments.has("--cumulative")
     hasOwnSeeds = arguments.has("--own-seeds")
     shard = try arguments.text("--shard").map(Shard.init)
-    if shard != nil, seedBase == nil { throw Problem.usage("--shard needs --seed-base, the same for all parts") }
+    if shard != nil, seedBase == nil { throw CommandError.usage("--shard needs --seed-base, the same for all parts") }
     visibility =
       try arguments.choice("--visibility", of: GradescopeResults.Visibility.allCases.map(\.rawValue))
       .flatMap(GradescopeResults.Visibility.init) ?? .visible
@@ -75,7 +75,9 @@ extension Lesson {
       let ends = part.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
       guard (1...2).contains(ends.count), let first = ends[0], let last = ends[ends.count - 1], first <= last,
         first >= 1, last <= all.count
-      else { throw Problem.usage("--labs is a list of lessons from 1 to \(all.count), like 1,3-5, not \"\(text)\"") }
+      else {
+        throw CommandError.usage("--labs is a list of lessons from 1 to \(all.count), like 1,3-5, not \"\(text)\"")
+      }
       return Array(first...last)
     }
     return all.filter { numbers.contains($0.number) }

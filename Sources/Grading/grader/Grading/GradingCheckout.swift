@@ -49,7 +49,7 @@ struct GradingCheckout {
     try course.lay([:], in: package)
     for program in programs {
       if let output = try build(exam, program, from: .reference).build(on: terminal) {
-        throw Problem.environment("the course itself does not compile:\n\(output.summary)")
+        throw CommandError.environment("the course itself does not compile:\n\(output.summary)")
       }
     }
   }
@@ -142,17 +142,17 @@ extension GradingCheckout {
   /// The results of the course's own solution, which passes all tests.
   private func passed(_ outcome: SuiteRunner.Outcome, of lesson: Lesson) throws -> [TestResult] {
     guard outcome.cut == nil else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "the tests of lesson \(lesson.number) take longer than \(plan.limits.seconds) s with the course's own solution;"
           + " give --time-limit more")
     }
     if let failing = outcome.results.first(where: { !$0.passed }) {
-      throw Problem.failed(
+      throw CommandError.failed(
         "the course's own solution of lesson \(lesson.number) fails \(failing.test) on the seeds from \(plan.seedBase):"
           + " \(failing.headline ?? ""). Take other seeds, and report it to the authors of the course")
     }
     guard !outcome.results.isEmpty else {
-      throw Problem.environment("the tests of lesson \(lesson.number) did not run: \(outcome.unexplained ?? "")")
+      throw CommandError.environment("the tests of lesson \(lesson.number) did not run: \(outcome.unexplained ?? "")")
     }
     return outcome.results
   }
@@ -196,7 +196,7 @@ extension GradingCheckout {
     var choice = SuiteRunner.Choice(seeds: plan.seeds, seedBase: seedBase)
     // Tests in the sandbox cannot read the package, and the judge may have been built at another path.
     choice.options.points = try package.testNames(of: lesson).points
-    choice.mostHangs = 3
+    choice.maxHangs = 3
     choice.deadline = .now + .seconds(plan.limits.seconds)
     // A run takes less than a second, on a busy machine more. But one run that never ends must not use up the time of
     // all tests.

@@ -80,7 +80,7 @@ extension GradingPlan {
     self.tools = tools
     seedBase = options.seedBase ?? kept?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
     guard let difference = kept?.difference(from: self) else { return }
-    throw Problem.usage(
+    throw CommandError.usage(
       "\(options.output) holds grades that were made with another \(difference) (\(Self.file) there says which); take"
         + " another folder, and compare the two with `lab grade compare`")
   }
@@ -117,7 +117,7 @@ extension Toolchain {
   /// What the compiler says about itself.
   fileprivate func version() throws -> String {
     guard let version = try Child.output(of: swift, ["--version"]) else {
-      throw Problem.environment("`swift --version` fails")
+      throw CommandError.environment("`swift --version` fails")
     }
     return version.trimmed
   }

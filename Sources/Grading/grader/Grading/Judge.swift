@@ -33,7 +33,7 @@ struct Judge: Sendable {
     let stamp = scratch.appending(path: "built-from.txt")
     if let current = fingerprint(of: build), FileManager.default.contents(atPath: stamp.path) == current { return }
     if let output = try build.build(on: terminal) {
-      throw Problem.environment("the course's tests do not compile:\n\(output.summary)")
+      throw CommandError.environment("the course's tests do not compile:\n\(output.summary)")
     }
     try fingerprint(of: build)?.write(to: stamp)
   }

@@ -23,7 +23,7 @@ struct LabBuilds {
     try FolderTree(active).remove()
     // `FileManager` does not preserve modification times, by which the build system decides what is current.
     guard let copy = Toolchain.onPath("cp"), try Child.output(of: copy, ["-pPR", idle(other).path, active.path]) != nil
-    else { throw Problem.environment("cannot copy \(idle(other).path); is the disk full?") }
+    else { throw CommandError.environment("cannot copy \(idle(other).path); is the disk full?") }
     try files.moveItem(at: active, to: idle(exam))
   }
 

@@ -94,7 +94,7 @@ extension TestGrade {
   private static let incomplete = "the test says that it ended, but not all of its runs were played"
 }
 
-extension Death {
+extension Termination {
   /// What the instructor reads about all tests that ended so: not where each of them did, but which limit it was.
   fileprivate var summary: String {
     switch kind {

@@ -18,7 +18,9 @@ struct LinkerCheck {
   func refusal() throws -> String? {
     #if os(Linux)
       let files = objectFiles.map(\.path)
-      guard !files.isEmpty else { throw Problem.environment("the compiled files of the submission cannot be found") }
+      guard !files.isEmpty else {
+        throw CommandError.environment("the compiled files of the submission cannot be found")
+      }
       let extract = try Toolchain.find().program("swift-autolink-extract")
       let output = FileManager.default.temporaryDirectory.appending(path: "linker-options-\(UUID().uuidString).txt")
       defer { try? FileManager.default.removeItem(at: output) }
@@ -26,7 +28,9 @@ struct LinkerCheck {
       for start in stride(from: 0, to: files.count, by: 500) {
         let some = Array(files[start..<min(start + 500, files.count)])
         let ending = try Child(program: extract, arguments: some, output: .result(output)).run()
-        guard ending == .exited(0) else { throw Problem.environment("\(extract.lastPathComponent) fails: \(ending)") }
+        guard ending == .exited(0) else {
+          throw CommandError.environment("\(extract.lastPathComponent) fails: \(ending)")
+        }
         let options = String(decoding: try Data(contentsOf: output), as: UTF8.self).lines
         let isLibrary = /-l[A-Za-z0-9_.+-]+/
         if let strange = options.first(where: { !$0.isEmpty && $0.wholeMatch(of: isLibrary) == nil }) {

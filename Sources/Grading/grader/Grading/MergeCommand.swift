@@ -16,7 +16,8 @@ struct MergeCommand {
       words, of: "grade merge", values: ["--output", "--format"] + BookOptions.values,
       help: "swift run lab help grade")
     guard !arguments.operands.isEmpty, let output = arguments.text("--output") else {
-      throw Problem.usage("grade merge needs folders of grades, as in `lab grade merge part-1 part-2 --output grades`")
+      throw CommandError.usage(
+        "grade merge needs folders of grades, as in `lab grade merge part-1 part-2 --output grades`")
     }
     folders = arguments.operands
     self.output = output
@@ -44,13 +45,13 @@ struct MergeCommand {
 
   private func commonPlan(of parts: [GradeReports], and reports: GradeReports) throws -> GradingPlan {
     let plans = try zip(folders, parts).map { folder, part in
-      guard let plan = try part.readPlan() else { throw Problem.usage("there are no grades in \(folder)") }
+      guard let plan = try part.readPlan() else { throw CommandError.usage("there are no grades in \(folder)") }
       return plan
     }
     let common = try reports.readPlan() ?? plans[0]
     for (folder, plan) in zip(folders, plans) {
       guard let difference = common.difference(from: plan) else { continue }
-      throw Problem.usage("\(folder) was graded with another \(difference); only grades of one kind can be merged")
+      throw CommandError.usage("\(folder) was graded with another \(difference); only grades of one kind can be merged")
     }
     return common
   }

@@ -12,7 +12,7 @@ struct Shard: Equatable, Sendable {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
     guard parts.count == 2, let number = parts[0], let count = parts[1], (1...10_000).contains(count),
       (1...count).contains(number)
-    else { throw Problem.usage("--shard is one part of several, as in 2/8, not \"\(text)\"") }
+    else { throw CommandError.usage("--shard is one part of several, as in 2/8, not \"\(text)\"") }
     (self.number, self.count) = (number, count)
   }
 

@@ -37,10 +37,10 @@ struct SubmissionList: Equatable {
     for operand in operands {
       let url = URL(filePath: operand)
       guard FileManager.default.fileExists(atPath: url.path) else {
-        throw Problem.usage("there is no submission \(operand)")
+        throw CommandError.usage("there is no submission \(operand)")
       }
       guard Self.place(of: url) != output else {
-        throw Problem.usage("the grades go to a folder of their own, not to \(operand), where the submissions are")
+        throw CommandError.usage("the grades go to a folder of their own, not to \(operand), where the submissions are")
       }
       found += Self.submissions(in: url, without: output, isAlone: operands.count == 1) ?? [url]
     }

@@ -103,7 +103,7 @@ struct GradeReports: Sendable {
   func readUngraded(counting rule: AttemptRule) throws -> [ReceivedSubmission] {
     struct Version: Decodable { let format: Int }
     if let version: Version = try read(Self.received), version.format > Received.currentFormat {
-      throw Problem.usage("\(output.root.path)/\(Self.received) was written by a newer version of the course")
+      throw CommandError.usage("\(output.root.path)/\(Self.received) was written by a newer version of the course")
     }
     guard let received: Received = try read(Self.received) else { return [] }
     let grades = readGrades()
@@ -115,7 +115,7 @@ struct GradeReports: Sendable {
     let data = Data(try output.text(of: file).utf8)
     try CourseVersion.refuseNewer(data, named: output.url(file).path)
     guard let document = try? JSONDecoder().decode(Document.self, from: data) else {
-      throw Problem.usage("\(output.root.path)/\(file) cannot be read; take another folder")
+      throw CommandError.usage("\(output.root.path)/\(file) cannot be read; take another folder")
     }
     return document
   }
@@ -127,7 +127,7 @@ struct GradeReports: Sendable {
   /// Refuses a folder with a damaged grade, whose student would seem to have submitted nothing.
   func requireReadableGrades() throws {
     guard let path = gradeFiles.first(where: { grade(in: $0) == nil }) else { return }
-    throw Problem.usage(
+    throw CommandError.usage(
       "\(output.url(path).relativePath) is damaged or misplaced; grade that submission again, or remove it")
   }
 

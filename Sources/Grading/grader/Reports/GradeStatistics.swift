@@ -20,7 +20,7 @@ struct GradeStatistics {
     withheld = grades.count - self.grades.count
   }
 
-  private static let mostShown = 5
+  private static let maxShown = 5
 
   /// The mean and the median, in a line.
   var average: String {
@@ -42,7 +42,7 @@ struct GradeStatistics {
   var mostFailed: [FailedTest] {
     LabColumn.columns(of: grades).flatMap(failures).filter { $0.failed > 0 }.enumerated()
       .sorted { ($1.element.failed, $0.offset) < ($0.element.failed, $1.offset) }
-      .prefix(Self.mostShown).map(\.element)
+      .prefix(Self.maxShown).map(\.element)
   }
 
   private func failures(in lab: LabColumn) -> [FailedTest] {

@@ -20,14 +20,15 @@ struct ResultColumn {
     isNew = existing == nil
     let inputs = columns.identities.map(\.column) + columns.lateness + [columns.group].compactMap(\.self)
     guard !inputs.contains(index) else {
-      throw Problem.usage("\(file.name): the marks would overwrite \(heading.quoted), which is needed to compute them")
+      throw CommandError.usage(
+        "\(file.name): the marks would overwrite \(heading.quoted), which is needed to compute them")
     }
     let stated = try Self.statedMaximum(of: index, heading, in: file, columns)
     if let stated, let points, stated != points {
-      throw Problem.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
+      throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
     }
     guard stated ?? points != nil || !heading.key.hasSuffix("real") else {
-      throw Problem.usage("\(file.name) does not state the maximum of \(heading.quoted); give it with --points")
+      throw CommandError.usage("\(file.name) does not state the maximum of \(heading.quoted); give it with --points")
     }
     isMaximumAssumed = stated == nil && points == nil
     maxPoints = stated ?? points ?? 100
@@ -52,7 +53,8 @@ struct ResultColumn {
       let beforeMaximum = RosterColumns.maxGradeColumn(in: file.table.rows[...]).map { $0 - 1 }
       let column = keys.firstIndex(where: RosterTerms.grade.contains) ?? beforeMaximum
       guard let column else {
-        throw Problem.usage("\(file.name) has no known grade column; name it in the settings: { \"column\": \"…\" }")
+        throw CommandError.usage(
+          "\(file.name) has no known grade column; name it in the settings: { \"column\": \"…\" }")
       }
       return column
     case .gradescope: return try lookUp("Total Score", in: file) ?? lookUp(defaultHeading, in: file)
@@ -66,7 +68,7 @@ struct ResultColumn {
     if file.headings.contains(where: { $0.words == wanted.words }) { return try file.column(wanted) }
     let found = file.headings.filter { $0.key == wanted.key || $0.assignmentTitle.key == wanted.key }
     guard found.count <= 1 else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "\(file.name) has the columns \(listed(found.map(\.quoted))); set \"column\" to the full heading of one")
     }
     return try found.first.map(file.column)
@@ -89,16 +91,18 @@ struct ResultColumn {
         next ?? keys.firstIndex(of: heading.key + "maxpoints") ?? keys.firstIndex(where: RosterTerms.maxGrade.contains)
         ?? shaped
       guard column != nil || columns.layout != .moodle || !keys.contains(where: RosterTerms.scale.contains) else {
-        throw Problem.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
+        throw CommandError.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
       }
-      guard column != index else { throw Problem.usage("\(file.name): \(heading.quoted) holds the maximum, not marks") }
+      guard column != index else {
+        throw CommandError.usage("\(file.name): \(heading.quoted) holds the maximum, not marks")
+      }
       cells = column.map { column in columns.studentRows.map { rows[$0][column] } } ?? []
     }
     let values = cells.filter { !$0.isBlank }
     guard let first = values.first else { return nil }
     if let odd = values.first(where: { $0.number == nil || $0.number != first.number }) {
       let found = odd == first ? odd.quoted : "both \(first.quoted) and \(odd.quoted)"
-      throw Problem.usage("\(file.name): the maximum of \(heading.quoted) must be one number, but is \(found)")
+      throw CommandError.usage("\(file.name): the maximum of \(heading.quoted) must be one number, but is \(found)")
     }
     // A Canvas assignment that is worth no points receives percentages.
     return first.number.flatMap { $0 > 0 ? $0 : nil }

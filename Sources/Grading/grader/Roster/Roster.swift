@@ -31,7 +31,7 @@ struct Roster {
       }
       try merge(student, into: index)
     }
-    guard !students.isEmpty else { throw Problem.usage("the roster \(file.name) has a header, but no students") }
+    guard !students.isEmpty else { throw CommandError.usage("the roster \(file.name) has a header, but no students") }
   }
 
   func cell(_ row: Int, _ column: Int) -> String {
@@ -57,7 +57,7 @@ struct Roster {
   private func checkIdentifiers(in row: Int) throws {
     let numbers = values(in: [row], .account) + values(in: [row], .studentNumber) + values(in: [row], .submission)
     guard let rounded = numbers.first(where: { $0.contains("+") && $0.contains(/^[\d.,]+[eE]\+\d+$/) }) else { return }
-    throw Problem.usage(
+    throw CommandError.usage(
       "\(file.name), line \(file.table.lines[row]): a spreadsheet has rounded an ID to \(rounded.quoted); use the"
         + " original export, or format the column as text")
   }
@@ -91,7 +91,7 @@ struct Roster {
     let student = students[index]
     let others = repeated.groups.filter { !student.groups.map(\.groupKey).contains($0.groupKey) }
     guard !columns.groupsAreTeams || student.groups.isEmpty || others.isEmpty else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "\(file.name), \(lines(student.rows + repeated.rows)): \(student.displayName.quoted) is in the groups"
           + " \(listed((student.groups + others).map(\.quoted))); keep one, or set \"columns\": { \"group\": null }")
     }

@@ -178,11 +178,13 @@ extension RosterFile {
     let exact = headings.indices.filter { headings[$0].trimmed == heading.trimmed }
     let found = exact.isEmpty ? headings.indices.filter { headings[$0].key == heading.key } : exact
     guard let column = found.first else { throw missing(heading) }
-    guard found.count == 1 else { throw Problem.usage("\(name) has \(found.count) columns named \(heading.quoted)") }
+    guard found.count == 1 else {
+      throw CommandError.usage("\(name) has \(found.count) columns named \(heading.quoted)")
+    }
     return column
   }
 
-  func missing(_ heading: String) -> Problem {
+  func missing(_ heading: String) -> CommandError {
     .usage(
       "the settings name the column \(heading.quoted), but \(name) only has \(listed(headings.map(\.quoted)))"
         + Spelling.suggestion(for: heading, among: headings).inOneLine)
@@ -195,7 +197,7 @@ extension RosterFile {
     return found.first
   }
 
-  fileprivate func ambiguity(of candidates: [String], for role: String) -> Problem {
+  fileprivate func ambiguity(of candidates: [String], for role: String) -> CommandError {
     .usage(
       "\(name): \(candidates.map(\.quoted).joined(separator: " or ")) may be the \(role) column. Name it in the"
         + " settings, as in { \"columns\": { \"\(role)\": \(candidates[0].quoted) } }, or write null there if it is not"

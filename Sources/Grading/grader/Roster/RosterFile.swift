@@ -17,7 +17,9 @@ struct RosterFile {
   private static let maxTitleRows = 30
 
   init(reading file: URL, settings: GradeSettings) throws {
-    guard let data = try? Data(contentsOf: file) else { throw Problem.usage("cannot read the roster \(file.path)") }
+    guard let data = try? Data(contentsOf: file) else {
+      throw CommandError.usage("cannot read the roster \(file.path)")
+    }
     try self.init(Array(data), named: file.lastPathComponent, settings: settings)
   }
 
@@ -32,7 +34,7 @@ struct RosterFile {
       (table, format) = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: bytes, settings)
       try alignRows()
     } catch {
-      throw Problem.usage("cannot use the roster \(name): \(error.reason)")
+      throw CommandError.usage("cannot use the roster \(name): \(error.reason)")
     }
   }
 

@@ -14,7 +14,7 @@ struct Confinement {
 
   init(parsing words: [String]) throws {
     let parts = words.dropFirst().split(separator: "--", maxSplits: 1, omittingEmptySubsequences: false)
-    guard parts.count == 2, !parts[1].isEmpty else { throw Problem.usage("confine needs a program after --") }
+    guard parts.count == 2, !parts[1].isEmpty else { throw CommandError.usage("confine needs a program after --") }
     policy = try SandboxPolicy(parts[0])
     command = Array(parts[1])
   }
@@ -26,19 +26,19 @@ struct Confinement {
     ResourceLimit.set(.processorTime, to: UInt(policy.processorSeconds))
     try enterSandbox()
     let error = withCStrings(command) { execv(command[0], $0) == 0 ? 0 : errno }
-    throw Problem.environment("cannot run \(command[0]): \(String(cString: strerror(error)))")
+    throw CommandError.environment("cannot run \(command[0]): \(String(cString: strerror(error)))")
   }
 
   /// Applies every mechanism that `Isolation.current` records, or fails.
   private func enterSandbox() throws {
     #if os(Linux)
-      guard Kernel.dropPrivileges() else { throw Problem.environment("the process cannot drop its privileges") }
+      guard Kernel.dropPrivileges() else { throw CommandError.environment("the process cannot drop its privileges") }
       let hasLandlock = Landlock.version > 0
       if hasLandlock { try Landlock.enter(policy) }
       // The filter cannot tell one path from another, so it only replaces Landlock for a process that writes nothing.
       let isReadOnly = !hasLandlock && policy.writable.isEmpty
       guard !SystemCallFilter.isAvailable || SystemCallFilter.install(forbiddingWrites: isReadOnly) else {
-        throw Problem.environment("the system refuses the system call filter (seccomp)")
+        throw CommandError.environment("the system refuses the system call filter (seccomp)")
       }
     #endif
   }

@@ -36,7 +36,7 @@ import Foundation
       keepOwnProcess()
       for path in devices { allow(readFile | writeFile | (version >= 3 ? truncate : 0), beneath: path, ruleset) }
       guard Kernel.call(restrictSelf, ruleset) == 0 else {
-        throw Problem.environment("the system does not let a process enter a sandbox (Landlock)")
+        throw CommandError.environment("the system does not let a process enter a sandbox (Landlock)")
       }
       close(Int32(ruleset))
     }
@@ -48,7 +48,7 @@ import Foundation
       let ruleset = rights.withUnsafeMutableBytes {
         Kernel.call(createRuleset, Int(bitPattern: $0.baseAddress), size, 0)
       }
-      guard ruleset >= 0 else { throw Problem.environment("the system makes no sandbox (Landlock)") }
+      guard ruleset >= 0 else { throw CommandError.environment("the system makes no sandbox (Landlock)") }
       return ruleset
     }
 

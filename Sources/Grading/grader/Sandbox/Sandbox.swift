@@ -24,7 +24,7 @@ struct Sandbox: TestSandbox {
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
-      throw Problem.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
     }
   }
 
@@ -82,7 +82,7 @@ struct Sandbox: TestSandbox {
   static var ownProgram: URL {
     get throws {
       guard let program = Bundle.main.executableURL?.resolvingSymlinksInPath() else {
-        throw Problem.environment("the path of this program is unknown")
+        throw CommandError.environment("the path of this program is unknown")
       }
       return program
     }

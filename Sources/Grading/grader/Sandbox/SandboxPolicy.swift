@@ -23,19 +23,19 @@ extension SandboxPolicy {
   init(_ words: some Sequence<String>) throws {
     var words = Array(words)[...]
     while let option = words.popFirst() {
-      guard let value = words.popFirst() else { throw Problem.usage("\(option) needs a value") }
+      guard let value = words.popFirst() else { throw CommandError.usage("\(option) needs a value") }
       switch option {
       case "--write": writable.append(value)
       case "--read": readable.append(value)
       case "--file-mebibytes": fileMebibytes = try Self.number(value, of: option)
       case "--processor-seconds": processorSeconds = try Self.number(value, of: option)
-      default: throw Problem.usage("a sandbox has no option \(option)")
+      default: throw CommandError.usage("a sandbox has no option \(option)")
       }
     }
   }
 
   private static func number(_ text: String, of option: String) throws -> Int {
-    guard let number = Int(text), number > 0 else { throw Problem.usage("\(option) takes a number from 1 on") }
+    guard let number = Int(text), number > 0 else { throw CommandError.usage("\(option) takes a number from 1 on") }
     return number
   }
 }

@@ -17,7 +17,7 @@ struct Supervisor {
 
   init(parsing words: [String]) throws {
     guard words.count > 3, let mebibytes = Int(words[1]), let tasks = Int(words[2]) else {
-      throw Problem.usage("supervise needs two limits and a program")
+      throw CommandError.usage("supervise needs two limits and a program")
     }
     (self.mebibytes, self.tasks) = (mebibytes, tasks)
     command = Array(words.dropFirst(3))

@@ -13,7 +13,7 @@ struct SetupCommand {
     let arguments = try Arguments(words, of: "grade setup", help: "swift run lab help grade")
     let services = GradingService.allCases.map(\.rawValue)
     guard arguments.operands.count == 2, let service = GradingService(rawValue: arguments.operands[0]) else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "grade setup needs a service (\(services.joined(separator: ", "))) and a folder, as in"
           + " `lab grade setup gradescope autograder`")
     }
@@ -24,7 +24,7 @@ struct SetupCommand {
     let output = Checkout(root: URL(filePath: folder))
     for file in service.files {
       guard !output.exists(file.path) else {
-        throw Problem.usage("\(folder)/\(file.path) is there already; remove it, or take another folder")
+        throw CommandError.usage("\(folder)/\(file.path) is there already; remove it, or take another folder")
       }
       try output.write(file.text, to: file.path)
       guard file.isProgram else { continue }
@@ -39,7 +39,7 @@ struct SetupCommand {
   private func pack(_ course: Checkout, into output: Checkout) throws {
     let archive = output.url(GradingService.course).standardizedFileURL.path
     guard try Git(of: course)?.text(answering: ["archive", "--format=tar", "--output=\(archive)", "HEAD"]) != nil else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "git does not know this checkout, so it cannot be packed; clone the course, and try again")
     }
   }

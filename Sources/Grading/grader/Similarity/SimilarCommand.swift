@@ -15,7 +15,7 @@ struct SimilarCommand {
     let arguments = try Arguments(
       words, of: "grade similar", values: ["--labs", "--format"], help: "swift run lab help grade")
     guard !arguments.operands.isEmpty else {
-      throw Problem.usage("grade similar needs submissions, as in `lab grade similar submissions`")
+      throw CommandError.usage("grade similar needs submissions, as in `lab grade similar submissions`")
     }
     submissions = arguments.operands
     labs = try arguments.text("--labs").map(Lesson.list) ?? Lesson.all

@@ -51,7 +51,7 @@ struct ClassDownload {
         try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
         try Data(bytes).write(to: file)
       } catch {
-        throw Problem.usage(
+        throw CommandError.usage(
           "cannot unpack \(path.text.printable) from \(url.lastPathComponent):"
             + " \((error as? Unreadable)?.reason ?? error.localizedDescription); download it again"
         )

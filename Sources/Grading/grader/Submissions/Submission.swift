@@ -22,7 +22,7 @@ extension Submission {
   /// Reads a submission: an archive or a folder, or files that were uploaded one by one. One that is broken, hostile or
   /// empty is a submission without files, whose remarks say why. Only if there is nothing at all it is a problem.
   init(at url: URL, and others: [URL] = [], of course: Checkout, limits: ArchiveLimits = ArchiveLimits()) throws {
-    guard FileStatus(of: url) != nil else { throw Problem.environment("there is no submission at \(url.path)") }
+    guard FileStatus(of: url) != nil else { throw CommandError.environment("there is no submission at \(url.path)") }
     name = Self.name(of: url)
     do throws(Unreadable) {
       let filter = try SubmissionFilter(Archive(at: url, and: others, limits: limits), of: course, limits: limits)

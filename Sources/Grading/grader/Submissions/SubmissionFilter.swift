@@ -25,7 +25,7 @@ struct SubmissionFilter {
   private var total = 0
   /// How many files could not be read. To find that out may take as long as to read the largest file.
   private var unreadable = 0
-  private static let mostUnreadable = 100
+  private static let maxUnreadable = 100
   /// What to say if there is nothing to grade.
   private var missing: [String] = []
 
@@ -101,8 +101,8 @@ struct SubmissionFilter {
     } catch {
       omissions.note(candidate.path.text, .unreadable(error.reason))
       unreadable += 1
-      guard unreadable <= Self.mostUnreadable else {
-        throw Unreadable("more than \(Self.mostUnreadable) files in it cannot be read: \(error.reason)")
+      guard unreadable <= Self.maxUnreadable else {
+        throw Unreadable("more than \(Self.maxUnreadable) files in it cannot be read: \(error.reason)")
       }
       return nil
     }

@@ -42,7 +42,7 @@ extension Examiner {
     var failure = "that version's grader returned no grade"
     do {
       labs = try firstRelease.grade(lessons, of: submission, by: plan, from: seedBase)
-    } catch let problem as Problem {
+    } catch let problem as CommandError {
       failure = problem.message
     }
     return plan.exams.filter { lessons.contains($0.lesson) }.reduce(into: [:]) { grades, exam in

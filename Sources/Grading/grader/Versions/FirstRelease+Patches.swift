@@ -15,7 +15,8 @@ extension FirstRelease {
     func apply(in package: Checkout) throws {
       let text = try package.text(of: path)
       guard text.ranges(of: old).count == 1 else {
-        throw Problem.environment("\(path) of that version cannot be patched. Report this to the authors of the course")
+        throw CommandError.environment(
+          "\(path) of that version cannot be patched. Report this to the authors of the course")
       }
       try package.write(text.replacing(old, with: new), to: path)
     }

@@ -13,7 +13,7 @@ final class FirstRelease: Sendable {
   private let terminal: Terminal
   /// The release's `lab` program, or the reason why there is none. The lock is held while the program runs, because it
   /// has one build folder for each lab.
-  private let program = Mutex<Result<URL, Problem>?>(nil)
+  private let program = Mutex<Result<URL, CommandError>?>(nil)
 
   init(in checkout: Checkout, on terminal: Terminal) { (self.checkout, self.terminal) = (checkout, terminal) }
 
@@ -22,14 +22,14 @@ final class FirstRelease: Sendable {
 
   /// Grades these labs of a submission with the options of a plan.
   ///
-  /// - Throws: a `Problem` that tells the instructor what to do, or `Interrupted`.
+  /// - Throws: a `CommandError` that tells the instructor what to do, or `Interrupted`.
   func grade(
     _ lessons: [Lesson], of submission: Submission, by plan: GradingPlan, from seedBase: UInt64
   ) throws -> [LabGrade] {
     try program.withLock { program in
       do {
         if program == nil { program = .success(try prepare(for: plan)) }
-      } catch let problem as Problem {
+      } catch let problem as CommandError {
         program = .failure(problem)
       }
       guard let lab = try program?.get() else { return [] }
@@ -58,7 +58,8 @@ final class FirstRelease: Sendable {
     guard ending == .exited(0), let grade = GradeReports(in: grades).readGrades().first else {
       let output = String(decoding: try work.bytes(of: "log.txt"), as: UTF8.self).trimmed.lines
       let message = output.drop { !$0.hasPrefix("lab: ") }.joined(separator: " ").excerpt(of: 500)
-      throw Problem.environment("that version's grader failed (\(ending); \(message)). Repeat the command to retry")
+      throw CommandError.environment(
+        "that version's grader failed (\(ending); \(message)). Repeat the command to retry")
     }
     return grade.labs.map { lab in
       var lab = lab
@@ -72,7 +73,7 @@ final class FirstRelease: Sendable {
   private func prepare(for plan: GradingPlan) throws -> URL {
     // The tests need a folder to write to, and seccomp alone can't restrict them to one. `--parts` accepts that risk.
     guard Isolation.current.landlock > 0 || !Isolation.current.filtersSystemCalls || plan.countsParts else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "without Landlock, that version's tests would let it write files. Grade it on a system with Landlock, or in"
           + " its own container with --parts")
     }
@@ -84,7 +85,7 @@ final class FirstRelease: Sendable {
       terminal.note("Building version 1 of the course, for the submissions that were written for it …")
       let build = try PackageBuild(of: package.root, in: folder, environment: PackageBuild.inheritedEnvironment)
       if let output = try build.run(["--product", "lab"], on: .silent) {
-        throw Problem.environment(
+        throw CommandError.environment(
           "that version does not build (\(output.summary.inOneLine.excerpt(of: 500))). Grade it with Swift 6.3")
       }
       try cache.write(fingerprint, to: "built-from.txt")
@@ -97,12 +98,12 @@ final class FirstRelease: Sendable {
     let folder = try package.makeFolder(".")
     let archive = cache.url("release.tar").path
     guard try Git(of: checkout)?.text(answering: ["archive", "--output", archive, Self.commit]) != nil else {
-      throw Problem.environment(
+      throw CommandError.environment(
         "this checkout's Git history lacks that release (\(Self.commit.prefix(7))). Run `git fetch --unshallow` if it"
           + " is a shallow clone, or else use a full `git clone` of the course; then run `lab grade` there again")
     }
     guard let tar = Toolchain.onPath("tar"), try Child.output(of: tar, ["-xf", archive, "-C", folder.path]) != nil
-    else { throw Problem.environment("`tar` cannot unpack \(archive). Install it, or free some disk space") }
+    else { throw CommandError.environment("`tar` cannot unpack \(archive). Install it, or free some disk space") }
     for patch in Self.patches { try patch.apply(in: package) }
   }
 }

@@ -41,7 +41,7 @@ extension GradingPlan {
   /// Refuses to add grades to a folder whose grades come from the tests of an older version.
   func requireCurrentTests(in folder: String) throws {
     guard testsVersion != .current else { return }
-    throw Problem.usage(
+    throw CommandError.usage(
       "\(folder) holds grades from the tests of course version \(testsVersion), and this is version"
         + " \(CourseVersion.current); nothing was changed. Grade into a new folder, and compare the two with `lab grade"
         + " compare`. To rebuild only the old gradebook, run `lab grade merge \(folder) --output NEW`")

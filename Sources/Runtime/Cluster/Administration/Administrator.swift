@@ -7,9 +7,9 @@ public struct Administrator {
   private let patience: (reply: Duration, outcome: Duration)
 
   /// A server says after a minute that there is no outcome yet.
-  private static let longestOrder = Duration.seconds(90)
+  private static let commandTimeout = Duration.seconds(90)
   /// How long one of several servers may take to reply, and how long a cluster may take to elect a leader.
-  private static let longestSilence = Duration.seconds(3), longestElection = Duration.seconds(10)
+  private static let maxSilence = Duration.seconds(3), maxElectionTime = Duration.seconds(10)
 
   /// Connects to a server's port for Redis clients, to wait so long for a reply at most.
   ///
@@ -41,36 +41,36 @@ public struct Administrator {
   /// asked again while the cluster elects a leader. Any other order is about the first of these servers.
   ///
   /// - Throws: `ClusterFailure`, if no server replies. Then the order was not sent.
-  public static func carryOut(
+  public static func execute(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
-  ) throws(ClusterFailure) -> OrderOutcome {
-    try carryOut(words, in: group, atOneOf: addresses, password: nil)
+  ) throws(ClusterFailure) -> AdminResult {
+    try execute(words, in: group, atOneOf: addresses, password: nil)
   }
 
   /// The same for a cluster that may have a password.
   ///
   /// - Throws: `ClusterFailure`, if no server replies. Then the order was not sent.
-  public static func carryOut(
+  public static func execute(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
-  ) throws(ClusterFailure) -> OrderOutcome {
-    guard Order(words)?.isForLeader == true else {
+  ) throws(ClusterFailure) -> AdminResult {
+    guard AdminCommand(words)?.isForLeader == true else {
       guard let first = addresses.first else { throw ClusterFailure("no server is named") }
-      return try Administrator(at: first, password: password).carryOut(words, in: group)
+      return try Administrator(at: first, password: password).execute(words, in: group)
     }
-    let end = Moment.now + longestElection
+    let end = MonotonicInstant.now + maxElectionTime
     while true {
-      var latest: OrderOutcome?
+      var latest: AdminResult?
       for address in addresses {
         let administrator = try? Administrator(
-          at: address, password: password, patience: (longestSilence, longestOrder))
-        guard let outcome = try? administrator?.carryOut(words, in: group) else { continue }
+          at: address, password: password, patience: (maxSilence, commandTimeout))
+        guard let outcome = try? administrator?.execute(words, in: group) else { continue }
         guard outcome.kind == .tooEarly else { return outcome }
         latest = outcome
       }
       guard let latest else {
         throw ClusterFailure("no server replies at \(addresses.map(\.description).joined(separator: ", "))")
       }
-      guard Moment.now < end else { return latest }
+      guard MonotonicInstant.now < end else { return latest }
       sleep(for: .milliseconds(100))
     }
   }
@@ -78,7 +78,7 @@ public struct Administrator {
   /// Has the server carry an order out, or hand it to its leader, and waits for the outcome.
   ///
   /// - Throws: `ClusterFailure`, if the server does not reply. Then the order was not sent.
-  public func carryOut(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> OrderOutcome {
+  public func execute(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> AdminResult {
     func request(_ words: [String]) -> RedisReply { .array(words.map(RedisReply.text)) }
     let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
     for preparation in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
@@ -91,20 +91,42 @@ public struct Administrator {
       ?? .unknown("the server at \(address) has not said what has become of the order")
   }
 
+  /// The former name of `execute(_:in:atOneOf:)`.
+  @available(*, deprecated, renamed: "execute(_:in:atOneOf:)")
+  public static func carryOut(
+    _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
+  ) throws(ClusterFailure) -> AdminResult {
+    try execute(words, in: group, atOneOf: addresses)
+  }
+
+  /// The former name of `execute(_:in:atOneOf:password:)`.
+  @available(*, deprecated, renamed: "execute(_:in:atOneOf:password:)")
+  public static func carryOut(
+    _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
+  ) throws(ClusterFailure) -> AdminResult {
+    try execute(words, in: group, atOneOf: addresses, password: password)
+  }
+
+  /// The former name of `execute(_:in:)`.
+  @available(*, deprecated, renamed: "execute(_:in:)")
+  public func carryOut(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> AdminResult {
+    try execute(words, in: group)
+  }
+
   /// How the server is, in lines of names and values.
   ///
   /// - Throws: `ClusterFailure`, if it does not say so.
   public func status() throws(ClusterFailure) -> String {
-    let outcome = try carryOut(["STATUS"])
+    let outcome = try execute(["STATUS"])
     guard outcome.kind == .done else { throw ClusterFailure(outcome.text) }
     return outcome.text
   }
 
   /// The reply to a command. Nil, if there is none within some time, or the connection breaks.
-  private func reply(to command: RedisReply, within patience: Duration) -> OrderOutcome? {
-    let end = Moment.now + patience
+  private func reply(to command: RedisReply, within patience: Duration) -> AdminResult? {
+    let end = MonotonicInstant.now + patience
     connection.send { command.encode(version: 2, into: &$0) }
-    while Moment.now < end, connection.isOpen {
+    while MonotonicInstant.now < end, connection.isOpen {
       connection.flush()
       var sockets = WatchedSockets()
       sockets.add(connection.socket, toWrite: connection.backlog > 0)
@@ -116,15 +138,15 @@ public struct Administrator {
   }
 
   /// The reply, if it has arrived: a byte string, a line, or an error, which begins with its kind.
-  private func takeReply() -> OrderOutcome? {
+  private func takeReply() -> AdminResult? {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = String(decoding: connection.input[..<end], as: UTF8.self).filter { !$0.isNewline }
     let rest = connection.input[(end + 1)...]
     if line.hasPrefix("-") || line.hasPrefix("+") { connection.remove(connection.input.count - rest.count) }
     if line.hasPrefix("-NOAUTH") { return .failed("the server at \(address) requires a password (--password-file)") }
     if line.hasPrefix("-") {
-      let kind = OrderOutcome.Kind(rawValue: String(line.dropFirst().prefix { $0 != " " }))
-      return OrderOutcome(kind: kind ?? .failed, text: String(line.drop { $0 != " " }.dropFirst()))
+      let kind = AdminResult.Kind(rawValue: String(line.dropFirst().prefix { $0 != " " }))
+      return AdminResult(kind: kind ?? .failed, text: String(line.drop { $0 != " " }.dropFirst()))
     }
     if line.hasPrefix("+") { return .done(String(line.dropFirst())) }
     guard let length = Int(line.dropFirst()), length >= 0, rest.count - 2 >= length else { return nil }

@@ -64,7 +64,7 @@ struct NodeStatus: Sendable {
       .number("client_backlog", "The bytes of replies that these have not taken yet", clients.backlog),
       .number("refused_connections", "Connections that were closed because what arrived made no sense", refusals),
       .number("evicted_clients", "Redis clients that were closed to stay within the memory limit", clients.evictions),
-      .number("memory", "The most memory that the process has had so far, in bytes", ProcessUse.mostMemory),
+      .number("memory", "The most memory that the process has had so far, in bytes", ProcessUse.peakMemory),
       .number("descriptors", "Its open files and sockets", ProcessUse.descriptors),
     ]
   }

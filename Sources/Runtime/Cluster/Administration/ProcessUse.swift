@@ -9,7 +9,7 @@
 /// What this process uses of the system.
 enum ProcessUse {
   /// The most memory that it has had so far, in bytes.
-  static var mostMemory: Int {
+  static var peakMemory: Int {
     var use = rusage()
     #if canImport(Glibc)
       getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &use)

@@ -6,14 +6,14 @@ struct RunningSettings {
   /// How many bytes of snapshots a leader sends in a second at most.
   private(set) var snapshotRate = 1 << 26
   /// How many Redis clients can be connected. Further ones wait until others go.
-  private(set) var mostClients = Self.mostSockets
+  private(set) var maxClients = Self.maxSockets
   /// How long entries for a spare follower wait for further ones. With zero all followers receive them at once.
   private(set) var spareDelay = Duration.zero
   /// How much longer each sync takes: to see what a slow disk does to a cluster.
   private(set) var syncDelay = Duration.zero
 
   /// How many sockets there are for Redis clients.
-  private static let mostSockets = DescriptorBudget.current.redisClients
+  private static let maxSockets = DescriptorBudget.current.redisClients
 
   /// The settings with which a process starts.
   init(_ plan: NodePlan) throws(ClusterFailure) {
@@ -31,8 +31,8 @@ struct RunningSettings {
       try check(1...1_000_000_000_000)
       snapshotRate = value
     case "most_clients":
-      try check(1...Self.mostSockets)
-      mostClients = value
+      try check(1...Self.maxSockets)
+      maxClients = value
     case "spare_delay":
       // Far below any election timeout: what a heartbeat carries may be such entries.
       try check(0...10)
@@ -53,7 +53,7 @@ struct RunningSettings {
     let (election, replication, snapshots) = (fixed.election, fixed.replication, fixed.snapshots)
     return [
       .number("snapshot_rate", "Bytes of snapshots that leave in a second at most; can be changed", snapshotRate),
-      .number("most_clients", "Redis clients that can be connected; can be changed", mostClients),
+      .number("most_clients", "Redis clients that can be connected; can be changed", maxClients),
       .number(
         "spare_delay", "Milliseconds that entries wait for a follower that the quorum does not need; can be changed",
         milliseconds(spareDelay)),

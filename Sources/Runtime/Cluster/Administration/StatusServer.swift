@@ -53,7 +53,7 @@ struct StatusServer {
   }
 
   private mutating func serve(_ sockets: WatchedSockets, _ status: Source) {
-    let (end, hadWork) = (Moment.now + Self.timeSlice, hasWork)
+    let (end, hadWork) = (MonotonicInstant.now + Self.timeSlice, hasWork)
     hasWork = false
     for place in exchanges.indices {
       let (connection, isReadable) = (
@@ -61,7 +61,7 @@ struct StatusServer {
       )
       if isReadable { connection.receiveRequests(limit: Self.maxRequestLength) }
       if exchanges[place].phase == .reading, isReadable || hadWork {
-        guard Moment.now < end else {
+        guard MonotonicInstant.now < end else {
           hasWork = true
           continue
         }

@@ -21,7 +21,7 @@ final class PeerRegistry {
   private var identities: [ServerID: ClusterIdentity] = [:]
   /// Whether the record has a change that must be saved before anything depends on it, or one that can wait.
   private var (mustSave, shouldSave) = (false, false)
-  private var nextSave: Moment
+  private var nextSave: MonotonicInstant
 
   /// Watermarks are saved at most this often.
   private static let saveInterval = Duration.seconds(1)
@@ -156,12 +156,13 @@ final class PeerRegistry {
   // MARK: Saving
 
   /// When the record has to be saved, if it has changed.
-  var deadline: Moment? { shouldSave ? nextSave : nil }
+  var deadline: MonotonicInstant? { shouldSave ? nextSave : nil }
 
   /// Saves the record if that is due. `state` returns the state of a group's server.
-  func save(on disk: inout FileDisk, at now: Moment, state: (GroupID) -> PersistentState) throws(DiskFailure) {
+  func save(on disk: inout FileDisk, at now: MonotonicInstant, state: (GroupID) -> PersistentState) throws(DiskFailure)
+  {
     guard mustSave || (shouldSave && nextSave <= now) else { return }
-    let start = Moment.now
+    let start = MonotonicInstant.now
     for (group, watermark) in record.watermarks[plan.id] ?? [:] where watermark.index > .zero {
       record.fingerprints[group] = EntryFingerprint(at: watermark.index, in: state(group))
     }

@@ -10,7 +10,7 @@ package final class Connection {
 
   /// What is read at a time. It grows while the other side fills it, so that an idle connection takes little memory.
   private var part = [UInt8](repeating: 0, count: 1 << 10)
-  private static let longestPart = 1 << 16
+  private static let maxChunkBytes = 1 << 16
 
   package init(_ socket: Socket) {
     self.socket = socket
@@ -36,7 +36,7 @@ package final class Connection {
       case .bytes(let count):
         arrived.append { $0 += part[..<count] }
         guard count == part.count else { return }
-        if count < Self.longestPart { part += part }
+        if count < Self.maxChunkBytes { part += part }
       case .end:
         hasEnded = true
         return

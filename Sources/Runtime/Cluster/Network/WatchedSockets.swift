@@ -35,7 +35,7 @@ package struct WatchedSockets {
   }
 
   /// Waits until there is something to do with one of the sockets, or until this moment.
-  package mutating func wait(until deadline: Moment) { wait(atMost: deadline - .now) }
+  package mutating func wait(until deadline: MonotonicInstant) { wait(atMost: deadline - .now) }
 
   /// Waits until there is something to do with one of the sockets, or for so long.
   mutating func wait(atMost limit: Duration) {

@@ -11,7 +11,7 @@ final class HostedServer<Server: ProcessServer> {
   let group: GroupID
   var server: Server
   /// When its timers run out.
-  var timers: [Timer: Moment] = [:]
+  var timers: [Timer: MonotonicInstant] = [:]
   /// What it has to handle next.
   var messages: [(Message, from: ServerID)] = []
   var requests: [(Request, from: ClientID)] = []
@@ -25,7 +25,7 @@ final class HostedServer<Server: ProcessServer> {
   private var isSnapshotDue = false
   private var arrivedSnapshot: (lastChunk: InstallSnapshot, sender: ServerID)?
   /// What that thread does now.
-  private var longEvent: LongEvent<Server>?
+  private var longEvent: BackgroundSnapshot<Server>?
   /// Whether the server has written something since then, so that the thread's copy is not what it was.
   private var hasWritten = false
   /// How the server was when its latest effects had been performed: this term and this log are on the disk.
@@ -44,7 +44,7 @@ final class HostedServer<Server: ProcessServer> {
 
   // MARK: Events
 
-  func fireTimers(at now: Moment) {
+  func fireTimers(at now: MonotonicInstant) {
     guard let first = timers.values.min(), first <= now else { return }
     let due = timers.filter { $0.value <= now }.sorted { ($0.value, $0.key.name) < ($1.value, $1.key.name) }
     for (timer, _) in due where timers[timer].map({ $0 <= now }) ?? false {
@@ -75,7 +75,7 @@ final class HostedServer<Server: ProcessServer> {
   /// so that a few large requests cannot hold up the heartbeats.
   func handleRequests() {
     guard !requests.isEmpty else { return }
-    let end = Moment.now + .milliseconds(5)
+    let end = MonotonicInstant.now + .milliseconds(5)
     var (handled, bytes) = (0, 0)
     repeat {
       let (request, client) = requests[handled]
@@ -130,7 +130,7 @@ final class HostedServer<Server: ProcessServer> {
   /// Has another thread begin with what takes long. All effects must have been performed.
   func beginLongEvent(on disk: FileDisk, by queue: DispatchQueue) {
     guard longEvent == nil else { return }
-    let event: LongEvent<Server>.Event
+    let event: BackgroundSnapshot<Server>.Event
     if let (chunk, sender) = arrivedSnapshot {
       event = .snapshotArrived(chunk, from: sender)
       arrivedSnapshot = nil
@@ -161,7 +161,7 @@ final class HostedServer<Server: ProcessServer> {
     return try end.get()
   }
 
-  private func compact(_ outcome: LongEvent<Server>.Outcome) throws(DiskFailure) -> Compaction {
+  private func compact(_ outcome: BackgroundSnapshot<Server>.Outcome) throws(DiskFailure) -> Compaction {
     let (answer, effects): (Compaction, [Effect])
     switch outcome {
     case .compacted(let copy): (answer, effects) = server.compact(like: copy)
@@ -178,7 +178,7 @@ final class HostedServer<Server: ProcessServer> {
   /// If it has written nothing, and is not about to, these were heartbeats, and requests that clients repeat. Otherwise
   /// the snapshot is installed anew.
   private func install(
-    _ outcome: LongEvent<Server>.Outcome, _ chunk: InstallSnapshot, from sender: ServerID
+    _ outcome: BackgroundSnapshot<Server>.Outcome, _ chunk: InstallSnapshot, from sender: ServerID
   ) throws(DiskFailure) -> Compaction? {
     switch outcome {
     case .installed where hasWritten || !effects.isEmpty: arrivedSnapshot = (chunk, sender)

@@ -37,7 +37,7 @@ public final class Node<Server: ProcessServer> {
   private var isQuarantined: Bool
   /// The members whose missing address has been logged.
   private var unreachable: ServerSet = []
-  private var chance = Chance()
+  private var chance = FastRandom()
   private var snapshotPace = SnapshotPace()
   /// The thread that takes and installs snapshots, one after the other.
   private let snapshots = DispatchQueue(label: "snapshots", qos: .utility)
@@ -83,7 +83,7 @@ public final class Node<Server: ProcessServer> {
     if let warning = plan.exposureWarning { log(warning) }
     if isQuarantined { beginQuarantine() }
     network.connect(at: plan.now())
-    try settle()
+    try drain()
   }
 
   /// The other thread uses the folder, too. Only when it has ended another process can have the folder.
@@ -120,25 +120,25 @@ public final class Node<Server: ProcessServer> {
     network.connect(at: now)
     sockets.removeAll()
     network.watch(&sockets)
-    clients.watch(&sockets, atMost: running.mostClients)
+    clients.watch(&sockets, atMost: running.maxClients)
     statusServer?.watch(&sockets)
     let hasWork = clients.haveWork || statusServer?.hasWork == true || servers.contains { !$0.requests.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
     // A server may be replaced here by what has become of its copy. So nothing new reaches it before.
     try finishLongEvents()
     try receiveFromServers()
-    clients.receive(sockets, naming: &names, atMost: running.mostClients)
+    clients.receive(sockets, naming: &names, atMost: running.maxClients)
     // Only now the clock is read: a timer that had run out when a message arrived comes before that message.
     let arrival = plan.now()
     for hosted in servers { hosted.fireTimers(at: arrival) }
     clients.fireTimers(at: arrival)
-    try settle()
+    try drain()
     statusServer?.receive(sockets, describing: status)
   }
 
   private func receiveFromServers() throws(ClusterFailure) {
     let wasJoining = registry.record.isJoining
-    network.receive(sockets, naming: &names, deliver: take)
+    network.receive(sockets, naming: &names, deliver: dispatch)
     // What these frames have changed in the record is on the disk before any of their effects is performed.
     try saveRecord()
     if let reason = registry.record.reasonToStop {
@@ -207,14 +207,14 @@ public final class Node<Server: ProcessServer> {
   func status(of group: GroupID) -> NodeStatus { status(of: group..<group + 1)[0] }
 
   /// When something has to be done although nothing arrives.
-  private var deadline: Moment? {
+  private var deadline: MonotonicInstant? {
     let timers = servers.reduce(nil) { earlier($0, $1.timers.values.min()) }
     let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
     let snapshot = servers.contains { $0.hasLongEvent } ? plan.now() + Self.snapshotCheck : nil
     return [network.deadline, clients.deadline, registry.deadline, chunk, snapshot].reduce(timers, earlier)
   }
 
-  private func take(_ frame: PeerFrame, from sender: ServerID) {
+  private func dispatch(_ frame: PeerFrame, from sender: ServerID) {
     switch frame {
     case .message(let message, let group):
       guard has(group) else { return }
@@ -224,7 +224,7 @@ public final class Node<Server: ProcessServer> {
       if has(group) { servers[group].requests.append((request, from: client)) }
     case .response(let response, let client): clients.receive(response, from: sender, to: client)
     case .order(let words, let group, let client):
-      if has(group), let order = Order(words) { carryOut(order, in: group, from: client) }
+      if has(group), let order = AdminCommand(words) { execute(order, in: group, from: client) }
     case .outcome(let outcome, let client): clients.end(outcome, for: client)
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
     }
@@ -237,8 +237,8 @@ public final class Node<Server: ProcessServer> {
   ///
   /// Messages come first: they say what is committed, and the clients that wait for it get their replies before the
   /// next commands go to the disk.
-  private func settle() throws(ClusterFailure) {
-    let end = Moment.now + Self.maxRoundDuration
+  private func drain() throws(ClusterFailure) {
+    let end = MonotonicInstant.now + Self.maxRoundDuration
     repeat {
       for hosted in servers { hosted.handleMessages() }
       if .now >= end { fireHeartbeats() }
@@ -282,7 +282,7 @@ public final class Node<Server: ProcessServer> {
         network.send(.request(request, in: group, from: client), to: target)
       }
     }
-    for (order, group, name) in clients.takeOrders(naming: &names) { carryOut(order, in: group, from: name) }
+    for (order, group, name) in clients.takeOrders(naming: &names) { execute(order, in: group, from: name) }
   }
 
   // MARK: Effects

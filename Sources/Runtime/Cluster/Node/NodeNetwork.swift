@@ -9,7 +9,7 @@ final class NodeNetwork {
   /// A connection that another process has made.
   private struct Arrival {
     let connection: Connection
-    let begin: Moment
+    let begin: MonotonicInstant
     var handshake: Handshake
     /// Who is at the other end, once it has been admitted.
     var sender: Sender?
@@ -52,7 +52,7 @@ final class NodeNetwork {
   /// How many connections were closed because of what arrived on them.
   private(set) var refusals = 0
   /// When each refusal was logged. The other side tries again every second, and the log need not repeat that.
-  private var loggedRefusals: [String: Moment] = [:]
+  private var loggedRefusals: [String: MonotonicInstant] = [:]
 
   private static let maxArrivals = DescriptorBudget.current.arrivals
   /// As long as a process does not take so many bytes of replies, nothing more is read from it.
@@ -80,10 +80,10 @@ final class NodeNetwork {
   var connected: ServerSet { ServerSet(peers.filter { $0.value.hasAnswered }.keys.sorted()) }
 
   /// When something has to be done although nothing arrives.
-  var deadline: Moment? { peers.values.reduce(nil) { earlier($0, $1.deadline) } }
+  var deadline: MonotonicInstant? { peers.values.reduce(nil) { earlier($0, $1.deadline) } }
 
   /// Connects to processes to which there is no connection.
-  func connect(at now: Moment) {
+  func connect(at now: MonotonicInstant) {
     for (id, peer) in peers {
       switch peer.connect(at: now) {
       case .begun?: unknownHosts.remove(id)
@@ -167,7 +167,7 @@ final class NodeNetwork {
   }
 
   /// Accepts new connections. At the limit, the oldest unidentified one is closed.
-  private func accept(at now: Moment) {
+  private func accept(at now: MonotonicInstant) {
     // A new connection must get its turn to be read before a later one can displace it.
     for _ in 0..<max(1, Self.maxArrivals / 8) {
       guard let socket = listener.accepted() else { return }
@@ -182,7 +182,7 @@ final class NodeNetwork {
 
   /// Delivers what has come back on a connection that this process has made.
   private func receiveReplies(
-    of peer: Peer, _ id: ServerID, _ sockets: WatchedSockets, at now: Moment, _ deliver: Delivery
+    of peer: Peer, _ id: ServerID, _ sockets: WatchedSockets, at now: MonotonicInstant, _ deliver: Delivery
   ) {
     let hadAnswered = peer.hasAnswered
     do throws(Undecodable) {
@@ -206,7 +206,7 @@ final class NodeNetwork {
   }
 
   /// Forgets the connections of others that are closed, or have not said in time whose they are.
-  private func forgetConnections(at now: Moment) {
+  private func forgetConnections(at now: MonotonicInstant) {
     func isOver(_ arrival: Arrival) -> Bool {
       !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Peer.greetingTimeout)
     }
@@ -283,7 +283,7 @@ final class NodeNetwork {
     // It has made a new connection, so the old one is of no use, even if nothing here says that it is broken.
     servers[sender]?.close()
     (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
-    connection.socket.breakAfterSilence(of: Peer.longestSilence)
+    connection.socket.breakAfterSilence(of: Peer.maxSilence)
   }
 
   private func admit(_ greeting: ClientGreeting, as name: ClientID, at place: Int) throws(Undecodable) {

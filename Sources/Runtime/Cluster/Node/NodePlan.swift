@@ -32,7 +32,7 @@ public struct NodePlan: Sendable {
   /// The system calls of its disk. A test can make them fail.
   package var calls = SystemCalls.posix
   /// The clock. A test can have one of its own.
-  package var now: @Sendable () -> Moment = { Moment.now }
+  package var now: @Sendable () -> MonotonicInstant = { MonotonicInstant.now }
   /// The settings of the server, and of its clients.
   public var settings: Settings
 

@@ -37,26 +37,28 @@ final class Peer {
   /// Whether the other side closed the latest connection without answering, as a server of an older version does.
   private(set) var wasRejected = false
   /// When the next attempt to connect is made.
-  private(set) var nextAttempt: Moment
+  private(set) var nextAttempt: MonotonicInstant
   /// The pause before that, which grows with each connection that fails, or that breaks soon.
   private var pause = shortestPause
-  private var latestAttempt: Moment
+  private var latestAttempt: MonotonicInstant
   /// Until when the frames that are to be sent wait for further ones. Nil, if they leave with the next flush.
-  private var departure: Moment?
+  private var departure: MonotonicInstant?
 
-  private static let shortestPause = Duration.milliseconds(20), longestPause = Duration.seconds(1)
-  private static let longestAttempt = Duration.seconds(1)
+  private static let shortestPause = Duration.milliseconds(20), maxPause = Duration.seconds(1)
+  private static let connectTimeout = Duration.seconds(1)
   /// How long the two ends of a connection may take to greet each other.
   static let greetingTimeout = Duration.seconds(10)
   /// How long the other side may take nothing of what is sent.
-  static let longestSilence = Duration.seconds(3)
+  static let maxSilence = Duration.seconds(3)
   /// So many bytes wait for no others: they are worth a packet and a sync of their own.
-  private static let largestBundle = 1 << 16
+  private static let maxBundleBytes = 1 << 16
   /// How often the process looks whether the host is found.
   private static let lookupCheck = Duration.milliseconds(10)
 
-  init(_ id: ServerID, at address: Address, password: Password?, from now: Moment, greeting: @escaping () -> PeerFrame)
-  {
+  init(
+    _ id: ServerID, at address: Address, password: Password?, from now: MonotonicInstant,
+    greeting: @escaping () -> PeerFrame
+  ) {
     (self.id, self.address, self.password, self.greeting) = (id, address, password, greeting)
     (nextAttempt, latestAttempt) = (now, now)
   }
@@ -70,14 +72,14 @@ final class Peer {
   }
 
   /// When something has to be done although nothing arrives.
-  var deadline: Moment? {
+  var deadline: MonotonicInstant? {
     if connection == nil { return nextAttempt }
-    return hasAnswered ? departure : latestAttempt + (isConnected ? Self.greetingTimeout : Self.longestAttempt)
+    return hasAnswered ? departure : latestAttempt + (isConnected ? Self.greetingTimeout : Self.connectTimeout)
   }
 
   /// Connects, if it is time to, and returns what has become of that. Nil, if there is nothing new.
   @discardableResult
-  func connect(at now: Moment) -> Attempt? {
+  func connect(at now: MonotonicInstant) -> Attempt? {
     guard connection == nil, nextAttempt <= now else { return nil }
     let lookup = lookup ?? HostLookup(address)
     guard let outcome = lookup.outcome else {
@@ -93,7 +95,7 @@ final class Peer {
       fail(at: now)
       return nil
     }
-    socket.breakAfterSilence(of: Self.longestSilence)
+    socket.breakAfterSilence(of: Self.maxSilence)
     connection = Connection(socket)
     let handshake = Handshake(as: .dialer, acceptor: id, password: password)
     self.handshake = handshake
@@ -106,7 +108,7 @@ final class Peer {
   ///
   /// - Throws: what is wrong with the bytes that have arrived, or why either end refuses the other. The connection is closed then.
   func receive(
-    _ sockets: WatchedSockets, at now: Moment, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in },
+    _ sockets: WatchedSockets, at now: MonotonicInstant, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in },
     deliver: (PeerFrame) -> Void
   ) throws(Undecodable) {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
@@ -139,7 +141,7 @@ final class Peer {
   }
 
   /// Handles that the connection can be written to, or is broken.
-  private func advance(at now: Moment) {
+  private func advance(at now: MonotonicInstant) {
     guard let connection else { return }
     if !isConnected {
       guard connection.socket.isConnected else { return fail(at: now) }
@@ -152,16 +154,16 @@ final class Peer {
   ///
   /// With a deadline it waits for further frames, until then at most. Frames keep their order, so one that cannot wait
   /// takes the earlier ones along.
-  func send(_ frame: PeerFrame, by deadline: Moment? = nil) {
+  func send(_ frame: PeerFrame, by deadline: MonotonicInstant? = nil) {
     guard let connection else { return }
-    guard hasAnswered else { return held += held.count < Self.largestBundle ? frame.bytes : [] }
+    guard hasAnswered else { return held += held.count < Self.maxBundleBytes ? frame.bytes : [] }
     if !hasBacklog { departure = deadline }
     frame.send(on: connection)
-    if deadline == nil || connection.backlog >= Self.largestBundle { departure = nil }
+    if deadline == nil || connection.backlog >= Self.maxBundleBytes { departure = nil }
   }
 
   /// Sends what is due.
-  func flush(at now: Moment) {
+  func flush(at now: MonotonicInstant) {
     guard isConnected, let connection, departure ?? now <= now else { return }
     departure = nil
     connection.flush()
@@ -169,12 +171,12 @@ final class Peer {
   }
 
   /// Notes that the other side closed the connection.
-  private func fail(at now: Moment) {
+  private func fail(at now: MonotonicInstant) {
     connection = nil
     (isConnected, hasAnswered, departure) = (false, false, nil)
     held = []
-    if now - latestAttempt > Self.longestPause { pause = Self.shortestPause }
+    if now - latestAttempt > Self.maxPause { pause = Self.shortestPause }
     nextAttempt = now + pause
-    pause = min(pause * 2, Self.longestPause)
+    pause = min(pause * 2, Self.maxPause)
   }
 }

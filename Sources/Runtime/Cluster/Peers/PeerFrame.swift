@@ -25,7 +25,7 @@ package enum PeerFrame: Hashable, Sendable {
   /// An order of an administrator who is connected to the sender, in words.
   case order([String], in: GroupID = 0, from: ClientID)
   /// The outcome of an order, for an administrator who is connected to the receiver.
-  case outcome(OrderOutcome, to: ClientID)
+  case outcome(AdminResult, to: ClientID)
 
   /// Whether it answers what the receiver has asked.
   var isReply: Bool {
@@ -60,7 +60,7 @@ extension PeerFrame {
   static let maxGreetingLength = 1 << 18, maxRequestLength = 1 << 22
   private static let headerLength = 12
   /// From this many unsent bytes on, further frames are lost.
-  private static let largestBacklog = 1 << 26
+  private static let maxBacklogBytes = 1 << 26
 
   /// The frame's bytes.
   package var bytes: [UInt8] {
@@ -108,7 +108,7 @@ extension PeerFrame {
 
   /// Sends the frame, unless too much waits on the connection already.
   func send(on connection: Connection) {
-    if connection.backlog < Self.largestBacklog { connection.send { Self.frame(into: &$0, encode) } }
+    if connection.backlog < Self.maxBacklogBytes { connection.send { Self.frame(into: &$0, encode) } }
   }
 
   /// Takes the next frame that has arrived completely, or returns nil.
@@ -197,8 +197,8 @@ extension PeerFrame: WireValue {
     case 5:
       let client: ClientID = try reader.value()
       let word = try reader.text()
-      guard let kind = OrderOutcome.Kind(rawValue: word) else { throw Undecodable("\(word) is no kind of outcome") }
-      self = .outcome(OrderOutcome(kind: kind, text: try reader.text()), to: client)
+      guard let kind = AdminResult.Kind(rawValue: word) else { throw Undecodable("\(word) is no kind of outcome") }
+      self = .outcome(AdminResult(kind: kind, text: try reader.text()), to: client)
     case 6: self = .clientGreeting(try reader.value())
     case 7: self = .addresses(try reader.list())
     case 8: self = .identity(try reader.value())

@@ -10,10 +10,10 @@ struct SnapshotPace {
   /// The chunks that wait, at most one for each follower: a repetition takes the place of what it repeats.
   private var waiting: [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] = []
   /// The chunk that has left last, by its size.
-  private var last = (bytes: 0, departure: Moment.now)
+  private var last = (bytes: 0, departure: MonotonicInstant.now)
 
   /// When a chunk may leave at this rate, or nil if none waits.
-  func deadline(bytesPerSecond: Int) -> Moment? {
+  func deadline(bytesPerSecond: Int) -> MonotonicInstant? {
     waiting.isEmpty ? nil : last.departure + .seconds(1) * (Double(last.bytes) / Double(bytesPerSecond))
   }
 
@@ -28,7 +28,7 @@ struct SnapshotPace {
 
   /// Takes the chunks that may leave now, if so many bytes leave in a second at most.
   mutating func takeDue(
-    at now: Moment, bytesPerSecond: Int
+    at now: MonotonicInstant, bytesPerSecond: Int
   ) -> [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] {
     var due: [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] = []
     while let deadline = deadline(bytesPerSecond: bytesPerSecond), deadline <= now {

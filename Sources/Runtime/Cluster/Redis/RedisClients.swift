@@ -22,18 +22,18 @@ final class RedisClients {
   /// The clients that wait for a turn.
   private var queue: [Client] = []
   /// The sum of the clients' memory, and when it is next checked for clients that have stalled.
-  private var (memory, nextMemoryCheck) = (0, Moment.now)
+  private var (memory, nextMemoryCheck) = (0, MonotonicInstant.now)
   /// The calls of each group. Commands that only read need no entry in the log, so they do not wait for those that do.
-  private let reads: [SharedCalls]
-  private let writes: [SharedCalls]
+  private let reads: [RequestBatcher]
+  private let writes: [RequestBatcher]
   /// The orders that administrators have sent.
-  private var orders: [(order: Order, group: GroupID, client: ClientID)] = []
+  private var orders: [(order: AdminCommand, group: GroupID, client: ClientID)] = []
   /// The orders without an outcome, who has sent them, and until when these wait. Each order has a name of its own: a
   /// late outcome must not answer the next order of the same client.
-  private var openOrders: [ClientID: (client: ClientID, end: Moment)] = [:]
+  private var openOrders: [ClientID: (client: ClientID, end: MonotonicInstant)] = [:]
 
   /// How long an administrator waits for the outcome of an order.
-  private static let longestOrder = Duration.seconds(60)
+  private static let commandTimeout = Duration.seconds(60)
   /// The time slice of `serve`, and the maximum numbers of admin commands and new connections in a round.
   private static let timeSlice = Duration.milliseconds(5), ordersPerRound = 4, connectionsPerRound = 256
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
@@ -42,8 +42,8 @@ final class RedisClients {
   /// Listens for clients, if the plan says where.
   init(_ plan: NodePlan) throws(ClusterFailure) {
     password = plan.password
-    reads = (0..<plan.groups).map { SharedCalls(of: $0, at: plan.servers, plan.settings.service) }
-    writes = (0..<plan.groups).map { SharedCalls(of: $0, at: plan.servers, plan.settings.service) }
+    reads = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
+    writes = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
     if let address = plan.redis { listener = try Socket.listening(at: address) } else { listener = nil }
   }
 
@@ -54,7 +54,7 @@ final class RedisClients {
   var backlog: Int { clients.values.reduce(0) { $0 + $1.session.connection.backlog } }
 
   /// When something has to be done although nothing arrives.
-  var deadline: Moment? {
+  var deadline: MonotonicInstant? {
     let check = needsMemoryCheck ? nextMemoryCheck : nil
     let calls = reads.indices.reduce(check) { earlier($0, earlier(reads[$1].deadline, writes[$1].deadline)) }
     return openOrders.values.reduce(calls) { earlier($0, $1.end) }
@@ -63,8 +63,8 @@ final class RedisClients {
   /// Whether there is enough memory in use for a client to be blocked.
   private var needsMemoryCheck: Bool { memory >= 2 * RedisSession.maxBuffer }
 
-  func watch(_ sockets: inout WatchedSockets, atMost mostClients: Int) {
-    if let listener { sockets.add(listener, toRead: count < mostClients || oldestUnauthenticated != nil) }
+  func watch(_ sockets: inout WatchedSockets, atMost maxClients: Int) {
+    if let listener { sockets.add(listener, toRead: count < maxClients || oldestUnauthenticated != nil) }
     for client in clients.values {
       let session = client.session
       sockets.add(session.connection.socket, toRead: session.wantsToRead, toWrite: session.connection.backlog > 0)
@@ -97,12 +97,12 @@ final class RedisClients {
   }
 
   /// Takes the next orders that administrators have sent.
-  func takeOrders(naming names: inout ClientNames) -> [(Order, in: GroupID, name: ClientID)] {
+  func takeOrders(naming names: inout ClientNames) -> [(AdminCommand, in: GroupID, name: ClientID)] {
     guard !orders.isEmpty else { return [] }
     defer { orders.removeFirst(min(orders.count, Self.ordersPerRound)) }
     return orders.prefix(Self.ordersPerRound).map { order, group, client in
       let name = names.take()
-      openOrders[name] = (client, .now + Self.longestOrder)
+      openOrders[name] = (client, .now + Self.commandTimeout)
       return (order, in: group, name: name)
     }
   }
@@ -117,7 +117,7 @@ final class RedisClients {
   /// Gives the waiting clients one turn each, or as many of them as a time slice allows.
   func serve() {
     guard !queue.isEmpty else { return }
-    let (end, waiting) = (Moment.now + Self.timeSlice, queue.count)
+    let (end, waiting) = (MonotonicInstant.now + Self.timeSlice, queue.count)
     var served = 0
     repeat {
       serve(queue[served])
@@ -164,7 +164,7 @@ final class RedisClients {
   // MARK: Events
 
   /// Accepts new clients, and queues those whose sockets are ready.
-  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, atMost mostClients: Int) {
+  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, atMost maxClients: Int) {
     for client in clients.values {
       let connection = client.session.connection
       if sockets.isReadable(connection.socket) {
@@ -177,9 +177,9 @@ final class RedisClients {
       }
     }
     guard let listener, sockets.isReadable(listener) else { return }
-    if count >= mostClients, let client = oldestUnauthenticated { remove(client) }
+    if count >= maxClients, let client = oldestUnauthenticated { remove(client) }
     for _ in 0..<Self.connectionsPerRound {
-      guard count < mostClients, let socket = listener.accepted() else { return }
+      guard count < maxClients, let socket = listener.accepted() else { return }
       let id = names.take()
       clients[id] = Client(RedisSession(id, Connection(socket), groups: reads.count, password: password))
     }
@@ -194,7 +194,7 @@ final class RedisClients {
   }
 
   /// Handles the timeouts of calls, of orders, and of clients that have stalled.
-  func fireTimers(at now: Moment) {
+  func fireTimers(at now: MonotonicInstant) {
     guard let deadline, deadline <= now else { return }
     for group in reads.indices { end(reads[group].fireTimers(at: now) + writes[group].fireTimers(at: now)) }
     for (name, order) in openOrders where order.end <= now {
@@ -215,7 +215,7 @@ final class RedisClients {
   }
 
   /// Handles the outcome of an order.
-  func end(_ outcome: OrderOutcome, for order: ClientID) {
+  func end(_ outcome: AdminResult, for order: ClientID) {
     guard let (id, _) = openOrders.removeValue(forKey: order), let client = clients[id] else { return }
     client.session.end(outcome)
     enqueue(client)

@@ -18,7 +18,7 @@ enum RedisCommand {
   /// Selects another database, which is another group.
   case select(GroupID)
   /// An administrator's command.
-  case order(Order, isInfo: Bool)
+  case order(AdminCommand, isInfo: Bool)
   case quit
   /// The bytes are no command, for this reason. What follows them cannot be read.
   case invalid(String)
@@ -178,8 +178,8 @@ extension RedisCommand {
   }
 
   static func administer(_ arguments: [[UInt8]]) -> RedisCommand {
-    Order(arguments.map { String(decoding: $0, as: UTF8.self) }).map { .order($0, isInfo: false) }
-      ?? .rejected("ERR \(Order.usage)")
+    AdminCommand(arguments.map { String(decoding: $0, as: UTF8.self) }).map { .order($0, isInfo: false) }
+      ?? .rejected("ERR \(AdminCommand.usage)")
   }
 }
 

@@ -15,8 +15,8 @@ final class RedisSession {
 
   /// What the session needs from its process next.
   enum Work {
-    case store(SharedCall.Pipeline)
-    case order(Order)
+    case store(BatchedRequest.Pipeline)
+    case order(AdminCommand)
   }
 
   let id: ClientID
@@ -26,7 +26,7 @@ final class RedisSession {
   /// Whether the client has sent bytes that are no command.
   private(set) var isInvalid = false
   /// When the client last sent or took any bytes.
-  private(set) var lastProgress = Moment.now
+  private(set) var lastProgress = MonotonicInstant.now
   /// Whether the socket has something to read.
   var isReadable = false
 
@@ -41,7 +41,7 @@ final class RedisSession {
   /// A command that was read, and waits for those before it.
   private var next: RedisCommand?
   private var pending: Pending?
-  private var order: Order?
+  private var order: AdminCommand?
   private var isEnding = false
   /// Whether all complete commands that have arrived have been read.
   private var isDrained = true
@@ -126,7 +126,7 @@ final class RedisSession {
   }
 
   /// Handles the outcome of an administrator's command.
-  func end(_ outcome: OrderOutcome) {
+  func end(_ outcome: AdminResult) {
     guard case .order(let isInfo)? = pending else { return }
     pending = nil
     guard outcome.kind == .done else { return reply(.error("\(outcome.kind.rawValue) \(outcome.text)")) }
@@ -157,7 +157,7 @@ final class RedisSession {
       return nil
     }
     if !isWaiting { pending = .store }
-    return .store(SharedCall.Pipeline(version: version, commands: commands))
+    return .store(BatchedRequest.Pipeline(version: version, commands: commands))
   }
 
   private func add(_ command: KeyCommand) {

@@ -6,7 +6,7 @@ import Vocabulary
 /// The cluster's state machine: a key-value store for Redis clients and for `StoreClient`.
 ///
 /// It executes the commands of lesson 6's `Store`, with the same results, and the commands of Redis clients
-/// (`SharedCall`), whose keys can be any bytes.
+/// (`BatchedRequest`), whose keys can be any bytes.
 public struct CountingStore: ReadableMachine {
   /// The first bytes of two commands that earlier releases wrote to the log. Those of a `StoreCommand` are small.
   private static let oldAddition: UInt8 = 0xFF, oldMeasurement: UInt8 = 0xFE
@@ -29,7 +29,7 @@ public struct CountingStore: ReadableMachine {
 
   /// The result of a command that only reads.
   public func read(_ command: [UInt8]) -> [UInt8]? {
-    guard command.first == SharedCall.readMark || command.first == Self.get || command.first == Self.oldMeasurement
+    guard command.first == BatchedRequest.readMark || command.first == Self.get || command.first == Self.oldMeasurement
     else { return nil }
     // The copy shares its memory with this store, and a read does not change it.
     var copy = self
@@ -43,7 +43,7 @@ public struct CountingStore: ReadableMachine {
   public func validationError(for command: [UInt8]) -> String? {
     switch command.first {
     // Sessions have checked these commands already, and a call that cannot be decoded changes nothing.
-    case SharedCall.readMark, SharedCall.writeMark: return nil
+    case BatchedRequest.readMark, BatchedRequest.writeMark: return nil
     case Self.oldAddition, Self.oldMeasurement:
       guard let (_, key) = try? Self.operands(ofOld: command) else { return "the bytes are no command of this store" }
       return Self.validationError(for: StoreCommand.get(key))
@@ -55,7 +55,7 @@ public struct CountingStore: ReadableMachine {
 
   private mutating func execute(_ command: [UInt8]) throws(Undecodable) -> [UInt8] {
     switch command.first {
-    case SharedCall.readMark, SharedCall.writeMark: try SharedCall(decoding: command).execute(on: &keys)
+    case BatchedRequest.readMark, BatchedRequest.writeMark: try BatchedRequest(decoding: command).execute(on: &keys)
     case Self.oldAddition, Self.oldMeasurement: try execute(old: command).bytes
     default: execute(try StoreCommand(command)).bytes
     }

@@ -15,16 +15,16 @@ final class StoreCaller {
   /// The name to which servers respond.
   let name: ClientID
   /// When the client's retry timer runs out, or nil if it does not run.
-  private(set) var retry: Moment?
+  private(set) var retry: MonotonicInstant?
   /// When its latest call began.
-  private var lastUse = Moment.now
-  private var chance = Chance()
+  private var lastUse = MonotonicInstant.now
+  private var chance = FastRandom()
   private var client: Client
   /// Whether no call is under way.
   private(set) var isFree = true
   private var requests: [StoreRequest] = []
   /// How long it may be idle: half of the lifetime of its session.
-  private let longestRest: Duration
+  private let maxRest: Duration
   /// How often the retry timer runs out before a call is given up, or nil if no call is.
   private let patience: Int?
   /// How often it has in this call.
@@ -40,12 +40,12 @@ final class StoreCaller {
     var settings = settings
     settings.attempts = nil
     client = Client(of: servers, settings)
-    longestRest = settings.sessions.lifetime / 2
+    maxRest = settings.sessions.lifetime / 2
   }
 
   /// Whether another caller has to take its place: it has given a call up, to which a response may still come, or its
   /// session may have ended because it was idle for long.
-  var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > longestRest) }
+  var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > maxRest) }
 
   /// Calls the service with a command of `CountingStore`.
   func call(_ command: [UInt8]) {

@@ -100,7 +100,7 @@ struct Bench {
         }
       }
     } catch let failure as DiskFailure {
-      throw Problem.environment(failure.description)
+      throw CommandError.environment(failure.description)
     }
   }
 }

@@ -43,18 +43,18 @@ struct BenchLoad {
 
   /// Has the clients call for some time. They can go on with another run.
   func run(for duration: Duration) throws -> Figures {
-    let start = Moment.now
+    let start = MonotonicInstant.now
     var began = Array(repeating: start, count: connections.count)
     var waits: [Duration] = []
-    var end: Moment { start + (waits.isEmpty ? Self.patience : duration) }
-    while Moment.now < end {
+    var end: MonotonicInstant { start + (waits.isEmpty ? Self.patience : duration) }
+    while MonotonicInstant.now < end {
       var sockets = WatchedSockets()
       for connection in connections {
         connection.flush()
         sockets.add(connection.socket, toWrite: connection.backlog > 0)
       }
       sockets.wait(until: end)
-      let now = Moment.now
+      let now = MonotonicInstant.now
       for (place, connection) in connections.enumerated() where sockets.isReadable(connection.socket) {
         connection.receive(limit: 1 << 20)
         guard try hasAllReplies(connection) else { continue }
@@ -63,15 +63,15 @@ struct BenchLoad {
         connection.send(request)
       }
     }
-    guard !waits.isEmpty else { throw Problem.failed("no reply within \(Self.patience)") }
+    guard !waits.isEmpty else { throw CommandError.failed("no reply within \(Self.patience)") }
     return Figures(rate: Double(waits.count * commands) / (duration / .seconds(1)), median: waits.median)
   }
 
   private func hasAllReplies(_ connection: Connection) throws -> Bool {
-    guard connection.isOpen else { throw Problem.failed("the server has closed the connection") }
+    guard connection.isOpen else { throw CommandError.failed("the server has closed the connection") }
     guard connection.input.count >= replies.count else { return false }
     guard connection.input.elementsEqual(replies) else {
-      throw Problem.failed("a server replies \(String(decoding: connection.input.prefix(200), as: UTF8.self))")
+      throw CommandError.failed("a server replies \(String(decoding: connection.input.prefix(200), as: UTF8.self))")
     }
     connection.remove(replies.count)
     return true

@@ -70,7 +70,7 @@ struct Endurance {
         .flatMap { Int($0.dropFirst(name.count + 1)) }
     }
     guard let memory = number("memory"), let descriptors = number("descriptors") else {
-      throw Problem.failed("S\(server.number) does not say what it uses")
+      throw CommandError.failed("S\(server.number) does not say what it uses")
     }
     return Use(memory: memory, descriptors: descriptors)
   }

@@ -34,6 +34,6 @@ final class MeasuredCluster {
       }
       Thread.sleep(forTimeInterval: 0.1)
     }
-    throw Problem.failed("no server has become the leader")
+    throw CommandError.failed("no server has become the leader")
   }
 }

@@ -130,13 +130,13 @@ struct TrialLoad {
   mutating func run(
     for duration: Duration, until isEnough: (TrialLoad) -> Bool = { _ in false }, _ what: String? = nil
   ) throws {
-    let end = Moment.now + duration
+    let end = MonotonicInstant.now + duration
     while !isEnough(self) {
-      guard Moment.now < end else {
+      guard MonotonicInstant.now < end else {
         guard let what else { return }
-        throw Problem.failed("\(what): not within \(duration)")
+        throw CommandError.failed("\(what): not within \(duration)")
       }
-      do throws(ClusterFailure) { try turn() } catch { throw Problem.failed(error.description) }
+      do throws(ClusterFailure) { try turn() } catch { throw CommandError.failed(error.description) }
     }
   }
 
@@ -180,7 +180,7 @@ struct TrialLoad {
 
   /// Reads a key, again and again until a read has a result.
   private mutating func read(_ key: String, within patience: Duration) throws {
-    let (reader, end) = (clients[0], Moment.now + patience)
+    let (reader, end) = (clients[0], MonotonicInstant.now + patience)
     let before = reader.completed
     while reader.completed == before {
       try reader.call((.get(key), "GET \(key)"), in: &history)

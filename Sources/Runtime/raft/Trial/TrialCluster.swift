@@ -39,7 +39,7 @@ final class TrialCluster {
   /// Disks that can be filled, and the server whose disk is full.
   private let disks: TrialDisks?
   private var full: LocalServer?
-  private var orders = TrialOrders()
+  private var orders = TrialCommands()
 
   /// Each process looks for its ports at another place, 27 for nine servers. A port is free until its server has
   /// started, and while it is killed. If a second trial took it, the clients of both would write to one cluster.
@@ -68,7 +68,7 @@ final class TrialCluster {
           folder: folder.appending(path: "S\(place + 1)"))
       }
     } catch {
-      throw Problem.environment(error.description)
+      throw CommandError.environment(error.description)
     }
     for server in servers {
       server.log = folder.appending(path: "S\(server.number).txt")
@@ -153,7 +153,7 @@ final class TrialCluster {
     for server in down { try server.start() }
     (paused, down, full) = ([], [], nil)
     if let dead = servers.first(where: \.hasEnded) {
-      throw Problem.failed("S\(dead.number) has ended by itself; \(dead.log?.path ?? "its log") says why")
+      throw CommandError.failed("S\(dead.number) has ended by itself; \(dead.log?.path ?? "its log") says why")
     }
   }
 }

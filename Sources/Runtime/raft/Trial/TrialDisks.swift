@@ -37,7 +37,8 @@ struct TrialDisks {
     let process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: words)
     process.waitUntilExit()
     guard process.terminationStatus == 0 else {
-      throw Problem.environment("\(words[0]) fails; on Linux, put `unshare --map-root-user --mount` before the command")
+      throw CommandError.environment(
+        "\(words[0]) fails; on Linux, put `unshare --map-root-user --mount` before the command")
     }
   }
 }

@@ -28,7 +28,7 @@ final class TrialLink {
   private struct Stream {
     let source: Connection
     let sink: Connection
-    var held: [(due: Moment, bytes: [UInt8])] = []
+    var held: [(due: MonotonicInstant, bytes: [UInt8])] = []
 
     /// Reads what has arrived, and sends what is due. Returns how many bytes it has sent.
     @discardableResult

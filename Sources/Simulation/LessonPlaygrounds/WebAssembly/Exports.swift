@@ -4,12 +4,12 @@ import Vocabulary
 
 // What a page calls. The module has the servers of one lesson, so `ofLesson` can mean no others.
 
-nonisolated(unsafe) private var obeyOrder: ((_ order: String, _ times: Int) -> Int)?
+nonisolated(unsafe) private var executeCommand: ((_ order: String, _ times: Int) -> Int)?
 /// Where the page writes its orders.
-nonisolated(unsafe) private let input = UnsafeMutablePointer<UInt8>.allocate(capacity: longestOrder)
+nonisolated(unsafe) private let input = UnsafeMutablePointer<UInt8>.allocate(capacity: maxCommandBytes)
 /// What was recorded since the last call.
 nonisolated(unsafe) private var output: [UInt8] = []
-private let longestOrder = 256
+private let maxCommandBytes = 256
 
 /// Begins a run with servers S1 to S`servers`. False, and nothing changes, if there cannot be this many.
 @_cdecl("begin")
@@ -18,7 +18,7 @@ public func begin(seed: UInt64, servers: Int32) -> Bool {
   output = []
   let trace = Trace(Recording(servers: Int(servers)) { output += $0 }, servers: Int(servers))
   var playground = Playground.ofLesson(servers: Int(servers), seed: seed, trace: trace)
-  obeyOrder = { order, times in playground.obey(order, times: times) }
+  executeCommand = { order, times in playground.execute(order, times: times) }
   return true
 }
 
@@ -30,9 +30,9 @@ public func order() -> UnsafeMutablePointer<UInt8> { input }
 @_cdecl("obey")
 public func obey(length: Int32, times: Int32) -> Int32 {
   output.removeAll(keepingCapacity: true)
-  guard (0...longestOrder).contains(Int(length)) else { return 0 }
+  guard (0...maxCommandBytes).contains(Int(length)) else { return 0 }
   let order = String(decoding: UnsafeBufferPointer(start: input, count: Int(length)), as: UTF8.self)
-  return Int32(obeyOrder?(order, Int(times)) ?? 0)
+  return Int32(executeCommand?(order, Int(times)) ?? 0)
 }
 
 /// The lines that were recorded since the run began, or by the last order.

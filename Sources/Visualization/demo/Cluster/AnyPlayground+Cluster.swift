@@ -27,7 +27,9 @@ extension AnyPlayground {
   func status(_ id: ServerID) -> ServerView? { cluster.status(id) }
   func log(_ id: ServerID) -> [Entry] { cluster.log(id) }
   func agree(_ group: ServerSet) -> Bool { cluster.agree(group) }
-  func order(for key: Key, proposing command: String) -> Order? { key.order(in: cluster, proposing: command) }
+  func order(for key: Key, proposing command: String) -> PlaygroundCommand? {
+    key.order(in: cluster, proposing: command)
+  }
 
   mutating func step(until end: Instant) throws -> Step? { try cluster.step(until: end) }
   mutating func call(_ command: [UInt8], by client: ClientID) { cluster.simulation.call(command, by: client) }

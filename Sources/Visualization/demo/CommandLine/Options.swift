@@ -6,7 +6,7 @@ import TerminalPlayer
 struct Options: Equatable {
   /// The lesson whose servers are played; nil for the story of all of them together, with clients.
   var lesson: Int?
-  var story = Story.all
+  var story = DemoScript.all
   /// How many servers are the cluster at the beginning.
   var servers = 5
   var seed: UInt64 = 1
@@ -27,20 +27,22 @@ extension Options {
       values: ["--story", "--servers", "--seed", "--speed", "--record", "--format"])
     try arguments.refuseOperands(after: 1)
     lesson = try arguments.operands.first.map(Self.lesson)
-    if let name = try arguments.choice("--story", of: Story.allCases.map(\.rawValue)),
-      let chosen = Story(rawValue: name)
+    if let name = try arguments.choice("--story", of: DemoScript.allCases.map(\.rawValue)),
+      let chosen = DemoScript(rawValue: name)
     {
       guard lesson == nil else {
-        throw Problem.usage("--story belongs to the demo of all lessons; leave out the \(lesson ?? 0), or the story")
+        throw CommandError.usage(
+          "--story belongs to the demo of all lessons; leave out the \(lesson ?? 0), or the story")
       }
       story = chosen
     }
     servers =
-      try arguments.number("--servers", atLeast: Cast.sizes.lowerBound, atMost: Cast.sizes.upperBound) ?? servers
+      try arguments.number("--servers", atLeast: DemoServers.sizes.lowerBound, atMost: DemoServers.sizes.upperBound)
+      ?? servers
     seed = try arguments.number("--seed", atLeast: 0) ?? seed
     speed = try arguments.text("--speed").map { text in
       guard let speed = Speed(parsing: text) else {
-        throw Problem.usage(
+        throw CommandError.usage(
           "--speed is a fraction of real time such as 1/10, or a multiple such as 2, from 1/10000 to 1000, not"
             + " \"\(text)\"")
       }
@@ -53,7 +55,7 @@ extension Options {
 
   private static func lesson(_ word: String) throws -> Int {
     guard let number = Int(word), Lesson.all.contains(where: { $0.number == number }) else {
-      throw Problem.usage(
+      throw CommandError.usage(
         "demo takes the number of a lesson, from 1 to \(Lesson.all.count), or nothing, not \"\(word)\"")
     }
     return number

@@ -8,11 +8,11 @@ import Vocabulary
 /// A still picture of a show, from top to bottom: the time, the scene, the servers, the clients, the messages in
 /// flight, the latest notes, and what the keys do.
 struct Frame {
-  let show: Show
+  let show: Demo
   let pace: Pace
   let size: Size
 
-  var stage: Stage { show.stage }
+  var stage: DemoCluster { show.stage }
   var cluster: any AnyPlayground { stage.cluster }
   /// The servers that have a line.
   let servers: ServerSet
@@ -20,7 +20,7 @@ struct Frame {
   let sides: Sides
 
   /// A picture for a terminal of this size.
-  init(of show: Show, at pace: Pace, in size: Size = .least) {
+  init(of show: Demo, at pace: Pace, in size: Size = .least) {
     self.show = show
     self.pace = pace
     self.size = size

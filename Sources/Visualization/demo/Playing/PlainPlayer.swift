@@ -6,7 +6,7 @@ import TerminalPlayer
 
 /// Plays a show as lines of text, one for each note: for files, pipes, and terminals that cannot draw.
 struct PlainPlayer {
-  private(set) var show: Show
+  private(set) var show: Demo
   /// The number of notes that were printed.
   private var printed = 0
   private let asDocuments: Bool
@@ -14,14 +14,14 @@ struct PlainPlayer {
   private static let margin = 13
 
   /// A player of a show, whose lines are for a person, or documents for a program.
-  init(_ show: Show, asDocuments: Bool = false) {
+  init(_ show: Demo, asDocuments: Bool = false) {
     self.show = show
     self.asDocuments = asDocuments
   }
 
   /// Plays as fast as it can, or, for a reader, at a speed.
   ///
-  /// - Throws: `Violation`, if an invariant is broken; `Problem`, if a line cannot be written.
+  /// - Throws: `Violation`, if an invariant is broken; `CommandError`, if a line cannot be written.
   mutating func play(at speed: Speed? = nil, on terminal: Terminal) throws {
     var pace = speed.map { Pace(speed: $0) }
     let clock = ContinuousClock()

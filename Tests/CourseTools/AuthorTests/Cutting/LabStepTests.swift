@@ -8,7 +8,7 @@ struct LabStepTests {
   private func step(from before: Set<String>, to after: Set<String>) -> LabStep {
     func results(_ passing: Set<String>) -> [TestResult] {
       ["a", "b", "c"].map { name in
-        let death = passing.contains(name) ? nil : Death(kind: .trapped, words: "")
+        let death = passing.contains(name) ? nil : Termination(kind: .trapped, words: "")
         return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", death: death)
       }
     }

@@ -40,8 +40,8 @@ struct HandoutByLabTests {
       let page = "\(second.labFolder)/ReplicatingServer.swift"
       let whole = try Self.course.text(of: page)
       #expect(try handout.text(of: page) != whole)
-      #expect(throws: Problem.self) { try context.require(second, from: .labs) }
-      let problem = try #require(throws: Problem.self) { try StartCommand(lesson: second).run(in: context) }
+      #expect(throws: CommandError.self) { try context.require(second, from: .labs) }
+      let problem = try #require(throws: CommandError.self) { try StartCommand(lesson: second).run(in: context) }
       #expect(problem.message.hasPrefix("lesson 1 comes first: your present files are not tested yet"))
 
       let tests = try handout.testNames(of: first).names.map { TestResult(test: $0, title: "", points: 1, section: "") }
@@ -77,7 +77,7 @@ struct HandoutByLabTests {
       let page = "\(second.labFolder)/ReplicatingServer.swift"
       let edited = try handout.text(of: page) + "// a remark\n"
       try FileManager.default.removeItem(at: handout.url(page))
-      #expect(throws: Problem.self) { try StartCommand(lesson: second).run(in: context) }
+      #expect(throws: CommandError.self) { try StartCommand(lesson: second).run(in: context) }
       try handout.write(edited, to: page)
       #expect(try StartCommand(lesson: second, isEarly: true).run(in: context))
       #expect(try handout.text(of: page) == Self.course.text(of: page))
@@ -87,6 +87,6 @@ struct HandoutByLabTests {
 
   @Test("lessons that are none are refused", arguments: ["0", "2-1", "1-99", "a", "1-2-3", ""])
   func refuses(word: String) throws {
-    #expect(throws: Problem.self) { try HandoutCommand(parsing: ["new", "--labs", word]) }
+    #expect(throws: CommandError.self) { try HandoutCommand(parsing: ["new", "--labs", word]) }
   }
 }

@@ -135,7 +135,7 @@ struct HandoutTests {
 
   @Test("a section that the course's README has lost is named")
   func readmeNeedsSections() throws {
-    let problem = try #require(throws: Problem.self) { try HandoutReadme(course: "# RaftLabs", through: 0).text }
+    let problem = try #require(throws: CommandError.self) { try HandoutReadme(course: "# RaftLabs", through: 0).text }
     #expect(problem.message.contains("no section \"For students\""))
   }
 
@@ -160,7 +160,7 @@ struct HandoutTests {
     try withCourse { course in
       try course.write("mine", to: ".build/full/file")
       for place in ["", "/Notes", "/Package.swift", "/new", "/.build/full"] {
-        let problem = try #require(throws: Problem.self) { try course.handOut(to: course.root.path + place) }
+        let problem = try #require(throws: CommandError.self) { try course.handOut(to: course.root.path + place) }
         #expect(problem.kind == .usage, "\(problem.message)")
         #expect(!problem.message.contains("\n"))
       }
@@ -188,10 +188,10 @@ struct HandoutTests {
     try withCourse { course in
       let out = course.root.appending(path: ".build/out").path
       try course.write("// hole 2.1\nlet a = 1\n", to: "Sources/2-LogReplication/Code.swift")
-      let fault = try #require(throws: Problem.self) { try course.handOut(to: out) }
+      let fault = try #require(throws: CommandError.self) { try course.handOut(to: out) }
       #expect(fault.message.contains("Sources/2-LogReplication/Code.swift:1: hole 2.1 has no"))
       try FileManager.default.removeItem(at: course.url("Sources/2-LogReplication"))
-      let missing = try #require(throws: Problem.self) { try course.handOut(to: out) }
+      let missing = try #require(throws: CommandError.self) { try course.handOut(to: out) }
       #expect(missing.kind == .environment)
       #expect(missing.message.contains("Sources/2-LogReplication is not in this checkout"))
     }

@@ -145,7 +145,7 @@ struct UpdateTests {
       try FileManager.default.createSymbolicLink(
         at: handout.url(first.hints), withDestinationURL: handout.url("hints.md"))
       try course.write("corrected\n", to: first.hints)
-      let problem = try #require(throws: Problem.self) { try update(handout, from: course) }
+      let problem = try #require(throws: CommandError.self) { try update(handout, from: course) }
       #expect(problem.message.contains("because \(first.hints) in ") && problem.message.contains("is a symbolic link"))
     }
   }
@@ -181,7 +181,7 @@ struct UpdateTests {
 
       try course.write("// corrected\n", to: test)
       let before = contents(of: handout)
-      let problem = try #require(throws: Problem.self) { try update(handout, from: course, "--labs", "3") }
+      let problem = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
       #expect(problem.message.contains("\n  \(test)\nWith --force"))
       #expect(contents(of: handout) == before)
 
@@ -198,7 +198,7 @@ struct UpdateTests {
       try course.write("// corrected\n", to: test)
       try handout.write("in the way of a folder", to: Lesson.all[2].testFolder)
       let before = contents(of: handout)
-      let problem = try #require(throws: Problem.self) { try update(handout, from: course, "--labs", "3") }
+      let problem = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
       #expect(problem.message.hasPrefix("nothing was changed"))
       #expect(contents(of: handout) == before)
 
@@ -246,7 +246,7 @@ struct UpdateTests {
     try withHandout { course, handout in
       func refusal() throws -> String {
         let before = contents(of: handout)
-        let problem = try #require(throws: Problem.self) { try update(handout, from: course, "--labs", "3") }
+        let problem = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
         #expect(contents(of: handout) == before)
         return problem.message
       }

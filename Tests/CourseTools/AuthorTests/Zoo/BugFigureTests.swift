@@ -41,7 +41,7 @@ struct BugFigureTests {
 
   @Test("a text without marks is refused")
   func refuses() {
-    #expect(throws: Problem.self) { _ = try BugFigures(in: "# A\n") }
+    #expect(throws: CommandError.self) { _ = try BugFigures(in: "# A\n") }
   }
 
   @Test("Notes/guides/grading.md speaks of as many bugs of a lesson as there are files in its zoo")

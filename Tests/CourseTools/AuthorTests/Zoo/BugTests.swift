@@ -103,14 +103,14 @@ struct BugTests {
       ("E01: A\nproprety: P\n", "is none of"),
     ])
   func refuses(text: String, words: String) throws {
-    let problem = try #require(throws: Problem.self) { try Bug(parsing: text) }
+    let problem = try #require(throws: CommandError.self) { try Bug(parsing: text) }
     #expect(problem.message.contains(words), "\(problem.message)")
   }
 
   @Test("an edit fits in exactly one place", arguments: [("x", 0), ("a a", 2)])
   func refusesManyPlaces(text: String, count: Int) throws {
     let edit = Bug.Edit(file: "A.swift", find: "a", replacement: "b")
-    let problem = try #require(throws: Problem.self) { try edit.applied(to: text) }
+    let problem = try #require(throws: CommandError.self) { try edit.applied(to: text) }
     #expect(problem.message.contains("occurs \(count) times in A.swift"))
     #expect(try edit.applied(to: "c a c") == "c b c")
   }

@@ -46,7 +46,7 @@ struct BugVerdictTests {
   func deaths() throws {
     let bug = Bug(id: "E01", name: "A", properties: ["Trap"], edits: [])
     var result = passing
-    result.death = Death(kind: .trapped, words: "trapped")
+    result.death = Termination(kind: .trapped, words: "trapped")
     result.lastRun = Run(servers: 3, seed: 4)
     let best = try #require(Catch(of: bug, in: [result]))
     #expect((best.failing, best.played) == (1, 4))

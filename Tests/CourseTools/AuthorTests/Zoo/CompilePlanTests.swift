@@ -43,7 +43,7 @@ struct CompilePlanTests {
 
   @Test("a text that is no plan is refused", arguments: ["", "  \"C.A.module\":\n    args: [\"-c\"]\n"])
   func refuses(text: String) {
-    #expect(throws: Problem.self) { try CompilePlan(parsing: text) }
+    #expect(throws: CommandError.self) { try CompilePlan(parsing: text) }
   }
 
   @Test("of a command its settings are kept, and what it says about files is left out")

@@ -76,7 +76,7 @@ struct ModuleCompilerTests {
   @Test("a file that belongs to no module is a problem")
   func strange() throws {
     try withPackage { compiler in
-      #expect(throws: Problem.self) { _ = try compiler.compile(["Sources/C/C.swift": ""]) }
+      #expect(throws: CommandError.self) { _ = try compiler.compile(["Sources/C/C.swift": ""]) }
     }
   }
 }

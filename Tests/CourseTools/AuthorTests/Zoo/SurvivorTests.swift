@@ -37,8 +37,8 @@ struct SurvivorTests {
 
   @Test("an entry without a reason, or with a line that means nothing, is refused")
   func refuses() {
-    #expect(throws: Problem.self) { try Survivors(parsing: "file: A.swift\n- a\n+ b\n") }
-    #expect(throws: Problem.self) { try Survivors(parsing: "file: A.swift\n- a\n* b\nwhy: c\n") }
+    #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n+ b\n") }
+    #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n* b\nwhy: c\n") }
   }
 
   @Test("an entry with an asterisk explains every edit of its file, and of no other")

@@ -32,9 +32,9 @@ struct WorkQueueTests {
   @Test("a problem ends the work, and is thrown")
   func problem() throws {
     let queue = WorkQueue<Int, Int>(Array(0..<10)) { _, _ in }
-    #expect(throws: Problem.failed("no")) {
+    #expect(throws: CommandError.failed("no")) {
       try queue.run(with: [1, 2]) { _, thing in
-        if thing == 3 { throw Problem.failed("no") }
+        if thing == 3 { throw CommandError.failed("no") }
         return thing
       }
     }

@@ -51,7 +51,7 @@ struct ToolchainTests {
     arguments: ["no such module 'Testing'", "plugin for module 'TestingMacros' not found"])
   func missingTesting(message: String) throws {
     try withSwift("echo \"Tests/LabSuite/Lab.swift:6:8: error: \(message)\"; exit 1") { build, _ in
-      let problem = try #require(throws: Problem.self) { try build.run([], on: .silent) }
+      let problem = try #require(throws: CommandError.self) { try build.run([], on: .silent) }
       #expect(problem.kind == .environment && problem.message.contains("install Xcode"))
     }
   }
@@ -65,7 +65,7 @@ struct ToolchainTests {
     }
     #expect(try BuildFolder.System.selected(in: [:]) == .native)
     #expect(try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "swiftbuild"]) == .swiftbuild)
-    #expect(throws: Problem.self) { try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "xcode"]) }
+    #expect(throws: CommandError.self) { try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "xcode"]) }
   }
 
   @Test(

@@ -151,7 +151,7 @@ struct CommandLineTests {
       ("histroy a", "; did you mean history?"),
     ])
   func refuses(line: String, accepted: String) throws {
-    let problem = try #require(throws: Problem.self) { try commands.invocation(of: words(line)) }
+    let problem = try #require(throws: CommandError.self) { try commands.invocation(of: words(line)) }
     #expect(problem.kind.rawValue == 64)
     #expect(problem.message.contains(accepted), "\(problem.message)")
     #expect(!problem.message.contains("\n"))
@@ -189,7 +189,7 @@ struct CommandLineTests {
       #expect(printed.notes.contains("Your server of lesson 1 is not written yet"))
       #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isGood: true))
       #expect(printed.notes.contains("Your server of lesson 2 is not written yet"))
-      let problem = try #require(throws: Problem.self) { try Tool.quiz.run(["1"], in: context) }
+      let problem = try #require(throws: CommandError.self) { try Tool.quiz.run(["1"], in: context) }
       #expect(problem.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
     }
   }
@@ -203,7 +203,7 @@ struct CommandLineTests {
       let overview = try #require(try commands.invocation(of: ["help"]).help)
       #expect(!overview.contains("\n  grade"))
       for line in ["grade a --output b", "grade --help", "help grade"] {
-        let problem = try #require(throws: Problem.self) { try commands.invocation(of: words(line)) }
+        let problem = try #require(throws: CommandError.self) { try commands.invocation(of: words(line)) }
         #expect(problem.message == "`lab grade` is not part of this checkout (Sources/Grading/grader is not here)")
         #expect(problem.kind == .environment)
       }

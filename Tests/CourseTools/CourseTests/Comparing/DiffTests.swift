@@ -112,7 +112,7 @@ struct DiffTests {
       }
       #expect(try count("1.2") == 1)
       #expect(try count("A.swift") == 2)
-      let problem = try #require(throws: Problem.self) { try count("1.3") }
+      let problem = try #require(throws: CommandError.self) { try count("1.3") }
       #expect(problem.message == "\"1.3\" is neither a hole nor a file of lesson 1; there are 1.1 to 1.2, and A.swift")
       #expect(problem.kind == .usage)
     }
@@ -131,7 +131,7 @@ struct DiffTests {
       let passed = ["S/a", "S/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }
       progress.record([passed[0]], of: Lesson.all[0], areAll: true)
       try checkout.save(progress)
-      let problem = try #require(throws: Problem.self) { try diff(spoil: false, in: checkout) }
+      let problem = try #require(throws: CommandError.self) { try diff(spoil: false, in: checkout) }
       #expect(problem.kind == .failed)
       #expect(problem.message.hasPrefix("1 of 2 tests of lesson 1 passed"))
       #expect(try diff(spoil: true, in: checkout))
@@ -155,7 +155,7 @@ struct DiffTests {
   @Test("where there is no solution, there is nothing to compare with")
   func missesSolution() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/A.swift"]) { checkout in
-      let problem = try #require(throws: Problem.self) { try diff(spoil: true, in: checkout) }
+      let problem = try #require(throws: CommandError.self) { try diff(spoil: true, in: checkout) }
       #expect(problem.kind == .environment)
       #expect(problem.message.contains("nothing to compare with"))
     }

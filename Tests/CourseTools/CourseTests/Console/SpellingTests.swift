@@ -45,7 +45,7 @@ struct SpellingTests {
     #expect(names.chosen(by: "Rules") == ["Rules/counts", "Rules/countsNoOthers"])
     #expect(names.chosen(by: "Rules/counts") == ["Rules/counts"])
     let checkout = Checkout.own
-    let problem = try #require(throws: Problem.self) {
+    let problem = try #require(throws: CommandError.self) {
       try checkout.tests(of: Lesson.all[0], chosenBy: "Votes/lat")
     }
     #expect(problem.kind == .usage)

@@ -12,8 +12,8 @@ struct StandingTests {
   private func standing(
     open: [OpenHole] = [], passed: [Bool] = [], suite: SuiteSize = SuiteSize(), hasBegun: Bool = true,
     hasChanged: Bool = false, isBroken: Bool = false
-  ) -> Standing {
-    Standing(
+  ) -> LessonStatus {
+    LessonStatus(
       lesson: Lesson.all[0], open: open, holes: open.isEmpty ? 3 : open.count,
       tests: passed.enumerated().map { Progress.Test(test: "A/t\($0)", points: 2, passed: $1) },
       suite: suite, hasBegun: hasBegun, hasChanged: hasChanged, isBroken: isBroken)
@@ -36,7 +36,7 @@ struct StandingTests {
   @Test("a test that fails on one's own earlier lessons is repeated on them")
   func namesStack() {
     let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .ownStack)
-    let standing = Standing(
+    let standing = LessonStatus(
       lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasBegun: true,
       hasChanged: false, isBroken: false)
     #expect(standing.next == "fix A/t: `swift run lab test 2 --only A/t --mine`")
@@ -122,7 +122,7 @@ struct CourseMapTests {
       #expect(lines.contains("     in all                   1 of 2      1 of 2      3 of 5"))
       let document = try CourseMap(of: checkout).document
       #expect(document.lessons[0].openHoles == ["1.2"])
-      #expect(document.totals == CourseMap.Totals(of: [try Standing(of: Lesson.all[0], in: checkout)]))
+      #expect(document.totals == CourseMap.Totals(of: [try LessonStatus(of: Lesson.all[0], in: checkout)]))
       #expect(document.totals.of == 5)
     }
   }

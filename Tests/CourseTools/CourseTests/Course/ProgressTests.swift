@@ -23,7 +23,7 @@ struct ProgressTests {
     var new = TestResult(test: "A/b", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
     var progress = Progress()
     progress.record([old, new], of: lesson, areAll: true)
-    new.death = Death(kind: .trapped, words: "")
+    new.death = Termination(kind: .trapped, words: "")
     progress.record([new], of: lesson, from: .ownStack, areAll: false)
     #expect(progress.tests(of: lesson).map(\.passed) == [true, false])
     #expect(progress.tests(of: lesson).map(\.source) == [.labs, .ownStack])

@@ -52,9 +52,9 @@ struct SuitePointsTests {
     try withCheckout(of: []) { checkout in
       let path = "\(lesson.testFolder)/points.txt"
       try checkout.write("A/a 1\n\n\(line)\n", to: path)
-      let problem = try #require(throws: Problem.self) { try checkout.testNames(of: lesson) }
+      let problem = try #require(throws: CommandError.self) { try checkout.testNames(of: lesson) }
       #expect(problem.message.hasPrefix("\(path):3: "))
-      #expect(throws: problem) { try Standing(of: lesson, in: checkout) }
+      #expect(throws: problem) { try LessonStatus(of: lesson, in: checkout) }
     }
   }
 
@@ -69,7 +69,8 @@ struct SuitePointsTests {
     try check("A/b", "A/a")
     try suite.requireMatch(
       [TestResult(test: "Older/own", title: "", points: 2, section: "")], expecting: [], of: lesson)
-    #expect(try #require(throws: Problem.self) { try check("A/a", "A/b", "A/c") }.message.contains("A/c is missing"))
-    #expect(try #require(throws: Problem.self) { try check("A/a") }.message.contains("list A/b, but no such test"))
+    #expect(
+      try #require(throws: CommandError.self) { try check("A/a", "A/b", "A/c") }.message.contains("A/c is missing"))
+    #expect(try #require(throws: CommandError.self) { try check("A/a") }.message.contains("list A/b, but no such test"))
   }
 }

@@ -27,7 +27,7 @@ struct VersionTests {
     try withProgress(fixtures.text(of: "progress-\(version).json")) { checkout in
       #expect(try checkout.progress.tests(of: lesson).map(\.test) == ["Quorums/majority", "LongRuns/faults"])
       #expect(try checkout.progress.hintsShown(for: "1.1") == 2)
-      let standing = try Standing(of: lesson, in: checkout)
+      let standing = try LessonStatus(of: lesson, in: checkout)
       #expect(standing.earned == (version == 2 ? 5 : 0))
       #expect((standing.state == .outdated) == (version != 2))
     }
@@ -41,9 +41,9 @@ struct VersionTests {
       progress.record([passed], of: lesson, areAll: true, suite: try checkout.suiteChecksum(of: lesson))
       try checkout.save(progress)
       #expect(CourseVersion(recordedIn: Data(try checkout.bytes(of: Progress.file))) == .current)
-      #expect(try Standing(of: lesson, in: checkout).earned == 2)
+      #expect(try LessonStatus(of: lesson, in: checkout).earned == 2)
       try checkout.write("// corrected", to: "\(lesson.testFolder)/Helper.swift")
-      let standing = try Standing(of: lesson, in: checkout)
+      let standing = try LessonStatus(of: lesson, in: checkout)
       #expect(standing.earned == 0)
       #expect(standing.next == "the tests have changed since you ran them: `swift run lab test 1`")
     }
@@ -54,7 +54,7 @@ struct VersionTests {
     let json = #"{"courseVersion": 99, "lessons": "in another shape"}"#
     try withProgress(json) { checkout in
       let context = Context(checkout: checkout, terminal: Printed().terminal)
-      let problem = try #require(throws: Problem.self) { try MapCommand().run(in: context) }
+      let problem = try #require(throws: CommandError.self) { try MapCommand().run(in: context) }
       #expect(problem.message.hasPrefix(".progress.json is from a newer version of RaftLabs (99;"))
       #expect(throws: problem) { try context.updateProgress { $0.begin(lesson) } }
       #expect(try checkout.text(of: Progress.file) == json)
@@ -92,7 +92,7 @@ struct VersionTests {
       #expect(try view.run(in: context))
       #expect(try folder.text(of: "run.html").contains(run.trimmed))
       try folder.write(run.replacing(#""format":1"#, with: #""format":2"#), to: "run.jsonl")
-      #expect(try #require(throws: Problem.self) { try view.run(in: context) }.message.contains("newer version"))
+      #expect(try #require(throws: CommandError.self) { try view.run(in: context) }.message.contains("newer version"))
     }
   }
 

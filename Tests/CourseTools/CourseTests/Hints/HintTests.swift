@@ -95,7 +95,7 @@ struct HintTests {
   @Test("a lesson without hints says which file is missing")
   func namesMissingPage() throws {
     try withCheckout(of: []) { checkout in
-      let problem = try #require(throws: Problem.self) { try checkout.hints(of: Lesson.all[0]) }
+      let problem = try #require(throws: CommandError.self) { try checkout.hints(of: Lesson.all[0]) }
       #expect(problem.message.hasPrefix("Notes/Hints/1-leader-election.md is missing"))
       #expect(problem.kind == .environment)
     }

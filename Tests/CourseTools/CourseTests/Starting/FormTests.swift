@@ -56,7 +56,7 @@ struct FormTests {
   func overwritesNothing() throws {
     try withLessons { checkout, context in
       try checkout.write("from another time", to: "Labs/.guided/1-LeaderElection/A.swift")
-      let problem = try #require(throws: Problem.self) { try start(lesson, in: .open, context) }
+      let problem = try #require(throws: CommandError.self) { try start(lesson, in: .open, context) }
       #expect(problem.message.contains("Labs/.guided/1-LeaderElection/A.swift is in the way"))
       #expect(try checkout.text(of: "Labs/.guided/1-LeaderElection/A.swift") == "from another time")
       #expect(checkout.form(of: lesson) == .guided)
@@ -71,7 +71,7 @@ struct FormTests {
       try checkout.write("a copy", to: "Labs/1-LeaderElection/A.swift")
       try checkout.write("from another time", to: "Labs/.open/1-LeaderElection/A.swift")
       for _ in 1...2 {
-        #expect(throws: Problem.self) { try start(lesson, in: .guided, context) }
+        #expect(throws: CommandError.self) { try start(lesson, in: .guided, context) }
         #expect(checkout.form(of: lesson) == .open)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/Open/Server.swift") == "my design")
         #expect(try checkout.text(of: "Labs/.guided/1-LeaderElection/A.swift") == "solution")
@@ -92,7 +92,7 @@ struct FormTests {
       try FileManager.default.removeItem(at: checkout.url("Sources/2-LogReplication"))
       try context.require(second, from: .labs)
       try FormChange(lesson: second, checkout: checkout).make(.guided)
-      let problem = try #require(throws: Problem.self) { try context.require(second, from: .labs) }
+      let problem = try #require(throws: CommandError.self) { try context.require(second, from: .labs) }
       #expect(problem.message.contains("`swift run lab start 2 --open`"))
     }
   }

@@ -97,7 +97,7 @@ struct StartTests {
       #expect(printed.results.contains("What was there before is in .replaced/1-LeaderElection/2."))
       #expect(try ResetCommand(lesson: lesson).run(in: context))
       #expect(printed.results.contains("Nothing to reset"))
-      let problem = try #require(throws: Problem.self) {
+      let problem = try #require(throws: CommandError.self) {
         try ResetCommand(lesson: lesson, names: ["B.swift"]).run(in: context)
       }
       #expect(problem.message.contains("lesson 1 has no file \"B.swift\"; it has A.swift"))
@@ -109,7 +109,7 @@ struct StartTests {
     try withCheckout(of: []) { checkout in
       try checkout.write("mine", to: "Labs/1-LeaderElection/A.swift")
       let context = Context(checkout: checkout, terminal: Printed().terminal)
-      let problem = try #require(throws: Problem.self) { try ResetCommand(lesson: lesson).run(in: context) }
+      let problem = try #require(throws: CommandError.self) { try ResetCommand(lesson: lesson).run(in: context) }
       #expect(problem.kind == .environment)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "mine")
     }
@@ -119,7 +119,7 @@ struct StartTests {
   func refusesFaults() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("// hole 1.1\nx\n", to: "Sources/1-LeaderElection/A.swift")
-      let problem = try #require(throws: Problem.self) { try LessonFiles(of: lesson, in: checkout) }
+      let problem = try #require(throws: CommandError.self) { try LessonFiles(of: lesson, in: checkout) }
       #expect(problem.message.contains("Sources/1-LeaderElection/A.swift, line 1"))
     }
   }
@@ -158,7 +158,7 @@ struct StartTests {
       LessonFiles.File(path: "Labs/1-LeaderElection/A.swift", state: .yours, text: ""),
       LessonFiles.File(path: "Labs/1-LeaderElection/B.swift", state: .missing, text: ""),
     ]
-    let beginning = Beginning(lesson: lesson, files: files, open: holes, hasHandout: true, next: "read")
+    let beginning = StartSummary(lesson: lesson, files: files, open: holes, hasHandout: true, next: "read")
     let text = beginning.text(on: Terminal())
     for line in [
       "  yours      Labs/1-LeaderElection/A.swift", "  made       Labs/1-LeaderElection/B.swift",

@@ -70,12 +70,12 @@ struct SubmissionArchiveTests {
       try archive.write(to: file, force: false)
       try archive.write(to: file, force: false)
       try checkout.write("precious", to: "mine.zip")
-      let problem = try #require(throws: Problem.self) { try archive.write(to: file, force: false) }
+      let problem = try #require(throws: CommandError.self) { try archive.write(to: file, force: false) }
       #expect(problem.message.contains("add --force"))
       #expect(try checkout.text(of: "mine.zip") == "precious")
       try archive.write(to: file, force: true)
       #expect(SubmissionArchive.wrote(try checkout.bytes(of: "mine.zip")))
-      #expect(throws: Problem.self) { try archive.write(to: checkout.url("Labs"), force: true) }
+      #expect(throws: CommandError.self) { try archive.write(to: checkout.url("Labs"), force: true) }
     }
   }
 
@@ -86,7 +86,7 @@ struct SubmissionArchiveTests {
     func warnings(_ open: [OpenHole], _ tests: [lab.Progress.Test], changed: Bool = false, broken: Bool = false)
       -> [String]
     {
-      let standing = Standing(
+      let standing = LessonStatus(
         lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: broken)
       let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files)
       return SubmissionReceipt(archive: "a.zip", manifest: manifest, standings: [standing]).document.warnings

@@ -13,7 +13,7 @@ struct OutputTests {
     try #require(full >= 0)
     defer { close(full) }
     let terminal = Terminal { text, stream in if stream == .results { try Output.write(text, to: full) } }
-    let problem = try #require(throws: Problem.self) { try terminal.say("a result") }
+    let problem = try #require(throws: CommandError.self) { try terminal.say("a result") }
     #expect(problem.kind == .environment)
     #expect(problem.message == "cannot write the output: No space left on device")
     let code = Program(name: "lab").exitCode(of: [], on: terminal) { _, terminal in
@@ -30,13 +30,14 @@ struct OutputTests {
     #expect(pipe(&ends) == 0)
     close(ends[0])
     defer { close(ends[1]) }
-    let problem = try #require(throws: Problem.self) { try Output.write("a result", to: ends[1]) }
+    let problem = try #require(throws: CommandError.self) { try Output.write("a result", to: ends[1]) }
     #expect(problem.message == "cannot write the output: Broken pipe")
   }
 
   @Test("a note that cannot be written changes nothing")
   func losesNotes() {
-    let code = Program(name: "lab").exitCode(of: [], on: Terminal { _, _ in throw Problem.environment("closed") }) {
+    let code = Program(name: "lab").exitCode(of: [], on: Terminal { _, _ in throw CommandError.environment("closed") })
+    {
       $1.note("a note")
       return ExitCode(isGood: true)
     }

@@ -60,7 +60,7 @@ struct ReadOnlyTests {
   @Test("a command that must write says what it cannot write")
   func refusesToStart() throws {
     try withReadOnlyCheckout { context, _ in
-      let problem = try #require(throws: Problem.self) { try StartCommand(lesson: lesson).run(in: context) }
+      let problem = try #require(throws: CommandError.self) { try StartCommand(lesson: lesson).run(in: context) }
       #expect(problem.kind == .environment)
       #expect(problem.message.contains(".build/lab"))
     }

@@ -18,7 +18,8 @@ struct FocusTests {
     property: "Not judged yet", section: "", holes: ["1.1"], headline: "Not judged yet: this test also needs hole 1.1.",
     report: "")
 
-  private func result(_ test: String, _ failures: Failure..., death: Death? = nil, seed: UInt64 = 1) -> TestResult {
+  private func result(_ test: String, _ failures: Failure..., death: Termination? = nil, seed: UInt64 = 1) -> TestResult
+  {
     TestResult(
       test: test, title: "", points: 1, section: "", failures: failures, lastRun: Run(servers: 3, seed: seed),
       death: death)
@@ -59,7 +60,7 @@ struct FocusTests {
 
   @Test("a hang with a trace goes before one without")
   func prefersTraces() {
-    let hang = Death(kind: .endless, words: "")
+    let hang = Termination(kind: .endless, words: "")
     var direct = result("A/direct", death: hang)
     direct.lastRun = nil
     #expect(focus(direct, result("B/run", death: hang)) == "B/run")
@@ -67,7 +68,7 @@ struct FocusTests {
 
   @Test("a trap in a direct call goes before the hole to fill, if all tests before it pass")
   func showsTraps() {
-    var trap = result("Rules/trap", death: Death(kind: .trapped, words: ""))
+    var trap = result("Rules/trap", death: Termination(kind: .trapped, words: ""))
     trap.lastRun = nil
     #expect(focus(trap, result("Votes/open", failure(0, holes: ["1.9"]))) == "Rules/trap")
     #expect(focus(result("Quorums/open", failure(0, holes: ["1.1"])), trap) == "Quorums/open")
@@ -84,7 +85,7 @@ struct FocusTests {
     "a test that ends its process in the first run points as closely as a script; in a later run it depends on the seed"
   )
   func ranksDeaths() {
-    let death = Death(kind: .exited, words: "called exit")
+    let death = Termination(kind: .exited, words: "called exit")
     let random = result("B/random", failure(failing: 3, of: 3))
     #expect(focus(random, result("C/dead", death: death)) == "C/dead")
     #expect(focus(result("A/dead", death: death, seed: 9), random) == "B/random")
@@ -103,7 +104,7 @@ struct FocusTests {
     #expect(focus(open, both) == "B/both")
     #expect(both.shownFailure?.holes == [])
     #expect(both.isJudged && !open.isJudged)
-    #expect(focus(open, result("C/dead", death: Death(kind: .trapped, words: ""))) == "A/open")
+    #expect(focus(open, result("C/dead", death: Termination(kind: .trapped, words: ""))) == "A/open")
   }
 
   @Test("of the tests that reach the first hole, the one that reaches the fewest others is shown")

@@ -24,7 +24,7 @@ struct PostMortemTests {
   private func dead(_ run: Run?) -> TestResult {
     TestResult(
       test: "Logs/receives", title: "", points: 1, section: "", lastRun: run,
-      death: Death(kind: .trapped, words: "trapped: Index out of range"))
+      death: Termination(kind: .trapped, words: "trapped: Index out of range"))
   }
 
   @Test("the calls are those in files of the package: the innermost in a lesson, and the statement of the test")

@@ -9,7 +9,7 @@ struct ReportTests {
   private let lesson = Lesson.all[0]
   private let plain = Terminal(columns: 120)
 
-  private func result(_ test: String, failures: [Failure] = [], death: Death? = nil) -> TestResult {
+  private func result(_ test: String, failures: [Failure] = [], death: Termination? = nil) -> TestResult {
     TestResult(
       test: test, title: "a title", points: 5, section: "§5.2", seconds: 0.125, failures: failures,
       lastRun: Run(servers: 3, seed: 7), death: death)
@@ -105,7 +105,7 @@ struct ReportTests {
   @Test("a test that ends its process has failed, whatever holes it reached before")
   func judgesDeaths() {
     let dead = result(
-      "A/dies", failures: [failure("x", holes: ["1.1"])], death: Death(kind: .trapped, words: "trapped"))
+      "A/dies", failures: [failure("x", holes: ["1.1"])], death: Termination(kind: .trapped, words: "trapped"))
     #expect(dead.verdict == .failed)
     #expect(result("A/open", failures: [failure("x", holes: ["1.1"])]).verdict == .open)
     #expect(result("A/good").verdict == .passed)
@@ -189,7 +189,7 @@ struct ReportTests {
 
   @Test("the end of a process is reported with the event that it handled and the command that plays the run again")
   func tellsOfDeath() {
-    let dead = result("A/dies", death: Death(kind: .trapped, words: "trapped"))
+    let dead = result("A/dies", death: Termination(kind: .trapped, words: "trapped"))
     let trace = ["names"] + (1...30).map { "event \($0)" }
     let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .died(trace: trace)).text
     #expect(text.contains("The run of 3 servers with seed 7 trapped"))
@@ -203,7 +203,7 @@ struct ReportTests {
 
   @Test("a process that does not end again when the run is repeated ran code that is not deterministic")
   func tellsOfChance() {
-    let dead = result("A/dies", death: Death(kind: .exited, words: "called exit"))
+    let dead = result("A/dies", death: Termination(kind: .exited, words: "called exit"))
     let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .ended).text
     #expect(text.contains("the code is not deterministic"))
   }

@@ -30,7 +30,9 @@ struct SuiteProtocolTests {
         #"{"event":"failed","events":0,"failing":1,"headline":"h","holes":[],"played":1,"property":"P","report":"r","#
           + #""section":"","seed":0,"servers":0,"test":"A/a"}"#
       ),
-      (.stopped(Death(kind: .exited, words: "w")), #"{"event":"stopped","kind":"exited","test":"A/a","why":"w"}"#),
+      (
+        .stopped(Termination(kind: .exited, words: "w")), #"{"event":"stopped","kind":"exited","test":"A/a","why":"w"}"#
+      ),
       (.ended(seconds: 0.25), #"{"event":"ended","seconds":0.25,"test":"A/a"}"#),
     ]
     for (payload, line) in lines {

@@ -27,7 +27,7 @@ struct TraceFilterTests {
 
   @Test("a time that is none is refused")
   func refuses() throws {
-    let problem = try #require(throws: Problem.self) {
+    let problem = try #require(throws: CommandError.self) {
       try ReplayCommand(parsing: ["1", "A/b", "--from", "soon"][...])
     }
     #expect(problem.message.contains("--from 250, not \"soon\""))

@@ -73,7 +73,7 @@ struct InitTests {
   func refusesSource(preparation: String, source: String, cause: String) throws {
     try withCourse { folder in
       try shell(preparation, in: folder)
-      let problem = try #require(throws: Problem.self) { try initialize(from: source, in: folder) }
+      let problem = try #require(throws: CommandError.self) { try initialize(from: source, in: folder) }
       #expect(problem.message.contains(cause))
       #expect(!folder.exists("new"))
     }
@@ -83,7 +83,7 @@ struct InitTests {
   func refusesFolder() throws {
     try withCourse { folder in
       try folder.write("mine", to: "new/raft/.notes")
-      let problem = try #require(throws: Problem.self) { try initialize(from: "$/my course", in: folder) }
+      let problem = try #require(throws: CommandError.self) { try initialize(from: "$/my course", in: folder) }
       #expect(problem.message.contains("already exists"))
       #expect(folder.files(below: "new") == ["new/raft/.notes"])
     }

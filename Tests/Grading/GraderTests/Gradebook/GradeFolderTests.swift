@@ -47,7 +47,7 @@ struct GradeFolderTests {
       try MergeCommand(parsing: parts.dropLast() + ["--output", output]).run(in: listener.context(in: folder))
       #expect(listener.said.hasPrefix("3 submissions: mean 4.00"))
       #expect(try folder.text(of: "all/grades.csv").lines.map { $0.prefix(4) } == ["stud", "alic", "bob,", "caro"])
-      let problem = #expect(throws: Problem.self) {
+      let problem = #expect(throws: CommandError.self) {
         try MergeCommand(parsing: parts + ["--output", output]).run(in: listener.context(in: folder))
       }
       #expect(problem?.message.contains("was graded with another --seed-base") == true)
@@ -114,10 +114,10 @@ struct GradeFolderTests {
       for name in ["class.csv", "late.json"] { try FileManager.default.removeItem(at: folder.url(name)) }
       try merge("@best @a --output @all")
       #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,1,4.00\n"))
-      let problem = #expect(throws: Problem.self) { try merge("@best @latest --output @mixed") }
+      let problem = #expect(throws: CommandError.self) { try merge("@best @latest --output @mixed") }
       #expect(problem?.message.contains("different --attempts") == true)
       try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")
-      #expect(#expect(throws: Problem.self) { try merge("@a --output @cut") }?.message.contains("damaged") == true)
+      #expect(#expect(throws: CommandError.self) { try merge("@a --output @cut") }?.message.contains("damaged") == true)
     }
   }
 
@@ -127,7 +127,9 @@ struct GradeFolderTests {
     #expect(try GradeReports(in: fixture).readUngraded(counting: .latest).map(\.attempt.account) == ["4101"])
     try withCheckout(of: []) { folder in
       try folder.write(#"{"format": 2}"#, to: "received.json")
-      let problem = #expect(throws: Problem.self) { try GradeReports(in: folder.root).readUngraded(counting: .latest) }
+      let problem = #expect(throws: CommandError.self) {
+        try GradeReports(in: folder.root).readUngraded(counting: .latest)
+      }
       #expect(problem?.message.contains("newer version") == true)
     }
   }
@@ -178,7 +180,7 @@ struct GradeFolderTests {
       let command = try SetupCommand(parsing: [service.rawValue, folder.url("new").path])
       try command.run(in: listener.context(in: folder))
       for file in service.files { #expect(try folder.text(of: "new/\(file.path)") == file.text) }
-      #expect(throws: Problem.self) { try command.run(in: listener.context(in: folder)) }
+      #expect(throws: CommandError.self) { try command.run(in: listener.context(in: folder)) }
     }
   }
 

@@ -49,7 +49,7 @@ struct SampleClass {
       let printed = Printed()
       do {
         try MergeCommand(parsing: words).run(in: Context(checkout: folder, terminal: printed.terminal))
-      } catch let problem as Problem {
+      } catch let problem as CommandError {
         self.problem = problem.message
       }
       report = printed.results + printed.notes

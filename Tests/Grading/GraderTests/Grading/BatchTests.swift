@@ -30,7 +30,7 @@ struct BatchTests {
       )
       let examiner = Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       try batch.grade(at: [checkout], examiner)
-      let problem = #expect(throws: Problem.self) { try batch.expectAllGraded() }
+      let problem = #expect(throws: CommandError.self) { try batch.expectAllGraded() }
       #expect(problem?.message.contains("ben") == true)
       #expect(printed.notes.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])

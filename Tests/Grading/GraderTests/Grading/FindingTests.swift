@@ -71,7 +71,7 @@ struct FindingTests {
   func tellsOfDeaths() throws {
     var dead = result("A/b")
     dead.lastRun = Run(servers: 3, seed: 12)
-    dead.death = Death(kind: .exited, words: "called exit")
+    dead.death = Termination(kind: .exited, words: "called exit")
     let lab = try grade([result("A/a"), dead])
     #expect(lab.tests[1].headline == "the run called exit")
     #expect(lab.tests[1].replay == "swift run lab replay 1 A/b --servers 3 --seed 12")
@@ -102,7 +102,7 @@ struct FindingTests {
   @Test("a remark names the limit that was exceeded")
   func namesLimits() throws {
     var dead = result("A/b")
-    dead.death = Death(kind: .crowded, words: "wrote more than 1024 MiB to the disk")
+    dead.death = Termination(kind: .crowded, words: "wrote more than 1024 MiB to the disk")
     #expect(try grade([result("A/a"), dead]).remarks == ["1 test: wrote more than 1024 MiB to the disk"])
   }
 }

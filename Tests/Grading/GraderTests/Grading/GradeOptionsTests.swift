@@ -48,7 +48,7 @@ struct GradeOptionsTests {
       ("a --output b --format csv", "text or json"),
     ])
   func refuses(line: String, accepted: String) throws {
-    let problem = try #require(throws: Problem.self) { try parse(line) }
+    let problem = try #require(throws: CommandError.self) { try parse(line) }
     #expect(problem.kind == .usage)
     #expect(problem.message.contains(accepted), "\(problem.message)")
     #expect(!problem.message.contains("\n"))
@@ -58,8 +58,8 @@ struct GradeOptionsTests {
   func writesPolicies() throws {
     let policy = SandboxPolicy(writable: ["a"], readable: ["b", "c"], fileMebibytes: 7, processorSeconds: 9)
     #expect(try SandboxPolicy(policy.words) == policy)
-    #expect(throws: Problem.self) { try SandboxPolicy(["--write"]) }
-    #expect(throws: Problem.self) { try Confinement(parsing: ["confine", "--write", "a"]) }
+    #expect(throws: CommandError.self) { try SandboxPolicy(["--write"]) }
+    #expect(throws: CommandError.self) { try Confinement(parsing: ["confine", "--write", "a"]) }
     #expect(try Confinement(parsing: ["confine", "--write", "a", "--", "ls", "--help"]).command == ["ls", "--help"])
   }
 }

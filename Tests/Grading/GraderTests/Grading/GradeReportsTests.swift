@@ -102,7 +102,7 @@ struct GradeReportsTests {
   @Test("a folder that cannot be written to is a problem with one line")
   func reportsProblems() throws {
     try withCheckout(of: ["submissions"]) { folder in
-      _ = #expect(throws: Problem.self) { try GradeReports(in: folder.root).write(SampleGrades.alice) }
+      _ = #expect(throws: CommandError.self) { try GradeReports(in: folder.root).write(SampleGrades.alice) }
     }
   }
 }

@@ -21,7 +21,7 @@ struct GradingPlanTests {
 
   @Test("any other text is refused", arguments: ["", "0", "99", "3-1", "1-", "a", "1,,2", "1-2-3"])
   func refusesLists(text: String) {
-    #expect(throws: Problem.self) { try Lesson.list(text) }
+    #expect(throws: CommandError.self) { try Lesson.list(text) }
   }
 
   @Test("seeds are drawn once, and kept with the grades")
@@ -36,13 +36,13 @@ struct GradingPlanTests {
   func refusesOthers() throws {
     let plan = try GradingPlan(
       for: try options("a --output b --labs 1 --seed-base 7"), course: "x", tools: tools, kept: nil)
-    #expect(throws: Problem.self) {
+    #expect(throws: CommandError.self) {
       try GradingPlan(for: try options("a --output b --labs 1 --seed-base 8"), course: "x", tools: tools, kept: plan)
     }
-    #expect(throws: Problem.self) {
+    #expect(throws: CommandError.self) {
       try GradingPlan(for: try options("a --output b --labs 2"), course: "x", tools: tools, kept: plan)
     }
-    #expect(throws: Problem.self) {
+    #expect(throws: CommandError.self) {
       try GradingPlan(for: try options("a --output b --labs 1"), course: "y", tools: tools, kept: plan)
     }
   }
@@ -66,7 +66,7 @@ struct GradingPlanTests {
   func namesDifferences(option: String, words: String) throws {
     let line = "a --output b --labs 1 --seed-base 7"
     let plan = try GradingPlan(for: try options(line), course: "x", tools: tools, kept: nil)
-    let problem = #expect(throws: Problem.self) {
+    let problem = #expect(throws: CommandError.self) {
       try GradingPlan(for: try options("\(line) \(option)"), course: "x", tools: tools, kept: plan)
     }
     #expect(problem?.message.contains(words) == true, "\(problem?.message ?? "")")

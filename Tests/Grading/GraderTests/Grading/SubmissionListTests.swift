@@ -44,7 +44,7 @@ struct SubmissionListTests {
   func leavesGradesOut() throws {
     #expect(try names(["all"], among: ["all/alice.zip", "all/grades/plan.json"]) == ["alice"])
     #expect(try names(["all"], among: ["all/grades/plan.json"]) == [])
-    #expect(throws: Problem.self) { try names(["all/grades"], among: ["all/grades/alice.zip"]) }
+    #expect(throws: CommandError.self) { try names(["all/grades"], among: ["all/grades/alice.zip"]) }
   }
 
   @Test("a folder that an archive was unpacked into is one, however deep the course lies in it")
@@ -154,6 +154,6 @@ struct SubmissionListTests {
 
   @Test("a submission that does not exist is refused")
   func refuses() {
-    #expect(throws: Problem.self) { try names(["missing"], among: []) }
+    #expect(throws: CommandError.self) { try names(["missing"], among: []) }
   }
 }

@@ -56,7 +56,7 @@ struct ClassDownloadTests {
   @Test("a damaged download is refused, so that nobody seems to have submitted nothing")
   func refusesDamage() throws {
     let damaged = ZipMaker.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
-    let problem = #expect(throws: Problem.self) { try students(in: ["download.zip": damaged]) }
+    let problem = #expect(throws: CommandError.self) { try students(in: ["download.zip": damaged]) }
     #expect(problem?.message.contains("ada_4101_901_a.zip from download.zip: damaged") == true)
   }
 }

@@ -239,7 +239,7 @@ struct SubmissionTests {
   @Test("a name without a file is a problem")
   func nothingThere() throws {
     try withCheckout(of: []) { course in
-      _ = #expect(throws: Problem.self) { try Submission(at: course.url("missing.zip"), of: course) }
+      _ = #expect(throws: CommandError.self) { try Submission(at: course.url("missing.zip"), of: course) }
     }
   }
 

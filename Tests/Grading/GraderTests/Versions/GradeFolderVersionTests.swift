@@ -48,7 +48,7 @@ struct GradeFolderVersionTests {
   /// The message of a command that fails without changing a file.
   private func refusal(of line: String, in folder: Checkout) -> String {
     let before = Inventory(of: [folder.root])
-    let problem = #expect(throws: Problem.self) { try run(line, in: folder) }
+    let problem = #expect(throws: CommandError.self) { try run(line, in: folder) }
     #expect(Inventory(of: [folder.root]) == before)
     return problem?.message ?? ""
   }

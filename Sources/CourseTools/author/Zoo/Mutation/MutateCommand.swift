@@ -51,7 +51,7 @@ struct MutateCommand {
     let folder = request.lesson.sourceFolder
     let all = context.checkout.files(in: folder, endingIn: ".swift")
     for file in request.files where !context.checkout.exists(zoo.path(of: file)) {
-      throw Problem.usage("there is no \(file) in \(folder); there are \(all.joined(separator: ", "))")
+      throw CommandError.usage("there is no \(file) in \(folder); there are \(all.joined(separator: ", "))")
     }
     let files = request.files.isEmpty ? all + (request.writes ? try earlierFiles() : []) : request.files
     let mutants = try files.flatMap { file in
@@ -84,11 +84,11 @@ struct MutateCommand {
     terminal.note("Building the package for lesson \(request.lesson.number) …")
     let base = try ZooBase(zoo, on: terminal)
     let players = try base.players(request.jobs, terminal)
-    let catchers = Catchers(of: "mutations", in: request.lesson, of: context.checkout)
+    let catchers = KillingTestCache(of: "mutations", in: request.lesson, of: context.checkout)
     // What was found out is of use also if a later edit cannot be played.
     defer { try? catchers.save() }
     let queue = WorkQueue<Mutant, Played>(mutants) { try show($0, $1.fate, survivors) }
-    let played = try queue.run(with: players) { (player: inout BugPlayer, mutant) in
+    let played = try queue.run(with: players) { (player: inout BugRunner, mutant) in
       try play(mutant, with: &player, catchers)
     }
     terminal.endProgress()
@@ -99,11 +99,11 @@ struct MutateCommand {
     return played.map(\.fate)
   }
 
-  private func play(_ mutant: Mutant, with player: inout BugPlayer, _ catchers: Catchers) throws -> Played {
+  private func play(_ mutant: Mutant, with player: inout BugRunner, _ catchers: KillingTestCache) throws -> Played {
     let (file, edit) = (mutant.file, "\(mutant.file):\n\(mutant.mutation.edit)")
     let texts = [zoo.path(of: file): mutant.mutation.text]
     let likely = catchers.likely(for: edit, in: file)
-    let extent = request.writes ? BugPlayer.Extent.allScripts : .untilEnough
+    let extent = request.writes ? BugRunner.Extent.allScripts : .untilEnough
     switch try player.play(texts, on: extent, likely: likely, until: { _ in true }) {
     case .doesNotCompile: return Played(fate: .doesNotCompile)
     case .played(let results):

@@ -28,12 +28,12 @@ extension MutateRequest {
     sample = try arguments.sample(of: "mutation")
     kind = arguments.text("--kind")
     guard kind.map(Mutator.kinds.contains) ?? true else {
-      throw Problem.usage("--kind is one of \(Mutator.kinds.joined(separator: ", "))")
+      throw CommandError.usage("--kind is one of \(Mutator.kinds.joined(separator: ", "))")
     }
     isList = arguments.has("--list")
     writes = arguments.has("--write")
     guard !writes || files.isEmpty && sample == nil && kind == nil && !isList else {
-      throw Problem.usage("--write needs the results of all edits, so it cannot be combined with a choice of them")
+      throw CommandError.usage("--write needs the results of all edits, so it cannot be combined with a choice of them")
     }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? BugsRequest.processors
     format = try arguments.format()

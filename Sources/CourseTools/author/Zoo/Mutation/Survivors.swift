@@ -57,11 +57,11 @@ struct Survivors: Equatable {
       } else if !why.isEmpty {
         why += " " + line.trimmed
       } else {
-        throw Problem.failed("line \(number): \"\(line)\" is none of file:, -, + and why:")
+        throw CommandError.failed("line \(number): \"\(line)\" is none of file:, -, + and why:")
       }
     }
     guard !file.isEmpty, !before.isEmpty, !why.isEmpty else {
-      throw Problem.failed("line \(block[0].number): an entry needs file:, lines that begin with -, and why:")
+      throw CommandError.failed("line \(block[0].number): an entry needs file:, lines that begin with -, and why:")
     }
     return Entry(file: file, before: before, after: after, why: why)
   }
@@ -79,8 +79,8 @@ extension Checkout {
     guard exists(path) else { return Survivors(entries: []) }
     do {
       return try Survivors(parsing: try text(of: path))
-    } catch let problem as Problem {
-      throw Problem(kind: problem.kind, message: "\(path): \(problem.message)")
+    } catch let problem as CommandError {
+      throw CommandError(kind: problem.kind, message: "\(path): \(problem.message)")
     }
   }
 }

@@ -1,0 +1,163 @@
+import Console
+import Course
+
+/// One attempt at a lesson: build it, run its tests, record the progress.
+struct TestRun {
+  enum Outcome {
+    case broken(BrokenBuild)
+    case graded(Report)
+  }
+
+  /// Where so many tests do not end, hardly another one does, and each takes seconds.
+  private static let maxHangs = 3
+
+  private let command: TestCommand
+  private let context: Context
+  private let build: SuiteBuild
+  private let tests: [String]
+  /// All tests of the lesson, with their points in the form in which it is solved.
+  private let suite: PointsTable
+
+  private var lesson: Lesson { command.lesson }
+
+  /// Before anything is built, refuses a lesson that cannot be built, an unknown test, and a newer progress file.
+  init(_ command: TestCommand, in context: Context) throws {
+    self.command = command
+    self.context = context
+    try context.require(command.lesson, from: command.source)
+    if command.source.isOwn { _ = try context.checkout.progress }
+    let form = context.checkout.form(of: command.lesson, from: command.source)
+    tests = try context.checkout.tests(of: command.lesson, in: form, chosenBy: command.only)
+    suite = try context.checkout.testNames(of: command.lesson, in: form)
+    build = try SuiteBuild(
+      of: context.checkout, lesson: command.lesson, source: command.source, release: command.release)
+  }
+
+  func run() throws -> Outcome {
+    try FolderLock.hold(build.scratch, on: context.terminal) { try buildAndTest() }
+  }
+
+  private func buildAndTest() throws -> Outcome {
+    context.announce(build)
+    let filesBefore = try context.checkout.checksum(of: lesson)
+    if let output = try build.build(on: context.terminal) {
+      try record { $0.recordBroken(lesson, files: filesBefore) }
+      return .broken(
+        BrokenBuild(
+          output: output, lesson: lesson, source: command.source,
+          missing: command.source.isOwn ? try context.checkout.missingFiles(of: lesson) : [],
+          version: command.source.isOwn ? labVersion : .current, columns: context.terminal.reportColumns))
+    }
+    // The files may change during the tests: the result is about the files that were built.
+    let files = try context.checkout.checksum(of: lesson)
+    let runner = SuiteRunner(build: build, terminal: context.terminal)
+    var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
+    choice.maxHangs = Self.maxHangs
+    choice.options.points = suite.points
+    let outcome = try runner.run(choice, of: tests.count)
+    try refuseNothing(outcome)
+    try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
+    let isWhole = command.only == nil && outcome.cut == nil
+    let grade = Grade(
+      lesson: lesson, source: command.source, own: build.own, results: outcome.results, openHoles: try openHoles())
+    if !command.isLook, isAboutThisLesson(grade) {
+      let suite = try context.checkout.suiteChecksum(of: lesson)
+      try record {
+        // What comes next for a student is no exercise.
+        let graded = grade.results.filter { $0.points > 0 }
+        $0.record(graded, of: lesson, from: command.source, areAll: isWhole, files: files, suite: suite)
+      }
+    }
+    let page = RunPage(of: grade)
+    try page?.write(in: context.checkout)
+    return .graded(
+      Report(
+        grade: grade, invitation: page?.invitation,
+        postMortem: try grade.focus.flatMap { try runner.postMortem(of: $0) },
+        places: isWhole ? LikelyPlaces(of: grade, in: context.checkout) : nil,
+        missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
+        next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
+        terminal: context.terminal))
+  }
+
+  private var labVersion: LabVersion {
+    let files = (try? context.checkout.sources(in: lesson.labFolder)) ?? []
+    return LabVersion(of: Dictionary(uniqueKeysWithValues: files), in: lesson)
+  }
+
+  private func openHoles() throws -> [OpenHole] {
+    guard command.source.isOwn else { return [] }
+    return try build.own.flatMap { try context.checkout.openHoles(of: $0) }
+  }
+
+  /// Whether the result says something about this lesson. With holes in earlier lessons of one's own, hardly any test
+  /// passes.
+  private func isAboutThisLesson(_ grade: Grade) -> Bool {
+    command.source != .ownStack || grade.openHoles.allSatisfy { $0.number.hasPrefix("\(lesson.number).") }
+  }
+
+  /// A suite that ran no test has not passed.
+  private func refuseNothing(_ outcome: SuiteRunner.Outcome) throws {
+    guard outcome.results.isEmpty else { return }
+    let words = outcome.unexplained.map { "ended before its first test; its last output:\n\($0)" } ?? "ran no test"
+    throw CommandError.environment("the suite of lesson \(lesson.number) \(words)")
+  }
+
+  /// Records a result about the student's files.
+  private func record(_ change: (inout Progress) -> Void) throws {
+    if command.source.isOwn { try context.updateProgress(change) }
+  }
+
+  /// What comes next for a student. The course's own solution has no next step.
+  private func nextSteps(after grade: Grade) throws -> NextSteps? {
+    guard command.source.isOwn else { return nil }
+    return NextSteps(
+      lesson: lesson, checkout: context.checkout, source: command.source,
+      areAll: command.only == nil && !command.isLook,
+      areOtherSeeds: command.seeds != nil || command.seedBase != nil, openHoles: grade.openHoles,
+      unfinished: try LessonStatus(of: lesson, in: context.checkout).next)
+  }
+}
+
+extension TestRun.Outcome {
+  /// Whether all tests passed.
+  var isGood: Bool {
+    switch self {
+    case .broken: false
+    case .graded(let report): report.isGood
+    }
+  }
+
+  /// All of it for a person.
+  var text: String {
+    switch self {
+    case .broken(let build): build.text
+    case .graded(let report): report.text
+    }
+  }
+
+  /// The one thing to do, and the count.
+  var gist: String {
+    switch self {
+    case .broken(let build): build.text
+    case .graded(let report): report.gist
+    }
+  }
+
+  /// All of it for a program.
+  var document: GradeDocument {
+    switch self {
+    case .broken(let broken):
+      GradeDocument(
+        Grade(lesson: broken.lesson, source: broken.source, results: []), compiler: broken.output.summary)
+    case .graded(let report): GradeDocument(report.grade)
+    }
+  }
+}
+
+extension Context {
+  /// Says what is built, because it may take a while.
+  func announce(_ build: SuiteBuild) {
+    terminal.note("Building lesson \(build.lesson.number): \(build.source.words(for: build.lesson, own: build.own)) …")
+  }
+}

@@ -1,0 +1,139 @@
+import Vocabulary
+
+// What administrators ask for (braft's CliService). Any server takes an order, and hands it to the leader if it is for
+// the leader.
+
+extension Node {
+  /// Carries an order out in a group, or begins to.
+  func execute(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
+    guard order.lesson <= plan.lesson else {
+      let reason = "the servers are those of lesson \(plan.lesson), and this is a matter of lesson \(order.lesson)"
+      return report(.failed(reason), to: client)
+    }
+    if order.isForLeader, !servers[group].server.status.isLeader { return handOn(order, in: group, from: client) }
+    switch order {
+    case .status: report(.done(status(of: group).text), to: client)
+    case .settings: report(.done(status(of: group).settingsText), to: client)
+    case .set(let name, let value): report(set(name, to: value), to: client)
+    case .snapshot:
+      servers[group].waiting.snapshot.append(client)
+      servers[group].askForSnapshot()
+    case .change(let change): begin(change, in: group, for: client)
+    case .transfer(let target):
+      let (answer, effects) = servers[group].server.transferLeadership(to: target)
+      servers[group].effects.add(effects)
+      switch answer {
+      case .accepted: servers[group].waiting.transfer = client
+      case .refused(let reason): report(.failed("\(reason)"), to: client)
+      }
+    case .reset(let voters): report(reset(group, to: voters), to: client)
+    }
+  }
+
+  private func reset(_ group: GroupID, to voters: ServerSet) -> AdminResult {
+    let joining = network.connected.subtracting(servers[group].members)
+    let (answer, effects) = servers[group].server.resetPeers(to: voters)
+    servers[group].effects.add(effects)
+    guard answer == .accepted else { return .failed("\(answer)") }
+    // The administrator has declared this log to be the cluster's, however old it is.
+    servers[group].quarantine = nil
+    registry.reset(to: servers.reduce(joining) { $0.union($1.members) })
+    return .done()
+  }
+
+  private func set(_ name: String, to value: Int) -> AdminResult {
+    do throws(ClusterFailure) {
+      try running.set(name, to: value)
+      log("\(plan.id): \(name) is \(value) now")
+      return .done()
+    } catch {
+      return .failed(error.description)
+    }
+  }
+
+  /// Reports that a snapshot was taken, or why it was not.
+  func snapshotEnded(_ compaction: Compaction, in group: GroupID) {
+    let outcome: AdminResult =
+      switch compaction {
+      case .done, .outdated: .done()
+      case .postponed, .beyondCommitted, .tooLarge: .failed("\(compaction)")
+      }
+    for client in servers[group].waiting.snapshot { report(outcome, to: client) }
+    servers[group].waiting.snapshot = []
+  }
+
+  private func handOn(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
+    // A leader that has just ended is still followed for a while.
+    guard let leader = servers[group].server.status.role.followed, network.connected.contains(leader) else {
+      return report(.tooEarly("no leader is known; try again, or ask another server"), to: client)
+    }
+    network.send(.order(order.words, in: group, from: client), to: leader)
+  }
+
+  private func begin(_ change: MembershipChange, in group: GroupID, for client: ClientID) {
+    let newcomers = change.servers.subtracting(servers[group].members)
+    if let reason = newcomers.compactMap({ registry.refusals[$0] }).first { return report(.failed(reason), to: client) }
+    let unknown = change.servers.filter { !network.knows($0) }
+    guard unknown.isEmpty else {
+      return report(
+        .failed("\(ServerSet(unknown)) has not connected to this server: start it with --join first"), to: client)
+    }
+    let (answer, effects) = servers[group].server.change(change)
+    servers[group].effects.add(effects)
+    switch answer {
+    case .accepted: servers[group].waiting.change = client
+    case .refused(let reason):
+      report(reason == .tooEarly ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
+    }
+  }
+
+  /// Reports the outcome of a membership change.
+  func changeEnded(_ outcome: ChangeOutcome, in group: GroupID) {
+    log("\(name(of: servers[group])): the membership change is \(outcome)")
+    guard let client = servers[group].waiting.change else { return }
+    servers[group].waiting.change = nil
+    switch outcome {
+    case .done: report(.done("\(outcome)"), to: client)
+    case .notCaughtUp: report(.failed("\(outcome)"), to: client)
+    case .undecided: report(.unknown("\(outcome)"), to: client)
+    }
+  }
+
+  /// Reports the outcome of a leadership transfer.
+  func transferEnded(_ outcome: TransferOutcome, in group: GroupID) {
+    log("\(name(of: servers[group])): \(outcome)")
+    guard let client = servers[group].waiting.transfer else { return }
+    servers[group].waiting.transfer = nil
+    switch outcome {
+    case .steppedDown: report(.done("\(outcome)"), to: client)
+    case .givenUp: report(.failed("\(outcome)"), to: client)
+    }
+  }
+
+  private func report(_ outcome: AdminResult, to client: ClientID) {
+    let home = ClientNames.server(of: client)
+    if home == plan.id {
+      clients.end(outcome, for: client)
+    } else {
+      network.send(.outcome(outcome, to: client), to: home)
+    }
+  }
+}
+
+/// The clients whose orders are under way. There is one change at a time, and one transfer.
+struct WaitingOrders {
+  var snapshot: [ClientID] = []
+  var change: ClientID?
+  var transfer: ClientID?
+}
+
+extension MembershipChange {
+  /// The servers that the change names.
+  fileprivate var servers: ServerSet {
+    switch self {
+    case .add(let id): [id]
+    case .remove: []
+    case .replace(let servers), .setLearners(let servers): servers
+    }
+  }
+}

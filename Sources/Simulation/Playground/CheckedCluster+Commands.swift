@@ -1,0 +1,73 @@
+import Checkers
+import Simulator
+import Vocabulary
+
+extension CheckedCluster {
+  /// Whether an order can be carried out now.
+  func canApply(_ order: PlaygroundCommand, _ abilities: [Ability<Server>]) -> Bool {
+    switch order {
+    case .step, .run, .heal: true
+    case .deliver(let messages), .copy(let messages): !arriving(messages).isEmpty
+    case .lose(let messages): !onTheirWay(messages).isEmpty
+    case .fire(let timer, let id): running.contains(id) && simulation.world.deadline(of: timer, at: id) != nil
+    case .request(let verb, let id, _): servers.contains(id) && abilities.contains { $0.verb == verb }
+    case .crash(let id, _), .pause(let id): running.contains(id)
+    case .startAll: running != servers
+    case .start(let id, _): servers.subtracting(running).contains(id)
+    case .isolate(let id), .connect(let id): servers.contains(id)
+    case .partition(let side, _): servers.isSuperset(of: side)
+    }
+  }
+
+  /// Carries out an order that can be carried out now, and returns the server's answer if there is one.
+  mutating func apply(_ order: PlaygroundCommand, _ abilities: [Ability<Server>]) throws(Violation) -> String? {
+    var answer: String?
+    switch order {
+    case .step: try step(until: .distantFuture)
+    case .run(let duration): try run(for: duration)
+    case .deliver(.all): try deliverAll()
+    case .deliver(let messages): for transit in arriving(messages) { try deliver(transit) }
+    case .copy(let messages): for transit in arriving(messages) { try deliverCopy(of: transit) }
+    case .lose(let messages): for transit in onTheirWay(messages) { lose(transit) }
+    case .fire(let timer, let id): try fire(timer, of: id)
+    case .crash(let id, nil): try crash(id)
+    case .crash(let id, let count?): simulation.world.crash(id, afterEffects: count)
+    case .pause(let id): simulation.world.pause(id, for: simulation.settings.election.timeout.upperBound * 2)
+    case .startAll: for id in servers.subtracting(running) { try start(id) }
+    case .start(let id, let terms):
+      if !terms.isEmpty { simulation.world.setDisk(DiskImage(kept: PersistentState(holding: terms)), of: id) }
+      try start(id)
+    case .isolate(let id): isolate(id)
+    case .connect(let id): simulation.world.reconnect(id)
+    case .partition(let side, let clients): partition(side, with: clients)
+    case .heal: simulation.world.heal()
+    case .request(let verb, let id, let value):
+      for ability in abilities where ability.verb == verb { answer = try ability.request(&self, id, value) }
+    }
+    return answer
+  }
+
+  private mutating func partition(_ side: ServerSet, with clients: [ClientID]) {
+    let others = servers.subtracting(side)
+    partition(side, from: others)
+    for client in simulation.clients.ids {
+      simulation.world.cutOff(client, from: clients.contains(client) ? others : side)
+    }
+  }
+
+  /// Delivers messages until none is on its way. Servers that answer each other for ever are stopped.
+  private mutating func deliverAll() throws(Violation) {
+    for _ in 0..<10_000 {
+      guard let transit = arriving(.all).first else { return }
+      try deliver(transit)
+    }
+  }
+}
+
+extension PersistentState {
+  /// The state of a server whose log has entries of these terms.
+  fileprivate init(holding terms: [Term]) {
+    let entries = zip(terms, 1...).map { term, index in Entry(term: term, .command(Array("\(term).\(index)".utf8))) }
+    self.init(term: terms.max() ?? .zero, entries: entries)
+  }
+}

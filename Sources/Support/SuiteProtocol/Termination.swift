@@ -1,0 +1,17 @@
+/// How a test ended its process.
+package struct Termination: Codable, Equatable, Sendable {
+  package enum Kind: String, Codable, Sendable {
+    case trapped, exited, endless, crowded, memory, forged
+  }
+
+  private enum CodingKeys: String, CodingKey {
+    case kind
+    case words = "why"
+  }
+
+  package let kind: Kind
+  /// What the run did, such as `called exit`.
+  package let words: String
+
+  package init(kind: Kind, words: String) { (self.kind, self.words) = (kind, words) }
+}

@@ -1,0 +1,49 @@
+import Console
+import Course
+
+/// A page of annotated code: the files of a folder, in the order in which they are read.
+struct SourcePage {
+  let name: String
+  let title: String
+  let files: [AnnotatedFile]
+  /// The lesson that the code belongs to, if any.
+  let lesson: Lesson?
+  let isOfTests: Bool
+
+  /// What a reader needs first of a folder that is not read in the order of its names.
+  private static let first = [
+    "/Servers/RaftServer", "/Servers/Effect", "/Servers/", "/Cluster/", "/Messages/", "/Logs/",
+  ]
+
+  init(
+    name: String, title: String, folder: String, lesson: Lesson? = nil, isOfTests: Bool = false, in checkout: Checkout
+  ) throws {
+    self.name = name
+    self.title = title
+    self.lesson = lesson
+    self.isOfTests = isOfTests
+    files = try checkout.sources(in: folder).map { AnnotatedFile(path: $0.path, text: $0.text) }.sorted { one, other in
+      (one.firstHole, Self.place(of: one), one.path) < (other.firstHole, Self.place(of: other), other.path)
+    }
+  }
+
+  private static func place(of file: AnnotatedFile) -> Int {
+    first.firstIndex { file.path.contains($0) } ?? first.count
+  }
+
+  func address(of file: AnnotatedFile) -> String { "\(name)#\(file.anchor)" }
+
+  func address(of passage: AnnotatedFile.Passage, in file: AnnotatedFile) -> String {
+    "\(name)#\(file.anchor(of: passage))"
+  }
+}
+
+extension AnnotatedFile {
+  /// Students write the holes in the order of their numbers, and read the files in the same order.
+  fileprivate var firstHole: Int {
+    passages.flatMap(\.holes).compactMap { Int($0.split(separator: ".").last ?? "") }.min() ?? .max
+  }
+
+  var anchor: String { path.anchor }
+  func anchor(of passage: Passage) -> String { "\(anchor)-\(passage.line)" }
+}

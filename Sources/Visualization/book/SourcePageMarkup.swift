@@ -1,0 +1,99 @@
+import Console
+import Course
+import KnownBugs
+
+/// Annotated code as a reader sees it: each passage with its comment beside it, the rules that it upholds, and what
+/// breaks without it.
+struct SourcePageMarkup {
+  let room: SourcePage
+  let markdown: Markdown
+  var breakages: Breakages?
+
+  /// So many tests are named beside a passage.
+  private static let maxTests = 12
+
+  /// All files, each after what the note of the lesson says of it.
+  func markup(after parts: [Note.Part] = []) -> Markup {
+    let files = room.files.map { file -> Markup in
+      let words = parts.filter { $0.isAbout(file) }.map { markdown.markup(of: $0.text) }
+      let note: Markup = words.isEmpty ? "" : "<div class=\"note\">\(words)</div>"
+      return "<h3 id=\"\(file.anchor)\">\(file.name)</h3>\n\(note)\(file.passages.map { markup(of: $0, in: file) })"
+    }
+    return "\(files)"
+  }
+
+  /// Links to the files, for a long page.
+  var contents: Markup {
+    let links = room.files.map { file -> Markup in "<a href=\"#\(file.anchor)\">\(file.name)</a>" }
+    return "<p>\(links)</p>"
+  }
+
+  private func markup(of passage: AnnotatedFile.Passage, in file: AnnotatedFile) -> Markup {
+    let bugs = breakages?.bugs(in: passage, of: file) ?? []
+    let title = passage.title.map { title -> Markup in "<h3>\(title)</h3>" } ?? ""
+    let code = SwiftMarkup(references: markdown.references).markup(of: passage.code.joined(separator: "\n"))
+    let anchor = file.anchor(of: passage)
+    return """
+      \(title)<section class="passage" id="\(anchor)">
+      <div>\(markdown.markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
+      <div><a class="place" href="#\(anchor)" title="\(file.path)">\(holes(in: passage))\(passage.line)</a>\
+      <pre>\(code)</pre>\(breaks(bugs, in: file, tests: breakages?.tests(of: passage, of: file) ?? []))</div>
+      </section>
+      """
+  }
+
+  private func holes(in passage: AnnotatedFile.Passage) -> Markup {
+    passage.holes.isEmpty ? "" : "exercise \(passage.holes.joined(separator: ", ")) · "
+  }
+
+  /// The rules that the passage upholds: those that its bugs break.
+  private func rules(brokenBy bugs: [Bug]) -> Markup {
+    let rules = Rule.all.filter { rule in bugs.contains { $0.breaks(rule.property.name) } }
+    guard !rules.isEmpty else { return "" }
+    let links = rules.map { rule -> Markup in
+      let property = rule.property
+      return "<a href=\"\(rule.address)\" title=\"\(property.meaning)\">\(property.name)</a> (\(property.section))"
+    }
+    return "<p class=\"upholds\">Upholds: \(Markup.listed(links))</p>"
+  }
+
+  private func breaks(_ bugs: [Bug], in file: AnnotatedFile, tests: [String]) -> Markup {
+    guard !bugs.isEmpty, let lesson = room.lesson else { return "" }
+    let links = tests.compactMap { test in
+      markdown.references.tests[lesson]?[test].map { address -> Markup in "<a href=\"\(address)\">\(test)</a>" }
+    }
+    let more = links.count > Self.maxTests ? " and \(links.count - Self.maxTests) more" : ""
+    let noticed: Markup =
+      links.isEmpty
+      ? "" : "<p>Tests that notice mistakes here: \(Markup.listed(Array(links.prefix(Self.maxTests))))\(more)</p>"
+    return """
+      <details><summary>What breaks it: \(counted(bugs.count, "known bug"))</summary>
+      \(bugs.map { markup(of: $0, of: lesson, beside: file) })\(noticed)</details>
+      """
+  }
+
+  private func markup(of bug: Bug, of lesson: Lesson, beside file: AnnotatedFile) -> Markup {
+    let lines = bug.edits.flatMap { edit in
+      (edit.file == file.name ? [] : ["In \(edit.file):"])
+        + Alignment(edit.find.withoutMarks, edit.replacement.withoutMarks).rows.map(\.marked)
+    }
+    let run: Markup =
+      breakages?.page(of: bug).map { "<a href=\"\($0)\">See the run in which it fails</a>" }
+      ?? "See it fail: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
+    return """
+      <h4>\(bug.name)</h4>
+      <p>\(bug.why ?? "") \(run)</p>
+      \(DifferenceMarkup(lines: lines).markup)
+      """
+  }
+}
+
+extension String {
+  /// The lines without the marks of holes.
+  var withoutMarks: [String] { lines.filter { !Marks.isMark($0) }.map { String($0) } }
+}
+
+extension Markup {
+  /// Pieces, one after the other, with commas between them.
+  static func listed(_ pieces: [Markup]) -> Markup { Markup(stringLiteral: pieces.map(\.text).joined(separator: ", ")) }
+}

@@ -1,0 +1,18 @@
+import ServerTable
+import TerminalPlayer
+import Vocabulary
+
+extension Demo: Playable {
+  mutating func press(_ key: Key) throws {
+    switch key {
+    case .step: try step()
+    case .nextScene: try skip()
+    // The story goes on if there is no such server.
+    case .server(let number) where !stage.shown.contains(ServerID(number)): break
+    case .server, .cut, .stall, .propose: try improvise { try $0.press(key) }
+    case .back, .orders, .pause, .faster, .slower, .end: break
+    }
+  }
+
+  func picture(at pace: Pace, in size: Size) -> [Line] { Frame(of: self, at: pace, in: size).lines }
+}

@@ -1,0 +1,102 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+
+@Suite("What was built is made from the files that are there")
+struct BuildFingerprintTests {
+  private static let folder = "Sources/1-LeaderElection"
+
+  private func proof(of checkout: Checkout) throws -> BuildFingerprint {
+    let folder = BuildFolder(checkout.url("build"))
+    _ = try checkout.makeFolder("build/lab/native-debug")
+    try folder.recordProducts(of: "swift") { checkout.url("build/debug") }
+    let modules = ["LeaderElection", "Vocabulary"].map {
+      BuildFingerprint.Module(name: $0, path: Layout.folder(of: $0))
+    }
+    return BuildFingerprint(package: checkout, folder: folder, modules: modules)
+  }
+
+  @Test("what was compiled from other files is removed before the next build, and nothing else")
+  func discards() throws {
+    let objects = ["build/debug/LeaderElection.build/A.o", "build/debug/Vocabulary.build/V.o"]
+    try withCheckout(of: ["\(Self.folder)/A.swift", "Sources/0-Vocabulary/V.swift"] + objects) { checkout in
+      let proof = try proof(of: checkout)
+      proof.discardAll(but: try proof.sources())
+      #expect(objects.map(checkout.exists) == [true, true], "what `swift test` has built is reused")
+
+      #expect(try proof.confirm(try proof.sources()))
+      proof.discardAll(but: try proof.sources())
+      #expect(objects.map(checkout.exists) == [true, true])
+
+      try checkout.write("let a = 1", to: "\(Self.folder)/A.swift")
+      proof.discardAll(but: try proof.sources())
+      #expect(objects.map(checkout.exists) == [false, true])
+    }
+  }
+
+  @Test("files that change while they are built are not taken for what was built")
+  func changesMeanwhile() throws {
+    let object = "build/debug/LeaderElection.build/A.o"
+    try withCheckout(of: ["\(Self.folder)/A.swift", object]) { checkout in
+      let proof = try proof(of: checkout)
+      let before = try proof.sources()
+      try checkout.write("let a = 1", to: "\(Self.folder)/A.swift")
+      #expect(try !proof.confirm(before))
+      try checkout.write("", to: "\(Self.folder)/A.swift")
+      proof.discardAll(but: try proof.sources())
+      #expect(!checkout.exists(object), "the edit may have been compiled, although it is undone now")
+    }
+  }
+
+  /// The edit keeps the file's size and date, so that nothing but its content tells it from the text before.
+  @Test("an edit right after a build is built, also if size and date of the file stay the same")
+  func seesEdits() throws {
+    try withCheckout(of: []) { checkout in
+      try checkout.write(Self.manifest, to: "Package.swift")
+      try checkout.write("import LeaderElection\nimport Testing\n\(Self.test)", to: "Tests/1-LeaderElection/T.swift")
+      let path = checkout.url("\(Self.folder)/A.swift").path
+      try checkout.write(Self.text(0), to: "\(Self.folder)/A.swift")
+      let date = try FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
+      let build = try SuiteBuild(of: checkout, lesson: Lesson.all[0], source: .reference)
+      let printed = Printed()
+      for number in 1...2 {
+        let file = try #require(FileHandle(forWritingAtPath: path))
+        try file.write(contentsOf: Data(Self.text(number).utf8))
+        try file.close()
+        try FileManager.default.setAttributes([.modificationDate: try #require(date)], ofItemAtPath: path)
+        let output = try build.build(on: printed.terminal)
+        #expect(output == nil, "\(output?.summary ?? "")")
+        let log = checkout.url("tests.txt")
+        let ending = try Child(
+          program: build.toolchain.swift, arguments: ["test", "--skip-build"] + build.options,
+          environment: build.environment, output: .file(log)
+        ).run()
+        #expect(ending == .exited(0))
+        #expect(try checkout.text(of: "tests.txt").contains("the answer is \(number)"))
+      }
+      #expect(!printed.notes.contains("Warning"), "the layout of the build folder is recognized")
+    }
+  }
+
+  private static func text(_ number: Int) -> String { "public let answer = \(number)\n" }
+
+  private static let test = """
+    @Test func prints() { print("the answer is \\(answer)") }
+
+    """
+
+  private static let manifest = """
+    // swift-tools-version: 6.2
+    import PackageDescription
+    let package = Package(
+      name: "RaftLabs",
+      targets: [
+        .target(name: "LeaderElection", path: "\(folder)"),
+        .testTarget(name: "LeaderElectionLab", dependencies: ["LeaderElection"], path: "Tests/1-LeaderElection"),
+      ])
+
+    """
+}

@@ -1,0 +1,46 @@
+import Console
+import Course
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import lab
+
+@Suite("Server pages of two lessons")
+struct ServerComparisonTests {
+  private let checkout = Checkout.own
+
+  private func compare(_ earlier: Int, _ later: Int) throws -> ServerComparison {
+    try ServerComparison(
+      from: try Lesson.named(String(earlier)), to: try Lesson.named(String(later)), in: checkout)
+  }
+
+  @Test("the step from one page to the next is small", arguments: [(1, 2, 45), (2, 4, 60), (4, 5, 100)])
+  func stepsAreSmall(earlier: Int, later: Int, bound: Int) throws {
+    let comparison = try compare(earlier, later)
+    #expect(comparison.added <= bound, "\(comparison.earlier) to \(comparison.later) adds \(comparison.added) lines")
+    #expect(!comparison.lines.contains { $0.contains("//") })
+  }
+
+  @Test("the comparison shows what is added and what is removed, and folds what is the same")
+  func showsChanges() throws {
+    let lines = try compare(1, 2).lines
+    #expect(lines.contains("- public struct ElectingServer: RaftServer {"))
+    #expect(lines.contains("+ public struct ReplicatingServer: ReplicatedLog {"))
+    #expect(lines.contains("…"))
+  }
+
+  @Test("where the solutions are not here, one's own pages are compared")
+  func comparesOwnPages() throws {
+    let pages = ["Labs/1-LeaderElection/ElectingServer.swift", "Labs/2-LogReplication/ReplicatingServer.swift"]
+    try withCheckout(of: pages) { checkout in
+      let comparison = try ServerComparison(from: Lesson.all[0], to: Lesson.all[1], in: checkout)
+      #expect([comparison.earlier, comparison.later] == pages)
+    }
+  }
+
+  @Test("a lesson without a page is refused")
+  func refusesLessonWithoutPage() {
+    #expect(throws: CommandError.self) { try compare(3, 4) }
+  }
+}

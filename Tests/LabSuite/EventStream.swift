@@ -1,0 +1,16 @@
+import Foundation
+import SuiteProtocol
+import Synchronization
+
+/// The file of a suite's results. Each event is written when it happens, so it survives a crash of the process.
+enum EventStream {
+  private static let file = Mutex(
+    SuiteOptions.current.ledger.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666) })
+
+  static func write(_ payload: SuiteEvent.Payload, of test: String) {
+    file.withLock { file in
+      guard let file, file >= 0, let line = try? SuiteEvent(payload, of: test).line() else { return }
+      try? FileHandle(fileDescriptor: file).write(contentsOf: line)
+    }
+  }
+}
