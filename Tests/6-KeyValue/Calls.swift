@@ -4,12 +4,12 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// The client by itself.
+/// Tests of the client alone, without servers.
 @Suite("Calls")
 struct Calls {
   private func client(_ settings: ServiceSettings = ServiceSettings()) -> Client { Client(of: [1, 2, 3], settings) }
 
-  /// The request among the effects, and its receiver.
+  /// Returns the first request among the effects, and its destination.
   private func request(in effects: [ClientEffect]) -> (request: Request, server: ServerID)? {
     for case .send(let request, let server) in effects { return (request, server) }
     return nil
@@ -33,7 +33,7 @@ struct Calls {
     ranges.isEmpty ? "nothing" : ranges.map { "\($0.lowerBound) to \($0.upperBound)" }.joined(separator: ", ")
   }
 
-  private func words(_ outcome: CallOutcome?) -> String { outcome.map { "\"\($0)\"" } ?? "none" }
+  private func words(_ outcome: CallOutcome?) -> String { outcome.map { "\"\($0)\"" } ?? "nothing" }
 
   private func words(_ request: Request?) -> String { request.map { "\($0)" } ?? "no request" }
 
@@ -41,86 +41,96 @@ struct Calls {
     found.map { "\($0.request) to \($0.server)" } ?? "no request"
   }
 
-  /// A client with session 7, which S1 has opened. Its request for the first command is sent to S1.
+  /// Returns a client for which S1 has opened session 7, and the request for its first command, which it sent to S1.
   private func openCall(_ settings: ServiceSettings = ServiceSettings()) throws -> (Client, Request) {
     var client = client(settings)
     guard let first = request(in: client.call([1])) else {
-      throw Violation(.clientRequests, "A call should be sent to a server; the client sends no request.")
+      throw Violation(.clientRequests, "Expected the client to send a request for its first call, but it sent none.")
     }
     try require(
       first.request.call == .open, .clientRequests,
-      "A client without a session should request one; its request is \(first.request).")
+      "Expected a client without a session to request one, but it sent \(first.request).")
     let second = request(in: client.receive(response(first.request.number, .opened(7)), from: first.server))
     try require(
       second?.request.call == .command([1], in: 7), .clientRequests,
-      "The client has session 7, so it should request its command in it. It sends \(words(second?.request)).")
+      "Expected the client to send its command in the newly opened session 7, but it sent \(words(second?.request)).")
     guard let second else { return (client, first.request) }
     try require(
       second.request.number > first.request.number, .clientRequests,
       """
-      A second request should have a higher number than the first. The numbers are \(first.request.number) and \
+      Expected the second request to have a higher number than the first (\(first.request.number)), but its number is \
       \(second.request.number).
       """)
     return (client, second.request)
   }
 
-  @Test("All tries of a call are the same request", .graded("§8, thesis §6.3"))
+  @Test("Every retry resends the same request", .graded("§8, thesis §6.3"))
   func retries() {
     lab.inspect {
       var (client, first) = try openCall()
       var servers: Set<ServerID> = []
       for _ in 1...6 {
         guard let (again, server) = request(in: client.retryTimerFired()) else {
-          throw Violation(.callsComplete, "There was no response in time. The client should retry; it does not.")
+          throw Violation(
+            .callsComplete, "Expected the client to resend its request when the retry timer expired, but it did not.")
         }
-        try require(again == first, .clientRequests, "A retry should be \(first); it is \(again).")
+        try require(again == first, .clientRequests, "Expected the retry to be \(first), but it was \(again).")
         servers.insert(server)
       }
       try require(
-        servers.count == 3, .routes, "No server responds, so all 3 should be tried. Tried: \(servers.sorted()).")
+        servers.count == 3, .routes,
+        "Expected the client to try all 3 servers when none responds, but it tried only \(servers.sorted()).")
       var other = self.client()
       let opening = request(in: other.call([1]))?.request
       let again = request(in: other.retryTimerFired())?.request
       try require(
         again == opening, .clientRequests,
-        "The retry of a request for a session should be \(words(opening)); it is \(words(again)).")
+        "Expected the client to resend its session request, \(words(opening)), but it sent \(words(again)).")
     }
   }
 
-  @Test("A second call begins when the first has ended", .graded("§8"))
+  @Test("A second call starts only after the first has finished", .graded("§8"))
   func order() {
     lab.inspect {
       var (client, first) = try openCall()
       let early = client.call([2])
-      try require(early.isEmpty, .clientRequests, "While a call is open, the next one should wait; it begins.")
+      try require(
+        early.isEmpty, .clientRequests,
+        "Expected the client to queue a call while another is in progress, but it started the call.")
       var waiting = client
       let again = request(in: waiting.retryTimerFired())?.request
       try require(
         again == first, .clientRequests,
-        "A call is open, and another one waits. The retry should be \(first). The client sends \(words(again)).")
+        "Expected the client to retry \(first) while the next call is queued, but it sent \(words(again)).")
       let effects = client.receive(response(first.number, .done([9])), from: 1)
       try require(
         outcome(in: effects) == .done([9]), .clientRequests,
-        "The call is done with result 9, and that should be reported. Reported: \(words(outcome(in: effects))).")
+        """
+        Expected the client to report that the call is done with result 9, but it reported \
+        \(words(outcome(in: effects))).
+        """)
       let second = request(in: effects)?.request
       try require(
         second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number, .clientRequests,
         """
-        The next call should be sent in session 7, under a number above \(first.number). The client sends \
+        Expected the client to send the next call in session 7 with a number above \(first.number), but it sent \
         \(words(second)).
         """)
       let late = client.receive(response(first.number, .done([9])), from: 1)
       try require(
         outcome(in: late) == nil, .clientRequests,
-        "A second response to the first call should be ignored. Reported: \(words(outcome(in: late))).")
+        """
+        Expected the client to ignore a second response to the first call, but it reported \
+        \(words(outcome(in: late))).
+        """)
       let idle = client.receive(response(second?.number ?? 0, .done([])), from: 1)
       try require(
         idle.contains(.disarmRetry), .clientRequests,
-        "No call is open, so the client should stop its retry timer; it does not.")
+        "Expected the client to cancel its retry timer after the last call finished, but it did not.")
     }
   }
 
-  @Test("A call is sent to the server that has answered the call before", .graded("thesis §6.2"))
+  @Test("A call goes to the server that answered the previous call", .graded("thesis §6.2"))
   func sameServer() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -130,14 +140,14 @@ struct Calls {
       try require(
         next == second, .routes,
         """
-        S1 did not respond, and \(second) has executed the command, so it leads, and should be sent the next call. \
-        \(next?.description ?? "No server") is.
+        Expected the next call to go to \(second), which answered the previous call after S1 timed out, but it went to \
+        \(next?.description ?? "no server").
         """)
     }
   }
 
-  /// Each server that the client asks redirects it to the one that `hints` names. Returns the servers that are asked
-  /// until the client waits for its timer.
+  /// Answers every request with a redirect to the server that `hints` specifies. Returns the servers that the client
+  /// contacts before it stops and waits for its timer.
   private func round(
     of client: inout Client, beginning effects: [ClientEffect], _ hints: [ServerID: ServerID] = [:]
   ) -> [ServerID] {
@@ -149,7 +159,7 @@ struct Calls {
     return asked
   }
 
-  @Test("In a round every server is asked once, however many others name it", .graded("thesis §6.2"))
+  @Test("The client tries each server once per round, whatever the hints are", .graded("thesis §6.2"))
   func rounds() {
     lab.inspect {
       var client = client()
@@ -159,8 +169,8 @@ struct Calls {
         try require(
           asked.sorted() == [1, 2, 3], .routes,
           """
-          S1 names S3, S3 names S1, and S2 names itself. In round \(number) each of them should be asked once; these \
-          are: \(asked).
+          Expected the client to try each server once in round \(number), but it tried \(asked). S1 redirects to S3, \
+          S3 to S1, and S2 to itself.
           """)
         effects = client.retryTimerFired()
       }
@@ -171,13 +181,13 @@ struct Calls {
       try require(
         asked.first == 2 && asked.sorted() == [1, 2, 3], .routes,
         """
-        S2 led, and does not any more. It should be asked first, and then S1 and S3, without a pause. These are asked: \
+        Expected the client to try the former leader S2 first, and then S1 and S3 without waiting, but it tried \
         \(asked).
         """)
     }
   }
 
-  @Test("A client waits for longer with each try, up to a limit", .graded("§8"))
+  @Test("The retry timeout doubles up to a maximum", .graded("§8"))
   func backoff() {
     lab.inspect {
       let settings = ServiceSettings(
@@ -192,49 +202,53 @@ struct Calls {
       ]
       try require(
         ranges == expected, .exponentialBackoff,
-        "The client should wait for \(words(expected)). It waits for \(words(ranges)).")
+        "Expected retry timeouts of \(words(expected)), but got \(words(ranges)).")
       _ = client.call([2])
       let second = request(in: client.receive(response(first.number, .done([])), from: 1))?.request
       try require(
         second?.call == .command([2], in: 7), .clientRequests,
-        "When the first call has ended, the next one should begin. The client sends \(words(second)).")
+        "Expected the client to send the queued call once the first had finished, but it sent \(words(second)).")
       let next = timeout(in: client.retryTimerFired())
       try require(
         next == expected[0], .exponentialBackoff,
         """
-        The second try of a new call should wait for \(words([expected[0]])). It waits for \
+        Expected the backoff to start over for a new call, with a second timeout of \(words([expected[0]])), but got \
         \(words(next.map { [$0] } ?? [])).
         """)
     }
   }
 
-  @Test("A hint is followed at once, and a client does not run in circles", .graded("thesis §6.2"))
+  @Test("The client follows a hint immediately and avoids redirect loops", .graded("thesis §6.2"))
   func hints() {
     lab.inspect {
       var (client, first) = try openCall()
       let followed = request(in: client.receive(response(first.number, .redirected(to: 3)), from: 1))
       try require(
         followed?.server == 3 && followed?.request == first, .routes,
-        "S1 names S3, so the client should send \(first) to S3 at once. It sends \(sent(followed)).")
+        "Expected the client to send \(first) to S3 as soon as S1 redirected it there, but it sent \(sent(followed)).")
       let double = client.receive(response(first.number, .redirected(to: 2)), from: 1)
       try require(
         request(in: double) == nil, .routes,
-        "S3 was asked last, so S1's response should be ignored. The client sends \(sent(request(in: double))).")
+        """
+        Expected the client to ignore a redirect from S1 while waiting for S3, but it sent \
+        \(sent(request(in: double))).
+        """)
       let last = request(in: client.receive(response(first.number, .redirected(to: nil)), from: 3))
       try require(
         last?.server == 2 && last?.request == first, .routes,
-        "S1 and S3 were tried, so the client should send \(first) to S2 at once. It sends \(sent(last)).")
+        "Expected the client to send \(first) to S2, the only untried server, immediately, but it sent \(sent(last)).")
       let end = client.receive(response(first.number, .redirected(to: 1)), from: 2)
       try require(
         request(in: end) == nil, .routes,
-        "All servers were tried, so the client should wait for its timer; it does not.")
+        "Expected the client to wait for its retry timer after trying every server, but it sent another request.")
       let next = request(in: client.retryTimerFired())?.request
       try require(
-        next == first, .routes, "When the timer runs out, the client should send \(first). It sends \(words(next)).")
+        next == first, .routes,
+        "Expected the client to send \(first) when the retry timer expired, but it sent \(words(next)).")
     }
   }
 
-  @Test("A late response of one server does not count for another", .graded("thesis §6.2"))
+  @Test("A late response from one server is not attributed to another", .graded("thesis §6.2"))
   func lateResponses() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -245,13 +259,13 @@ struct Calls {
       try require(
         request(in: circle) == nil, .routes,
         """
-        S1 and S2 did not respond in time, and S3 names S2. All servers were tried, so the client should wait for its \
-        timer; it sends \(words(request(in: circle)?.request)).
+        Expected the client to wait for its retry timer after trying every server, but it sent \
+        \(words(request(in: circle)?.request)). S1 and S2 timed out, and S3 redirected the client to S2.
         """)
     }
   }
 
-  @Test("An outcome that is not known is reported as unknown, and the call is not made again", .graded("§8"))
+  @Test("An uncertain outcome is reported as unknown, and the call is not repeated", .graded("§8"))
   func unknown() {
     lab.inspect {
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
@@ -260,14 +274,20 @@ struct Calls {
       let effects = client.retryTimerFired()
       try require(
         outcome(in: effects) == .unknown, .clientRequests,
-        "After three tries without a response the outcome should be unknown. Reported: \(words(outcome(in: effects))).")
+        """
+        Expected the outcome to be unknown after three unanswered attempts, but the client reported \
+        \(words(outcome(in: effects))).
+        """)
       try require(
         request(in: effects) == nil, .clientRequests,
-        "The outcome is reported as unknown, so the call should not be made again. It is.")
+        "Expected the client to stop sending a call after reporting it as unknown, but it sent another request.")
       let late = client.receive(response(first.number, .done([1])), from: 1)
       try require(
         outcome(in: late) == nil, .clientRequests,
-        "A call was given up, so a late response should be ignored. Reported: \(words(outcome(in: late))).")
+        """
+        Expected the client to ignore a late response to an abandoned call, but it reported \
+        \(words(outcome(in: late))).
+        """)
 
       let (opened, request) = try openCall()
       var other = opened
@@ -276,20 +296,20 @@ struct Calls {
       try require(
         outcome(in: expired) == .unknown, .clientRequests,
         """
-        The session has expired, and the command may have been executed in it: the outcome should be unknown. \
-        Reported: \(words(outcome(in: expired))).
+        Expected the outcome to be unknown, but the client reported \(words(outcome(in: expired))). The command may \
+        have been executed before the session expired.
         """)
       let next = self.request(in: expired)?.request
       try require(
         next?.call == .open && (next?.number ?? 0) > request.number, .sessions,
         """
-        The session has expired, so the next call should open another, under a new number. The client sends \
-        \(words(next)).
+        Expected the client to request a new session, with a new request number, after its session expired, but it \
+        sent \(words(next)).
         """, advice: Property.clientRequests.advice)
     }
   }
 
-  @Test("A result that was not kept ends the call as unknown", .graded("lesson 6"))
+  @Test("A call whose result was not cached ends as unknown", .graded("lesson 6"))
   func resultNotKept() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -297,17 +317,17 @@ struct Calls {
       try require(
         outcome(in: effects) == .unknown, .clientRequests,
         """
-        The command was executed, and its result is lost: the outcome should be unknown. Reported: \
+        Expected the outcome to be unknown, because the command's result was not cached, but the client reported \
         \(words(outcome(in: effects))).
         """)
       let next = request(in: client.call([2]))?.request
       try require(
         next?.call == .command([2], in: 7), .clientRequests,
-        "The session still exists, so the next call should be sent in it. The client sends \(words(next)).")
+        "Expected the client to send the next call in the existing session, but it sent \(words(next)).")
     }
   }
 
-  @Test("A command that was never sent was not executed", .graded("§8"))
+  @Test("A command that was never sent is reported as refused", .graded("§8"))
   func neverSent() {
     lab.inspect {
       var client = client(ServiceSettings(attempts: 1))
@@ -316,36 +336,46 @@ struct Calls {
       guard case .refused? = outcome else {
         throw Violation(
           .clientRequests,
-          "No session was opened, so the command was never sent: it should be refused. Reported: \(words(outcome)).")
+          """
+          Expected the call to be refused, but the client reported \(words(outcome)). No session was opened, so the \
+          command was never sent.
+          """)
       }
     }
   }
 
-  @Test("A refusal is reported, and a busy server is asked again", .graded("lesson 6"))
+  @Test("The client reports a refusal and retries a busy server", .graded("lesson 6"))
   func refusals() {
     lab.inspect {
       var (client, first) = try openCall()
       let busy = client.receive(response(first.number, .busy), from: 1)
       try require(
         outcome(in: busy) == nil, .limits,
-        "A busy server does not end the call. Reported: \(words(outcome(in: busy))).")
+        "Expected the call to continue after a \"busy\" response, but the client reported \(words(outcome(in: busy))).")
       try require(
-        request(in: busy) == nil, .limits, "A busy server should not be asked again before the timer runs out; it is.")
+        request(in: busy) == nil, .limits,
+        """
+        Expected the client to wait for its retry timer after a \"busy\" response, but it sent a request \
+        immediately.
+        """)
       let again = request(in: client.retryTimerFired())
       try require(
         again?.request == first, .limits,
-        "A server was busy, so the client should send \(first) again. It sends \(words(again?.request)).")
+        "Expected the client to resend \(first) after a \"busy\" response, but it sent \(words(again?.request)).")
       try require(
         again?.server == 1, .routes,
-        "S1 has responded that it is busy, so it leads, and should be asked again. \(again?.server ?? 1) is asked.")
+        "Expected the retry to go to S1, the leader that responded \"busy\", but it went to \(again?.server ?? 1).")
       let refused = client.receive(response(first.number, .refused("too long")), from: 1)
       try require(
         outcome(in: refused) == .refused("too long"), .limits,
-        "A refusal should be reported with its reason, \"too long\". Reported: \(words(outcome(in: refused))).")
+        """
+        Expected the client to report a refusal with the reason \"too long\", but it reported \
+        \(words(outcome(in: refused))).
+        """)
     }
   }
 
-  @Test("A client follows the cluster", .graded("§6"))
+  @Test("The client tracks membership changes", .graded("§6"))
   func members() {
     lab.inspect {
       var newcomer = Client(of: [1])
@@ -353,8 +383,9 @@ struct Calls {
       try require(
         newcomer.members == [1, 2, 3], .routes,
         """
-        A client begins with S1. Servers that were started with {S1, S2, S3} have no configuration in their logs yet, \
-        and name these members. The client should know them; it knows \(newcomer.members).
+        Expected the client to learn the members {S1, S2, S3} from a response, but its members are \
+        \(newcomer.members). Servers with no configuration entry in their logs report their initial members at index \
+        0.
         """)
       var (client, call) = try openCall()
       let story: [(members: ServerSet, index: Index, expected: ServerSet)] = [
@@ -362,24 +393,24 @@ struct Calls {
         ([4, 5, 6], 9, [4, 5, 6]),
       ]
       for (members, index, expected) in noted(story) {
-        // Of a late response only the members count.
+        // A late response only updates the members.
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
         try require(
           client.members == expected, .routes,
           """
-          A response names the members \(members), as of index \(index). The client should know \(expected); it knows \
-          \(client.members).
+          Expected the client's members to be \(expected) after a response that lists \(members) at index \(index), \
+          but they are \(client.members).
           """)
       }
       let effects = client.receive(response(call.number, .redirected(to: nil)), from: 1)
       let servers = [request(in: effects)?.server] + (1...2).map { _ in request(in: client.retryTimerFired())?.server }
       try require(
         Set(servers) == [4, 5, 6], .routes,
-        "The members are {S4, S5, S6}, so these should be tried. The client tries \(servers.compactMap { $0 }).")
+        "Expected the client to try the current members {S4, S5, S6}, but it tried \(servers.compactMap { $0 }).")
     }
   }
 
-  @Test("If no member responds, former members are tried", .graded("§6"))
+  @Test("The client tries former members if no member responds", .graded("§6"))
   func formerMembers() {
     lab.inspect {
       var (client, call) = try openCall()
@@ -390,8 +421,8 @@ struct Calls {
       try require(
         servers.sorted() == [2, 3, 4, 5, 6], .routes,
         """
-        The cluster was {S1, S2, S3}, then {S4, S5}, and is {S6} now. S1 does not respond, nor does any other server. \
-        All of these should be tried; the client tries \(servers).
+        Expected the client to try S2 to S6 after S1 timed out, but it tried \(servers). The members were {S1, S2, \
+        S3}, then {S4, S5}, and finally {S6}, and no server responds.
         """)
     }
   }

@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Clients and servers together, without faults.
+/// Tests of clients and servers together, without faults.
 @Suite("Clients")
 struct ClientStories {
-  @Test("One client", .graded("§8"), arguments: [1, 2, 3, 5])
+  @Test("A single client can run every kind of command", .graded("§8"), arguments: [1, 2, 3, 5])
   func one(servers: Int) {
     lab.examine(servers: servers, covering: .completedCall) { cluster in
       cluster.addClients(1)
@@ -24,7 +24,7 @@ struct ClientStories {
     }
   }
 
-  @Test("Many clients append to one value, and each append is there once, in its client's order", .graded("§8"))
+  @Test("Concurrent appends each take effect once, in each client's order", .graded("§8"))
   func many() {
     lab.examine(servers: 5, seeds: 2, covering: .completedCall) { cluster in
       cluster.addClients(8)
@@ -37,21 +37,22 @@ struct ClientStories {
       _ = try cluster.run(
         until: { $0.calls.count == 96 && $0.calls.allSatisfy { $0.outcome != nil } }, within: .seconds(20))
       guard case .value(let value?) = try cluster.result(of: .get("a")) else {
-        throw Violation(.store, "The value of a should hold all that was appended; there is none.")
+        throw Violation(.store, "Expected key \"a\" to contain the appended text, but it has no value.")
       }
       let parts = String(decoding: value, as: UTF8.self).split(separator: " ")
       for client in 1...8 {
         let own = parts.filter { $0.hasPrefix("\(client).") }
         try require(
           own.map { String($0) } == (0..<6).map { "\(client).\(2 * $0)" }, .exactlyOnce,
-          "C\(client) has appended \(client).0, \(client).2 … \(client).10. The value holds \(own).")
+          "Expected C\(client)'s appends to appear as \(client).0, \(client).2 … \(client).10, but found \(own).")
       }
-      try require(parts.count == 48, .exactlyOnce, "The value should hold 48 appends; it holds \(parts.count).")
+      try require(
+        parts.count == 48, .exactlyOnce, "Expected the value to contain 48 appends, but it contains \(parts.count).")
       try cluster.expectLinearizable()
     }
   }
 
-  @Test("A client completes more than sixty calls in a second", .graded("§8"))
+  @Test("One client completes at least 60 calls per second", .graded("§8"))
   func speed() {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(1)
@@ -59,16 +60,16 @@ struct ClientStories {
       let before = cluster.calls.count
       cluster.setPlan { _, count, _ in StoreCommand.append("a", [UInt8(count % 256)]).bytes }
       try cluster.run(for: .seconds(1))
-      // A request, its response, and two messages between servers take at most ten milliseconds each way.
+      // A call takes four messages: the request, a round trip between servers, and the response.
       let rate = cluster.calls.count - before
       try require(
         rate >= 60, .callsComplete,
-        "Without faults a client should complete 60 calls in a second; it completes \(rate).",
-        advice: "Does an entry, a response or the next call wait for a timer?")
+        "Expected a client to complete at least 60 calls per second without faults, but it completed \(rate).",
+        advice: "Check whether replicating an entry, responding, or starting the next call waits for a timer.")
     }
   }
 
-  @Test("Twenty clients complete a thousand calls in a second", .graded("§8"))
+  @Test("Twenty clients complete at least 1,000 calls per second", .graded("§8"))
   func throughput() {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(20)
@@ -79,14 +80,14 @@ struct ClientStories {
       let rate = (cluster.simulation.clients.ended - before) * 2
       try require(
         rate >= 1000, .callsComplete,
-        "Without faults twenty clients should complete 1000 calls in a second; they complete \(rate).",
-        advice: "Does a request wait for a timer, or for another client's request?")
+        "Expected 20 clients to complete at least 1,000 calls per second without faults, but they completed \(rate).",
+        advice: "Check whether a request waits for a timer or for another client's request.")
       try cluster.expectLinearizable()
     }
   }
 
   @Test(
-    "A client that does not know the leader finds it with few requests", .graded("thesis §6.2"),
+    "A new client finds the leader with few requests", .graded("thesis §6.2"),
     arguments: [3, 5, 7])
   func search(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .completedCall) { cluster in
@@ -97,7 +98,10 @@ struct ClientStories {
       let late = cluster.calls.filter { $0.outcome == nil }.map { $0.client }
       try require(
         late.isEmpty, .routes,
-        "\(leader) leads, and all servers know it. After 200 ms the calls of \(late) are not completed.")
+        """
+        Expected every call to complete within 200 ms, since all servers know that \(leader) is the leader, but the \
+        calls from \(late) did not.
+        """)
       let requests = cluster.clients.map { client in
         cluster.servers.reduce(0) {
           $0 + cluster.simulation.world.traffic(ofRequestsFrom: client, to: $1).messages
@@ -105,7 +109,10 @@ struct ClientStories {
       }
       try require(
         requests.allSatisfy { $0 <= 4 }, .routes,
-        "A session and a call should take at most four requests; they take \(requests).")
+        """
+        Expected each client to need at most 4 requests to open a session and make one call, but the clients sent \
+        \(requests).
+        """)
     }
   }
 }

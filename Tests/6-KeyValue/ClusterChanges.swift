@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Clients of a cluster whose membership changes.
+/// Tests of clients during membership changes.
 @Suite("Cluster changes")
 struct ClusterChanges {
-  @Test("All servers are replaced while clients write, and the clients follow", .graded("§6, §8"))
+  @Test("Clients keep working while every server is replaced", .graded("§6, §8"))
   func replaced() {
     durableLab.examine(
       servers: 6, voters: [1, 2, 3], seeds: 2, settings: compacting,
@@ -31,7 +31,7 @@ struct ClusterChanges {
     }
   }
 
-  @Test("The leader is removed again and again while clients write", .graded("§6, §8"))
+  @Test("Clients keep working while the leader is removed repeatedly", .graded("§6, §8"))
   func removedLeaders() {
     durableLab.examine(servers: 5, seeds: 2, covering: .completedCall, .committedConfiguration) { cluster in
       cluster.addClients(2)
@@ -51,13 +51,15 @@ struct ClusterChanges {
 }
 
 extension CheckedCluster where Server: Service {
-  /// Requests a membership change until it is committed, from whichever server leads, and waits until a member leads.
+  /// Asks the current leader to replace the voters with `target` until the change is committed, and then waits for one
+  /// of the new voters to be the leader.
   mutating func replace(with target: ServerSet) throws {
     for _ in 1...40 where members != target {
       if let leader { try change(.replace(with: target), at: leader) }
       _ = try run(until: { $0.members == target }, within: .milliseconds(500))
     }
-    try require(members == target, .changesComplete, "The voters should be \(target); they are \(members).")
+    try require(
+      members == target, .changesComplete, "Expected the voters to change to \(target), but they are \(members).")
     _ = try run(
       until: { cluster in
         guard let leader = cluster.leader else { return false }
@@ -67,7 +69,7 @@ extension CheckedCluster where Server: Service {
 }
 
 extension CheckedCluster where Server: Service, Server.Client == SubmittedClient {
-  /// Fails unless every client reaches the members of the cluster while no other server runs.
+  /// Crashes every server that is not a member, and checks that each client can still complete a call.
   mutating func expectKnownMembers() throws {
     for id in running.subtracting(members) { try crash(id) }
     for id in clients { try expect(.done, of: .put("member", [1]), by: id, .routes) }

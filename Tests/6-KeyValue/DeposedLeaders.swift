@@ -6,11 +6,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Leaders that are deposed while requests are pending.
+/// Tests of leaders that are deposed while requests are pending.
 @Suite("Deposed leaders")
 struct DeposedLeaders {
   @Test(
-    "A leader that is cut off answers nothing, and does not answer with another leader's entry", .graded("§8"))
+    "An isolated leader does not respond, and never returns another entry's result", .graded("§8"))
   func overwritten() {
     lab.examine(servers: 3, seeds: 3) { cluster in
       let old = try cluster.awaitLeader()
@@ -24,34 +24,36 @@ struct DeposedLeaders {
       }
       try require(
         cluster.answers(to: 2).isEmpty, .linearizability,
-        "\(old) is cut off, and should not answer. It answers \(words(cluster.answers(to: 2))).")
+        "Expected the isolated leader \(old) not to answer, but it answered \(words(cluster.answers(to: 2))).")
       cluster.reconnect()
       try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(300))
       let answers = cluster.answers(to: 2)
       try require(
-        !answers.isEmpty, .callsComplete, "\(old) was deposed, so C1's request should fail; there is no response.")
+        !answers.isEmpty, .callsComplete,
+        "Expected \(old) to fail C1's pending request after being deposed, but it sent no response.")
       try require(
         answers.allSatisfy { if case .redirected = $0 { true } else { false } }, .ownEntry,
-        "C1's entry was overwritten, so the answer should be \"not leader\". It is \(words(answers)).")
+        "Expected \"not leader\", because C1's entry was overwritten, but the answer was \(words(answers)).")
     }
   }
 
-  /// S1, which leads in term 2. Eight clients have requested sessions, and nothing is committed. The configuration is
-  /// at index 1, so the requests are at 2 to 9.
+  /// Returns S1 as the leader of term 2, with uncommitted session requests from eight clients. The configuration is at
+  /// index 1, so the requests are at indexes 2 to 9.
   private func leaderWithRequests() throws -> Submitted<StoreServer> {
     var server = try lab.start(1, in: Configuration(voters: [1, 2, 3])).server
     for _ in 1...2 { _ = server.timerFired(.election) }
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 2, granted: true)), from: 2)
     try require(
       server.status.isLeader, .coverage,
-      "S1 has a majority of the votes, and should lead; it does not.",
-      advice: "Does the service pass every timeout and message on to the server inside?")
+      "Expected S1 to become leader with a majority of the votes, but it did not.",
+      advice: "Check that the service passes every timer and message on to the wrapped server.")
     for client in 1...8 { _ = server.receive(Request(number: UInt64(client) + 4, .open), from: ClientID(client)) }
     return server
   }
 
-  /// S1 receives entries of S2, which leads term 3, and should give these answers to C1 to C8, in this order.
+  /// Delivers entries from S2, the leader of term 3, and checks that S1 sends the expected answers to C1 to C8 in
+  /// order.
   private func expect(
     _ expected: [Response.Answer], afterReceiving entries: [Entry], after previous: LogPosition,
     committedThrough commitIndex: Index, _ property: Property
@@ -63,22 +65,23 @@ struct DeposedLeaders {
     try require(
       clients == (1...8).map { ClientID($0) }, Set(clients).count < 8 ? .callsComplete : .ownEntry,
       """
-      S1 is deposed with eight pending requests, and should answer C1 to C8, in this order. It answers \(clients).
+      Expected the deposed leader S1 to answer its pending requests from C1 to C8 in order, but it answered \
+      \(clients).
       """)
     let answers = responses.map { $0.response.answer }
     try require(
       answers == expected, property,
       """
-      S1 has its own entries up to \(previous.index), and then those of others; those up to \(commitIndex) are \
-      committed. Its answers should be \(words(expected)). They are \(words(answers)).
+      Expected S1 to answer \(words(expected)), but it answered \(words(answers)). Its log has its own entries through \
+      index \(previous.index), followed by other leaders' entries, and the commit index is \(commitIndex).
       """)
   }
 
   @Test(
-    "A deposed leader answers the requests that the next leader has committed, and fails the others", .graded("§8"))
+    "A deposed leader answers the requests that its successor committed and fails the rest", .graded("§8"))
   func committedByTheNext() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
-      // S2 has the entries 2 and 3. One message says that they are committed, and that S2 leads.
+      // S2 has entries 2 and 3. A single message both commits them and tells S1 that S2 is the leader.
       let others = [Response.Answer](repeating: .redirected(to: 2), count: 6)
       try expect(
         [.opened(2), .opened(3)] + others, afterReceiving: [Entry(term: 3, .noop)],
@@ -86,10 +89,10 @@ struct DeposedLeaders {
     }
   }
 
-  @Test("One message can depose a leader and commit entries at the indexes of pending requests", .graded("§8"))
+  @Test("One message can depose a leader and commit other entries over its pending requests", .graded("§8"))
   func atOnce() {
     lab.inspect {
-      // The entries that overwrite them are older. They have the same numbers, but are other clients'.
+      // The replacement entries are from an older term. They have the same request numbers but are other requests.
       let beginning = Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3])))
       let requests = (5...12).map { Request(number: $0, .open) }
       let entries = [beginning] + (try ScriptedService.log(for: requests, in: 1)) + [Entry(term: 3, .noop)]
@@ -100,14 +103,14 @@ struct DeposedLeaders {
   }
 
   @Test(
-    "Pending requests fail when the leadership is lost, even if nothing is committed at their indexes", .graded("§8")
+    "Losing leadership fails all pending requests, even if their indexes stay uncommitted", .graded("§8")
   )
   func failed() {
     lab.examine(servers: 3, seeds: 3) { cluster in
       let old = try cluster.awaitLeader()
       let session = try cluster.openSession(at: old)
       cluster.isolate(old)
-      // Enough for the new leader's first entry to be far below the last of them.
+      // Send enough requests that most of them lie beyond the new leader's first entry.
       for number in 2...9 as ClosedRange<UInt64> {
         try cluster.send(.put("a", [1]), number: number, in: session, to: old)
       }
@@ -117,17 +120,17 @@ struct DeposedLeaders {
       let failed = (2...9).filter { !cluster.answers(to: UInt64($0)).isEmpty }
       try require(
         failed == Array(2...9), .callsComplete,
-        "\(old) was deposed, so the pending requests 2 to 9 should fail. Answered: \(failed).")
+        "Expected \(old) to fail pending requests 2 to 9 after being deposed, but it answered only \(failed).")
       try require(
         !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: old)) }, .routes,
-        "\(old) was deposed, and should not name itself as the leader; it does.")
-      // A client may come back with its request when the server leads again.
+        "Expected the deposed leader \(old) not to redirect clients to itself, but it did.")
+      // A client may retry the same request after the server becomes leader again.
       let again = try cluster.makeLead(old)
       try cluster.expect(done(.done), to: .put("a", [1]), number: 9, in: session, of: again, .callsComplete)
     }
   }
 
-  @Test("A leader that leads again does not answer with entries of another leader", .graded("§8"))
+  @Test("A reelected leader does not answer old requests with another leader's entries", .graded("§8"))
   func again() {
     lab.examine(servers: 3, seeds: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -144,12 +147,12 @@ struct DeposedLeaders {
       let late = cluster.answers(to: 2).filter { if case .done = $0 { true } else { false } }
       try require(
         late.isEmpty, .ownEntry,
-        "The entry of number 2 was overwritten, so it should have no result. It is answered with \(words(late)).")
+        "Expected no result for request 2, whose entry was overwritten, but the answer was \(words(late)).")
       try cluster.expect(done(.value([2])), to: .get("a"), number: 4, in: session, of: leader, .exactlyOnce)
     }
   }
 
-  @Test("A stale leader answers no reads", .graded("§8, thesis §6.4"))
+  @Test("A stale leader does not answer reads", .graded("§8, thesis §6.4"))
   func staleReads() {
     lab.examine(servers: 5, seeds: 5) { cluster in
       let old = try cluster.awaitLeader()
@@ -167,8 +170,8 @@ struct DeposedLeaders {
       try require(
         answered.isEmpty, .linearizability,
         """
-        The value of a is [2], which \(old) and \(companion) cannot know. They should not answer a read; the answers \
-        are \(words(answered)).
+        Expected \(old) and \(companion) not to answer a read from the minority partition, but got \(words(answered)). \
+        The majority has since set \"a\" to [2].
         """)
     }
   }

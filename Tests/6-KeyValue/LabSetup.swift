@@ -11,31 +11,31 @@ import Vocabulary
 /// A key-value server without a disk.
 typealias StoreServer = ServiceServer<Store, ReconfigurableServer>
 
-/// The lab of this lesson.
+/// The test harness for this lesson.
 let lab = Lab<Submitted<StoreServer>>(lesson: 6)
 
-/// The same for servers that write their persistent state to their disks.
+/// The test harness for servers that write their persistent state to disk.
 let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6)
 
-/// A client of the code under test.
+/// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client
 
-/// Servers that compact their logs all the time.
+/// Settings that make servers compact their logs very often.
 let compacting = Settings(snapshots: SnapshotSettings(interval: 1500, chunkSize: 128))
 
-/// What the stories of this lesson use.
+/// Helpers for this lesson's scenarios.
 extension CheckedCluster where Server: Service, Server.Client == SubmittedClient {
-  /// Adds this many clients, which know these servers at first.
+  /// Adds `count` clients that initially know `servers`, or all voters by default.
   mutating func addClients(_ count: Int, knowing servers: ServerSet? = nil) {
     let servers = servers ?? simulation.configuration.voters
     add((0..<count).map { _ in SubmittedClient(of: servers, simulation.settings.service) })
   }
 
-  /// Has a client call the store, without waiting.
+  /// Starts a call from a client without waiting for the result.
   @discardableResult
   mutating func call(_ command: StoreCommand, by client: ClientID) -> Int { call(command.bytes, by: client) }
 
-  /// Has a client call the store, and waits for the result.
+  /// Makes a call from a client and waits for the result.
   mutating func result(
     of command: StoreCommand, by client: ClientID = 1, within limit: Duration = .seconds(10)
   ) throws -> StoreResult {
@@ -44,36 +44,36 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
     return try result(of: place)
   }
 
-  /// The result of a call that has ended.
+  /// Returns the result of a finished call.
   func result(of place: Int) throws -> StoreResult {
     guard case .done(let bytes)? = calls[place].outcome, let result = try? StoreResult(bytes) else {
       throw Violation(
         .callsComplete,
         """
-        \(calls[place].client)'s call should be done. Its outcome: \
-        \(calls[place].outcome?.description ?? "none").
+        Expected \(calls[place].client)'s call to return a result, but its outcome is \
+        \(calls[place].outcome?.description ?? "pending").
         """)
     }
     return result
   }
 
-  /// Fails unless a client's call has this result.
+  /// Makes a call from a client and checks its result.
   mutating func expect(
     _ result: StoreResult, of command: StoreCommand, by client: ClientID = 1, _ property: Property
   ) throws {
     let found = try self.result(of: command, by: client)
     try require(
-      found == result, property, "\(client) calls for \(command). The result should be \(result); it is \(found).")
+      found == result, property, "Expected \(client)'s call \(command) to return \(result), but got \(found).")
   }
 
-  /// Fails unless there is an order of all calls so far that explains every result.
+  /// Checks that the history of all calls so far is linearizable.
   func expectLinearizable() throws {
     try expectLinearizable(history(input: KeyValueModel.Input.init, output: KeyValueModel.Output.init), KeyValueModel())
   }
 }
 
 extension CheckedCluster where Server: Service {
-  /// The voters of the latest configuration that was committed.
+  /// The voters of the latest committed configuration.
   var members: ServerSet {
     for entry in committed.reversed() {
       if case .configuration(let configuration) = entry.content { return configuration.voters }
@@ -81,7 +81,7 @@ extension CheckedCluster where Server: Service {
     return simulation.configuration.voters
   }
 
-  /// Waits until this server leads. Other leaders are cut off until they lose an election.
+  /// Makes `id` the leader by repeatedly isolating any other leader.
   mutating func makeLead(_ id: ServerID) throws -> ServerID {
     for _ in 1...30 {
       let leader = try awaitLeader(of: members)
@@ -90,14 +90,14 @@ extension CheckedCluster where Server: Service {
       _ = try run(until: { $0.leads(id) }, within: .seconds(1))
       reconnect()
     }
-    throw Violation(.liveness, "\(id) is never elected, although every other leader is cut off.")
+    throw Violation(.liveness, "Expected \(id) to be elected while other leaders were isolated, but it never was.")
   }
 }
 
-/// A text as bytes.
+/// Returns the UTF-8 bytes of a string.
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 
-/// Users who call for anything of a few keys. No value occurs twice.
+/// Returns a workload of random commands on `keys` different keys. Every value that it writes is unique.
 func anything(keys: Int) -> CallPlan {
   { client, count, random in
     let key = "k\(random.below(UInt64(keys)))"

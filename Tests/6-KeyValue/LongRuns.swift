@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Long runs")
 struct LongRuns {
-  @Test("Clients under a random mix of faults", .graded("§8"), arguments: [1, 3, 5])
+  @Test("Calls are linearizable under random faults", .graded("§8"), arguments: [1, 3, 5])
   func faults(servers: Int) {
     durableLab.examine(
       servers: servers, seeds: 8, settings: compacting, covering: .crash, .restart, .completedCall, .retry

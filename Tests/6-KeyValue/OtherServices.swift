@@ -7,10 +7,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// A lock, as a state machine: its command is the name of the new owner, or empty to release the lock.
+/// A lock implemented as a state machine. A command is the name of a would-be owner, or empty to release the lock.
 struct Lock: StateMachine {
   private(set) var owner: [UInt8] = []
-  /// The events of the server, which are not part of the serialized state.
+  /// The observed server events. They are not part of the serialized state.
   private(set) var events: [ServerEvent] = []
 
   init() {}
@@ -27,22 +27,23 @@ struct Lock: StateMachine {
   }
 
   func validationError(for command: [UInt8]) -> String? {
-    command.count > 8 ? "a name has at most eight letters" : nil
+    command.count > 8 ? "a name can have at most eight letters" : nil
   }
 
   mutating func observe(_ event: ServerEvent) { events.append(event) }
 }
 
-/// A service takes any state machine, and any server whose membership can change.
+/// Tests that the service works with any state machine and any server that supports membership changes.
 @Suite("Other services")
 struct OtherServices {
   private typealias LockServer = ServiceServer<Lock, ReconfigurableServer>
 
-  private let failing = "Does the server remember that it could not read a snapshot, and which events check that?"
+  private let failing =
+    "Check that the server records a failure to decode a snapshot, and that every event handler respects it."
   private let lab = Lab<LockServer>(lesson: 6)
   private let durableLab = Lab<Durable<LockServer>>(lesson: 6)
 
-  @Test("A lock has one owner, also after all servers have crashed", .graded("Figure 1"))
+  @Test("A lock keeps its single owner after all servers crash", .graded("Figure 1"))
   func lock() {
     durableLab.examine(servers: 3, seeds: 3, covering: .completedCall, .crash) { cluster in
       cluster.add((1...4).map { _ in Client(of: [1, 2, 3]) })
@@ -51,7 +52,10 @@ struct OtherServices {
       let owners = Set(cluster.calls.map { $0.outcome })
       try require(
         owners.count == 1, .linearizability,
-        "Four clients request the lock, and all should learn of the same owner. They learn of \(owners.count).")
+        """
+        Expected four clients that compete for the lock to see the same owner, but they saw \(owners.count) different \
+        outcomes.
+        """)
       try cluster.compactAll()
       for id in cluster.servers { try cluster.restart(id) }
       cluster.call(bytes("late"), by: 1)
@@ -60,22 +64,22 @@ struct OtherServices {
       try require(
         cluster.calls[4].outcome == cluster.calls[0].outcome, .serviceSnapshot,
         """
-        After a crash of all servers the lock should have the same owner. Expected: \
-        \(cluster.calls[0].outcome?.description ?? "none"). The outcome is \
+        Expected the lock to keep its owner after all servers crashed, with the outcome \
+        \(cluster.calls[0].outcome?.description ?? "none"), but got \
         \(cluster.calls[4].outcome?.description ?? "none").
         """)
       guard case .refused? = cluster.calls[5].outcome else {
         throw Violation(
           .limits,
           """
-          The command has a validation error, so the call should be refused. Its outcome is \
-          \(cluster.calls[5].outcome?.description ?? "none").
+          Expected a command with a validation error to be refused, but its outcome is \
+          \(cluster.calls[5].outcome?.description ?? "pending").
           """)
       }
     }
   }
 
-  @Test("The state machine observes leaders, committed configurations and snapshots", .graded("lesson 6"))
+  @Test("The state machine is notified of role changes, configurations and snapshots", .graded("lesson 6"))
   func events() {
     lab.examine(servers: 3, voters: [1, 2, 3], seeds: 2) { cluster in
       let old = try cluster.awaitLeader()
@@ -88,8 +92,8 @@ struct OtherServices {
       try require(
         beginning == expected, .notifications,
         """
-        \(old) leads since term \(term), and its configuration is committed. Its state machine should observe \
-        \(expected); it observes \(beginning).
+        Expected \(old)'s state machine to observe \(expected), but it observed \(beginning). \(old) became leader in \
+        term \(term) and committed its configuration.
         """)
       cluster.isolate(old)
       // This change will not be committed.
@@ -104,14 +108,14 @@ struct OtherServices {
       try require(
         later == end, .notifications,
         """
-        \(old) was deposed, and its change was not committed. Its state machine should observe \(end); it observes \
-        \(later).
+        Expected \(old)'s state machine to observe \(end), but it observed \(later). \(old) was deposed before its \
+        membership change was committed.
         """)
       try expectSnapshotEvents(of: old, after: new, in: &cluster)
     }
   }
 
-  /// A follower saves a snapshot, loses its leader, and starts again with the snapshot.
+  /// Checks the events of a follower that saves a snapshot, loses its leader, and restarts from the snapshot.
   private func expectSnapshotEvents(
     of id: ServerID, after leader: ServerID, in cluster: inout CheckedCluster<LockServer>
   ) throws {
@@ -127,21 +131,22 @@ struct OtherServices {
       place.map { events(cluster)[$0...].contains(.followingEnded(former)) } == true
         && events(cluster).count { $0 == .followingEnded(former) } == 1, .notifications,
       """
-      \(id) has saved a snapshot, and then its leader has crashed. Its state machine should observe a saved snapshot \
-      and \(ServerEvent.followingEnded(former)), in this order, the latter once; it observes \(events(cluster)).
+      Expected \(id)'s state machine to observe a saved snapshot and then exactly one \
+      \(ServerEvent.followingEnded(former)), but it observed \(events(cluster)). \(id) saved a snapshot before its \
+      leader crashed.
       """)
     try cluster.restart(id)
     guard case .snapshotLoaded? = events(cluster).first else {
       throw Violation(
         .notifications,
         """
-        \(id) has restarted with a snapshot, and its state machine should observe that first. It observes \
+        Expected \(id)'s state machine to observe a loaded snapshot first after the restart, but it observed \
         \(events(cluster)).
         """)
     }
   }
 
-  @Test("A server that receives a snapshot it cannot read has failed, and serves no more", .graded("§7, lesson 6"))
+  @Test("A server that receives an unreadable snapshot stops serving", .graded("§7, lesson 6"))
   func failure() {
     lab.inspect {
       var (server, _) = try ScriptedService.boot(
@@ -155,7 +160,7 @@ struct OtherServices {
         throw Violation(
           .notifications,
           """
-          The snapshot cannot be read, and the state machine should observe the failure first. It observes \
+          Expected the state machine to observe a failure first when the snapshot is unreadable, but it observed \
           \(server.machine.events).
           """)
       }
@@ -165,38 +170,38 @@ struct OtherServices {
       _ = server.receive(.appendEntries(request), from: 2)
       try require(
         server.machine.value == [0], .serviceSnapshot,
-        "The server has failed, and should execute no command. Its register has the value \(server.machine.value).",
+        "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
         advice: failing)
       try expectNoService(of: server)
     }
   }
 
-  /// A server that has failed starts no election, and redirects its clients if it is elected.
+  /// Checks that a failed server starts no election, and that it redirects clients if it is elected anyway.
   private func expectNoService(of server: ScriptedService) throws {
     var server = server
     _ = server.timerFired(.election)
     try require(
       !server.status.isLeader, .notifications,
-      "The server has failed, and should not start an election. It does.",
+      "Expected the failed server not to start an election, but it did.",
       advice: failing)
-    // A server can be elected without a timeout of its own, as by leadership transfer.
+    // A server can be elected without its own election timer expiring, for example by a leadership transfer.
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 2)
     try require(
       server.status.isLeader, .coverage,
-      "The scripted server should lead now; it does not.",
-      advice: "Does a service that has failed still pass messages on to the server inside?")
+      "Expected the scripted server to become leader on receiving a vote, but it did not.",
+      advice: "Check that a failed service still passes messages on to the wrapped server.")
     let answer = server.receive(Request(number: 1, .open), from: 1).responses.first?.response.answer
     let isRefused = if case .redirected? = answer { true } else { answer == nil }
     try require(
       answer == .redirected(to: nil), isRefused ? .routes : .notifications,
       """
-      The server has failed, so its answer to a request should be \(words(.redirected(to: nil))). It is \
+      Expected the failed server to answer a request with \(words(.redirected(to: nil))), but it answered \
       \(words(answer)).
       """,
       advice: failing)
   }
 
-  @Test("The service asks the server inside only by its protocol", .graded("lesson 6"))
+  @Test("The service depends only on the wrapped server's protocol", .graded("lesson 6"))
   func anyServer() {
     lab.inspect {
       var server = try ScriptedService.leader()
@@ -205,26 +210,27 @@ struct OtherServices {
       try require(
         opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1), .callsComplete,
         """
-        The entry at index 1 is committed. Expected: session 1, to [C7]. The answers are \
-        \(words(opened.map { $0.response.answer })), to \(opened.map { $0.client }).
+        Expected the answer session 1 for [C7] once index 1 was committed, but got \
+        \(words(opened.map { $0.response.answer })) for \(opened.map { $0.client }).
         """)
       _ = server.receive(Request(number: 2, .command([5], in: 1)), from: 7)
       let effects = server.commit(through: 2)
       let answered = effects.responses
       if case .respond? = effects.first {
-        throw Violation(.callsComplete, "A response should come after the entry that it is about; it comes before it.")
+        throw Violation(
+          .callsComplete, "Expected the response to follow its entry's `.apply` effect, but it came first.")
       }
       try require(
         answered.map { $0.response.answer } == [.done([0])], .callsComplete,
-        "The answer should be [0]; the answers are \(words(answered.map { $0.response.answer })).")
+        "Expected the answer [0], but got \(words(answered.map { $0.response.answer })).")
       try require(
         answered.first?.response.members == [1, 2], .routes,
-        "The members should be {S1, S2}; the response says \(answered.first?.response.members ?? []).")
+        "Expected the response to list the members {S1, S2}, but it lists \(answered.first?.response.members ?? []).")
       try require(
         server.stateMachineSnapshot?.last == 2 && server.status.commitIndex == 2 && server.machine.value == [5],
         .stateMachineSafety,
         """
-        Expected: the entries up to 2 are committed and applied, and the value is [5]. The commit index is \
+        Expected the log to be committed and applied through index 2, with the value [5], but the commit index is \
         \(server.status.commitIndex), `stateMachineSnapshot` ends at \(server.stateMachineSnapshot?.last ?? .zero), \
         and the value is \(server.machine.value).
         """)
@@ -232,7 +238,7 @@ struct OtherServices {
     }
   }
 
-  /// A service passes on a postponement, the members and the traits of the server inside.
+  /// Checks that the service reflects the wrapped server's postponements, members and static properties.
   private func expectForwarding(by server: inout ScriptedService) throws {
     _ = server.receive(.timeoutNow(TimeoutNow(term: 3)), from: 2)
     _ = server.resetPeers(to: [1, 3])
@@ -240,26 +246,32 @@ struct OtherServices {
     try require(
       postponed.map { $0.response.answer } == [.busy], .callsComplete,
       """
-      The server inside postpones a command, so the answer should be \(words(.busy)). The answers are \
+      Expected the answer \(words(.busy)) when the wrapped server postpones a command, but got \
       \(words(postponed.map { $0.response.answer })).
       """)
     try require(
       postponed.first?.response.members == [1, 3], .routes,
-      "After a reset the members should be {S1, S3}; the response says \(postponed.first?.response.members ?? []).")
+      """
+      Expected the response to list the members {S1, S3} after `resetPeers`, but it lists \
+      \(postponed.first?.response.members ?? []).
+      """)
     try require(
       ScriptedService.holdsStateMachine && ScriptedService.compactsLog && ScriptedService.writesToDisk
         && !StoreServer.writesToDisk, .notifications,
-      "The service should have the traits of the server inside, and hold its state machine; it does not.",
-      advice: "`holdsStateMachine` is true. `compactsLog` and `writesToDisk` are those of the server inside.")
+      """
+      Expected the service's static properties to reflect the wrapped server and its own state machine, but they do \
+      not.
+      """,
+      advice: "`holdsStateMachine` must be true. `compactsLog` and `writesToDisk` must match the wrapped server.")
   }
 
-  @Test("A request is answered when its entry is committed, by whatever event", .graded("lesson 6"))
+  @Test("A request is answered whichever event commits its entry", .graded("lesson 6"))
   func anyEvent() {
     lab.inspect {
       var server = try ScriptedService.leader()
       let events: [(story: String, event: (inout ScriptedService) -> [Effect])] = [
         ("a compaction", { $0.compact(through: 1, []).1 }), ("a membership change", { $0.change(.add(3)).1 }),
-        ("a reset of the peers", { $0.resetPeers(to: [1]).1 }), ("a proposal", { $0.propose([]).1 }),
+        ("a call to `resetPeers`", { $0.resetPeers(to: [1]).1 }), ("a proposal", { $0.propose([]).1 }),
       ]
       for (place, story) in noted(events.map { $0.story }.enumerated()) {
         let number = UInt64(place) + 1
@@ -268,18 +280,21 @@ struct OtherServices {
         try require(
           answers == [.opened(Index(number))], .callsComplete,
           """
-          The entry of the request is committed by \(story), so the answer should be \(words(.opened(Index(number)))). \
-          The answers are \(words(answers)).
+          Expected the answer \(words(.opened(Index(number)))) when \(story) commits the request's entry, but got \
+          \(words(answers)).
           """)
       }
       let saved = server.machine.events.filter { if case .snapshotSaved = $0 { true } else { false } }
       try require(
         saved.isEmpty, .notifications,
-        "The server inside has not saved a snapshot, and the state machine should observe none; it observes \(saved).")
+        """
+        Expected no snapshot event, because the wrapped server saved no snapshot, but the state machine observed \
+        \(saved).
+        """)
     }
   }
 
-  @Test("The entries before a snapshot are applied first, and then the snapshot replaces the state", .graded("§7"))
+  @Test("Earlier entries are applied before a snapshot replaces the state", .graded("§7"))
   func snapshot() {
     lab.inspect {
       var server = try ScriptedService.leader()
@@ -292,14 +307,14 @@ struct OtherServices {
       try require(
         answers == [.opened(1)], .callsComplete,
         """
-        The entry at index 1 is committed before the snapshot arrives, so the answer should be \(words(.opened(1))). \
-        The answers are \(words(answers)).
+        Expected the answer \(words(.opened(1))), because index 1 was committed before the snapshot was restored, but \
+        got \(words(answers)).
         """)
       try require(
         server.stateMachineSnapshot?.last == 5 && server.machine.value == [5], .serviceSnapshot,
         """
-        The state should be that of the snapshot through 5, with the value [5]. It is that after the entry at \
-        \(server.stateMachineSnapshot?.last ?? .zero), with the value \(server.machine.value).
+        Expected the snapshot's state, with index 5 and the value [5], but the state has index \
+        \(server.stateMachineSnapshot?.last ?? .zero) and the value \(server.machine.value).
         """)
       let events = server.machine.events
       let expected: [ServerEvent] = [
@@ -308,7 +323,7 @@ struct OtherServices {
       ]
       try require(
         events == expected, .notifications,
-        "The state machine that begins with the snapshot should observe \(expected); it observes \(events).")
+        "Expected the restored state machine to observe \(expected), but it observed \(events).")
     }
   }
 }

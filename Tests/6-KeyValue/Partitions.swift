@@ -5,11 +5,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Clients and a network that is partitioned.
+/// Tests of clients in a partitioned or unreliable network.
 @Suite("Partitions")
 struct Partitions {
   @Test(
-    "The majority goes on, the minority answers nothing, and all calls complete when the network heals",
+    "Only the majority serves calls, and every call completes after the partition heals",
     .graded("§8"))
   func minority() {
     lab.examine(servers: 5, seeds: 5, covering: .completedCall, .partition) { cluster in
@@ -30,7 +30,10 @@ struct Partitions {
       let outcome = cluster.calls[place].outcome
       try require(
         outcome == nil, .linearizability,
-        "C1 reaches a minority only, so its call should be open. Its outcome is \(outcome?.description ?? "").")
+        """
+        Expected C1's call to stay pending while C1 can reach only the minority, but its outcome is \
+        \(outcome?.description ?? "").
+        """)
       try cluster.heal()
       try cluster.awaitEnd(of: [place])
       _ = try cluster.result(of: .get("a"), by: 2)
@@ -39,7 +42,7 @@ struct Partitions {
   }
 
   @Test(
-    "The call of a client that reaches one follower only completes when it reaches the others",
+    "A client that can reach only a follower completes its call after the network heals",
     .graded("thesis §6.2"))
   func oneServer() {
     lab.examine(servers: 3, seeds: 3, covering: .completedCall, .redirect) { cluster in
@@ -51,19 +54,19 @@ struct Partitions {
       try cluster.run(for: .seconds(3))
       try require(
         cluster.calls[place].outcome == nil, .routes,
-        "C1 reaches a follower only, so its call should be open; it is not.")
+        "Expected C1's call to stay pending while C1 can reach only a follower, but it finished.")
       try cluster.heal()
       try cluster.awaitEnd(of: [place], within: .seconds(3))
     }
   }
 
   @Test(
-    "Followers that name an unreachable leader do not delay a client", .graded("thesis §6.2"), arguments: [5, 7])
+    "Hints that point to an unreachable leader do not stall a client", .graded("thesis §6.2"), arguments: [5, 7])
   func unreachableLeader(servers: Int) {
     lab.examine(servers: servers, seeds: 4, covering: .completedCall, .redirect, .partition) { cluster in
       cluster.addClients(1)
       let old = try cluster.awaitLeader()
-      // The other servers of the minority are on both sides of it, in the order in which a client may try them.
+      // The rest of the minority is adjacent to the old leader in the order in which the client tries servers.
       var minority: ServerSet = [old, ServerID(old.number % servers + 1)]
       if servers == 7 { minority.insert(ServerID((old.number + servers - 2) % servers + 1)) }
       let majority = cluster.servers.subtracting(minority)
@@ -76,7 +79,7 @@ struct Partitions {
     }
   }
 
-  @Test("A lost response is sent again, and the command is not executed again", .graded("§8"))
+  @Test("A retry after a lost response does not execute the command again", .graded("§8"))
   func lostResponses() {
     lab.examine(servers: 3, seeds: 3, covering: .completedCall, .retry) { cluster in
       cluster.addClients(1)
@@ -85,7 +88,9 @@ struct Partitions {
         for server in cluster.servers { cluster.world { $0.network[responsesOf: server, to: 1].isCut = true } }
         let place = cluster.call(.append("a", bytes("\(number) ")), by: 1)
         try cluster.run(for: .milliseconds(500))
-        try require(cluster.calls[place].outcome == nil, .coverage, "A response arrived over a link that is cut.")
+        try require(
+          cluster.calls[place].outcome == nil, .coverage,
+          "Expected the call to stay pending while all responses were dropped, but it finished.")
         for server in cluster.servers { cluster.world { $0.network[responsesOf: server, to: 1].isCut = false } }
         try cluster.awaitEnd(of: [place], within: .seconds(5))
       }
@@ -94,7 +99,7 @@ struct Partitions {
     }
   }
 
-  @Test("Leaders are cut off again and again while clients write", .graded("§8"))
+  @Test("Calls are linearizable while leaders are isolated repeatedly", .graded("§8"))
   func churn() {
     lab.examine(servers: 5, seeds: 3, covering: .completedCall, .partition, .retry, .redirect) { cluster in
       cluster.addClients(3)
@@ -112,7 +117,7 @@ struct Partitions {
     }
   }
 
-  @Test("A network that loses, duplicates and delays messages", .graded("§8"), arguments: [3, 5])
+  @Test("Calls are linearizable when messages are lost, duplicated and delayed", .graded("§8"), arguments: [3, 5])
   func unreliable(servers: Int) {
     lab.examine(
       servers: servers, seeds: 5, covering: .completedCall, .retry, .duplicateMessage, .lostMessage, .reorderedMessage
@@ -132,7 +137,8 @@ struct Partitions {
       try cluster.awaitEnd()
       let ended = cluster.simulation.clients.ended
       try require(
-        ended >= 4, .callsComplete, "In two seconds five clients should complete 4 calls; they complete \(ended).")
+        ended >= 4, .callsComplete,
+        "Expected five clients to complete at least 4 calls in two seconds, but they completed \(ended).")
       try cluster.expectLinearizable()
     }
   }

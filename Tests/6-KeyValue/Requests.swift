@@ -6,10 +6,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// How a server handles requests.
+/// Tests of how a server handles client requests.
 @Suite("Requests")
 struct Requests {
-  @Test("A leader answers when the command is applied, and not before", .graded("§8"), arguments: [1, 3, 5])
+  @Test("The leader responds only after the command is applied", .graded("§8"), arguments: [1, 3, 5])
   func applied(servers: Int) {
     lab.examine(servers: servers) { cluster in
       let leader = try cluster.awaitLeader()
@@ -22,25 +22,23 @@ struct Requests {
       if servers == 1 {
         try require(
           early.count == 2, .callsComplete,
-          """
-          \(leader) is a cluster of one, and should answer both requests, once each. Its answers are \(words(early)).
-          """)
+          "Expected \(leader), the only server, to answer each of the two requests once, but got \(words(early)).")
       } else {
         try require(
           early.isEmpty, .linearizability,
-          "No other server has the entries, so \(leader) should not answer yet. Its answers are \(words(early)).")
+          "Expected \(leader) not to answer before the entries were replicated, but it answered \(words(early)).")
       }
       cluster.reconnect()
       _ = try cluster.run(until: { !$0.answers(to: 2).isEmpty }, within: .seconds(2))
       let answers = cluster.answers(to: 2)
       try require(
         answers == [done(.done)], .callsComplete,
-        "The leader reaches all servers, so the answer should be \(words(done(.done))). It is \(words(answers)).")
+        "Expected the answer \(words(done(.done))) once the leader was reconnected, but got \(words(answers)).")
       try cluster.expect(done(.value([1])), to: .get("a"), number: 3, in: session, of: leader, .linearizability)
     }
   }
 
-  @Test("A read sees all commands before it in the log", .graded("§8, thesis §6.4"))
+  @Test("A read sees every command that precedes it in the log", .graded("§8, thesis §6.4"))
   func readsInOrder() {
     lab.examine(servers: 3, seeds: 2) { cluster in
       let leader = try cluster.awaitLeader()
@@ -54,13 +52,13 @@ struct Requests {
       try require(
         answers == [done(.value([1, 2]))], .linearizability,
         """
-        A put of [1], an append of [2] and a get are in the log in this order. The get should be answered with \
-        \(words(done(.value([1, 2])))); the answer is \(words(answers)).
+        Expected a get that follows a put of [1] and an append of [2] in the log to return \
+        \(words(done(.value([1, 2])))), but got \(words(answers)).
         """)
     }
   }
 
-  @Test("A server that does not lead names the leader, and appends nothing to its log", .graded("thesis §6.2"))
+  @Test("A non-leader redirects the client and appends nothing to its log", .graded("thesis §6.2"))
   func redirection() {
     lab.examine(servers: 3) { cluster in
       try cluster.send(.open, number: 1, to: 2)
@@ -70,25 +68,28 @@ struct Requests {
       try cluster.send(.open, number: 2, to: follower)
       try cluster.run(for: .milliseconds(20))
       try expect(cluster.answers(to: 1), .redirected(to: nil), "S2 knew no leader")
-      try expect(cluster.answers(to: 2), .redirected(to: leader), "\(follower) follows \(leader)")
+      try expect(cluster.answers(to: 2), .redirected(to: leader), "\(follower) was following \(leader)")
       try require(
         cluster.log(follower).count == length, .proposals,
-        "A follower's log should have \(length) entries after a request; it has \(cluster.log(follower).count).")
+        """
+        Expected the follower's log to still have \(length) entries after a request, but it has \
+        \(cluster.log(follower).count).
+        """)
       cluster.isolate(follower)
       try cluster.run(for: .milliseconds(400))
       try cluster.send(.open, number: 6, to: follower)
       try cluster.run(for: .milliseconds(20))
-      try expect(cluster.answers(to: 6), .redirected(to: nil), "\(follower) has lost its leader and is a candidate")
+      try expect(cluster.answers(to: 6), .redirected(to: nil), "\(follower) was a candidate and knew no leader")
     }
   }
 
   private func expect(_ answers: [Response.Answer], _ expected: Response.Answer, _ story: String) throws {
     try require(
       answers == [expected], .routes,
-      "\(story), so the answer should be \(words(expected)). It is \(words(answers)).")
+      "Expected the answer \(words(expected)) because \(story), but got \(words(answers)).")
   }
 
-  @Test("A response carries the members of the cluster, also that of a follower", .graded("thesis §6.1"))
+  @Test("Responses from both leaders and followers list the members", .graded("thesis §6.1"))
   func members() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -99,16 +100,19 @@ struct Requests {
         let response = cluster.responses(to: 1).last { $0.response.number == number }?.response
         try require(
           response?.members == [1, 2, 3], .routes,
-          "The members should be {S1, S2, S3}; response \(number) says \(response?.members ?? []).")
+          "Expected response \(number) to list the members {S1, S2, S3}, but it lists \(response?.members ?? []).")
         try require(
           response?.membersIndex == 1, .routes,
-          "The configuration is at index 1; response \(number) says \(response?.membersIndex ?? .zero).")
+          """
+          Expected response \(number) to have the configuration index 1, but it has \
+          \(response?.membersIndex ?? .zero).
+          """)
       }
     }
   }
 
   @Test(
-    "A command that is too long or invalid is refused with a reason, and is not in the log", .graded("lesson 6"))
+    "An oversized or malformed command is refused and never enters the log", .graded("lesson 6"))
   func limits() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -128,19 +132,22 @@ struct Requests {
           throw Violation(
             .limits,
             """
-            A command of \(command.count) bytes that is too long or invalid should be refused. The answer is \
+            Expected an oversized or malformed command of \(command.count) bytes to be refused, but got \
             \(words(cluster.answers(to: number))).
             """)
         }
       }
       try require(
         cluster.log(leader).count == length, .limits,
-        "All requests were refused, so the log should have \(length) entries. It has \(cluster.log(leader).count).")
+        """
+        Expected the log to still have \(length) entries after every request was refused, but it has \
+        \(cluster.log(leader).count).
+        """)
       try cluster.expect(done(.done), to: .put(key, [1]), number: 20, in: session, of: leader, .limits)
     }
   }
 
-  @Test("When too many requests are pending, the next is answered with \"busy\"", .graded("lesson 6"))
+  @Test("The leader answers \"busy\" when too many requests are pending", .graded("lesson 6"))
   func busy() {
     let settings = Settings(service: ServiceSettings(pendingRequests: 3))
     lab.examine(servers: 3, settings: settings) { cluster in
@@ -154,13 +161,13 @@ struct Requests {
       try require(
         busy == [4, 5], .limits,
         """
-        Three requests may be pending, and five have arrived. The server should answer "busy" to C4 and C5; it does so \
-        to \(busy).
+        Expected \"busy\" for C4 and C5, because only three requests may be pending, but the server sent it to \
+        \(busy).
         """)
       try require(
         cluster.log(leader).count == length + 3, .limits,
         """
-        Three requests are pending, and two were answered with "busy". Expected: three new entries. There are \
+        Expected 3 new log entries for three pending requests and two \"busy\" responses, but found \
         \(cluster.log(leader).count - length).
         """)
       cluster.reconnect()
@@ -172,11 +179,11 @@ struct Requests {
       let answers = cluster.answers(to: 2, of: 4)
       try require(
         answers.count == 1 && answers != [.busy], .limits,
-        "No request is pending any more, so another should be accepted. The answer is \(words(answers)).")
+        "Expected a new request to be accepted once none were pending, but got \(words(answers)).")
     }
   }
 
-  @Test("A request that arrives again while it is pending is one entry and one answer", .graded("§8"))
+  @Test("Copies of a pending request produce one entry and one response", .graded("§8"))
   func twice() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       let leader = try cluster.awaitLeader()
@@ -187,14 +194,14 @@ struct Requests {
       try require(
         cluster.log(leader).count == length + 1, .exactlyOnce,
         """
-        One request arrived three times while it was pending, and should be one entry. It is \
+        Expected 1 log entry for a request that arrived three times while pending, but found \
         \(cluster.log(leader).count - length).
-        """, advice: "Is this request pending already when it arrives?")
+        """, advice: "Before proposing a request, check whether it is already pending.")
       let answers = cluster.answers(to: 2)
       try require(
         answers == [done(.done)], .exactlyOnce,
-        "There should be one answer, \(words(done(.done))). The answers are \(words(answers)).")
-      // The next two come a millisecond apart, so the first is answered while the second is pending.
+        "Expected exactly one answer, \(words(done(.done))), but got \(words(answers)).")
+      // The next two requests arrive a millisecond apart, so the first is answered while the second is pending.
       try cluster.send(.append("a", [2]), number: 3, in: session, to: leader)
       for pause in [1000, 3500] {
         try cluster.run(for: .microseconds(pause))
@@ -203,19 +210,19 @@ struct Requests {
       try require(
         cluster.log(leader).count == length + 3, .exactlyOnce,
         """
-        Number 3 is answered, and number 4 arrives again while it is pending. There should be three entries by now; \
-        there are \(cluster.log(leader).count - length).
+        Expected 3 new log entries in total, but found \(cluster.log(leader).count - length). A copy of request 4 \
+        arrived while request 4 was pending and after request 3 was answered.
         """,
-        advice: "Is a later request of a client still pending when its earlier one is answered?")
+        advice: "Check that answering a client's earlier request leaves its later request pending.")
       try cluster.expect(done(.value([1, 2])), to: .get("a"), number: 5, in: session, of: leader, .exactlyOnce)
     }
   }
 
-  @Test("A command of a session that does not exist is answered, and not executed", .graded("thesis §6.3"))
+  @Test("A command in an unknown session is answered \"expired\" and not executed", .graded("thesis §6.3"))
   func noSession() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
-      // Bytes that no service has written do nothing.
+      // Entries that the service did not write have no effect.
       for _ in 1...8 { try cluster.commit(command("x")) }
       try cluster.expect(.expired, to: .put("a", [1]), number: 2, in: 77, of: leader, .sessions)
       let session = try cluster.openSession(at: leader, number: 3)
@@ -223,7 +230,7 @@ struct Requests {
     }
   }
 
-  @Test("The limits of sessions are the leader's, on all servers", .graded("thesis §6.3"))
+  @Test("All servers use the session limits that the leader wrote to the log", .graded("thesis §6.3"))
   func limitsOfTheLeader() {
     lab.examine(servers: 2, absent: [1, 2]) { _ in
       var pair = try ServerPair(
@@ -237,8 +244,8 @@ struct Requests {
         try require(
           found == expected, .sessions,
           """
-          S1 allows two sessions, and S2 seven. \(leader) leads, and has opened \(count). By the limits in the log \
-          there should be \(expected) sessions; there are \(found).
+          Expected \(expected) usable sessions under the limits in the log, but found \(found). S1's settings allow \
+          two sessions and S2's allow seven. \(leader) is the leader and has just opened \(count).
           """)
       }
       try pair.expectEqualStates()

@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Servers that crash and restart while clients go on.
+/// Tests of servers that crash and restart while clients keep making calls.
 @Suite("Restarts")
 struct Restarts {
-  @Test("All servers crash, and nothing is lost", .graded("§8"), arguments: [1, 3])
+  @Test("No data is lost when all servers crash", .graded("§8"), arguments: [1, 3])
   func all(servers: Int) {
     durableLab.examine(
       servers: servers, seeds: 3, settings: compacting, covering: .completedCall, .crash, .restart, .compaction
@@ -27,7 +27,7 @@ struct Restarts {
     }
   }
 
-  @Test("A request that arrives again after a restart is not executed again", .graded("thesis §6.3"))
+  @Test("A duplicate request is not executed after a restart", .graded("thesis §6.3"))
   func duplicate() {
     duplicate(settings: Settings()) { cluster, leader in
       for id in cluster.servers { try cluster.crash(id) }
@@ -35,7 +35,7 @@ struct Restarts {
     }
   }
 
-  @Test("A request that arrives again after a snapshot is not executed again", .graded("§7, thesis §6.3"))
+  @Test("A duplicate request is not executed after restarting from a snapshot", .graded("§7, thesis §6.3"))
   func duplicateAfterSnapshot() {
     duplicate(settings: compacting) { cluster, leader in
       try cluster.compactAll()
@@ -44,7 +44,7 @@ struct Restarts {
     }
   }
 
-  @Test("A request that arrives again after a change of leader is not executed again", .graded("thesis §6.3"))
+  @Test("A duplicate request is not executed after a leader change", .graded("thesis §6.3"))
   func duplicateAtAnother() {
     duplicate(settings: Settings()) { cluster, leader in
       cluster.isolate(leader)
@@ -53,7 +53,7 @@ struct Restarts {
     }
   }
 
-  @Test("A server that began with a snapshot knows which requests were executed", .graded("§7, thesis §6.3"))
+  @Test("A new server that was initialized from a snapshot detects duplicates", .graded("§7, thesis §6.3"))
   func duplicateAtNewServer() {
     duplicate(settings: compacting, servers: 4) { cluster, leader in
       try cluster.compactAll()
@@ -62,7 +62,7 @@ struct Restarts {
     }
   }
 
-  /// The same requests arrive before and after an incident.
+  /// Sends the same requests before and after `incident`, and checks that each is executed only once.
   private func duplicate(
     settings: Settings, servers: Int = 3,
     _ incident: @escaping (inout CheckedCluster<Submitted<KeyValueServer>>, ServerID) throws -> Void
@@ -83,14 +83,14 @@ struct Restarts {
     }
   }
 
-  @Test("A result that is too large is sent once, and no server keeps it", .graded("lesson 6"))
+  @Test("An oversized result is sent once and is not cached on any server", .graded("lesson 6"))
   func largeResults() {
     let limits = SessionLimits(resultSize: 8)
     let settings = Settings(snapshots: compacting.snapshots, service: ServiceSettings(sessions: limits))
     durableLab.examine(servers: 3, seeds: 2, settings: settings) { cluster in
       let leader = try cluster.awaitLeader()
       let session = try cluster.openSession(at: leader)
-      // With the byte for its kind the result has as many bytes as the limit.
+      // Including its kind byte, this result is exactly at the size limit.
       let longest = bytes("0123456")
       try cluster.expect(done(.done), to: .put("a", longest), number: 2, in: session, of: leader, .sessions)
       for _ in 1...2 {
@@ -112,7 +112,7 @@ struct Restarts {
     }
   }
 
-  @Test("Sessions expire by the time in the log, whatever the servers' clocks say", .graded("thesis §6.3"))
+  @Test("Sessions expire by log time, regardless of the servers' clocks", .graded("thesis §6.3"))
   func clocks() {
     let settings = Settings(
       service: ServiceSettings(
@@ -137,7 +137,7 @@ struct Restarts {
     }
   }
 
-  @Test("If there are too many sessions, the same ones end on all servers", .graded("thesis §6.3"))
+  @Test("All servers evict the same sessions", .graded("thesis §6.3"))
   func manySessions() {
     let settings = Settings(
       snapshots: compacting.snapshots, service: ServiceSettings(sessions: SessionLimits(count: 3)))
@@ -145,8 +145,8 @@ struct Restarts {
       servers: 3, seeds: 5, settings: settings, covering: .completedCall, .expiredSession, .restart
     ) { cluster in
       cluster.addClients(6)
-      // A client whose session has ended does not know the outcome of its call. Many unknown outcomes are hard to
-      // check.
+      // A client whose session is evicted gets an unknown outcome. Limit the number of calls, because many unknown
+      // outcomes make the linearizability check expensive.
       cluster.setPlan { client, count, random in count < 12 ? anything(keys: 12)(client, count, &random) : nil }
       for number in 1...8 {
         try cluster.run(for: .milliseconds(400))
@@ -158,9 +158,9 @@ struct Restarts {
     }
   }
 
-  @Test("Log and snapshots stay small, however long the service runs", .graded("§7"))
+  @Test("The log and the snapshots stay bounded as the service runs", .graded("§7"))
   func bounded() {
-    // A leader that sends a snapshot keeps its log for a while, but no more of it than this.
+    // Limit how far a leader's log can grow while the leader is sending a snapshot.
     var settings = compacting
     settings.snapshots.largestLog = 3000
     durableLab.examine(servers: 3, seeds: 3, settings: settings, covering: .completedCall, .compaction) { cluster in
@@ -175,13 +175,19 @@ struct Restarts {
           let size = state.entries.reduce(0) { $0 + $1.size }
           try require(
             size <= 20_000, .compaction,
-            "A snapshot is due every 1,500 bytes. \(id)'s log should hold at most 20,000 bytes; it holds \(size).",
-            advice: "Does the service pass `.takeSnapshot` on, and what does `stateMachineSnapshot` return?")
+            """
+            Expected \(id)'s log to contain at most 20,000 bytes with a snapshot due every 1,500 bytes, but it \
+            contains \(size).
+            """,
+            advice: "Check that the service passes `.takeSnapshot` on to the host, and check `stateMachineSnapshot`.")
           let snapshot = state.snapshot?.data.count ?? 0
           try require(
             snapshot <= 600, .compaction,
-            "Four short values and four sessions should take at most 600 bytes; \(id)'s snapshot has \(snapshot).",
-            advice: "What in the serialized state grows with every call? A session keeps one result.")
+            """
+            Expected a snapshot of four short values and four sessions to take at most 600 bytes, but \(id)'s takes \
+            \(snapshot).
+            """,
+            advice: "Look for serialized state that grows with every call. A session needs to cache only one result.")
         }
       }
       cluster.setPlan(nil)
@@ -190,7 +196,7 @@ struct Restarts {
     }
   }
 
-  @Test("A server whose snapshot cannot be read does not start, and gives the reason", .graded("§7"))
+  @Test("A server with an unreadable snapshot refuses to start and reports why", .graded("§7"))
   func unreadable() {
     lab.inspect {
       let snapshot = Snapshot(
@@ -201,17 +207,17 @@ struct Restarts {
       } catch {
         return try require(
           error.description.contains("1.4"), .serviceSnapshot,
-          "The failure should name the snapshot through 1.4. It says: \(error).",
-          advice: "What does `boot` throw when the snapshot on the disk cannot be read?")
+          "Expected the error to mention the snapshot's position, 1.4, but it is: \(error).",
+          advice: "Include the snapshot's last position in the `BootFailure` that `boot` throws.")
       }
       throw Violation(
         .serviceSnapshot,
-        "A snapshot of two bytes cannot be read, so the server should not start. It does.",
-        advice: "What does `boot` throw when the snapshot on the disk cannot be read?")
+        "Expected the server to refuse to start with a malformed two-byte snapshot, but it started.",
+        advice: "`boot` must throw `BootFailure` if the snapshot on disk cannot be decoded.")
     }
   }
 
-  @Test("A server that was down for long installs a snapshot, while many clients go on", .graded("§7"))
+  @Test("A server catches up from a snapshot while clients keep making calls", .graded("§7"))
   func away() {
     durableLab.examine(
       servers: 3, seeds: 3, settings: compacting, covering: .completedCall, .installedSnapshot

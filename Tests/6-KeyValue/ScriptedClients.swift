@@ -4,10 +4,10 @@ import LabSuite
 import Simulator
 import Vocabulary
 
-// Clients that a test plays: they send exactly the requests that the test says, and the test reads the responses.
+// Helpers that let a test act as a client: it sends specific requests and inspects the responses.
 
 extension CheckedCluster where Server: Service {
-  /// The answers to a client's request of this number, the oldest first.
+  /// Returns the answers to a client's request, oldest first.
   func answers(to number: UInt64, of client: ClientID = 1) -> [Response.Answer] {
     responses(to: client).map { $0.response }.filter { $0.number == number }.map { $0.answer }
   }
@@ -17,7 +17,7 @@ extension CheckedCluster where Server: Service {
     try send(Request(number: number, call), from: client, to: server)
   }
 
-  /// Delivers a client's request for a command to a server.
+  /// Delivers a client's command to a server.
   mutating func send(
     _ command: StoreCommand, number: UInt64, in session: Request.Session, to server: ServerID, by client: ClientID = 1
   ) throws {
@@ -34,14 +34,15 @@ extension CheckedCluster where Server: Service {
       throw Violation(
         .sessions,
         """
-        \(leader) should open a session within two seconds. Its answer is \(words(answers(to: number, of: client))).
+        Expected \(leader) to open a session within two seconds, but it answered \
+        \(words(answers(to: number, of: client))).
         """,
-        advice: "Follow the request: is it proposed, is its entry applied, and is the client answered then?")
+        advice: "Trace the request: check that it is proposed, that its entry is applied, and that a response is sent.")
     }
     return session
   }
 
-  /// Sends a client's command to a server, and waits for the answer.
+  /// Sends a client's command to a server and waits for the answer.
   mutating func answer(
     to command: StoreCommand, number: UInt64, in session: Request.Session, of leader: ServerID,
     by client: ClientID = 1, within limit: Duration = .seconds(2)
@@ -51,11 +52,11 @@ extension CheckedCluster where Server: Service {
     let isAnswered = try run(until: { $0.answers(to: number, of: client).count > count }, within: limit)
     try require(
       isAnswered, .callsComplete,
-      "\(leader) leads. \(client) sends it \(command), and there is no response within \(limit).")
+      "Expected the leader \(leader) to answer \(client)'s \(command) within \(limit), but it sent no response.")
     return answers(to: number, of: client)[count]
   }
 
-  /// Fails unless the answer to a command is this one.
+  /// Sends a command and checks the answer.
   mutating func expect(
     _ expected: Response.Answer, to command: StoreCommand, number: UInt64, in session: Request.Session,
     of leader: ServerID, _ property: Property
@@ -64,31 +65,31 @@ extension CheckedCluster where Server: Service {
     try require(
       answer == expected, answer == .expired && property == .exactlyOnce ? .sessions : property,
       """
-      \(leader) should answer number \(number) of session \(session), \(command), with \(words(expected)). Its answer \
-      is \(words(answer)).
+      Expected \(leader) to answer request \(number) in session \(session), \(command), with \(words(expected)), but \
+      it answered \(words(answer)).
       """)
   }
 }
 
-/// The answer with a result.
+/// Returns the answer that delivers `result`.
 func done(_ result: StoreResult) -> Response.Answer { .done(result.bytes) }
 
-/// An answer in a few words.
+/// Describes an answer for a failure message.
 func words(_ answer: Response.Answer?) -> String {
   switch answer {
   case nil: "nothing"
   case .opened(let session): "session \(session)"
   case .done(let bytes): (try? StoreResult(bytes)).map { "\($0)" } ?? "\(bytes)"
-  case .resultNotKept: "\"the result was not kept\""
+  case .resultNotKept: "\"result not kept\""
   case .redirected(nil): "\"not leader\""
-  case .redirected(let leader?): "\"not leader, \(leader) leads\""
+  case .redirected(let leader?): "\"not leader, try \(leader)\""
   case .refused(let reason): "\"refused: \(reason)\""
   case .busy: "\"busy\""
   case .expired: "\"expired\""
   }
 }
 
-/// Answers in a few words each.
+/// Describes a list of answers for a failure message.
 func words(_ answers: [Response.Answer]) -> String {
   answers.isEmpty ? "nothing" : answers.map { words($0) }.joined(separator: ", ")
 }

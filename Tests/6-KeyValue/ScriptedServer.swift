@@ -3,20 +3,21 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-/// A register, as a state machine: a command is its new value, and the result is the value before. It begins with [0].
+/// A register implemented as a state machine. Each command replaces the value and returns the previous one. The initial
+/// value is [0].
 struct Register: StateMachine {
   private(set) var value: [UInt8] = [0]
   private(set) var events: [ServerEvent] = []
-  /// How many commands were executed at a time.
+  /// The size of each batch that was executed.
   private(set) var batches: [Int] = []
 
   init() {}
 
-  /// A value with which no register begins: a snapshot of it cannot be read.
+  /// A value that `init(serialized:)` rejects, for testing unreadable snapshots.
   static let unreadable: [UInt8] = [13]
 
   init(serialized bytes: [UInt8]) throws(Undecodable) {
-    guard bytes != Self.unreadable else { throw Undecodable("no register begins with \(bytes)") }
+    guard bytes != Self.unreadable else { throw Undecodable("\(bytes) is not a valid register snapshot") }
     value = bytes
   }
 
@@ -33,11 +34,14 @@ struct Register: StateMachine {
   mutating func observe(_ event: ServerEvent) { events.append(event) }
 }
 
-/// A server that does what messages say, without any rule of Raft: a service works with any server.
+/// A fake server that ignores Raft's rules, for testing that the service works with any server.
 ///
-/// A granted vote makes it the leader, an AppendEntries a follower. A reply commits its log, and so does what its host
-/// or an administrator requests, and a proposal of no bytes. A reset of the cluster is in force at once. A snapshot
-/// commits its log and replaces it. After a TimeoutNow it postpones every command.
+/// - A vote reply makes it the leader, and AppendEntries makes it a follower.
+/// - An AppendEntries reply commits the log through the matched index.
+/// - A compaction, a membership change, `resetPeers` or an empty proposal commits the whole log.
+/// - `resetPeers` takes effect immediately.
+/// - A snapshot commits the whole log and then replaces it.
+/// - After TimeoutNow, it postpones every command.
 struct ScriptedServer: Reconfigurable {
   private(set) var persistent = PersistentState()
   private(set) var role = Role.follower(of: nil)
@@ -132,30 +136,30 @@ struct ScriptedServer: Reconfigurable {
   }
 }
 
-/// A service on a scripted server.
+/// A service that wraps a scripted server.
 typealias ScriptedService = ServiceServer<Register, ScriptedServer>
 
 extension ScriptedService {
-  /// S1, which leads a cluster of two.
+  /// Returns S1 as the leader of a two-server cluster.
   static func leader(in term: Term = 3) throws -> ScriptedService {
     var (server, _) = try boot(1, in: Configuration(voters: [1, 2]), settings: Settings(), from: DiskImage())
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: term, granted: true)), from: 2)
     return server
   }
 
-  /// S2 has the log up to there, so all of it is committed.
+  /// Commits the log through `index` by delivering an acknowledgment from S2.
   mutating func commit(through index: Index) -> [Effect] {
     receive(.appendEntriesReply(AppendEntries.Reply(term: persistent.term, outcome: .matched(through: index))), from: 2)
   }
 
-  /// What a leader of this term writes into its log for C1's requests. The bytes are the service's own.
+  /// Returns the entries that a leader in `term` appends for C1's requests, in the format of the service under test.
   static func log(for requests: [Request], in term: Term) throws -> [Entry] {
     var leader = try leader(in: term)
     for request in noted(requests) { _ = leader.receive(request, from: 1) }
     return leader.persistent.entries
   }
 
-  /// The snapshot of a server whose register has this value. C1 has session 1.
+  /// Returns a snapshot in which the register contains `value` and C1 has session 1.
   static func snapshot(of value: [UInt8]) throws -> [UInt8] {
     var leader = try leader(in: 1)
     for (number, call) in noted([(1, .open), (2, .command(value, in: 1))] as [(UInt64, Request.Call)]) {

@@ -3,13 +3,13 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-/// Two servers that were started with different settings, and the messages between them, which arrive at once.
+/// Two servers with different settings, connected by a network that delivers messages immediately.
 struct ServerPair {
   private let settings: [ServerID: Settings]
   private var servers: [ServerID: Submitted<StoreServer>] = [:]
   private var messages: [(message: Message, sender: ServerID, receiver: ServerID)] = []
   private var sessions: [Request.Session] = []
-  /// The number of C1's latest request, and the answer to it.
+  /// The number of C1's latest request, and its answer.
   private var number: UInt64 = 0
   private var answer: Response.Answer?
 
@@ -18,14 +18,14 @@ struct ServerPair {
     for id in [1, 2] as [ServerID] { try start(id) }
   }
 
-  /// Starts a server, for the first time or again, with its own settings.
+  /// Starts or restarts a server with its own settings.
   private mutating func start(_ id: ServerID) throws {
     let disk = DiskImage(kept: servers[id]?.persistent ?? PersistentState())
     let configuration = Configuration(voters: [1, 2])
     servers[id] = try lab.start(id, in: configuration, settings: settings[id] ?? Settings(), from: disk).server
   }
 
-  /// Performs a server's effects, and delivers messages until there are none.
+  /// Performs a server's effects and delivers messages until none are left.
   private mutating func perform(_ effects: [Effect]?, of id: ServerID) {
     note(effects ?? [], of: id)
     while !messages.isEmpty {
@@ -39,15 +39,15 @@ struct ServerPair {
     for (response, _) in effects.responses where response.number == number { answer = response.answer }
   }
 
-  /// Elects a server. The other one is restarted: a leader ignores candidates.
+  /// Makes `id` the leader. The other server is restarted first, because a leader ignores candidates.
   mutating func elect(_ id: ServerID) throws {
     if servers[id]?.status.isLeader == true { return }
     try start(id == 1 ? 2 : 1)
     perform(servers[id]?.timerFired(.election), of: id)
     try require(
       servers[id]?.status.isLeader == true, .coverage,
-      "\(id) should lead; it does not, and the test says nothing.",
-      advice: "Does the service pass every event to the server inside, and all its effects to the host?")
+      "Expected \(id) to be elected, but it was not, so the test cannot continue.",
+      advice: "Check that the service passes every event to the wrapped server and every effect to the host.")
   }
 
   private mutating func request(_ call: Request.Call, at leader: ServerID) -> Response.Answer? {
@@ -60,13 +60,13 @@ struct ServerPair {
   mutating func openSessions(_ count: Int, at leader: ServerID) throws {
     for _ in 0..<count {
       guard case .opened(let session)? = request(.open, at: leader) else {
-        throw Violation(.sessions, "\(leader) leads, and should open a session. Its answer is \(words(answer)).")
+        throw Violation(.sessions, "Expected the leader \(leader) to open a session, but it answered \(words(answer)).")
       }
       sessions.append(session)
     }
   }
 
-  /// In how many of the sessions that were opened a command is executed.
+  /// Returns how many of the opened sessions can still execute a command.
   mutating func usableSessions(at leader: ServerID) -> Int {
     let command = StoreCommand.put("a", []).bytes
     return sessions.count { session in
@@ -74,14 +74,14 @@ struct ServerPair {
     }
   }
 
-  /// Fails unless both servers have the same replicated state.
+  /// Checks that both servers have the same replicated state.
   mutating func expectEqualStates() throws {
-    // A heartbeat tells the follower what is committed.
+    // Send a heartbeat so that the follower learns the commit index.
     for id in [1, 2] as [ServerID] where servers[id]?.status.isLeader == true {
       perform(servers[id]?.timerFired(.heartbeat), of: id)
     }
     try require(
       servers[1]?.stateMachineSnapshot?.data == servers[2]?.stateMachineSnapshot?.data, .stateMachineSafety,
-      "After the same entries the replicated state of S1 and S2 should be the same; it is not.")
+      "Expected S1 and S2 to have the same replicated state after applying the same entries, but their states differ.")
   }
 }

@@ -5,17 +5,17 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Sessions, as clients see them. S1 is mostly alone: it leads, and answers at once.
+/// Tests of sessions from the client's point of view. Most use a single server, which commits requests immediately.
 @Suite("Sessions")
 struct SessionStories {
   private let lifetime = Duration.seconds(1)
 
-  /// At most three sessions, which end after a second.
+  /// Settings that allow at most three sessions, each with a lifetime of one second.
   private var settings: Settings {
     Settings(service: ServiceSettings(sessions: SessionLimits(lifetime: lifetime, count: 3)))
   }
 
-  @Test("A number is executed once, and no earlier one after it", .graded("thesis §6.3"))
+  @Test("Duplicate and outdated requests are not executed", .graded("thesis §6.3"))
   func numbers() {
     lab.examine(servers: 1) { cluster in
       let leader = try cluster.awaitLeader()
@@ -29,7 +29,7 @@ struct SessionStories {
       try cluster.run(for: .milliseconds(20))
       try require(
         cluster.answers(to: 8).isEmpty, .exactlyOnce,
-        "Number 9 was executed, so number 8 should have no answer. It has \(words(cluster.answers(to: 8))).")
+        "Expected no answer to request 8 after request 9 was executed, but got \(words(cluster.answers(to: 8))).")
       let other = try cluster.openSession(at: leader, number: 10)
       for (number, session) in [(11, session), (2, other)] as [(UInt64, Request.Session)] {
         try cluster.expect(done(.value([1, 2])), to: .get("a"), number: number, in: session, of: leader, .exactlyOnce)
@@ -37,7 +37,7 @@ struct SessionStories {
     }
   }
 
-  @Test("A session ends when it was idle for longer than its lifetime", .graded("thesis §6.3"))
+  @Test("A session expires when it has been idle for longer than its lifetime", .graded("thesis §6.3"))
   func expiry() {
     lab.examine(servers: 1, settings: settings) { cluster in
       let leader = try cluster.awaitLeader()
@@ -45,7 +45,7 @@ struct SessionStories {
       var used = cluster.now
       let session = try cluster.openSession(at: leader)
       for number in 2...4 as ClosedRange<UInt64> {
-        // However many requests there are, they take no time.
+        // Requests must not advance the log time, however many there are.
         for copy in 10...40 as ClosedRange<UInt64> {
           try cluster.send(.get("a"), number: copy * number, in: 1, to: leader, by: 2)
         }
@@ -60,25 +60,27 @@ struct SessionStories {
     }
   }
 
-  @Test("Under the next leader the time in the log goes on", .graded("thesis §6.3"))
+  @Test("The log time keeps advancing under a new leader", .graded("thesis §6.3"))
   func nextLeader() {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .seconds(5))
       try cluster.fire(.heartbeat, of: leader)
       let session = try cluster.openSession(at: leader)
-      // The others hold the entry, and do not know that it is committed.
+      // The followers have the entry but do not know that it is committed.
       try cluster.crash(leader)
       cluster.drop(.appendEntries)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
-      guard let next = cluster.leader else { throw Violation(.liveness, "Two of three servers elect no leader.") }
+      guard let next = cluster.leader else {
+        throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
+      }
       try cluster.send(.open, number: 2, to: next)
       try cluster.run(for: lifetime + .milliseconds(200))
       try cluster.expect(.expired, to: .put("a", [1]), number: 3, in: session, of: next, .sessions)
     }
   }
 
-  @Test("If there are too many sessions, the one that was idle for longest ends", .graded("thesis §6.3"))
+  @Test("The least recently used session is evicted when there are too many", .graded("thesis §6.3"))
   func limit() {
     lab.examine(servers: 1, settings: settings) { cluster in
       let leader = try cluster.awaitLeader()
@@ -87,7 +89,7 @@ struct SessionStories {
         sessions.append(try cluster.openSession(at: leader, number: number))
         try cluster.run(for: .milliseconds(100))
       }
-      // The first one is used, so the second one is idle for longest.
+      // Using the first session makes the second one the least recently used.
       try cluster.expect(done(.done), to: .put("a", [1]), number: 4, in: sessions[0], of: leader, .sessions)
       try cluster.run(for: .milliseconds(100))
       sessions.append(try cluster.openSession(at: leader, number: 5))
@@ -95,13 +97,13 @@ struct SessionStories {
       for session in [sessions[0], sessions[2], sessions[3]] {
         try cluster.expect(done(.done), to: .put("a", [1]), number: 7, in: session, of: leader, .sessions)
       }
-      // All of these are opened at the same moment: the last three are left.
+      // These sessions are all opened at the same time, so only the last three survive.
       let numbers = 10...18 as ClosedRange<UInt64>
       for number in numbers { try cluster.send(.open, number: number, to: leader) }
       try cluster.run(for: .milliseconds(20))
       for number in numbers {
         guard case .opened(let session)? = cluster.answers(to: number).first else {
-          throw Violation(.sessions, "Nine sessions are requested, and should be opened. Request \(number) is not.")
+          throw Violation(.sessions, "Expected all nine requests to open a session, but request \(number) did not.")
         }
         let expected = number < 16 ? .expired : done(.done)
         try cluster.expect(expected, to: .put("a", [1]), number: 20, in: session, of: leader, .sessions)
@@ -109,7 +111,7 @@ struct SessionStories {
     }
   }
 
-  @Test("A server that applies the whole log at once reaches the same state", .graded("thesis §6.3"))
+  @Test("A server that replays the whole log at once reaches the same state", .graded("thesis §6.3"))
   func wholeLog() {
     lab.examine(servers: 1, settings: settings, covering: .restart) { cluster in
       let leader = try cluster.awaitLeader()
@@ -118,7 +120,7 @@ struct SessionStories {
       let second = try cluster.openSession(at: leader, number: 2)
       let third = try cluster.openSession(at: leader, number: 3)
       try cluster.run(for: .milliseconds(300))
-      // The first session is used right before another one is opened, for which the second one ends.
+      // The first session is used just before a fourth is opened, so the second is evicted.
       try cluster.send(.append("a", [1]), number: 4, in: first, to: leader)
       let fourth = try cluster.openSession(at: leader, number: 5)
       try cluster.run(for: .milliseconds(100))
@@ -126,7 +128,7 @@ struct SessionStories {
         try cluster.send(.append("a", [2]), number: 6, in: third, to: leader, by: client)
       }
       try cluster.run(for: .milliseconds(550))
-      // The third session was opened more than a second ago, and used since.
+      // The third session was opened more than a second ago, but has been used since.
       try cluster.send(.append("b", [3]), number: 7, in: fourth, to: leader)
       try cluster.send(.get("a"), number: 8, in: first, to: leader)
       try cluster.run(for: .milliseconds(20))
@@ -143,7 +145,7 @@ struct SessionStories {
     }
   }
 
-  @Test("A server that begins with a snapshot ends sessions when the others do", .graded("§7, thesis §6.3"))
+  @Test("A server restored from a snapshot expires sessions at the right time", .graded("§7, thesis §6.3"))
   func snapshot() {
     lab.examine(servers: 1, settings: settings, covering: .restart) { cluster in
       let leader = try cluster.awaitLeader()
@@ -159,7 +161,7 @@ struct SessionStories {
       try cluster.awaitLeader()
       try cluster.expect(done(.swapped(true)), to: swap, number: 4, in: used, of: leader, .serviceSnapshot)
       try cluster.expect(done(.value([1])), to: .get("a"), number: 5, in: unused, of: leader, .serviceSnapshot)
-      // It is idle since more than a second, but not since the restart.
+      // The oldest session has now been idle for over a second, although the restart was more recent than that.
       try cluster.run(for: .milliseconds(600))
       try cluster.expect(.expired, to: .put("a", [2]), number: 6, in: old, of: leader, .sessions)
     }

@@ -4,7 +4,7 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// The key-value store, as a state machine.
+/// Tests of the key-value store as a state machine.
 @Suite("Stores")
 struct Stores {
   private func play(_ story: [(StoreCommand, StoreResult)], in store: inout Store) throws {
@@ -13,31 +13,31 @@ struct Stores {
       let found = try result(of: command, in: &store)
       try require(
         found == expected, .store,
-        "The result of \(name) should be \(words(expected)); it is \(words(found)).")
+        "Expected \(name) to return \(words(expected)), but got \(words(found)).")
     }
   }
 
   private func result(of command: StoreCommand, in store: inout Store) throws -> StoreResult {
     let results = store.apply([command.bytes])
     guard results.count == 1, let result = try? StoreResult(results[0]) else {
-      throw Violation(.store, "\(words(command)) should have one result. The store returns \(results).")
+      throw Violation(.store, "Expected one valid result for \(words(command)), but the store returned \(results).")
     }
     return result
   }
 
-  /// A command with a long value by its size.
+  /// Describes a command, abbreviating a long value to its size.
   private func words(_ command: StoreCommand) -> String {
     let size = command.value?.count ?? 0
     return size < 100 ? "\(command)" : "a command with a value of \(size) bytes"
   }
 
-  /// A long value by its size.
+  /// Describes a result, abbreviating a long value to its size.
   private func words(_ result: StoreResult) -> String {
     guard case .value(let value?) = result, value.count >= 100 else { return "\(result)" }
     return "a value of \(value.count) bytes"
   }
 
-  @Test("Get, put, append and delete", .graded("lesson 6"))
+  @Test("The store supports get, put, append and delete", .graded("lesson 6"))
   func basics() {
     lab.inspect {
       var store = Store()
@@ -48,18 +48,18 @@ struct Stores {
           (.get("b"), .value([9])), (.put("a", []), .done), (.get("a"), .value([])), (.delete("a"), .done),
           (.get("a"), .value(nil)), (.delete("a"), .done), (.append("a", []), .done), (.get("a"), .value([])),
           (.put("", [7]), .done), (.get(""), .value([7])),
-          // Two spellings of the same letter are two keys.
+          // Two Unicode representations of the same letter are different keys.
           (.put("\u{E9}", [8]), .done), (.get("e\u{301}"), .value(nil)), (.put("e\u{301}", [9]), .done),
           (.get("\u{E9}"), .value([8])),
         ], in: &store)
-      // A get, and a key of one byte, with which no text begins.
+      // A get whose key is the single byte 0xFF, which is not valid UTF-8.
       try require(
         (try? StoreCommand([1, 1, 0, 0, 0, 0xFF])) == nil, .store,
-        "The key of a command is not UTF-8. Expected: the command is refused. It is taken for one with another key.")
+        "Expected a command whose key is not valid UTF-8 to be rejected, but it was decoded.")
     }
   }
 
-  @Test("Compare and swap", .graded("lesson 6"))
+  @Test("Compare-and-swap updates a key only if it has the expected value", .graded("lesson 6"))
   func swaps() {
     lab.inspect {
       var store = Store()
@@ -75,7 +75,7 @@ struct Stores {
     }
   }
 
-  @Test("A value that would be too long changes nothing", .graded("lesson 6"))
+  @Test("A command that would store an oversized value changes nothing", .graded("lesson 6"))
   func tooLong() {
     lab.inspect {
       var store = Store()
@@ -87,11 +87,13 @@ struct Stores {
           (.compareAndSwap("a", longest, longest + [1]), .tooLong), (.get("a"), .value(longest)),
         ], in: &store)
       let error = store.validationError(for: StoreCommand.put("a", longest).bytes)
-      try require(error == nil, .limits, "The longest value should be accepted. It is refused: \(error ?? "").")
+      try require(
+        error == nil, .limits,
+        "Expected a value of the maximum size to be accepted, but it was refused: \(error ?? "").")
     }
   }
 
-  @Test("A serialized store is all of the store, and equal stores have equal bytes", .graded("§7"))
+  @Test("Serialization is complete and deterministic", .graded("§7"))
   func serialized() throws {
     lab.inspect {
       var store = Store()
@@ -103,28 +105,29 @@ struct Stores {
       _ = other.apply(commands.reversed())
       try require(
         store.serialized == other.serialized, .serviceSnapshot,
-        "Two equal stores should be serialized to equal bytes. They differ.",
-        advice: "Do the bytes depend on the order of a Dictionary or a Set?")
+        "Expected two equal stores to serialize to the same bytes, but the bytes differ.",
+        advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
       let restored = try Store(serialized: store.serialized)
       try require(
         restored.serialized == store.serialized, .serviceSnapshot,
-        "A store that is read from a serialized store should be serialized to the same bytes. They differ.",
-        advice: "Is every key and value read as it was written, and written in a fixed order?")
+        "Expected a restored store to serialize to the same bytes as the original, but the bytes differ.",
+        advice:
+          "Check that every key and value is decoded as it was encoded, and that keys are written in a fixed order.")
       try require(
         (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .serviceSnapshot,
-        "Bytes that end too early should be refused; a store was read from them.",
-        advice: "What does `init(serialized:)` do when the bytes end within a key or a value?")
+        "Expected `init(serialized:)` to throw on truncated bytes, but it returned a store.",
+        advice: "Throw if the bytes end in the middle of a key or value.")
     }
   }
 
-  @Test("Commands and results do not change in the log", .graded("lesson 6"))
+  @Test("The encodings of commands and results are stable", .graded("lesson 6"))
   func encodings() {
     lab.inspect {
       let commands: [StoreCommand] = [
         .get("a"), .get(""), .put("kä", [0, 255]), .put("a", []), .append("a", [1]), .delete("x"),
         .compareAndSwap("a", nil, [1]), .compareAndSwap("a", [], [1]), .compareAndSwap("a", [1, 2], []),
       ]
-      // Servers have these bytes on their disks already.
+      // Existing journals contain these bytes, so they must not change.
       let known: [[UInt8]] = [
         [1, 1, 0, 0, 0, 97], [1, 0, 0, 0, 0], [2, 3, 0, 0, 0, 107, 195, 164, 2, 0, 0, 0, 0, 255],
         [2, 1, 0, 0, 0, 97, 0, 0, 0, 0], [3, 1, 0, 0, 0, 97, 1, 0, 0, 0, 1], [4, 1, 0, 0, 0, 120],
@@ -133,28 +136,34 @@ struct Stores {
       ]
       for (command, bytes) in noted(zip(commands, known)) {
         try require(
-          command.bytes == bytes, .store, "\(command) should be the bytes \(bytes) in the log; it is \(command.bytes).")
+          command.bytes == bytes, .store, "Expected \(command) to be encoded as \(bytes), but got \(command.bytes).")
         try require(
-          (try? StoreCommand(command.bytes)) == command, .store, "\(command) should be read from its own bytes.")
+          (try? StoreCommand(command.bytes)) == command, .store,
+          "Expected \(command) to survive encoding and decoding, but it did not.")
         try require(
           (try? StoreCommand(command.bytes + [0])) == nil && (try? StoreCommand(command.bytes.dropLast())) == nil,
-          .store, "Bytes that are one byte too long or too short for \(command) should be refused.")
+          .store, "Expected the encoding of \(command) to be rejected with a byte added or removed, but it was decoded."
+        )
       }
       var store = Store()
       let answers = store.apply([StoreCommand.put("a", [1]).bytes, [99], StoreCommand.get("a").bytes])
       let expected: [StoreResult] = [.done, .notUnderstood, .value([1])]
       try require(
         answers == expected.map { $0.bytes }, .store,
-        "The results of a put, invalid bytes and a get should be \(expected.map { $0.bytes }); they are \(answers).")
+        "Expected a put, a malformed command and a get to return \(expected.map { $0.bytes }), but got \(answers).")
       let results: [StoreResult] = [
         .value(nil), .value([]), .value([1]), .done, .swapped(true), .swapped(false), .tooLong, .notUnderstood,
       ]
       for (result, bytes) in noted(zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]])) {
         try require(
-          result.bytes == bytes, .store, "\(result) should be the bytes \(bytes); it is \(result.bytes).")
-        try require((try? StoreResult(result.bytes)) == result, .store, "\(result) should be read from its own bytes.")
+          result.bytes == bytes, .store, "Expected \(result) to be encoded as \(bytes), but got \(result.bytes).")
+        try require(
+          (try? StoreResult(result.bytes)) == result, .store,
+          "Expected \(result) to survive encoding and decoding, but it did not.")
         let longer = try? StoreResult(result.bytes + [0])
-        try require(longer != result, .store, "\(result) should not be read from its bytes and one more; it is.")
+        try require(
+          longer != result, .store,
+          "Expected an extra byte after the encoding of \(result) to be noticed, but it was ignored.")
       }
     }
   }

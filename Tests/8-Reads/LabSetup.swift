@@ -9,58 +9,60 @@ import Simulator
 import StoreHistory
 import Vocabulary
 
-/// A key-value server without a disk, which answers reads in the ways of this lesson.
+/// A key-value server without a disk that serves reads as this lesson describes.
 typealias StoreServer = ReadingServer<Store, AvailableServer>
 
-/// The lab of this lesson.
+/// The test harness for this lesson.
 let lab = Lab<Submitted<StoreServer>>(lesson: 8)
 
-/// The same for servers that write their persistent state to their disks.
+/// The test harness for servers that write their persistent state to disk.
 let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8)
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<StoreServer>>
 
-/// A client of the code under test.
+/// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client
 
-/// Clients that soon try another server: their first retry comes before a leader that is cut off steps down.
+/// Client settings with short retry timeouts, so that a client tries another server before an isolated leader steps
+/// down.
 let impatient = ServiceSettings(retry: .milliseconds(5) ... .milliseconds(10), longestRetry: .milliseconds(20))
 
-/// Leaders rely on their leases. Heartbeats are so rare that a lease ends by its timer, and not with the next but one.
+/// Settings that enable leases. The heartbeat interval is long enough that a lease expires before its timer is reused
+/// two heartbeats later.
 let withLeases = Settings(
   election: ElectionSettings(heartbeatInterval: .milliseconds(100)), service: impatient,
   reads: ReadSettings(way: .lease))
 
-/// A text as bytes.
+/// Returns the UTF-8 bytes of a string.
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 
-/// The client that only reads, and that the test plays.
+/// A client that only reads. The test sends its requests directly.
 let reader: ClientID = 9
 
-/// What the stories of this lesson use.
+/// Helpers for this lesson's scenarios.
 extension CheckedCluster where Server: Service, Server.Client == SubmittedClient {
-  /// Waits until a leader has committed an entry, and returns it. C1 is there from then on.
+  /// Adds the client C1, writes the value "old", and returns the leader.
   mutating func begin() throws -> ServerID {
     if clients.isEmpty { add([SubmittedClient(of: simulation.configuration.voters, simulation.settings.service)]) }
     try write("old")
     return try awaitLeader(of: simulation.configuration.voters)
   }
 
-  /// Has C1 store a value, and waits until it is done.
+  /// Writes a value through C1 and waits for the call to finish.
   mutating func write(_ value: String, within limit: Duration = .seconds(3)) throws {
     let place = call(StoreCommand.put("a", bytes(value)).bytes, by: 1)
     try awaitEnd(of: [place], within: limit)
   }
 
-  /// Fails unless there is an order of all calls so far that explains every result.
+  /// Checks that the history of all calls so far is linearizable.
   func expectLinearizable() throws {
     try expectLinearizable(history(input: KeyValueModel.Input.init, output: KeyValueModel.Output.init), KeyValueModel())
   }
 }
 
 extension CheckedCluster where Server: Service {
-  /// The reader's request arrives at a server: what is the value?
+  /// Delivers a get from `reader` to a server.
   @discardableResult
   mutating func read(
     as number: UInt64, at server: ServerID, _ consistency: ReadConsistency? = .linearizable
@@ -69,12 +71,13 @@ extension CheckedCluster where Server: Service {
     return try send(Request(number: number, get, consistency: consistency), from: reader, to: server)
   }
 
-  /// What the reader was answered to the request of this number, the oldest answer first.
+  /// Returns the answers to one of `reader`'s requests, oldest first.
   func answers(to number: UInt64) -> [Response.Answer] {
     responses(to: reader).map(\.response).filter { $0.number == number }.map(\.answer)
   }
 
-  /// Waits for the answer to a read, which has to be this value.
+  /// Waits for the answer to a read and checks that it is `value`. `story` describes the scenario for the failure
+  /// message.
   mutating func expect(
     _ value: String, as number: UInt64, at server: ServerID, _ property: Property, within limit: Duration,
     _ story: String, advice: String? = nil
@@ -83,22 +86,22 @@ extension CheckedCluster where Server: Service {
     let found = answers(to: number).first
     try require(
       found == .done(StoreResult.value(bytes(value)).bytes), property,
-      """
-      \(story). The reader asks \(server). Expected within \(limit): the value is "\(value)". The answer is \
-      \(words(found)).
-      """, advice: advice)
+      "Expected a read at \(server) to return \"\(value)\" within \(limit), but got \(words(found)). \(story).",
+      advice: advice)
   }
 
-  /// Fails if a read was answered with a value that is old.
+  /// Checks that a read was not answered with the stale value "old".
   func expectNothingOld(as number: UInt64, at server: ServerID, _ property: Property, _ story: String) throws {
     let old = Response.Answer.done(StoreResult.value(bytes("old")).bytes)
     try require(
       !answers(to: number).contains(old), property,
-      "\(story). Then the reader asks \(server). Expected: not the old value. The answer is \(words(old)).")
+      "Expected a read at \(server) not to return a stale value, but it returned \(words(old)). \(story).")
   }
 
-  /// Another server is elected while this one is cut off and still leads, and C1 stores "new" there. False, if the old
-  /// leader has stepped down meanwhile: then the story says nothing about it.
+  /// Isolates the leader, waits for another server to be elected, and runs `write`.
+  ///
+  /// - Returns: Whether the old leader still believes that it is the leader. If it has stepped down, the scenario
+  ///   cannot test it.
   mutating func replace(_ leader: ServerID, _ write: (inout CheckedCluster) throws -> Void) throws -> Bool {
     isolate(leader)
     world { $0.cutOff(1, from: [leader]) }
@@ -109,29 +112,29 @@ extension CheckedCluster where Server: Service {
 }
 
 extension Cluster {
-  /// Has a leader hand its leadership to another server, and get it back in a later term.
+  /// Transfers leadership to `other` and back, so that `leader` is the leader again in a later term.
   mutating func reelect(_ leader: ServerID, after other: ServerID) throws {
     for (former, next) in [(leader, other), (other, leader)] {
       try transferLeadership(to: next, at: former)
       try run(for: .milliseconds(200))
       try require(
         leads(next), .leadershipTransfer,
-        "\(former) hands over to \(next). Expected: \(next) leads. Now \(summary(of: running)).")
+        "Expected \(next) to become leader after a transfer from \(former), but \(summary(of: running)).")
     }
   }
 }
 
-/// An answer in a few words.
+/// Describes an answer for a failure message.
 func words(_ answer: Response.Answer?) -> String {
   switch answer {
-  case nil: "missing"
+  case nil: "no answer"
   case .done(let bytes): (try? StoreResult(bytes)).map { "\($0)" } ?? "\(bytes)"
   case .opened, .resultNotKept, .redirected, .refused, .busy, .expired:
     "\"\(answer.map { Response(to: 0, $0, members: [], asOf: 0).description } ?? "")\""
   }
 }
 
-/// Users who read most of the time. No value occurs twice.
+/// Returns a workload that consists mostly of reads. Every value that it writes is unique.
 func mostlyReads(keys: Int) -> CallPlan {
   { client, count, random in
     let key = "k\(random.below(UInt64(keys)))"
@@ -147,8 +150,8 @@ func mostlyReads(keys: Int) -> CallPlan {
   }
 }
 
-/// A command that stores this value.
+/// Returns a command that stores `value` under the key "a".
 func put(_ value: String) -> [UInt8] { StoreCommand.put("a", bytes(value)).bytes }
 
-/// A command that reads the value.
+/// A command that reads the key "a".
 let get = StoreCommand.get("a").bytes

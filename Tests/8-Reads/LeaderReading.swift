@@ -6,13 +6,14 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a leader that makes sure that it still leads (thesis §6.4).
+/// Tests of a leader that confirms its leadership before it answers reads (thesis §6.4).
 @Suite("Reads at the leader")
 struct LeaderReading {
-  private let kinds = "Which commands only read, and what do the client and the settings say about them?"
+  private let kinds =
+    "Whether a command bypasses the log depends on the command, the requested consistency and the settings."
 
   @Test(
-    "A read returns the latest value, and takes no entry in the log", .graded("Thesis §6.4"),
+    "A read returns the latest value without appending to the log", .graded("Thesis §6.4"),
     arguments: [1, 3, 4, 5])
   func latest(servers: Int) {
     lab.examine(servers: servers, seeds: 3) { cluster in
@@ -23,72 +24,78 @@ struct LeaderReading {
         let step = try cluster.read(as: number, at: leader, consistency)
         try require(
           step.responses.isEmpty || servers == 1, .readIndex,
-          "\(leader) leads \(servers) servers, and receives a read. Expected: it asks the others. It answers at once.")
+          """
+          Expected \(leader) to confirm its leadership with the other servers (\(servers) in all) before answering a \
+          read, but it answered immediately.
+          """)
         try cluster.expect(
           "old", as: number, at: leader, .readIndex, within: .milliseconds(30),
-          "\(leader) leads, and has stored \"old\"")
+          "\(leader) is the leader and has stored \"old\"")
       }
       try require(
         cluster.status(leader)?.last == last, .readIndex,
-        "\(leader) answered two reads. Expected: its log has not grown. It has.")
+        "Expected \(leader)'s log to be unchanged after two reads, but it grew.")
     }
   }
 
-  @Test("Many reads share a round", .graded("Thesis §6.4"))
+  @Test("Concurrent reads share a confirmation round", .graded("Thesis §6.4"))
   func sharing() {
     lab.examine(servers: 3, seeds: 3, covering: .readRound) { cluster in
       let leader = try cluster.begin()
       let before = cluster.coverage[.readRound]
       for number in [1] + Array(1...100) { try cluster.read(as: UInt64(number), at: leader) }
-      try cluster.expect("old", as: 100, at: leader, .readIndex, within: .milliseconds(40), "100 reads arrive at once")
+      try cluster.expect(
+        "old", as: 100, at: leader, .readIndex, within: .milliseconds(40), "100 reads arrived at the same time")
       let rounds = cluster.coverage[.readRound] - before
       try require(
         rounds <= 3, .cost,
-        "100 reads arrive at once. Expected: two rounds, and at most one repetition. It is \(rounds).",
-        advice: "Do all waiting reads share the next round?")
+        "Expected 100 simultaneous reads to need two rounds and at most one resend, but counted \(rounds) rounds.",
+        advice: "Confirm all waiting reads in a single round.")
       try cluster.run(for: .milliseconds(200))
       let answers = cluster.answers(to: 1).count
       try require(
         answers == 1, .readIndex,
-        "A read arrives twice before it is answered. Expected: one answer. It is \(answers).",
-        advice: "Is this read waiting already when it arrives?")
+        "Expected one answer to a read that arrived twice while it was waiting, but got \(answers).",
+        advice: "Before queuing a read, check whether it is already waiting.")
     }
   }
 
-  @Test("A read is answered when a quorum has replied to a question that came after it", .graded("Thesis §6.4"))
+  @Test("A read is answered once a quorum confirms a round that began after it arrived", .graded("Thesis §6.4"))
   func rounds() {
     lab.examine(servers: 6, voters: [1, 2, 3, 4, 5], link: inOrder, covering: .readRound) { cluster in
       let leader = try cluster.begin()
       try cluster.change(.setLearners([6]), at: leader)
       try cluster.run(for: .milliseconds(300))
-      try expect(try cluster.fire(.heartbeat, of: leader), answering: [], asking: [], "No read has arrived")
+      try expect(try cluster.fire(.heartbeat, of: leader), answering: [], asking: [], "when no read has arrived")
       let voters = Array(([1, 2, 3, 4, 5] as ServerSet).subtracting([leader]))
       let beginning = try cluster.read(as: 1, at: leader)
-      try expect(beginning, answering: [], asking: voters, "A read arrives")
+      try expect(beginning, answering: [], asking: voters, "when the first read arrives")
       for voter in voters { try cluster.deliver(.confirmLeadership, from: leader, to: voter) }
       let first = try cluster.deliver(.confirmLeadershipReply, from: voters[0], to: leader)
-      try expect(first, answering: [], asking: [], "One of four voters has replied")
+      try expect(first, answering: [], asking: [], "when only one of the four other voters has replied")
       let joining = try cluster.read(as: 2, at: leader)
-      try expect(joining, answering: [], asking: [], "A second read arrives while the first one waits for replies")
+      try expect(joining, answering: [], asking: [], "when a second read arrives during the first round")
       let repetition = try cluster.fire(.heartbeat, of: leader)
       try expect(
-        repetition, answering: [], asking: Array(voters[1...]), "The others have not replied until the heartbeat")
+        repetition, answering: [], asking: Array(voters[1...]), "on a heartbeat, when three voters have not replied")
       let second = try cluster.deliver(.confirmLeadershipReply, from: voters[1], to: leader)
-      try expect(second, answering: [1], asking: voters, "A second voter has replied")
+      try expect(second, answering: [1], asking: voters, "when a second voter replies")
       for voter in voters[2...] {
         let late = try cluster.deliver(.confirmLeadershipReply, from: voter, to: leader)
-        try expect(late, answering: [], asking: [], "\(voter) replies to the question before the last")
+        try expect(late, answering: [], asking: [], "when \(voter) replies late to the first round")
       }
       try cluster.run(for: .milliseconds(40))
-      try expect(try cluster.fire(.heartbeat, of: leader), answering: [], asking: [], "Both reads were answered")
+      try expect(
+        try cluster.fire(.heartbeat, of: leader), answering: [], asking: [],
+        "on a heartbeat after both reads were answered")
       for number in [1, 2] as [UInt64] {
         let count = cluster.answers(to: number).count
-        try require(count == 1, .readIndex, "Read \(number) should have one answer. It has \(count).")
+        try require(count == 1, .readIndex, "Expected one answer to read \(number), but got \(count).")
       }
     }
   }
 
-  /// Fails unless the leader answers these reads in a step, and asks these voters to confirm that it leads.
+  /// Checks which reads the leader answers in a step, and which voters it sends ConfirmLeadership to.
   private func expect(
     _ step: Step, answering reads: [UInt64], asking voters: [ServerID], _ situation: String
   ) throws {
@@ -96,12 +103,12 @@ struct LeaderReading {
     try require(
       found == reads && asked == ServerSet(voters), .readIndex,
       """
-      \(situation). \(step.server) leads, and should answer the reads \(reads) and ask \(ServerSet(voters)). It \
-      answers \(found), and asks \(asked).
+      Expected the leader \(step.server) to answer the reads \(reads) and send ConfirmLeadership to \
+      \(ServerSet(voters)) \(situation), but it answered \(found) and sent it to \(asked).
       """)
   }
 
-  @Test("A leader that was deposed without knowing it does not answer", .graded("Thesis §6.4"), arguments: [3, 5])
+  @Test("A leader that does not know it was deposed returns no stale value", .graded("Thesis §6.4"), arguments: [3, 5])
   func deposed(servers: Int) {
     lab.examine(
       servers: servers, seeds: 6, settings: Settings(service: impatient), covering: .partition, .quorumLoss
@@ -113,19 +120,20 @@ struct LeaderReading {
       try cluster.read(as: 1, at: leader)
       try cluster.run(for: .seconds(1))
       try cluster.expectNothingOld(
-        as: 1, at: leader, .readIndex, "\(leader) led, was cut off, and \"new\" was stored at the next leader")
+        as: 1, at: leader, .readIndex,
+        "\(leader) was isolated while it was the leader, and its successor stored \"new\"")
       try require(
         cluster.answers(to: 1) == [.redirected(to: nil)], .callsComplete,
         """
-        \(leader) was cut off over a second ago. Expected: it steps down, and redirects the reader once, naming no \
-        leader. The answers are [\(cluster.answers(to: 1).map { words($0) }.joined(separator: ", "))].
+        Expected \(leader) to step down after a second of isolation and redirect the waiting read once, without a \
+        leader hint, but its answers were [\(cluster.answers(to: 1).map { words($0) }.joined(separator: ", "))].
         """,
-        advice: "What happens to waiting reads when a leadership ends?")
+        advice: "When a server loses leadership, it must redirect the clients of its waiting reads.")
     }
   }
 
   @Test(
-    "Neither a majority of C_new alone nor learners confirm that a server leads", .graded("§6, thesis §6.4"),
+    "Neither learners nor a majority of C_new alone can confirm leadership", .graded("§6, thesis §6.4"),
     arguments: [ReadSettings.Way.readIndex, .lease], [false, true])
   func otherQuorums(way: ReadSettings.Way, areLearners: Bool) {
     let settings = Settings(service: impatient, reads: ReadSettings(way: way))
@@ -152,13 +160,13 @@ struct LeaderReading {
       try cluster.expectNothingOld(
         as: 1, at: leader, way == .lease ? .lease : .readIndex,
         """
-        \(leader) reaches S4 and S5 only, which \(areLearners ? "are learners" : "vote in C_new"). \(others), a \
-        majority of the voters until now, elected another leader, and "new" was stored there
+        \(leader) can reach only S4 and S5, which \(areLearners ? "are learners" : "are voters in C_new"). \(others), \
+        a majority of the original voters, elected another leader and stored \"new\"
         """)
     }
   }
 
-  @Test("A reply to an earlier question says nothing about a later read", .graded("etcd-io/etcd #21375"))
+  @Test("A late reply to an earlier round does not confirm a later read", .graded("etcd-io/etcd #21375"))
   func lateReply() {
     lab.examine(
       servers: 3, seeds: 6, settings: Settings(service: impatient), link: inOrder, covering: .partition, .readRound
@@ -169,7 +177,8 @@ struct LeaderReading {
       try cluster.read(as: 1, at: leader)
       try cluster.deliver(.confirmLeadership, from: leader, to: follower)
       let late = try cluster.intercept(.confirmLeadershipReply, from: follower, to: leader)
-      try cluster.expect("old", as: 1, at: leader, .readIndex, within: .milliseconds(50), "\"old\" is stored")
+      try cluster.expect(
+        "old", as: 1, at: leader, .readIndex, within: .milliseconds(50), "The value \"old\" has been stored")
       guard try cluster.replace(leader, { try $0.write("new") }) else { return }
       try cluster.read(as: 2, at: leader)
       try cluster.deliver(late)
@@ -177,13 +186,13 @@ struct LeaderReading {
       try cluster.expectNothingOld(
         as: 2, at: leader, .readIndex,
         """
-        \(leader) led, and was cut off. "new" was stored at the next leader. \(follower)'s reply to a question about \
-        an earlier read arrives late
+        \(leader) was isolated while it was the leader, and its successor stored \"new\". Then \(follower)'s delayed \
+        confirmation of an earlier read arrived
         """)
     }
   }
 
-  @Test("A reply to a question of an earlier leadership confirms no read", .graded("§5.1, thesis §6.4"))
+  @Test("A reply to a ConfirmLeadership from an earlier term confirms no read", .graded("§5.1, thesis §6.4"))
   func earlierLeadership() {
     lab.examine(servers: 3, link: inOrder, covering: .partition, .readRound) { cluster in
       let leader = try cluster.begin()
@@ -201,31 +210,33 @@ struct LeaderReading {
       try require(
         responses.isEmpty, .readIndex,
         """
-        \(leader) leads for the second time. \(follower) replies to a question of its first term. Then \(leader) is \
-        cut off, a read arrives, and that reply. Expected: the read waits. It is answered.
-        """, advice: "A reply has the voter's term. Do the rounds of two leaderships have the same numbers?")
+        Expected the read to keep waiting, but \(leader) answered it. \(leader) was reelected and then isolated, and \
+        the only confirmation was \(follower)'s reply to a ConfirmLeadership from \(leader)'s earlier term.
+        """, advice: "A reply contains the voter's current term, and round numbers restart in every term.")
     }
   }
 
-  @Test("A new leader answers when an entry of its own is committed", .graded("etcd #7331"))
+  @Test("A new leader answers reads only after committing an entry from its own term", .graded("etcd #7331"))
   func newLeader() {
     lab.examine(servers: 3, seeds: 8, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
       try cluster.run(for: .milliseconds(100))
       try cluster.write("new")
-      // The others hold the entry, and do not know that it is committed.
+      // The followers have the entry but do not know that it is committed.
       try cluster.crash(leader)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
-      guard let next = cluster.leader else { throw Violation(.liveness, "Two of three servers elect no leader.") }
+      guard let next = cluster.leader else {
+        throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
+      }
       cluster.drop(.appendEntries)
       try cluster.read(as: 1, at: next)
       try cluster.expect(
         "new", as: 1, at: next, .readIndex, within: .milliseconds(200),
-        "\"new\" was stored, its leader crashed, and \(next) leads now")
+        "The previous leader stored \"new\" and crashed, and \(next) has just been elected")
     }
   }
 
-  @Test("Lost questions are asked again with the next heartbeat", .graded("Thesis §6.4"))
+  @Test("Lost ConfirmLeadership requests are resent with the next heartbeat", .graded("Thesis §6.4"))
   func lostQuestions() {
     lab.examine(servers: 3, seeds: 3, covering: .lostMessage) { cluster in
       let leader = try cluster.begin()
@@ -233,11 +244,12 @@ struct LeaderReading {
       try cluster.read(as: 1, at: leader)
       cluster.drop(.confirmLeadership)
       try cluster.expect(
-        "old", as: 1, at: leader, .readIndex, within: .milliseconds(80), "The questions about a read are lost")
+        "old", as: 1, at: leader, .readIndex, within: .milliseconds(80),
+        "The first ConfirmLeadership requests were dropped")
     }
   }
 
-  @Test("A command that writes takes an entry, whatever consistency its client asks for", .graded("§8"))
+  @Test("A write goes through the log, whatever consistency the client requests", .graded("§8"))
   func writes() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.begin()
@@ -247,13 +259,13 @@ struct LeaderReading {
         try cluster.send(write, from: reader, to: leader)
         try require(
           cluster.status(leader)?.last.index == last.next, .readIndex,
-          "\(leader) leads, and receives a put. Expected: its log grows by one entry. It does not.",
+          "Expected the leader \(leader) to append one entry for a put, but it did not.",
           advice: kinds)
       }
     }
   }
 
-  @Test("By the settings reads go through the log", .graded("§8"))
+  @Test("The settings can send reads through the log", .graded("§8"))
   func throughLog() {
     lab.examine(servers: 3, settings: Settings(reads: ReadSettings(way: .log))) { cluster in
       let leader = try cluster.begin()
@@ -264,21 +276,21 @@ struct LeaderReading {
       try require(
         cluster.status(leader)?.last.index == last.next, .readIndex,
         """
-        By the settings reads go through the log. C1 reads with a consistency, and the reader without one. Expected: \
-        only the latter takes an entry, so the log ends at \(last.next). It ends at \
-        \(cluster.status(leader)?.last.index ?? .zero).
+        Expected the log to end at \(last.next), but it ends at \(cluster.status(leader)?.last.index ?? .zero). When \
+        `settings.reads.way` is `.log`, a read that specifies no consistency goes through the log, and a read that \
+        specifies one does not. The test sent one of each.
         """,
         advice: kinds)
     }
   }
 
-  @Test("Too many pending reads are answered with \"busy\"", .graded("lesson 6"))
+  @Test("A server answers \"busy\" when too many reads are waiting", .graded("lesson 6"))
   func busy() {
     let few = Settings(service: ServiceSettings(pendingRequests: 2))
     lab.examine(servers: 3, settings: few, covering: .partition) { cluster in
       let leader = try cluster.begin()
       cluster.isolate(leader)
-      // The leader cannot confirm that it leads, and a follower cannot reach it.
+      // The isolated leader cannot confirm its leadership, and the follower cannot reach it.
       for (server, first) in [(leader, 1), (ServerID(leader.number % 3 + 1), 4)] as [(ServerID, UInt64)] {
         for number in first...(first + 2) { try cluster.read(as: number, at: server) }
         try cluster.run(for: .milliseconds(20))
@@ -287,9 +299,8 @@ struct LeaderReading {
         try require(
           answers == [[], [], [.busy]], !isRead ? .limits : server == leader ? .readIndex : .followerReads,
           """
-          By the settings two requests can be pending, and three reads arrive at \(server). Expected: the third is \
-          answered with "busy", and the others wait. The answers are \
-          \(answers.map { words($0.first) }.joined(separator: ", ")).
+          Expected \(server) to keep two reads waiting and answer the third with \"busy\", because the limit is two, \
+          but got \(answers.map { words($0.first) }.joined(separator: ", ")).
           """)
       }
     }

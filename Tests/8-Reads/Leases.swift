@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: leaders that rely on their clocks (thesis §6.4.1).
+/// Tests of leader leases, which rely on bounded clock drift (thesis §6.4.1).
 @Suite("Leader leases")
 struct Leases {
-  @Test("With a lease the leader answers at once, and asks no server", .graded("Thesis §6.4.1"), arguments: [3, 5])
+  @Test("A leader with a lease answers immediately and sends no messages", .graded("Thesis §6.4.1"), arguments: [3, 5])
   func atOnce(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: withLeases, covering: .immediateAnswer) { cluster in
       let leader = try cluster.begin()
@@ -18,8 +18,8 @@ struct Leases {
         try require(
           step.effects.count == 1 && step.responses.count == 1, .lease,
           """
-          \(leader) has led without faults for 200 ms. It should answer a read at once, and do nothing else. Its \
-          effects: \(step.effects).
+          Expected \(leader) to answer a read immediately and do nothing else after 200 ms as leader without faults, \
+          but its effects were \(step.effects).
           """)
         try cluster.run(for: .milliseconds(7))
       }
@@ -27,7 +27,7 @@ struct Leases {
   }
 
   @Test(
-    "A lease lasts for the minimum election timeout, less the difference of the clocks", .graded("Thesis §6.4.1"),
+    "A lease lasts for the minimum election timeout minus the clock drift", .graded("Thesis §6.4.1"),
     arguments: [0, 10, 50], [50, 100])
   func duration(drift: Int, interval: Int) {
     var settings = withLeases
@@ -41,7 +41,7 @@ struct Leases {
       for follower in followers {
         cluster.reconnect()
         try cluster.run(for: .milliseconds(200))
-        // Of the replies to this heartbeat and later ones, the leader receives one.
+        // The leader receives only one reply to this heartbeat, and none to later ones.
         cluster.world { $0.cut(from: followers.subtracting([follower]), to: [leader]) }
         try cluster.fire(.heartbeat, of: leader)
         let beginning = cluster.now
@@ -50,7 +50,7 @@ struct Leases {
         let moments: [(Duration, Bool)] = [
           (.milliseconds(20), true), (lease - .milliseconds(1), true), (lease + .milliseconds(1), false),
         ]
-        // A leader may give a lease up with the next heartbeat but one.
+        // A leader is allowed to drop a lease two heartbeats after it began.
         for (age, isValid) in moments where !isValid || age < .milliseconds(2 * interval) {
           try cluster.run(for: (beginning + age).duration(since: cluster.now))
           number += 1
@@ -58,9 +58,9 @@ struct Leases {
           try require(
             step.responses.isEmpty != isValid, .lease,
             """
-            \(follower) has replied to a heartbeat that \(leader) sent \(age) ago, and no server has replied since. \
-            The lease lasts for \(lease), so \(leader) should \(isValid ? "" : "not ")answer a read at once. It does \
-            the opposite.
+            Expected \(leader) \(isValid ? "" : "not ")to answer a read immediately, but it \
+            \(isValid ? "did not" : "did"). The lease lasts \(lease). The last acknowledged heartbeat was sent \(age) \
+            ago, and \(follower) acknowledged it.
             """)
         }
       }
@@ -68,7 +68,7 @@ struct Leases {
   }
 
   @Test(
-    "A lease counts from the sending of the heartbeats, however late the replies are", .graded("Thesis §6.4.1"),
+    "A lease starts when the heartbeats are sent, however late the replies arrive", .graded("Thesis §6.4.1"),
     arguments: [50, 100])
   func lateReplies(interval: Int) {
     var settings = withLeases
@@ -82,7 +82,7 @@ struct Leases {
       for envelope in late { cluster.world { $0.drop(envelope) } }
       cluster.isolate(leader)
       cluster.world { $0.cutOff(1, from: [leader]) }
-      // The lease has a few milliseconds left, and then the followers may elect another leader.
+      // Wait until the lease has almost expired. Shortly after that, the followers may elect another leader.
       try cluster.run(for: .milliseconds(120))
       for envelope in late { try cluster.deliver(envelope) }
       try cluster.run(for: .milliseconds(32))
@@ -94,12 +94,15 @@ struct Leases {
       try cluster.expectNothingOld(
         as: 1, at: leader, .lease,
         """
-        \(leader) was cut off after a heartbeat, the replies came 120 ms late, and "new" was stored at the next leader
+        \(leader) was isolated after sending a heartbeat, the replies arrived 120 ms late, and the next leader stored \
+        \"new\"
         """)
     }
   }
 
-  @Test("A transfer ends the lease, even if it is given up", .graded("Thesis §6.4.1"), arguments: [false, true])
+  @Test(
+    "A leadership transfer ends the lease, even if the transfer is aborted", .graded("Thesis §6.4.1"),
+    arguments: [false, true])
   func transfer(isGivenUp: Bool) {
     lab.examine(servers: 3, seeds: 5, settings: withLeases, link: inOrder, covering: .timeoutNow) { cluster in
       let leader = try cluster.begin()
@@ -110,7 +113,7 @@ struct Leases {
       try cluster.transferLeadership(to: target, at: leader)
       let request = try cluster.intercept(.timeoutNow, from: leader, to: target)
       if isGivenUp {
-        // Each reply of the target makes the leader ask again.
+        // The leader resends TimeoutNow after every reply from the target.
         while cluster.simulation.world.transferOutcomes.isEmpty {
           try cluster.step(until: cluster.now + .seconds(1))
           cluster.drop(.timeoutNow)
@@ -129,13 +132,13 @@ struct Leases {
       try cluster.expectNothingOld(
         as: 1, at: leader, .lease,
         """
-        \(leader) was asked to hand over to \(target)\(isGivenUp ? ", and gave that up" : ""). \(target) receives \
-        TimeoutNow, leads, and stores "new". \(leader) is cut off
+        \(leader) accepted a transfer to \(target)\(isGivenUp ? ", aborted it," : "") and was isolated. \(target) then \
+        received TimeoutNow, became leader and stored \"new\"
         """)
     }
   }
 
-  @Test("A new leader's lease is of use when an entry of its own is committed", .graded("Thesis §6.4.1"))
+  @Test("A new leader uses its lease only after committing an entry from its own term", .graded("Thesis §6.4.1"))
   func newLeader() {
     lab.examine(servers: 3, seeds: 8, settings: withLeases, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
@@ -143,7 +146,9 @@ struct Leases {
       try cluster.write("new")
       try cluster.crash(leader)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
-      guard let next = cluster.leader else { throw Violation(.liveness, "Two of three servers elect no leader.") }
+      guard let next = cluster.leader else {
+        throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
+      }
       // The follower receives a heartbeat before the leader's first entry.
       cluster.drop(.appendEntries)
       try cluster.fire(.heartbeat, of: next)
@@ -152,12 +157,14 @@ struct Leases {
       try cluster.read(as: 1, at: next)
       try cluster.expect(
         "new", as: 1, at: next, .lease, within: .milliseconds(200),
-        "\"new\" was stored, its leader crashed, and \(next) leads now",
-        advice: "A lease says that no other server leads. Does this leader know yet what is committed?")
+        "The previous leader stored \"new\" and crashed, and \(next) has just been elected",
+        advice: "A lease only rules out other leaders. The leader must also know which entries are committed.")
     }
   }
 
-  @Test("Only replies to this leadership extend the lease", .graded("Thesis §6.4.1"), arguments: [false, true])
+  @Test(
+    "Only replies to heartbeats from the current term count toward a lease", .graded("Thesis §6.4.1"),
+    arguments: [false, true])
   func otherTerms(isRefusal: Bool) {
     lab.examine(servers: 3, seeds: 2, settings: withLeases, covering: .partition) { cluster in
       let leader = try cluster.begin()
@@ -165,25 +172,26 @@ struct Leases {
       cluster.isolate(leader)
       try cluster.run(for: .milliseconds(200))
       guard cluster.leads(leader) else { return }
-      // A follower refuses a request of an earlier leadership in its own term, and under that request's number.
+      // When a follower refuses a request from an earlier term, the reply has the current term but the old request's
+      // number.
       let reply =
         isRefusal
         ? cluster.reply(.refused, of: cluster.term(leader), number: 1000)
         : cluster.reply(.matched(through: .zero), of: .zero, number: 1000)
       try cluster.hand(reply, from: follower, to: leader)
       let step = try cluster.read(as: 1, at: leader)
-      let what = isRefusal ? "the refusal of a request" : "a reply"
+      let what = isRefusal ? "a refusal of a request" : "a reply"
       try require(
         step.responses.isEmpty, .lease,
         """
-        \(leader) was cut off 200 ms ago, and receives \(what) of an older term. It should have no lease, so a read \
-        should wait. It responds at once.
+        Expected a read to wait because \(leader) has no lease, but it was answered immediately. \(leader) has been \
+        isolated for 200 ms, and since then has received only \(what) from an older term.
         """,
-        advice: "Which replies show that a follower has received a heartbeat of this very leadership?")
+        advice: "Count only replies that acknowledge a heartbeat from the leader's current term.")
     }
   }
 
-  @Test("A server that starts again ignores candidates, and a new one does not", .graded("Thesis §6.4.1"))
+  @Test("A restarted server ignores candidates at first, but a brand-new server does not", .graded("Thesis §6.4.1"))
   func promise() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2)), of: 3) }
@@ -195,16 +203,20 @@ struct Leases {
         try require(
           (step.vote?.granted == true) == expected, .lease,
           """
-          S2 starts for the first time, and S3 with term 2 on its disk. \(moment) ms later S1 requests \(server)'s \
-          vote. Expected: \(expected ? "granted" : "the request is ignored"). \
-          \(step.vote.map { $0.granted ? "It is granted" : "It is refused" } ?? "There is no reply").
+          Expected \(server) to \(expected ? "grant" : "ignore") S1's vote request \(moment) ms after starting, but it \
+          \(step.vote.map { $0.granted ? "granted it" : "refused it" } ?? "did not reply"). S2 started with an empty \
+          disk, and S3 with term 2 on its disk.
           """,
-          advice: "Which servers may have received a heartbeat before they started, and for how long are they sticky?")
+          advice:
+            """
+            Only a server that has run before can have acknowledged a heartbeat. It is sticky for the minimum election \
+            timeout.
+            """)
       }
     }
   }
 
-  @Test("A server that restarts keeps its promise", .graded("Thesis §6.4.1"))
+  @Test("A restart does not let a voter break the leader's lease", .graded("Thesis §6.4.1"))
   func restart() {
     lab.examine(servers: 3, seeds: 10, settings: withLeases, link: inOrder, covering: .preVote, .crash) { cluster in
       let leader = try cluster.begin()
@@ -219,15 +231,15 @@ struct Leases {
       try require(
         !isElected, .lease,
         """
-        \(voter) received a heartbeat of \(leader), restarted, and \(candidate) asks for its vote. Expected: \(voter) \
-        ignores it for the minimum election timeout. Within 60 ms \(candidate) leads.
+        Expected \(voter) to ignore candidates for the minimum election timeout after restarting, but \(candidate) was \
+        elected within 60 ms. \(voter) had acknowledged a heartbeat from \(leader) just before the restart.
         """,
-        advice: "Does a server that restarts ignore both PreVote and RequestVote?")
+        advice: "A restarted server must ignore both PreVote and RequestVote.")
       try cluster.awaitLeader(of: [voter, candidate])
     }
   }
 
-  @Test("A leader that removes itself does not rely on the server that is left", .graded("Thesis §6.4.1"))
+  @Test("A leader that removes itself stops using its lease", .graded("Thesis §6.4.1"))
   func removal() {
     lab.examine(servers: 2, seeds: 3, settings: withLeases, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
@@ -249,17 +261,17 @@ struct Leases {
       try cluster.expectNothingOld(
         as: 1, at: leader, .lease,
         """
-        \(leader) has removed itself, and is cut off before it knows that this is committed. \(successor) restarts, \
-        leads alone, and stores "new"
+        \(leader) removed itself and was isolated before the change was committed. \(successor) then restarted, became \
+        leader as the only voter and stored \"new\"
         """)
     }
   }
 }
 
-/// Clocks that differ.
+/// Tests with clock drift.
 extension Leases {
-  /// Clients read and write for a while, and leaders are cut off again and again. `rate` is how much longer a second
-  /// takes on the leader's clock than on the others'.
+  /// Runs a workload of reads and writes while leaders are isolated repeatedly. A second on the leader's clock takes
+  /// `rate` times as long as a second on the other clocks.
   private func play(_ cluster: inout Cluster, rate: Double) throws {
     cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
     cluster.setPlan(mostlyReads(keys: 1))
@@ -267,7 +279,7 @@ extension Leases {
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setClockRate(id == leader ? rate : 1, of: id) } }
       try cluster.run(for: .milliseconds(300))
-      // C1 still reaches the leader, and the others do not.
+      // Only C1 can still reach the leader.
       cluster.isolate(leader)
       for client in [2, 3] as [ClientID] { cluster.world { $0.cutOff(client, from: [leader]) } }
       try cluster.run(for: .milliseconds(400))
@@ -279,15 +291,15 @@ extension Leases {
     try cluster.awaitEnd()
   }
 
-  @Test("A lease has ended when the next leader stores a value", .graded("Thesis §6.4.1"))
+  @Test("The old leader's lease expires before the next leader commits a write", .graded("Thesis §6.4.1"))
   func race() {
-    // Followers ask for votes almost as early as they may, messages take almost no time, and C1 soon finds the leader.
+    // Make the race as close as possible: early elections, a fast network, and a client that retries quickly.
     var settings = withLeases
     settings.election.timeout = .milliseconds(150) ... .milliseconds(160)
     settings.service = ServiceSettings(retry: .milliseconds(1) ... .milliseconds(2), longestRetry: .milliseconds(2))
     let fast = Link(latency: .microseconds(100) ... .microseconds(500))
     lab.examine(servers: 3, seeds: 50, settings: settings, link: fast, covering: .partition, .restart) { cluster in
-      // Two clocks differ by as much as the settings say, or not at all.
+      // Any two clocks either agree or differ by the maximum drift that the settings allow.
       for id in cluster.servers {
         let rate = cluster.simulation.world.random.chance(0.5) ? 1.05 : 0.95
         cluster.world { $0.setClockRate(rate, of: id) }
@@ -306,11 +318,13 @@ extension Leases {
       try cluster.run(for: .milliseconds(1))
       try cluster.expectNothingOld(
         as: 1, at: leader, .lease,
-        "\(leader) is cut off, clocks differ by up to 10 %, and \"new\" has just been stored at the next leader")
+        "\(leader) is isolated, the clocks drift by up to 10 %, and the next leader has just stored \"new\"")
     }
   }
 
-  @Test("Clocks may differ by as much as the settings say", .graded("Thesis §6.4.1"), arguments: [0.9, 1, 1.11])
+  @Test(
+    "Lease reads are linearizable while clock drift stays within the configured bound", .graded("Thesis §6.4.1"),
+    arguments: [0.9, 1, 1.11])
   func clocks(rate: Double) {
     lab.examine(servers: 3, seeds: 10, settings: withLeases, covering: .immediateAnswer, .partition) { cluster in
       try play(&cluster, rate: rate)
@@ -318,7 +332,7 @@ extension Leases {
     }
   }
 
-  @Test("If they differ by more, a read can return an old value", .graded("Thesis §6.4.1"))
+  @Test("Lease reads can be stale when clock drift exceeds the configured bound", .graded("Thesis §6.4.1"))
   func wrongClocks() {
     let careless = Settings(reads: ReadSettings(way: .lease, clockDrift: 0))
     lab.examine(servers: 3, seeds: 20, settings: careless, covering: .staleRead) { cluster in

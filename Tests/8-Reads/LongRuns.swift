@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: long random runs.
+/// Long simulations with random faults.
 @Suite("Long runs")
 struct LongRuns {
-  /// The ways in which reads are answered, by a name for the report.
+  /// The read methods, with names for the test report.
   enum Way: String, CaseIterable, CustomTestStringConvertible {
     case log, readIndex, lease
     var testDescription: String { rawValue }
@@ -21,7 +21,7 @@ struct LongRuns {
     }
   }
 
-  @Test("Clients read and write under a random mix of faults", .graded("Thesis §6.4"), arguments: Way.allCases)
+  @Test("Reads and writes are linearizable under random faults", .graded("Thesis §6.4"), arguments: Way.allCases)
   func faults(way: Way) {
     let settings = Settings(snapshots: SnapshotSettings(interval: 1500, chunkSize: 128), reads: way.settings)
     for servers in [3, 5] {
@@ -30,7 +30,7 @@ struct LongRuns {
       ) { cluster in
         cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, settings.service) })
         var faults = cluster.simulation.world.drawFaults()
-        // A lease is only as good as the clocks are: they differ by up to 10 %, as the settings say.
+        // Leases require bounded clock drift, so keep the clock rates within the 10 % that the settings allow.
         faults.disturbances.removeAll { $0 == .wrongClock }
         for id in cluster.servers {
           let rate = Double(cluster.simulation.world.random.number(in: 95...104)) / 100

@@ -4,10 +4,10 @@ import LabSuite
 import Reads
 import Testing
 
-/// Tests of a part: which commands only read?
-@Suite("Commands that only read")
+/// Tests of how the store recognizes read-only commands.
+@Suite("Read-only commands")
 struct ReadCommands {
-  @Test("A get is answered without a change, and every other command is no read", .graded("Thesis §6.4"))
+  @Test("A get is the only read-only command", .graded("Thesis §6.4"))
   func reads() {
     lab.inspect {
       var store = Store()
@@ -19,15 +19,14 @@ struct ReadCommands {
       ]
       for (command, expected) in noted(cases) {
         let found = store.read(command)
-        let name = (try? StoreCommand(command)).map { "\($0)" } ?? "bytes that are no command"
+        let name = (try? StoreCommand(command)).map { "\($0)" } ?? "malformed bytes"
         try require(
           found == expected?.bytes, .store,
           """
-          "a" has the value [1, 2], and a read of \(name) is tried. Expected: \
-          \(expected.map { "\($0)" } ?? "it is no read"). The result is \
-          \(found.map { words(.done($0)) } ?? "that it is none").
+          Expected `read` to return \(expected.map { "\($0)" } ?? "nil") for \(name), but got \
+          \(found.map { words(.done($0)) } ?? "nil"). The key \"a\" has the value [1, 2].
           """,
-          advice: "Which commands never change the store? `read` returns nil for all others.")
+          advice: "`read` must return nil for every command that can change the store.")
       }
     }
   }

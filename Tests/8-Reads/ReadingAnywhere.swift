@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: followers and learners answer reads (thesis §6.4).
+/// Tests of reads at followers and learners (thesis §6.4).
 @Suite("Reads at any server")
 struct ReadingAnywhere {
   @Test("Followers and learners return the latest value", .graded("Thesis §6.4"))
@@ -19,33 +19,32 @@ struct ReadingAnywhere {
         try cluster.read(as: UInt64(number) + 1, at: server)
         try cluster.expect(
           "value \(number)", as: UInt64(number) + 1, at: server, .followerReads, within: .milliseconds(120),
-          "\"value \(number)\" was stored just now")
+          "\"value \(number)\" has just been stored")
       }
       let isAsked = try cluster.run(until: { !$0.inFlight(.readIndex).isEmpty }, within: .milliseconds(200))
-      try require(!isAsked, .followerReads, "All reads were answered, and \(leader) should be asked no more. It is.")
+      try require(
+        !isAsked, .followerReads,
+        "Expected no more ReadIndex requests to \(leader) after every read was answered, but one was sent.")
       for server in cluster.servers {
         try require(
           cluster.simulation.world.deadline(of: Timer("read retry"), at: server) == nil, .cost,
-          "All reads were answered. Expected: \(server)'s read retry timer does not run any more. It runs.")
+          "Expected \(server)'s read retry timer to stop after every read was answered, but it is still armed.")
       }
       for number in 1...4 as ClosedRange<UInt64> {
         let count = cluster.answers(to: number).count
-        try require(count == 1, .followerReads, "Read \(number) should have one answer. It has \(count).")
+        try require(count == 1, .followerReads, "Expected one answer to read \(number), but got \(count).")
       }
       try cluster.send(Request(number: 9, .open), from: reader, to: leader)
       _ = try cluster.run(until: { !$0.answers(to: 9).isEmpty }, within: .milliseconds(200))
       for (response, server) in cluster.responses(to: reader) {
         try require(
           response.members == [1, 2, 3], .routes,
-          """
-          \(server) responds to the reader. Expected: it names the servers that can lead, {S1, S2, S3}. It names \
-          \(response.members).
-          """)
+          "Expected \(server)'s response to list only the voters, {S1, S2, S3}, but it lists \(response.members).")
       }
     }
   }
 
-  @Test("A server that is behind applies the log first", .graded("Thesis §6.4"))
+  @Test("A lagging server catches up to the read index before answering", .graded("Thesis §6.4"))
   func behind() {
     lab.examine(servers: 3, seeds: 5, link: inOrder, covering: .lostMessage) { cluster in
       let leader = try cluster.begin()
@@ -53,25 +52,22 @@ struct ReadingAnywhere {
       try cluster.run(for: .milliseconds(100))
       try cluster.writeNew(unnoticedBy: follower)
       try cluster.read(as: 1, at: follower)
-      // It waits for entries, and the leader's reply was enough.
+      // The follower gets its read index and then only has to wait for entries.
       let end = cluster.now + .milliseconds(80)
       while let step = try cluster.step(until: end) {
         try require(
           step.receivers(of: .readIndex).isEmpty, .followerReads,
-          """
-          \(follower) has asked \(leader) about a read, and no question or reply is lost. Expected: it does not ask \
-          again. It does.
-          """,
-          advice: "Does the leader reply, and is a read that has its index left out when questions are repeated?")
+          "Expected \(follower) not to resend ReadIndex to \(leader) when no request or reply was lost, but it did.",
+          advice: "Check that the leader replies, and that reads that already have a read index are not resent.")
         cluster.dropEntries(to: follower)
       }
       try cluster.expect(
         "new", as: 1, at: follower, .followerReads, within: .milliseconds(200),
-        "\"new\" was stored, and \(follower) has not received the entry yet")
+        "\(follower) had not yet received the entry that stores \"new\"")
     }
   }
 
-  @Test("A leader's reply about one read says nothing about a later one", .graded("Thesis §6.4"))
+  @Test("The read index of one read is not used for a later read", .graded("Thesis §6.4"))
   func laterRead() {
     lab.examine(servers: 3, link: inOrder, covering: .lostMessage) { cluster in
       let leader = try cluster.begin()
@@ -81,8 +77,8 @@ struct ReadingAnywhere {
       let hasReply = try cluster.run(until: { !$0.inFlight(.readIndexReply).isEmpty }, within: .milliseconds(50))
       try require(
         hasReply, .followerReads,
-        "\(follower) receives a read. Expected: it asks \(leader), which replies within 50 ms. No reply is sent.",
-        advice: "Does the follower send ReadIndex, and does the leader confirm that read and reply?")
+        "Expected \(follower) to send ReadIndex for a read and \(leader) to reply within 50 ms, but no reply was sent.",
+        advice: "Check that the follower sends ReadIndex, and that the leader confirms the read and replies.")
       let reply = try cluster.intercept(.readIndexReply, from: leader, to: follower)
       try cluster.writeNew(unnoticedBy: follower)
       try cluster.read(as: 2, at: follower)
@@ -90,13 +86,13 @@ struct ReadingAnywhere {
       try cluster.expect(
         "new", as: 2, at: follower, .followerReads, within: .milliseconds(200),
         """
-        \(follower) asked \(leader) about read 1, then "new" was stored, and read 2 arrived. Now \(follower) receives \
-        the reply about read 1
+        \(follower) sent ReadIndex to \(leader) for read 1, then \"new\" was stored and read 2 arrived. Only then did \
+        the reply for read 1 arrive
         """)
     }
   }
 
-  @Test("A lost question is asked again, also of another leader", .graded("Thesis §6.4"))
+  @Test("A lost ReadIndex is resent, even after a leader change", .graded("Thesis §6.4"))
   func lost() {
     lab.examine(servers: 3, seeds: 4, covering: .lostMessage, .crash) { cluster in
       let leader = try cluster.begin()
@@ -104,21 +100,22 @@ struct ReadingAnywhere {
       try cluster.run(for: .milliseconds(100))
       try cluster.read(as: 1, at: follower)
       cluster.drop(.readIndex)
-      // Other reads arrive all the time.
+      // Other reads keep arriving, and must not postpone the retry.
       for number in 11...20 {
         try cluster.run(for: .milliseconds(10))
         try cluster.read(as: UInt64(number), at: follower)
       }
       try cluster.expect(
-        "old", as: 1, at: follower, .followerReads, within: .zero, "The question to the leader was lost 100 ms ago")
+        "old", as: 1, at: follower, .followerReads, within: .zero, "The first ReadIndex request was dropped 100 ms ago")
       try cluster.read(as: 2, at: follower)
       try cluster.crash(leader)
       try cluster.expect(
-        "old", as: 2, at: follower, .followerReads, within: .seconds(3), "The leader crashes before it replies")
+        "old", as: 2, at: follower, .followerReads, within: .seconds(3),
+        "The leader crashed before replying to ReadIndex")
     }
   }
 
-  @Test("A leader that was deposed answers no other server either", .graded("Thesis §6.4"))
+  @Test("A deposed leader does not confirm a follower's read", .graded("Thesis §6.4"))
   func deposedTogether() {
     lab.examine(servers: 5, seeds: 6, settings: Settings(service: impatient), covering: .partition) { cluster in
       let leader = try cluster.begin()
@@ -133,11 +130,11 @@ struct ReadingAnywhere {
       try cluster.run(for: .milliseconds(100))
       try cluster.expectNothingOld(
         as: 1, at: follower, .followerReads,
-        "\(leader) and \(follower) were cut off together, and \"new\" was stored at the next leader")
+        "\(leader) and \(follower) were partitioned from the majority, whose new leader stored \"new\"")
     }
   }
 
-  @Test("A server without a leader sends the client to another one", .graded("Thesis §6.2"))
+  @Test("A server that knows no leader redirects the client", .graded("Thesis §6.2"))
   func noLeader() {
     lab.examine(servers: 3) { cluster in
       try cluster.read(as: 1, at: 2)
@@ -145,13 +142,13 @@ struct ReadingAnywhere {
       try require(
         cluster.answers(to: 1) == [.redirected(to: nil)], .followerReads,
         """
-        There is no leader yet. Expected: S2 sends the client to another server. The answer is \
+        Expected S2 to redirect the client because no leader has been elected, but got \
         \(words(cluster.answers(to: 1).first)).
         """)
     }
   }
 
-  @Test("Clients spread their reads over all servers", .graded("Thesis §6.4"))
+  @Test("A client spreads its reads across all servers", .graded("Thesis §6.4"))
   func spread() {
     lab.examine(servers: 3, seeds: 2, covering: .completedCall) { cluster in
       let leader = try cluster.begin()
@@ -161,21 +158,21 @@ struct ReadingAnywhere {
       for (server, count) in zip(cluster.servers, reads) {
         try require(
           count > 0, .followerReads,
-          "C1 has read six times. Expected: \(server) has its part. It has received no request.", advice: memory)
+          "Expected \(server) to receive some of C1's six reads, but it received none.", advice: memory)
       }
-      try cluster.expect(6, in: reads, "C1 has read six times. Expected: it takes the first answer to each")
+      try cluster.expect(6, in: reads, "for six reads, each answered on the first attempt")
       let afterReads = cluster.requests()
       for number in 1...3 { try cluster.write("new \(number)") }
       try cluster.expect(
         3, in: cluster.requests(since: afterReads),
-        "C1 has read at all servers, and writes three times. Expected: it still knows its leader")
+        "for three writes, because reading from followers must not make it forget the leader")
       try cluster.crash(ServerID(leader.number % 3 + 1))
       for _ in 1...3 { try cluster.awaitEnd(of: [cluster.call(get, by: 1)], within: .seconds(2)) }
       try cluster.expectLinearizable()
     }
   }
 
-  @Test("A client whose server cannot read asks another one at once", .graded("Thesis §6.2"))
+  @Test("A client retries a redirected read immediately", .graded("Thesis §6.2"))
   func redirected() {
     lab.examine(servers: 3, seeds: 2, covering: .partition, .completedCall) { cluster in
       let leader = try cluster.begin()
@@ -187,7 +184,7 @@ struct ReadingAnywhere {
       try cluster.write("new")
       try cluster.expect(
         1, in: cluster.requests(since: before),
-        "\(follower) has sent C1's reads to another server, and C1 writes. Expected: C1 still knows its leader")
+        "for a write, because \(follower)'s redirects must not make it forget the leader")
     }
   }
 
@@ -208,7 +205,7 @@ struct ReadingAnywhere {
   }
 
   @Test(
-    "A client whose leader is down asks another server after the first timeout", .graded("Thesis §6.2"),
+    "A client tries another server after one timeout when the leader is down", .graded("Thesis §6.2"),
     arguments: [(1, get), (2, get), (3, get), (1, put("new")), (2, put("new"))])
   func leaderDown(reads: Int, command: [UInt8]) {
     let settings = Settings(service: ServiceSettings(retry: .milliseconds(100) ... .milliseconds(100)))
@@ -223,7 +220,8 @@ struct ReadingAnywhere {
       try require(
         others.contains { $0.1 > 0 }, .callsComplete,
         """
-        \(leader) is down, and C1 has waited for 190 ms. Expected: after 100 ms it has asked another server. It has not.
+        Expected C1 to try another server after its 100 ms timeout because \(leader) is down, but it had not after 190 \
+        ms.
         """,
         advice: memory)
       try cluster.awaitEnd(of: [place], within: .seconds(3))
@@ -231,18 +229,18 @@ struct ReadingAnywhere {
   }
 }
 
-private let memory = "What does a client remember of its leader, and of the server that has answered its last read?"
+private let memory = "The client must track the leader separately from the server that answered its last read."
 
-/// Less than the shortest time after which a client sends a request again.
+/// A duration just below the client's shortest retry timeout.
 private let atOnce = Duration.milliseconds(90)
 
 extension CheckedCluster where Server: Service {
-  /// Loses the entries and heartbeats that are on their way to a server.
+  /// Drops the AppendEntries messages that are in flight to a server.
   fileprivate mutating func dropEntries(to server: ServerID) {
     for envelope in inFlight(.appendEntries) where envelope.receiver == server { world { $0.drop(envelope) } }
   }
 
-  /// Has C1 store "new", while a server receives no entry.
+  /// Writes "new" through C1 while dropping every AppendEntries to `server`.
   fileprivate mutating func writeNew(unnoticedBy server: ServerID) throws {
     let place = call(put("new"), by: 1)
     while calls[place].outcome == nil {
@@ -251,19 +249,20 @@ extension CheckedCluster where Server: Service {
     }
   }
 
-  /// How many requests C1 has sent to each server.
+  /// Returns the number of requests that C1 has sent to each server.
   fileprivate func requests() -> [Int] {
     servers.map { simulation.world.traffic(ofRequestsFrom: 1, to: $0).messages }
   }
 
-  /// How many it has sent since then.
+  /// Returns the number of requests that C1 has sent to each server since the counts in `before`.
   fileprivate func requests(since before: [Int]) -> [Int] { zip(requests(), before).map(-) }
 
-  /// Fails unless C1 has sent so many requests.
+  /// Checks the total number of requests that C1 has sent.
   fileprivate func expect(_ count: Int, in requests: [Int], _ situation: String) throws(Violation) {
     let total = requests.reduce(0, +)
     try require(
       total == count, .followerReads,
-      "\(situation). Requests, expected and sent: \(count), \(total).", advice: memory)
+      "Expected C1 to send \(count) request\(count == 1 ? "" : "s") \(situation), but it sent \(total).", advice: memory
+    )
   }
 }

@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: reads that may be old, because the client says so.
+/// Tests of reads for which the client accepts a stale value.
 @Suite("Stale reads")
 struct StaleReads {
-  @Test("Every server answers a stale read at once, also one that is cut off", .graded("Thesis §6.4"))
+  @Test("Every server answers a stale read immediately, even when isolated", .graded("Thesis §6.4"))
   func atOnce() {
     lab.examine(servers: 3, seeds: 2, covering: .partition, .immediateAnswer) { cluster in
       let leader = try cluster.begin()
@@ -21,13 +21,13 @@ struct StaleReads {
         try require(
           step.effects.count == 1 && step.responses.count == 1, .followerReads,
           """
-          A stale read arrives at \(server). Expected: it answers at once, and does nothing else. Its effects: \
+          Expected \(server) to answer a stale read immediately and do nothing else, but its effects were \
           \(step.effects).
           """,
-          advice: "A stale read is the exception: it needs no leader and no index. Is the consistency checked first?")
+          advice: "Check for `.stale` first. A stale read needs neither a leader nor a read index.")
         try cluster.expect(
           value, as: number, at: server, .followerReads, within: .milliseconds(20),
-          "\"new\" was stored while \(follower) was cut off, and the read may be stale")
+          "The client asked for a stale read, and \"new\" was stored while \(follower) was isolated")
       }
     }
   }

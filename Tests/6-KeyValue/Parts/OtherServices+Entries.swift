@@ -5,9 +5,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// A service that is handed entries as the course writes them.
+/// A test that gives the service entries in the `LogCommand` format of the guided form.
 extension OtherServices {
-  @Test("A follower applies what its leader has committed, and responds to no client", .graded("§8"))
+  @Test("A follower applies committed entries and sends no responses", .graded("§8"))
   func follower() {
     lab.inspect {
       var (server, _) = try ServiceServer<Register, ScriptedServer>.boot(
@@ -22,9 +22,9 @@ extension OtherServices {
       try require(
         replica.applied == 2 && replica.machine.value == [5] && responses.isEmpty, .stateMachineSafety,
         """
-        S1 follows S2, which has committed two entries: one opens a session, and one has the command [5]. Expected: \
-        S1 has applied both, the value is [5], and no client is sent a response. It has applied entries up to \
-        \(replica.applied), the value is \(replica.machine.value), and responses are sent: \(responses.count).
+        Expected the follower S1 to apply 2 entries, reach the value [5] and send no responses, but it applied \
+        \(replica.applied), has the value \(replica.machine.value) and sent \(responses.count). The first committed \
+        entry opens a session, and the second contains the command [5].
         """)
     }
   }

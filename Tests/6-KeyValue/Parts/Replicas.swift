@@ -4,18 +4,18 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// The replicated state.
+/// Component tests for `Replica`.
 @Suite("Replicas")
 struct Replicas {
   private static let limits = SessionLimits(lifetime: .seconds(10), count: 2, resultSize: 8)
 
-  /// An entry that opens a session.
+  /// Returns an entry that opens a session.
   private func open(_ index: Index, at time: Duration = .zero, _ limits: SessionLimits = limits) -> CommittedEntry {
     let command = LogCommand(Request(number: 1, .open), at: time, limits: limits)
     return CommittedEntry(Entry(term: 1, .command(command.bytes)), at: index)
   }
 
-  /// An entry with a command.
+  /// Returns an entry that contains a command.
   private func command(
     _ command: StoreCommand, _ number: UInt64, in session: Index, _ index: Index, at time: Duration = .zero
   ) -> CommittedEntry {
@@ -31,12 +31,13 @@ struct Replicas {
     try require(
       answer == expected, isOfStore(answer, expected) ? .store : property,
       """
-      The answer to entry \(index) of the \(answers.count) just applied should be \(words(expected)). It is \
+      Expected the answer to entry \(index) of the \(answers.count) just applied to be \(words(expected)), but got \
       \(words(answer)).
       """)
   }
 
-  /// Whether a value is wrong in a way that no duplicate explains: it is missing, or there is one too many.
+  /// Returns whether exactly one of the two answers contains a value. That points to a bug in the store, not in
+  /// duplicate detection.
   private func isOfStore(_ answer: Response.Answer?, _ expected: Response.Answer?) -> Bool {
     guard case .done(let found)? = answer, case .done(let other)? = expected,
       case .value(let value)? = try? StoreResult(found), case .value(let wanted)? = try? StoreResult(other)
@@ -44,7 +45,7 @@ struct Replicas {
     return (value == nil) != (wanted == nil)
   }
 
-  @Test("The same command twice in the log is executed once, and both get the result", .graded("thesis §6.3"))
+  @Test("A command that is in the log twice is executed once and answered twice", .graded("thesis §6.3"))
   func duplicates() {
     lab.inspect {
       for isTogether in noted([true, false]) {
@@ -65,7 +66,7 @@ struct Replicas {
   }
 
   @Test(
-    "A command whose result is too large is executed once, and its duplicate gets no result", .graded("lesson 6"))
+    "A duplicate of a command with an oversized result is not executed and gets no result", .graded("lesson 6"))
   func largeResults() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -80,7 +81,7 @@ struct Replicas {
     }
   }
 
-  @Test("A command of a session that does not exist is not executed", .graded("thesis §6.3"))
+  @Test("A command in an unknown or expired session is not executed", .graded("thesis §6.3"))
   func unknownSession() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -95,7 +96,7 @@ struct Replicas {
     }
   }
 
-  @Test("An entry that opens a session brings its time, and limits for all sessions", .graded("thesis §6.3"))
+  @Test("Opening a session advances the log time and sets the limits for all sessions", .graded("thesis §6.3"))
   func limits() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -103,11 +104,11 @@ struct Replicas {
       _ = replica.apply([open(1), open(2, at: .seconds(1))])
       try require(
         replica.sessions.time == .seconds(1), .sessions,
-        "A session was opened at 1 s, so that should be the time in the log. It is \(replica.sessions.time).")
+        "Expected the log time to be 1 s after a session was opened at 1 s, but it is \(replica.sessions.time).")
       try require(
         replica.sessions.limits == Self.limits, .sessions,
         """
-        The limits should be \(Self.limits), as in the entry that opened the session; they are \
+        Expected the limits from the entry that opened the session, \(Self.limits), but found \
         \(replica.sessions.limits).
         """)
       let answers = replica.apply([
@@ -117,7 +118,7 @@ struct Replicas {
       try require(
         replica.sessions.limits == later, .sessions,
         """
-        The limits should be \(later), as in the latest entry that opened a session; they are \
+        Expected the limits from the latest entry that opened a session, \(later), but found \
         \(replica.sessions.limits).
         """)
       try expect(answers, .resultNotKept, at: 3, .sessions)
@@ -125,7 +126,7 @@ struct Replicas {
     }
   }
 
-  @Test("The results that sessions keep are limited in bytes, however many clients there are", .graded("lesson 6"))
+  @Test("Cached results take bounded space, however many clients there are", .graded("lesson 6"))
   func keptBytes() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -140,11 +141,14 @@ struct Replicas {
       let size = replica.serialized.count - replica.machine.serialized.count
       try require(
         size <= 150, .sessions,
-        "Two sessions that keep eight bytes each should take at most 150 bytes of a snapshot; they take \(size).")
+        """
+        Expected two sessions with results of at most 8 bytes to take at most 150 bytes in a snapshot, but they take \
+        \(size).
+        """)
     }
   }
 
-  @Test("Bytes that no service has written do nothing", .graded("lesson 6"))
+  @Test("An entry that the service did not write has no effect", .graded("lesson 6"))
   func foreignBytes() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -153,12 +157,12 @@ struct Replicas {
       let time = eight(1), number = eight(3), lifetime = eight(5)
       let foreign: [(bytes: [UInt8], story: String)] = [
         ([], "no bytes"), (time + number, "no kind"), (time + number + [3] + eight(1), "an unknown kind"),
-        ([UInt8](repeating: 255, count: 8) + number + [2] + eight(1), "a time before the beginning"),
-        ([0, 0, 0, 0, 0, 0, 0, 1] + number + [2] + eight(1), "a time in millions of years"),
-        (time + number + [1] + lifetime + eight(4), "limits that end too early"),
-        (time + number + [1] + lifetime + eight(4) + eight(6) + [0], "a byte too many"),
-        (time + number + [1] + lifetime + eight(0) + eight(6), "no session allowed"),
-        (time + number + [1] + [UInt8](repeating: 255, count: 8) + eight(4) + eight(6), "a lifetime below zero"),
+        ([UInt8](repeating: 255, count: 8) + number + [2] + eight(1), "a negative time"),
+        ([0, 0, 0, 0, 0, 0, 0, 1] + number + [2] + eight(1), "a time millions of years away"),
+        (time + number + [1] + lifetime + eight(4), "truncated limits"),
+        (time + number + [1] + lifetime + eight(4) + eight(6) + [0], "a trailing byte"),
+        (time + number + [1] + lifetime + eight(0) + eight(6), "a limit of zero sessions"),
+        (time + number + [1] + [UInt8](repeating: 255, count: 8) + eight(4) + eight(6), "a negative lifetime"),
       ]
       for (place, story) in noted(foreign.map { $0.story }.enumerated()) {
         let bytes = foreign[place].bytes
@@ -167,9 +171,9 @@ struct Replicas {
         try require(
           answers == [nil] && replica.sessions == sessions && replica.machine == machine, .sessions,
           """
-          An entry with \(story) should change nothing, and have no answer. The answer is \(words(answers[0])), the \
-          sessions \(replica.sessions == sessions ? "are the same" : "have changed"), and the store \
-          \(replica.machine == machine ? "is the same" : "has changed").
+          Expected an entry with \(story) to have no answer and change nothing, but the answer is \
+          \(words(answers[0])), the sessions \(replica.sessions == sessions ? "are unchanged" : "have changed"), and \
+          the store \(replica.machine == machine ? "is unchanged" : "has changed").
           """)
       }
       let smallest = SessionLimits(lifetime: .zero, count: 1, resultSize: 0)
@@ -177,47 +181,48 @@ struct Replicas {
     }
   }
 
-  /// A number as the eight bytes of an entry or a snapshot.
+  /// Returns the eight-byte encoding of a number, as used in entries and snapshots.
   private func eight(_ number: UInt8) -> [UInt8] { [number, 0, 0, 0, 0, 0, 0, 0] }
 
-  @Test("Entries and snapshots have the bytes that servers have on their disks already", .graded("lesson 6"))
+  @Test("The formats of entries and snapshots are stable", .graded("lesson 6"))
   func format() {
     lab.inspect {
       let limits = SessionLimits(lifetime: .milliseconds(10), count: 11, resultSize: 12)
       let opening = LogCommand(Request(number: 3, .open), at: .milliseconds(4), limits: limits)
-      try expect(opening.bytes, eight(4) + eight(3) + [1] + eight(10) + eight(11) + eight(12), "An entry for a session")
+      try expect(
+        opening.bytes, eight(4) + eight(3) + [1] + eight(10) + eight(11) + eight(12), "a session-opening entry")
       let command = LogCommand(Request(number: 5, .command([7, 8], in: 1)), at: .milliseconds(6), limits: limits)
-      try expect(command.bytes, eight(6) + eight(5) + [2] + eight(1) + [7, 8], "An entry with a command")
+      try expect(command.bytes, eight(6) + eight(5) + [2] + eight(1) + [7, 8], "a command entry")
       var replica = Replica<Store>()
       _ = replica.apply([open(1, at: .milliseconds(4), limits), self.command(.put("a", [9]), 5, in: 1, 2)])
       _ = replica.apply([open(3, at: .milliseconds(6), limits)])
       try expect(
         replica.serialized,
         eight(10) + eight(11) + eight(12) + eight(6) + eight(2) + eight(1) + eight(5) + eight(4) + [1] + eight(1) + [3]
-          + eight(3) + eight(0) + eight(6) + [0] + [1, 0, 0, 0, 97, 1, 0, 0, 0, 9], "A snapshot")
+          + eight(3) + eight(0) + eight(6) + [0] + [1, 0, 0, 0, 97, 1, 0, 0, 0, 9], "a snapshot")
     }
   }
 
   private func expect(_ found: [UInt8], _ expected: [UInt8], _ story: String) throws {
     try require(
       found == expected, .serviceSnapshot,
-      "\(story) should be the bytes \(expected). It is \(found).",
-      advice: "Compare the order and the sizes of the fields with the documented format.")
+      "Expected \(story) to be encoded as \(expected), but got \(found).",
+      advice: "Compare the order and sizes of the fields with the documented format.")
   }
 
-  @Test("How many entries are applied at once makes no difference", .graded("§2"))
+  @Test("The number of entries applied at once does not affect the result", .graded("§2"))
   func batches() {
     lab.inspect {
       let log = [
         open(1, at: .seconds(1)), open(2, at: .seconds(2)), command(.put("a", [1]), 2, in: 1, 3, at: .seconds(3)),
-        // Whether session 1 or session 2 ends depends on whether session 1 was used before.
+        // Whether session 1 or session 2 is evicted depends on whether session 1's command was executed first.
         open(4, at: .seconds(3)), command(.append("a", [2]), 3, in: 1, 5, at: .seconds(3)),
         command(.append("a", [3]), 2, in: 2, 6, at: .seconds(3)),
         command(.append("a", [4]), 2, in: 4, 7, at: .seconds(4)),
         command(.append("a", [5]), 4, in: 1, 8, at: .seconds(13)),
         command(.get("a"), 3, in: 4, 9, at: .seconds(14)),
         command(.append("a", [7]), 5, in: 1, 10, at: .seconds(14)),
-        // A use counts from the time of its own entry on.
+        // A session's last use is the time of the command's own entry.
         command(.append("a", [8]), 6, in: 1, 11, at: .seconds(15)), command(.get("a"), 4, in: 4, 12, at: .seconds(16)),
         CommittedEntry(Entry(term: 1, .noop), at: 13), CommittedEntry(Entry(term: 1, .command([1, 2, 3])), at: 14),
       ]
@@ -229,19 +234,20 @@ struct Replicas {
         try require(
           replica == whole && found == expected, .sessions,
           """
-          The same entries, divided after index \(cut), should give the same state and answers. The \
+          Expected the same state and answers when the entries are split after index \(cut), but the \
           \(found == expected ? "states" : "answers") differ.
           """)
       }
       try require(
-        whole.applied == 14, .stateMachineSafety, "The last applied index should be 14; it is \(whole.applied).")
+        whole.applied == 14, .stateMachineSafety,
+        "Expected the last applied index to be 14, but it is \(whole.applied).")
       try require(
         whole.machine["a"] == [1, 2, 4, 5, 7, 8], .sessions,
-        "The value of a should be [1, 2, 4, 5, 7, 8]; it is \(whole.machine["a"] ?? []).")
+        "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(whole.machine["a"] ?? []).")
     }
   }
 
-  @Test("Commands that are committed together are executed together", .graded("lesson 6"))
+  @Test("Commands that are committed together are executed as one batch", .graded("lesson 6"))
   func together() {
     lab.inspect {
       var replica = Replica<Register>()
@@ -250,17 +256,17 @@ struct Replicas {
       try require(
         replica.machine.batches == [2], .stateMachineSafety,
         """
-        Two clients' commands are committed at once, and should be executed in one batch of 2. The batches have the \
-        sizes \(replica.machine.batches).
+        Expected two clients' commands that were committed together to be executed as one batch of 2, but the batch \
+        sizes are \(replica.machine.batches).
         """,
-        advice: "Which commands can be passed to the state machine in one call?")
-      // Each session keeps the result of its own command.
+        advice: "Pass consecutive new commands to the state machine in a single call where possible.")
+      // Each session caches the result of its own command.
       let again = replica.apply((1...2).map { command(.get("a"), 2, in: Index($0), Index($0 + 4)) })
       for place in 1...2 { try expect(again, answers[place + 1], at: place, .exactlyOnce) }
     }
   }
 
-  @Test("A replica that begins with a snapshot goes on like the others, with all sessions", .graded("§7"))
+  @Test("A replica restored from a snapshot has all sessions and behaves like the original", .graded("§7"))
   func snapshots() {
     lab.inspect {
       let before = [open(1), open(2, at: .seconds(1)), command(.append("a", [1]), 7, in: 1, 3, at: .seconds(5))]
@@ -279,14 +285,17 @@ struct Replicas {
       for place in 1...after.count { try expect(found, expected[place - 1], at: place, .serviceSnapshot) }
       try require(
         restored.serialized == whole.serialized, .serviceSnapshot,
-        "After the same entries a restored replica and the original should have equal bytes. They differ.",
-        advice: "Do the bytes depend on the order of a Dictionary or a Set?")
+        """
+        Expected a restored replica and the original to serialize identically after applying the same entries, but the \
+        bytes differ.
+        """,
+        advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
       try expect(found, done(.value([1])), at: 4, .exactlyOnce)
       _ = try replica(restoredFrom: whole)
     }
   }
 
-  /// A replica that a snapshot of another one is restored to.
+  /// Restores a new replica from a snapshot of `other`, and checks that the two are equal.
   private func replica(restoredFrom other: Replica<Store>) throws -> Replica<Store> {
     var replica = Replica<Store>()
     let last = LogPosition(term: 1, index: other.applied)
@@ -294,14 +303,14 @@ struct Replicas {
     try require(
       replica == other, .serviceSnapshot,
       """
-      A replica that was restored from a snapshot at index \(other.applied) should equal the original. It has applied \
-      up to \(replica.applied), its sessions \(replica.sessions == other.sessions ? "are equal" : "differ"), and its \
-      store \(replica.machine == other.machine ? "is equal" : "differs").
+      Expected a replica restored from a snapshot at index \(other.applied) to equal the original, but its applied \
+      index is \(replica.applied), its sessions \(replica.sessions == other.sessions ? "are equal" : "differ"), and \
+      its store \(replica.machine == other.machine ? "is equal" : "differs").
       """)
     return replica
   }
 
-  @Test("A snapshot that cannot be read changes nothing", .graded("§7"))
+  @Test("A malformed snapshot leaves the replica unchanged", .graded("§7"))
   func unreadable() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -315,15 +324,15 @@ struct Replicas {
         let isRefused = (try? replica.restore(snapshot)) == nil
         try require(
           isRefused, .serviceSnapshot,
-          "\(data.count) bytes that are not a snapshot should be refused; they are restored.",
-          advice: "Is every error in reading the sessions and the state machine passed on?")
+          "Expected `restore` to throw on a malformed snapshot of \(data.count) bytes, but it succeeded.",
+          advice: "Propagate every error from decoding the sessions and the state machine.")
         try require(
           replica == before, .serviceSnapshot,
           """
-          \(data.count) bytes that are not a snapshot were refused, and should change nothing. The replica has \
+          Expected the replica to be unchanged after rejecting a malformed snapshot of \(data.count) bytes, but it \
           changed.
           """,
-          advice: "Is a part of the state replaced before the whole snapshot is read?")
+          advice: "Decode the whole snapshot before replacing any state.")
       }
     }
   }

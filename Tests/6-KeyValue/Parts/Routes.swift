@@ -4,48 +4,52 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// What a client knows of the cluster.
+/// Component tests for `RouteTable`.
 @Suite("Routes")
 struct Routes {
   private func expect(_ found: ServerID?, _ expected: ServerID?, _ story: String) throws {
     try require(
       found == expected, .routes,
-      "\(story), the next server should be \(expected?.description ?? "none"); it is \(found?.description ?? "none").")
+      """
+      Expected the next server to be \(expected?.description ?? "none") \(story), but got \
+      \(found?.description ?? "none").
+      """)
   }
 
-  @Test("The leader is tried, or, if none is known, one server after the other", .graded("thesis §6.2"))
+  @Test("The next server is the leader if one is known, and otherwise the next in order", .graded("thesis §6.2"))
   func order() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
-      try expect(routes.nextServer(after: nil), 1, "At the beginning")
-      try expect(routes.nextServer(after: 1), 2, "After S1")
-      try expect(routes.nextServer(after: 3), 1, "After S3")
+      try expect(routes.nextServer(after: nil), 1, "in a new table")
+      try expect(routes.nextServer(after: 1), 2, "after S1")
+      try expect(routes.nextServer(after: 3), 1, "after S3")
       routes.foundLeader(3)
-      try expect(routes.nextServer(after: 1), 3, "When S3 is the leader")
+      try expect(routes.nextServer(after: 1), 3, "when S3 is the leader")
     }
   }
 
-  @Test("A server that does not respond is tried after the others, also if it led", .graded("thesis §6.2"))
+  @Test("A server that times out is tried after all others, even if it was the leader", .graded("thesis §6.2"))
   func rounds() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
       routes.timedOut(1)
-      try expect(routes.nextServer(after: 1), 2, "When S1 has timed out")
+      try expect(routes.nextServer(after: 1), 2, "after S1 timed out")
       routes.foundLeader(3)
-      try expect(routes.nextServer(after: 2), 3, "When S3 is the leader")
-      try expect(routes.nextServer(after: 3), 3, "When S3 is the leader, and was asked")
+      try expect(routes.nextServer(after: 2), 3, "when S3 is the leader")
+      try expect(routes.nextServer(after: 3), 3, "when S3 is the leader and was tried last")
       routes.timedOut(3)
-      try expect(routes.nextServer(after: 3), 1, "When S3, the leader, has timed out")
+      try expect(routes.nextServer(after: 3), 1, "after the leader S3 timed out")
       routes.timedOut(1)
-      try expect(routes.nextServer(after: 3), 2, "When S1 and S3 were tried")
+      try expect(routes.nextServer(after: 3), 2, "after S1 and S3 timed out")
       routes.timedOut(2)
       try require(
-        routes.nextServer(after: 2) != nil, .routes, "When all servers were tried, a new round should begin; none does."
+        routes.nextServer(after: 2) != nil, .routes,
+        "Expected a new round to begin after every server was tried, but `nextServer` returned nil."
       )
     }
   }
 
-  @Test("A hint is followed, but no server is tried twice in a round", .graded("thesis §6.2"))
+  @Test("Hints are followed, but no server is tried twice in a round", .graded("thesis §6.2"))
   func circles() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3, 4])
@@ -60,43 +64,44 @@ struct Routes {
         try require(
           tried == [1, 3, 4, 2], .routes,
           """
-          S1 names S3, S3 names S1, S2 names S3, and S4 names itself. In round \(round) the servers [S1, S3, S4, S2] \
-          should be tried, each once; these are: \(tried).
+          Expected round \(round) to try [S1, S3, S4, S2], but it tried \(tried). S1 and S2 redirect to S3, S3 to S1, \
+          and S4 to itself.
           """)
       }
       routes.foundLeader(1)
       routes.timedOut(3)
       try require(
         routes.redirected(by: 1, to: 3), .routes,
-        "S2 and S4 were not tried yet, so the round should go on; it does not."
+        "Expected `redirected` to return true while S2 and S4 are untried, but it returned false."
       )
-      try expect(routes.nextServer(after: 1), 2, "When S3 has timed out, and S1 names it")
+      try expect(routes.nextServer(after: 1), 2, "when S1 redirects to S3 after S3 timed out")
     }
   }
 
-  @Test("A hint can name a server that the client did not know", .graded("thesis §6.2"))
+  @Test("A hint can point to a previously unknown server", .graded("thesis §6.2"))
   func unknownServers() {
     lab.inspect {
       var routes = RouteTable([1])
       try require(
-        routes.redirected(by: 1, to: 5), .routes, "S1 names S5, which was not tried, so the round should go on.")
-      try expect(routes.nextServer(after: 1), 5, "When S1 has named S5")
+        routes.redirected(by: 1, to: 5), .routes,
+        "Expected `redirected` to return true for a hint to the untried server S5, but it returned false.")
+      try expect(routes.nextServer(after: 1), 5, "after S1 redirected to S5")
       routes.timedOut(5)
-      try expect(routes.nextServer(after: 5), 1, "When S1 and S5 were tried")
+      try expect(routes.nextServer(after: 5), 1, "after S1 and S5 were tried")
     }
   }
 
-  @Test("A leader that has stepped down is not tried first any more", .graded("thesis §6.2"))
+  @Test("A leader that has stepped down is no longer tried first", .graded("thesis §6.2"))
   func deposed() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
       routes.foundLeader(1)
       _ = routes.redirected(by: 1, to: nil)
-      try expect(routes.nextServer(after: 1), 2, "When S1 was the leader, and is not any more")
+      try expect(routes.nextServer(after: 1), 2, "after the former leader S1 responded \"not leader\"")
     }
   }
 
-  @Test("The members are those of the latest configuration", .graded("§6"))
+  @Test("The members come from the latest configuration", .graded("§6"))
   func members() {
     lab.inspect {
       var routes = RouteTable([1])
@@ -104,25 +109,25 @@ struct Routes {
       try require(
         routes.members == [1, 2, 3], .routes,
         """
-        A client begins with S1. Servers that were started with {S1, S2, S3} have no configuration in their logs yet, \
-        and name these members. The client should know them; it knows \(routes.members).
+        Expected the table to adopt the members {S1, S2, S3}, but its members are \(routes.members). Servers with no \
+        configuration entry in their logs report their initial members at index 0.
         """)
       routes.update(members: [3, 4, 5], asOf: 10)
       routes.update(members: [1, 2, 3], asOf: 4)
       routes.update(members: [], asOf: 99)
       try require(
         routes.members == [3, 4, 5], .routes,
-        "The members should be {S3, S4, S5}, as of index 10; they are \(routes.members).")
-      try expect(routes.nextServer(after: 5), 3, "After S5")
+        "Expected the members from index 10, {S3, S4, S5}, but found \(routes.members).")
+      try expect(routes.nextServer(after: 5), 3, "after S5")
       routes.update(members: [4, 5, 6], asOf: 10)
       routes.update(members: [4, 5, 6], asOf: 12)
       try require(
         routes.members == [4, 5, 6], .routes,
-        "The members should be {S4, S5, S6}, as of index 12; they are \(routes.members).")
+        "Expected the members from index 12, {S4, S5, S6}, but found \(routes.members).")
     }
   }
 
-  @Test("If no member responds, former members are tried", .graded("§6"))
+  @Test("Former members are tried if no member responds", .graded("§6"))
   func formerMembers() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
@@ -131,7 +136,10 @@ struct Routes {
       let fallback = routes.nextServer(after: 6)
       try require(
         fallback.map { $0.number <= 3 } == true, .routes,
-        "When all members were tried, S1, S2 or S3 should be next; it is \(fallback?.description ?? "none").")
+        """
+        Expected the next server to be S1, S2 or S3 after every member timed out, but got \
+        \(fallback?.description ?? "none").
+        """)
       routes.foundLeader(6)
       routes.update(members: [7], asOf: 13)
       var tried: ServerSet = []
@@ -143,7 +151,7 @@ struct Routes {
       }
       try require(
         tried.isSuperset(of: [1, 2, 3, 4, 5, 6]), .routes,
-        "S7, the only member, does not respond. All former members should be tried; these are: \(tried).")
+        "Expected every former member to be tried after the only member, S7, timed out, but only \(tried) were.")
     }
   }
 }

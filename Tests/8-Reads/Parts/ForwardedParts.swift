@@ -4,8 +4,8 @@ import Reads
 import Testing
 import Vocabulary
 
-/// Tests of a part: reads at a server that does not lead (thesis §6.4).
-@Suite("Reads that wait for an index")
+/// Component tests for `ForwardedReads` (thesis §6.4).
+@Suite("Forwarded reads")
 struct ForwardedParts {
   private func read(_ number: UInt64) -> PendingRead { PendingRead(ReadID(client: 1, number: number), at: 2, [1]) }
 
@@ -13,7 +13,7 @@ struct ForwardedParts {
     ReadIndex.Reply(term: 3, read: ReadID(client: 1, number: number), index: index)
   }
 
-  @Test("A read is answered when the server has applied the index that its leader named", .graded("Thesis §6.4"))
+  @Test("A read is ready once the server has applied the log up to its read index", .graded("Thesis §6.4"))
   func ready() {
     lab.inspect {
       var reads = ForwardedReads()
@@ -26,22 +26,22 @@ struct ForwardedParts {
         try require(
           found == expected, .followerReads,
           """
-          The leader named index 5 for read 1, and in a later reply 6; for read 2 it named 7, and for read 3 none. The \
-          log is applied up to \(applied). Expected: the reads \(expected) can be answered now. It says \(found).
+          Expected `takeReady(applied: \(applied))` to return the reads \(expected), but got \(found). The leader \
+          replied with index 5 and later 6 for read 1, with index 7 for read 2, and not at all for read 3.
           """)
       }
       try require(
         reads.count == 1, .followerReads,
-        "Two of three reads were answered. Expected: 1 is left. Left: \(reads.count).")
+        "Expected 1 read to remain after two of three were taken, but found \(reads.count).")
       let rest = reads.removeAll().map(\.id.number)
       try require(
         rest == [3] && reads.count == 0, .followerReads,
-        "Read 3 is left. All reads are taken out. Expected: [3], and none stays. Taken: \(rest). Left: \(reads.count)"
+        "Expected `removeAll` to return read [3] and leave none, but it returned \(rest) and left \(reads.count)."
       )
     }
   }
 
-  @Test("The leader is asked no more about a read for which it has named an index", .graded("Thesis §6.4"))
+  @Test("ReadIndex is not resent for a read that has its read index", .graded("Thesis §6.4"))
   func replies() {
     lab.inspect {
       var reads = ForwardedReads()
@@ -52,7 +52,7 @@ struct ForwardedParts {
       let question = Message.readIndex(ReadIndex(term: 4, read: ReadID(client: 1, number: 2)))
       try require(
         effects.list == [.send(question, to: 3)], .followerReads,
-        "Of two reads one has an index. Expected: S3 is asked about the other one. The effects: \(effects.list).")
+        "Expected one ReadIndex to S3, for the only read without a read index, but the effects were \(effects.list).")
     }
   }
 }

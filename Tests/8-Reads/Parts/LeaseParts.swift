@@ -4,12 +4,12 @@ import Reads
 import Testing
 import Vocabulary
 
-/// Tests of a part: for how long no other server can lead (thesis §6.4.1).
-@Suite("The parts of a lease")
+/// Component tests for `LeaderLease` (thesis §6.4.1).
+@Suite("Lease bookkeeping")
 struct LeaseParts {
   private let three = Configuration(voters: [1, 2, 3])
 
-  /// Begins a lease, and returns its timer.
+  /// Starts a lease and returns its timer.
   private func begin(_ lease: inout LeaderLease, with first: RequestNumber, _ settings: Settings) throws -> Timer {
     var effects = Effects()
     lease.begin(with: first, into: &effects)
@@ -19,8 +19,8 @@ struct LeaseParts {
       throw Violation(
         .lease,
         """
-        The minimum election timeout is \(least), and clocks differ by up to \(drift) %. A lease begins. Expected: \
-        one timer, of \(expected). The effects: \(effects.list).
+        Expected `begin` to arm one timer for \(expected), but its effects were \(effects.list). The minimum election \
+        timeout is \(least), and the clock drift is \(drift) %.
         """)
     }
     return timer
@@ -29,33 +29,36 @@ struct LeaseParts {
   private func expect(_ lease: LeaderLease, _ expected: Bool, _ story: String) throws {
     try require(
       lease.isValid(for: 1, in: three) == expected, .lease,
-      "S1 leads \(three). \(story). Expected: its lease is \(expected ? "" : "not ")valid. It says the opposite.")
+      """
+      Expected S1's lease to be \(expected ? "valid" : "invalid") \(story), but `isValid` returned \(!expected). The \
+      configuration is \(three).
+      """)
   }
 
-  @Test("A lease that begins before the last one ends has a timer of its own", .graded("Thesis §6.4.1"))
+  @Test("Consecutive leases use different timers", .graded("Thesis §6.4.1"))
   func timers() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
       let timers = try [10, 20, 30].map { try begin(&lease, with: $0, withLeases) }
       try require(
         timers[0] != timers[1] && timers[0] == timers[2], .lease,
-        "Three leases begin, one after the other. Expected: two timers take turns. They are \(timers).")
+        "Expected three consecutive leases to alternate between two timers, but they used \(timers).")
     }
   }
 
-  @Test("A leader that is a quorum by itself has a lease until the timer runs out", .graded("Thesis §6.4.1"))
+  @Test("A leader that is a quorum by itself has a lease until the timer expires", .graded("Thesis §6.4.1"))
   func alone() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
       let timer = try begin(&lease, with: 10, withLeases)
-      try expect(lease, false, "A lease has begun, and no follower has replied")
+      try expect(lease, false, "before any follower has replied")
       let one = Configuration(voters: [1], learners: [2])
       for expected in [true, false] {
         try require(
           lease.isValid(for: 1, in: one) == expected, .lease,
           """
-          S1 is the only voter, and its lease \(expected ? "has begun" : "has ended"). Expected: it is \
-          \(expected ? "" : "not ")valid. It says the opposite.
+          Expected the lease of the only voter to be \(expected ? "valid before" : "invalid after") its timer expires, \
+          but `isValid` returned \(!expected).
           """)
         lease.timerFired(timer)
       }
@@ -63,43 +66,43 @@ struct LeaseParts {
   }
 
   @Test(
-    "A lease begins with the replies of a quorum, and ends with its timer", .graded("Thesis §6.4.1"))
+    "A lease is valid from a quorum's replies until its timer expires", .graded("Thesis §6.4.1"))
   func life() {
     lab.inspect {
       for drift in noted([0, 10, 50]) {
         let settings = Settings(reads: ReadSettings(way: .lease, clockDrift: drift))
         var lease = LeaderLease(settings)
-        try expect(lease, false, "No lease has begun")
+        try expect(lease, false, "before any lease has begun")
         let timer = try begin(&lease, with: 10, settings)
-        try expect(lease, false, "A lease has begun, and no follower has replied")
+        try expect(lease, false, "before any follower has replied")
         lease.receivedReply(to: 9, from: 2)
-        try expect(lease, false, "A lease begins with request 10, and S2 replies to request 9")
+        try expect(lease, false, "when the lease began with request 10 and S2 replied to request 9")
         lease.receivedReply(to: 12, from: 2)
-        try expect(lease, true, "A lease begins with request 10, and S2 replies to request 12")
+        try expect(lease, true, "when the lease began with request 10 and S2 replied to request 12")
         lease.timerFired(timer)
-        try expect(lease, false, "The lease's timer has run out")
+        try expect(lease, false, "after its timer expired")
         lease.receivedReply(to: 12, from: 3)
-        try expect(lease, false, "The lease's timer has run out, and a late reply arrives")
+        try expect(lease, false, "when a reply arrives after its timer expired")
       }
     }
   }
 
-  @Test("The next lease begins before the last one ends", .graded("Thesis §6.4.1"))
+  @Test("Consecutive leases overlap", .graded("Thesis §6.4.1"))
   func overlap() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
       let first = try begin(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
       _ = try begin(&lease, with: 20, withLeases)
-      try expect(lease, true, "S2 has replied in the first lease, and the second has begun")
+      try expect(lease, true, "when S2 acknowledged the first lease and a second lease has begun")
       lease.timerFired(first)
-      try expect(lease, false, "The first lease has ended, and no follower has replied in the second")
+      try expect(lease, false, "when the first lease has expired and no follower has acknowledged the second")
       lease.receivedReply(to: 20, from: 3)
-      try expect(lease, true, "The first lease has ended, and S3 has replied in the second")
+      try expect(lease, true, "when the first lease has expired and S3 has acknowledged the second")
     }
   }
 
-  @Test("Each lease needs a quorum of its own", .graded("Thesis §6.4.1"))
+  @Test("Each lease needs its own quorum", .graded("Thesis §6.4.1"))
   func quorum() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5])
@@ -110,7 +113,10 @@ struct LeaseParts {
       lease.receivedReply(to: 12, from: 3)
       try require(
         lease.isValid(for: 1, in: five), .lease,
-        "S1 leads \(five). S2 and S3 have replied in one lease. Expected: it is valid. It is not.")
+        """
+        Expected S1's lease to be valid after S2 and S3 acknowledged it, but it is invalid. The configuration is \
+        \(five).
+        """)
       lease = LeaderLease(withLeases)
       _ = try begin(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
@@ -118,22 +124,25 @@ struct LeaseParts {
       lease.receivedReply(to: 20, from: 2)
       try require(
         !lease.isValid(for: 1, in: five), .lease,
-        "S1 leads \(five). S2 has replied in two leases, and no other server has. Expected: none is valid. One is.")
+        """
+        Expected S1 to have no valid lease when only S2 has acknowledged its two leases, but it has one. The \
+        configuration is \(five).
+        """)
     }
   }
 
-  @Test("After a transfer was accepted there is no lease in this term", .graded("Thesis §6.4.1"))
+  @Test("After revocation, there is no lease for the rest of the term", .graded("Thesis §6.4.1"))
   func revoked() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
       _ = try begin(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
       lease.revoke()
-      try expect(lease, false, "S2 has replied, and the lease was revoked")
+      try expect(lease, false, "after `revoke()`, although S2 had acknowledged it")
       var effects = Effects()
       lease.begin(with: 20, into: &effects)
       lease.receivedReply(to: 20, from: 2)
-      try expect(lease, false, "The lease was revoked, and S2 replies to later heartbeats")
+      try expect(lease, false, "after `revoke()`, even when S2 acknowledges later heartbeats")
     }
   }
 }

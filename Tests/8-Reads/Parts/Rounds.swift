@@ -4,7 +4,7 @@ import Reads
 import Testing
 import Vocabulary
 
-/// Tests of parts: the rounds in which a leadership is confirmed (thesis §6.4).
+/// Component tests for `ReadRounds` and `LeaderReads` (thesis §6.4).
 @Suite("Rounds")
 struct Rounds {
   private let three = Configuration(voters: [1, 2, 3])
@@ -15,39 +15,46 @@ struct Rounds {
     ConfirmLeadership.Reply(term: term, round: round)
   }
 
-  /// The rounds of S1, which leads term 2, with one under way for a read.
+  /// Returns the state of S1, the leader of term 2, with a round in progress for one read.
   private func underWay() throws -> ReadRounds {
     var rounds = ReadRounds(by: 1, in: 2)
     rounds.add(read(1))
     try require(
-      rounds.begin(), .readIndex, "A read waits, and no round is under way. Expected: a round begins. None does.")
+      rounds.begin(), .readIndex,
+      "Expected `begin` to start a round when a read is waiting and no round is in progress, but it did not.")
     return rounds
   }
 
-  /// The round whose question is sent to S2.
+  /// Returns the round number in the ConfirmLeadership that `rounds` sends to S2.
   private func round(of rounds: ReadRounds) throws -> RequestNumber {
     var effects = Effects()
     rounds.ask(three, into: &effects)
     for case .send(.confirmLeadership(let question), to: 2) in effects.list { return question.round }
-    throw Violation(.readIndex, "S1 begins a round in \(three). Expected: it asks S2. It does not.")
+    throw Violation(
+      .readIndex, "Expected S1 to send ConfirmLeadership to S2 during a round in \(three), but it did not.")
   }
 
-  @Test("A round is for the reads that wait as it begins, and there is one at a time", .graded("Thesis §6.4"))
+  @Test(
+    "Only one round runs at a time, and it covers the reads that were waiting when it began", .graded("Thesis §6.4"))
   func sharing() {
     lab.inspect {
       var rounds = ReadRounds(by: 1, in: 2)
-      try require(!rounds.begin(), .readIndex, "No read waits. Expected: no round begins. One does.")
+      try require(
+        !rounds.begin(), .readIndex, "Expected `begin` to return false when no read is waiting, but it returned true.")
       for number in noted([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
       try require(
         rounds.count == 2, .readIndex,
-        "Two reads arrived, one of them twice. Expected: 2 are kept. Kept: \(rounds.count).")
-      try require(rounds.begin(), .readIndex, "Two reads wait. Expected: a round begins. None does.")
+        "Expected 2 reads after adding two, one of them twice, but found \(rounds.count).")
+      try require(
+        rounds.begin(), .readIndex, "Expected `begin` to start a round for two waiting reads, but it did not.")
       rounds.add(read(3))
-      try require(!rounds.begin(), .readIndex, "A round is under way. Expected: the next one waits. It begins.")
+      try require(
+        !rounds.begin(), .readIndex,
+        "Expected `begin` to return false while a round is in progress, but it returned true.")
       try require(
         rounds.reads == [read(1), read(2), read(3)], .readIndex,
         """
-        Two reads are in a round, and one waits. Expected: the reads [1, 2, 3] are kept. Kept: \
+        Expected the reads [1, 2, 3], with two in the current round and one waiting, but found \
         \(rounds.reads.map(\.id.number)).
         """)
     }
@@ -55,7 +62,7 @@ struct Rounds {
 
   private let joint = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
 
-  /// Fails unless these voters are asked in the round under way.
+  /// Checks which voters `ask` sends ConfirmLeadership to in the current round.
   private func expect(_ voters: [ServerID], askedBy rounds: ReadRounds, _ story: String) throws {
     var effects = Effects()
     rounds.ask(joint, into: &effects)
@@ -63,31 +70,33 @@ struct Rounds {
     try require(
       effects.list == voters.map { .send(question, to: $0) }, .readIndex,
       """
-      S1 leads term 2 with \(joint). \(story). Expected: it asks \(voters), with its term and the round. Its effects: \
-      \(effects.list).
+      Expected S1 to send ConfirmLeadership with term 2 and the current round number to \(voters) \(story), but its \
+      effects were \(effects.list). The configuration is \(joint).
       """)
   }
 
-  @Test("All other voters are asked", .graded("Thesis §6.4"))
+  @Test("ConfirmLeadership goes to all other voters", .graded("Thesis §6.4"))
   func asked() {
     lab.inspect {
-      try expect([2, 3, 4], askedBy: try underWay(), "No voter has replied")
+      try expect([2, 3, 4], askedBy: try underWay(), "before any voter has replied")
       var effects = Effects()
       ReadRounds(by: 1, in: 2).ask(joint, into: &effects)
-      try require(effects.list.isEmpty, .cost, "No round is under way. Expected: no question. There are some.")
+      try require(
+        effects.list.isEmpty, .cost,
+        "Expected `ask` to send nothing when no round is in progress, but it sent messages.")
     }
   }
 
-  @Test("Voters that have replied are not asked again", .graded("Thesis §6.4"))
+  @Test("ConfirmLeadership is not resent to voters that have replied", .graded("Thesis §6.4"))
   func questions() {
     lab.inspect {
       var rounds = try underWay()
       rounds.receive(reply(try round(of: rounds)), from: 3)
-      try expect([2, 4], askedBy: rounds, "S3 has replied")
+      try expect([2, 4], askedBy: rounds, "after S3 replied")
     }
   }
 
-  @Test("A round ends when a quorum has replied in it", .graded("Thesis §6.4"))
+  @Test("A round ends when a quorum has replied", .graded("Thesis §6.4"))
   func ends() {
     lab.inspect {
       let joint = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
@@ -105,19 +114,19 @@ struct Rounds {
         try require(
           found == (expected ? [read(1)] : []), .readIndex,
           """
-          S1 leads \(configuration). Read 1 is in the round, and read 2 waits. Replies came from \(voters). Expected: \
-          the round \(expected ? "ends, with the reads [1]" : "goes on, and returns no read"). It returns \
-          \(found.map(\.id.number)).
+          Expected `end` to return \(expected ? "the reads [1]" : "no reads") after replies from \(voters), but got \
+          \(found.map(\.id.number)). S1 is the leader of \(configuration), read 1 is in the current round, and read 2 \
+          is waiting.
           """)
         try require(
           rounds.begin() == expected, .readIndex,
-          "The round \(expected ? "has ended" : "goes on"), and a read waits. The next round should "
-            + "\(expected ? "" : "not ")begin.")
+          "Expected `begin` to return \(expected) for a waiting read when the previous round "
+            + "\(expected ? "has ended" : "is still in progress"), but it returned \(!expected).")
       }
     }
   }
 
-  @Test("Replies in earlier rounds and of other terms do not count", .graded("etcd-io/raft 63903dd"))
+  @Test("Replies from earlier rounds or other terms do not count", .graded("etcd-io/raft 63903dd"))
   func lateReplies() {
     lab.inspect {
       var rounds = try underWay()
@@ -128,22 +137,24 @@ struct Rounds {
       _ = rounds.begin()
       try require(
         rounds.end(in: three).isEmpty, .readIndex,
-        "S2 replied in the first round, and the second begins. Expected: it begins without replies. It ends at once.")
+        """
+        Expected the second round to start with no supporters, but it ended immediately. S2 replied only to the first \
+        round.
+        """)
       let second = try round(of: rounds)
       let cases: [(ConfirmLeadership.Reply, String)] = [
-        (reply(first), "in the first round"), (reply(second, of: 3), "in term 3"), (reply(second, of: 1), "in term 1"),
+        (reply(first), "to round 1"), (reply(second, of: 3), "in term 3"), (reply(second, of: 1), "in term 1"),
       ]
       for (late, story) in noted(cases) {
         rounds.receive(late, from: 3)
         try require(
           rounds.end(in: three).isEmpty, .readIndex,
-          "S1 leads term 2, and the second round is under way. S3 replied \(story). Expected: that does not count. "
-            + "It does.")
+          "Expected S3's reply \(story) not to count toward S1's second round in term 2, but it ended the round.")
       }
     }
   }
 
-  @Test("A leader knows what is committed when an entry of its own is", .graded("etcd #7331"))
+  @Test("A leader knows what is committed once its own first entry is committed", .graded("etcd #7331"))
   func ownEntry() {
     lab.inspect {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
@@ -151,8 +162,8 @@ struct Rounds {
         try require(
           reads.knowsCommitted(commitIndex) == expected, .readIndex,
           """
-          The leader's first entry is at 8, and the log is committed up to \(commitIndex). Expected: it \
-          \(expected ? "knows" : "does not know") everything that is committed. It says the opposite.
+          Expected `knowsCommitted(\(commitIndex))` to return \(expected) when the leader's first entry is at index 8, \
+          but it returned \(!expected).
           """)
       }
     }
