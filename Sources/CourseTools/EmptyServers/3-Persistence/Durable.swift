@@ -1,29 +1,31 @@
 import Vocabulary
 
-/// A server that survives a crash. It wraps a server of any lesson, which knows nothing of disks, and writes what that
-/// one must not lose (Figure 2, "updated on stable storage before responding to RPCs"). How it does so, and in which
-/// format, is yours to design.
+/// Makes a server survive crashes. `Durable` wraps the server of any lesson, which does no disk I/O itself, and saves
+/// that server's persistent state (Figure 2, "updated on stable storage before responding to RPCs"). The design and the
+/// file format are up to you.
 ///
-/// What a server finds when it starts are the files that it wrote itself: `disk.files`. It writes them by the effects
-/// `.write` and `.sync`. Until a sync, a crash may undo any write after the sync before it, in whole or in part: of the
-/// last one, only a beginning may be left, with or without zeros up to its end. An event that changes
-/// `server.persistent` takes one write, of what has changed, and one sync, before every message that it sends and every
-/// entry that it applies; any other event takes neither. From lesson 4 on a snapshot takes the place of what came
-/// before it: then a new file, synced and renamed, may replace the old one.
+/// The server changes its files with the effects `.write` and `.sync`, and finds them in `disk.files` when it restarts.
+/// A crash can undo any write made since the last sync, completely or in part. Of the last write, only a prefix may
+/// remain, possibly padded with zeros to the full length.
 ///
-/// `Durable+Forwarding.swift`, in the lab's folder, forwards what later lessons ask of a server. It is complete.
+/// An event that changes `server.persistent` must produce exactly one write, containing only the changes, and one sync.
+/// Both must precede every message that the event sends and every entry that it applies. Other events must not write or
+/// sync. The exception is a new snapshot (from lesson 4 on): you may then write a new file, sync it, and rename it over
+/// the old one.
+///
+/// `Durable+Forwarding.swift` in the lab's folder forwards the requirements of later lessons. It is already complete.
 public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
-  /// The inner server.
+  /// The wrapped server.
   public private(set) var server: Server
 
-  /// Starts a server from its files: the inner server gets back, in `DiskImage.kept`, what it must not lose.
+  /// Recovers the persistent state from the server's files, and passes it to the inner server in `DiskImage.kept`.
   ///
-  /// A write that a crash left incomplete was promised to no other server, and is undone. Any other damage is found,
-  /// also a single wrong bit: the server does not start then.
+  /// Discard a write that a crash left incomplete, because no other server can depend on it. Detect all other damage,
+  /// even a single flipped bit, and refuse to start.
   ///
-  /// `Durable(server:)` copies the server, so make all changes to `server` before this call.
+  /// `Durable(server:)` copies the server, so make all changes to `server` before that call.
   ///
-  /// - Throws: `BootFailure`, if the files cannot be read. It says where the damage is, and what to do.
+  /// - Throws: `BootFailure` if the files cannot be read. Its message gives the location of the damage and the remedy.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Durable, [Effect]) {
@@ -31,27 +33,27 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     return (Durable(server: server), effects)
   }
 
-  /// Handles a message.
+  /// Passes a message to the inner server.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     handle { server in ((), server.receive(message, from: sender)) }.1
   }
 
-  /// Handles a timeout.
+  /// Passes an expired timer to the inner server.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     handle { server in ((), server.timerFired(timer)) }.1
   }
 
-  /// Appends a command to the log, if the server leads.
+  /// Proposes a command to the inner server.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     handle { server in server.propose(command) }
   }
 
-  /// Handles a client's request.
+  /// Passes a client request to the inner server.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
     handle { server in ((), server.receive(request, from: client)) }.1
   }
 
-  /// Lets the inner server handle an event, whatever it is, and saves what that has changed.
+  /// Runs an event on the inner server, and saves any changes to its persistent state.
   public mutating func handle<Answer>(_ event: (inout Server) -> (Answer, [Effect])) -> (Answer, [Effect]) {
     event(&server)
   }

@@ -1,57 +1,59 @@
 import Vocabulary
 
-/// Lesson 4's server: its log does not grow without bound. A snapshot of the state machine replaces the log's beginning
-/// (§7). How it does so is yours to design.
+/// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
+/// (§7). The design is up to you.
 ///
-/// It elects and replicates as lesson 2's server does. If you have written that one in open form, copy what you need
-/// from it. Lesson 3 saves what `persistent` says, with the snapshot.
+/// Election and replication work as in lesson 2. If you wrote that server in open form, copy what you need from it.
+/// Lesson 3's `Durable` saves the state that `persistent` returns, including the snapshot.
 public struct CompactingServer: CompactedLog {
-  /// Starts a server, for the first time or again. `disk.kept` is what `persistent` was before the crash.
+  /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.
   ///
-  /// If there is a snapshot, the state machine is restored first: `.restore`.
+  /// If there is a snapshot, the first effect must be `.restore`, which loads it into the state machine.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (CompactingServer, [Effect]) {
     (CompactingServer(), [])
   }
 
-  /// What a server must not lose in a crash: the term, the vote, the latest snapshot, and the entries after it.
+  /// The state that must survive a crash: the term, the vote, the latest snapshot, and the entries after the snapshot.
   public var persistent: PersistentState { PersistentState() }
 
-  /// What Figure 2 says about the server. As long as a follower needs the snapshot, its `nextIndex` is that of an entry
-  /// which the log no longer holds.
+  /// The server's state, in the terms of Figure 2. While a follower needs the snapshot, its `nextIndex` must refer to
+  /// an entry that has been compacted.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }
 
-  /// The position before the first entry that the server still holds: that of its snapshot, or `.origin`.
+  /// The position just before the first entry in the log: the snapshot's last entry, or `.origin` without a snapshot.
   public var base: LogPosition { .origin }
 
-  /// Handles a message: those of lesson 2, InstallSnapshot, and the reply to it (Figure 13).
+  /// Handles the messages of lesson 2, plus InstallSnapshot and its reply (Figure 13).
   ///
-  /// A leader sends its snapshot to a follower whose next entry it no longer holds: one chunk of
-  /// `settings.snapshots.chunkSize` bytes (at least one) after the other, each when the one before is acknowledged. A
-  /// chunk without a reply is sent again after two heartbeats, then ever more rarely. The leader finishes with the
-  /// snapshot that it has begun to send, also if it has a newer one by then.
+  /// If the next entry for a follower has been compacted, the leader sends its snapshot in chunks of
+  /// `settings.snapshots.chunkSize` bytes (at least one). It sends each chunk when the previous one is acknowledged. It
+  /// retransmits an unacknowledged chunk after two heartbeats, and then at increasing intervals. A transfer keeps the
+  /// snapshot that it started with, even if the leader takes a newer one.
   ///
-  /// A follower takes the chunks of one snapshot and one term in their order, each once; a chunk that is out of order
-  /// adds nothing, and another snapshot begins anew. It drops them as soon as it adopts a newer term. One that holds
-  /// the snapshot's last entry needs none of it, and keeps the entries after it. A request that begins before a
-  /// follower's base is no conflict.
+  /// A follower accepts each chunk once, in order, and ignores out-of-order chunks. It discards a partial snapshot when
+  /// it receives a chunk of a different snapshot, or as soon as it moves to a higher term. If its log contains the
+  /// snapshot's last entry, it does not need the snapshot and keeps the entries that follow. An AppendEntries request
+  /// that starts before the follower's base is not a conflict.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
-  /// Handles the timeout of a timer that the server armed: `.election` or `.heartbeat`.
+  /// Handles the expiry of a timer that the server armed: `.election` or `.heartbeat`.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 
-  /// Appends a command to the log, if the server leads, and replicates it at once.
+  /// Appends a command to the log and starts replicating it immediately, if this server is the leader.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Replaces the log through `index` with a snapshot of the state machine.
   ///
-  /// The server asks for a snapshot by `.takeSnapshot` when as many bytes of entries were committed since it last did
-  /// as `settings.snapshots.interval` says, or as the latest snapshot has, if these are more. The host may also call
-  /// this unasked. A leader postpones it for ten heartbeats after each reply of a follower to InstallSnapshot, also
-  /// after the last one, unless the log has grown to `settings.snapshots.largestLog` bytes.
+  /// The server requests a snapshot with `.takeSnapshot` when the entries committed since its last request total
+  /// `settings.snapshots.interval` bytes or the size of the latest snapshot, whichever is larger. The host may also
+  /// call this method without a request.
+  ///
+  /// A leader postpones compaction for ten heartbeats after every InstallSnapshot reply, including the last reply of a
+  /// transfer, unless its log has reached `settings.snapshots.largestLog` bytes.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     (.outdated(by: base), [])
   }
