@@ -3,7 +3,7 @@ import Simulator
 import Vocabulary
 
 extension CheckedCluster {
-  /// Sets the faults of a server's disk.
+  /// Configures the faults that a server's simulated disk injects.
   mutating func setDisk(of id: ServerID, _ change: (inout MemoryDisk.Faults) -> Void) {
     var faults = simulation.world.disk(of: id).faults
     change(&faults)

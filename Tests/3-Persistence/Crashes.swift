@@ -6,10 +6,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Crashes between any two effects, systematically.
+/// Systematically crashes servers between every pair of consecutive effects.
 @Suite("Crashes")
 struct Crashes {
-  /// A short run: an election, commands, a partitioned leader, and its successor.
+  /// Runs a short scenario: an election, three commands, a partition that isolates the leader, and a second election.
   private func play(_ cluster: inout Cluster) throws {
     try cluster.startAll()
     try cluster.run(for: .milliseconds(350))
@@ -29,14 +29,14 @@ struct Crashes {
   }
 
   @Test(
-    "A crash of any server after any number of effects loses no vote and no acknowledged entry", .graded("Figure 2"),
+    "A crash after any effect loses no vote and no acknowledged entry", .graded("Figure 2"),
     arguments: [1, 2, 3])
   func anywhere(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), covering: .crash, .restart) { cluster in
       for victim in cluster.servers {
         for effects in 0..<(servers == 1 ? 25 : 70) {
           var copy = cluster
-          // The effects of the start count too.
+          // The crash point is counted from the first effect of startup.
           try copy.start(victim)
           copy.world { $0.crash(victim, afterEffects: effects) }
           try play(&copy)
@@ -47,7 +47,7 @@ struct Crashes {
     }
   }
 
-  @Test("A crash may leave any part of the writes that were not synced", .graded("Figure 2"), arguments: [1, 3])
+  @Test("Servers recover when a crash loses or tears unsynced writes", .graded("Figure 2"), arguments: [1, 3])
   func disks(servers: Int) {
     lab.examine(servers: servers, seeds: 30, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
@@ -70,7 +70,7 @@ struct Crashes {
   }
 
   @Test(
-    "A server starts from whatever a crash left of a write, and goes on", .graded("Figure 2"),
+    "A server restarts from a partial write and can save new state", .graded("Figure 2"),
     arguments: [[1], [1, 2, 3]] as [ServerSet], [false, true])
   func everyPart(voters: ServerSet, endsInZeros: Bool) {
     lab.examine(servers: voters.count, absent: voters) { _ in
@@ -84,18 +84,18 @@ struct Crashes {
           try require(
             found >= 5, .recovery,
             """
-            S1 crashed during a write, started, saved term 5, and crashed again. Expected: it starts in term 5. It \
-            starts in term \(found).
+            S1 crashed during a write, restarted, saved term 5, and crashed again. Expected it to restart in term 5, \
+            but it is in term \(found).
             """)
         }
         files = life.files
       }
       let operations = try start(from: files, [1, 2, 3]).effects.filter { $0 == .sync }.count
-      try require(operations == 0, .cost, "S1 starts, and has nothing to save. Expected: no sync. There is one.")
+      try require(operations == 0, .cost, "Expected no sync when S1 starts with nothing to save, but it synced.")
     }
   }
 
-  /// Starts S1 from these files, and has it save a term. Returns what it asked of its disk, and the files after that.
+  /// Starts S1 from `files` and makes it save `term`. Returns its effects and the resulting files.
   private func live(
     from files: [String: [UInt8]], in term: Term, _ voters: ServerSet
   ) throws -> (effects: [Effect], files: [String: [UInt8]]) {
@@ -116,14 +116,14 @@ struct Crashes {
       throw Violation(
         .recovery,
         """
-        S1 starts from \(left.isEmpty ? "nothing" : left.joined(separator: ", ")), which a crash may leave. \
-        Expected: it starts again. It does not: \(error)
+        A crash left \(left.isEmpty ? "no files" : left.joined(separator: ", ")) on S1's disk. Expected S1 to restart, \
+        but it failed: \(error)
         """)
     }
   }
 
-  /// What a crash may leave of some writes: each of them in part, with or without those that were not synced before it.
-  /// Some file systems fill the rest with zeros.
+  /// Returns the disk contents that a crash during `effects` can leave: a prefix of each write, with or without the
+  /// earlier unsynced writes. With `endsInZeros`, the rest of the write is zero-filled, as on some file systems.
   private func remains(
     of effects: [Effect], on files: [String: [UInt8]], _ endsInZeros: Bool
   ) throws -> [[String: [UInt8]]] {
@@ -146,7 +146,7 @@ struct Crashes {
     return found
   }
 
-  @Test("A server whose disk fails stops, and sends nothing more", .graded("Figure 2"), arguments: [1, 3])
+  @Test("A server stops when its disk fails, and sends no more messages", .graded("Figure 2"), arguments: [1, 3])
   func failures(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), covering: .crash) { cluster in
       for operations in 0..<16 {
@@ -156,7 +156,7 @@ struct Crashes {
         let disk = copy.simulation.world.disk(of: 1)
         try require(
           !copy.running.contains(1) || disk.writes + disk.syncs <= operations, .durability,
-          "S1's disk failed at operation \(operations + 1), and S1 still runs.")
+          "Expected S1 to stop when its disk failed at operation \(operations + 1), but it is still running.")
         try copy.recover()
         cluster.simulation.world.coverage = copy.coverage
       }
@@ -169,13 +169,18 @@ struct Crashes {
       for number in 1...3 { try cluster.commit(command(number)) }
       try cluster.crash(2)
       let files = cluster.simulation.world.disk(of: 2).files()
-      try require(!files.isEmpty, .durability, "Three entries are committed, and S2 has written no file.")
+      try require(
+        !files.isEmpty, .durability, "Expected S2 to have saved the three committed entries, but it wrote no file.")
       for (file, bytes) in files.sorted(by: { $0.key < $1.key }) {
         for place in stride(from: 0, to: bytes.count, by: 3) {
           var copy = cluster
           copy.world { $0.changeDisk(of: 2) { $0.damage(file) { $0[place] ^= 0x10 } } }
           guard (try? copy.simulation.boot(2)) == nil else {
-            throw Violation(.recovery, "Byte \(place) of S2's file \"\(file)\" is damaged, and S2 starts.")
+            throw Violation(
+              .recovery,
+              """
+              Expected S2 to refuse to start because byte \(place) of its file \"\(file)\" is damaged, but it started.
+              """)
           }
         }
       }

@@ -1,7 +1,7 @@
 import Checkers
 import Vocabulary
 
-/// Requires that two states are equal, and names the first field in which they are not.
+/// Requires two states to be equal. The failure message names the first field that differs.
 func expectState(
   _ found: PersistentState, toBe expected: PersistentState, _ story: String, else property: Property = .recovery
 ) throws {
@@ -18,15 +18,15 @@ private func difference(of found: PersistentState, from expected: PersistentStat
   if found.snapshot?.metadata != expected.snapshot?.metadata {
     return "expected \(snapshot(expected)), got \(snapshot(found))"
   }
-  if found.snapshot != expected.snapshot { return "expected the snapshot's bytes as they were saved, got others" }
+  if found.snapshot != expected.snapshot { return "expected the saved snapshot data, got different bytes" }
   return difference(of: found.entries, from: expected.entries)
 }
 
-/// How two logs differ: by their terms, or else by the first entry with another content.
+/// Describes how two logs differ: by their terms or, if those are equal, by the first entry with different content.
 func difference(of found: [Entry], from expected: [Entry]) -> String {
   let (terms, expectedTerms) = (found.map(\.term), expected.map(\.term))
   guard terms == expectedTerms, let place = found.indices.first(where: { found[$0] != expected[$0] }) else {
-    return "expected a log of the terms \(expectedTerms), got \(terms)"
+    return "expected a log with terms \(expectedTerms), got \(terms)"
   }
   return "expected \(expected[place].content) as entry \(place + 1) of the log, got \(found[place].content)"
 }

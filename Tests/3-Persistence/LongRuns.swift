@@ -8,7 +8,7 @@ import Vocabulary
 
 @Suite("Long runs")
 struct LongRuns {
-  /// Every disk draws its faults.
+  /// Gives each disk a random set of faults.
   private func setDisks(_ cluster: inout Cluster) {
     for id in cluster.servers {
       let (tears, forgets, isSlow) = (draw(&cluster), draw(&cluster), draw(&cluster))
@@ -23,7 +23,7 @@ struct LongRuns {
   private func draw(_ cluster: inout Cluster) -> Bool { cluster.simulation.world.random.chance(0.5) }
 
   @Test(
-    "Commands under a random mix of faults, with disks that lose writes that were not synced", .graded("Figure 2"),
+    "The cluster survives random faults on disks that lose unsynced writes", .graded("Figure 2"),
     arguments: 1...7)
   func faults(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .election, .electedLeader, .crash, .restart) { cluster in

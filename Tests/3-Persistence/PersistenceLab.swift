@@ -3,7 +3,7 @@ import LabSuite
 import LogReplication
 import Persistence
 
-/// The lab of this lesson.
+/// The test harness for this lesson.
 let lab = Lab<Submitted<Durable<ReplicatingServer>>>(lesson: 3)
 
 /// A cluster of this lesson's servers.

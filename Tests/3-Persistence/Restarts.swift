@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Restarts")
 struct Restarts {
   @Test(
-    "Every server restarts, one after another, with its term and its log", .graded("Figure 2"),
+    "Each server keeps its term and log during a rolling restart", .graded("Figure 2"),
     arguments: [2, 3, 5])
   func oneByOne(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
@@ -18,10 +18,10 @@ struct Restarts {
         try cluster.restart(id)
         try require(
           cluster.log(id) == log, .durability,
-          "\(id) restarts: \(difference(of: cluster.log(id), from: log)).")
+          "After \(id) restarted: \(difference(of: cluster.log(id), from: log)).")
         try require(
           cluster.term(id) >= term, .monotonicTerms,
-          "\(id) restarts: expected at least term \(term), got \(cluster.term(id)).")
+          "Expected \(id) to restart in term \(term) or higher, but it is in term \(cluster.term(id)).")
         try cluster.commit(command("after \(id)"))
       }
       try cluster.recover()
@@ -29,7 +29,7 @@ struct Restarts {
   }
 
   @Test(
-    "A minority crashes together, and restarts while the majority commits", .graded("Figure 2"),
+    "The majority keeps committing while a minority crashes and restarts", .graded("Figure 2"),
     arguments: [3, 5, 7])
   func some(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
@@ -46,7 +46,7 @@ struct Restarts {
   }
 
   @Test(
-    "All servers crash, three times, and no committed entry is lost", .graded("Figure 2"),
+    "No committed entry is lost when the whole cluster crashes repeatedly", .graded("Figure 2"),
     arguments: 1...7)
   func all(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
@@ -60,11 +60,11 @@ struct Restarts {
       let commands = cluster.committed.filter { if case .command = $0.content { true } else { false } }
       try require(
         commands.count == 9, .durability,
-        "Nine commands were committed. After three crashes of all servers \(commands.count) of them are.")
+        "Expected 9 committed commands after the whole cluster crashed three times, but found \(commands.count).")
     }
   }
 
-  @Test("After a restart of all servers one of them starts an election", .graded("§5.2"), arguments: [1, 3])
+  @Test("The cluster elects a leader after all servers restart", .graded("§5.2"), arguments: [1, 3])
   func timers(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       try cluster.commit(command("a"))
@@ -78,22 +78,22 @@ struct Restarts {
   @Test("A vote survives a crash", .graded("Figure 2"), arguments: [false, true])
   func vote(knowsTerm: Bool) {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
-      // In a term that the server is in already, the vote is all that changes.
+      // If the server already knows the term, the vote is the only state that changes.
       if knowsTerm { try cluster.hand(cluster.reply(.refused, of: 1), from: 3, to: 2) }
       try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)
       let step = try cluster.hand(cluster.request(of: 1, last: .origin), from: 3, to: 2)
       try require(
         step.vote?.granted == false, .oneVote,
-        "S2 voted for S1, crashed, and S3 requests its vote in that term. Expected: it refuses. It \(step.verdict).")
+        "S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
       let again = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try require(
         again.vote?.granted == true, .oneVote,
-        "S2 voted for S1, crashed, and S1 repeats its request. Expected: it grants its vote. It \(again.verdict).")
+        "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(again.verdict).")
     }
   }
 
-  @Test("A term without a vote and without an entry survives a crash", .graded("Figure 2"))
+  @Test("A term survives a crash even if it has no vote and no entry", .graded("Figure 2"))
   func term() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
@@ -101,15 +101,15 @@ struct Restarts {
       try cluster.restart(2)
       try require(
         cluster.term(2) == 5, .monotonicTerms,
-        "S2 was in term 5 when it crashed, and restarts in term \(cluster.term(2)).")
+        "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
       let step = try cluster.hand(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
       try require(
         step.answer?.outcome == .refused, .staleTerm,
-        "S2 was in term 5, crashed, and does not refuse a leader of term 4.")
+        "S2 crashed in term 5 and restarted. Expected it to refuse AppendEntries from term 4, but it did not.")
     }
   }
 
-  @Test("Acknowledged entries survive a crash, overwritten ones do not return", .graded("Figure 2, §5.3"))
+  @Test("Acknowledged entries survive a crash, and overwritten entries do not return", .graded("Figure 2, §5.3"))
   func truncation() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       try cluster.hand(cluster.append(entries([1, 1, 1, 1]), after: .origin, of: 1), from: 1, to: 2)
@@ -118,7 +118,7 @@ struct Restarts {
         try cluster.restart(2)
         try require(
           cluster.terms(2) == [1, 1, 2], .durability,
-          "S2's log should have the terms [1, 1, 2] after a crash, and has \(cluster.terms(2))."
+          "Expected S2's log to have terms [1, 1, 2] after a restart, but it has \(cluster.terms(2))."
         )
       }
       // The candidate's log is longer, but its last term is older.
@@ -126,14 +126,14 @@ struct Restarts {
       try require(
         step.vote?.granted == false, .voteRule,
         """
-        S2 holds an entry of term 2, crashed, and a candidate whose log ends in term 1 requests its vote. Expected: it \
-        refuses. It \(step.verdict).
+        S2 restarted with an entry from term 2. Expected it to refuse a candidate whose log ends in term 1, but it \
+        \(step.verdict).
         """)
     }
   }
 
   @Test(
-    "After a restart the entries are applied again from the first, since the state machine is empty",
+    "A restarted server reapplies the log from the first entry",
     .graded("Figure 2, volatile state"), arguments: [1, 3])
   func appliedAgain(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash) { cluster in

@@ -5,14 +5,14 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a follower catches up although new commands never stop (§7).
+/// Behavior tests: a follower catches up while clients keep sending commands (§7).
 @Suite("Catching up")
 struct CatchingUp {
-  /// A round trip takes 10 ms, and every chunk one round trip.
+  /// A link with a round trip of 10 ms. Each chunk takes one round trip.
   private let link = Link(latency: .milliseconds(5) ... .milliseconds(5))
 
-  /// Lets clients propose a command every 3 ms, and servers compact their logs every 90 ms, until a condition holds, at
-  /// most for `limit` milliseconds. True if it holds.
+  /// Proposes a command every 3 ms and compacts all logs every 90 ms, for at most `limit` milliseconds. Returns true as
+  /// soon as `condition` is met.
   private func work(
     _ cluster: inout Cluster, for limit: Int, until condition: (Cluster) -> Bool = { _ in false }
   ) throws -> Bool {
@@ -44,14 +44,14 @@ struct CatchingUp {
       try require(
         isDone, .snapshotSending,
         """
-        \(last) was cut off for \(absence) ms and needs a snapshot of \(chunks) chunks, with a round trip of 10 ms \
-        for each. Meanwhile a command arrives every 3 ms, and logs are compacted every 90 ms. Expected: it has \
-        caught up after \(limit) ms. It has applied \(cluster.applied(last)) of \(cluster.committed.count).
+        \(last) was partitioned for \(absence) ms and needs a snapshot of \(chunks) chunks, each with a round trip of \
+        10 ms. A command arrives every 3 ms, and logs are compacted every 90 ms. Expected \(last) to catch up within \
+        \(limit) ms, but it applied only \(cluster.applied(last)) of \(cluster.committed.count) entries.
         """)
     }
   }
 
-  @Test("A follower that goes down while it receives a snapshot does not keep the log long", .graded("§7"))
+  @Test("A follower that crashes during a transfer does not block compaction", .graded("§7"))
   func goesDown() {
     lab.examine(servers: 3, seeds: 2, settings: onRequest, link: link) { cluster in
       let leader = try cluster.awaitLeader()
@@ -67,10 +67,10 @@ struct CatchingUp {
       try require(
         held <= 50, .compaction,
         """
-        \(last) needed a snapshot, and went down a second ago. A command arrives every 3 ms, and \(leader)'s state \
-        machine returns a snapshot every 90 ms. Expected: at most 50 entries in its log. There are \(held).
+        \(last) crashed during a snapshot transfer one second ago. A command arrives every 3 ms, and \(leader)'s state \
+        machine takes a snapshot every 90 ms. Expected at most 50 entries in \(leader)'s log, but found \(held).
         """,
-        advice: "For how long does compaction wait for a follower that does not reply?")
+        advice: "Stop postponing compaction when the follower stops replying.")
     }
   }
 }

@@ -6,74 +6,76 @@ import Simulator
 import Snapshots
 import Vocabulary
 
-/// The lab of this lesson.
+/// The test harness for this lesson.
 let lab = Lab<Submitted<CompactingServer>>(lesson: 4)
 
-/// The same for servers that write their persistent state to their disks.
+/// The test harness for servers that save their state to disk.
 let durableLab = Lab<Submitted<Durable<CompactingServer>>>(lesson: 4)
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<CompactingServer>>
 
-/// Servers that never ask for a snapshot, and send one in chunks of 16 bytes.
+/// Settings with no automatic snapshots and a chunk size of 16 bytes.
 let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
 
-/// Servers that ask for a snapshot every few entries.
+/// Settings that request a snapshot every few entries.
 let often = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 16))
 
-/// The metadata of a snapshot of the cluster {S1, S2, S3}.
+/// Returns snapshot metadata for the cluster {S1, S2, S3}.
 func metadata(through last: LogPosition = at(1, 5)) -> SnapshotMetadata {
   SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2, 3]))
 }
 
-/// A snapshot with these bytes.
+/// Returns a snapshot that contains `data`.
 func snapshot(_ data: [UInt8], through last: LogPosition = at(1, 5)) -> Snapshot {
   Snapshot(metadata(through: last), data: data)
 }
 
-/// A chunk of a snapshot: the bytes in `range`.
+/// Returns the chunk that contains the bytes of `snapshot` in `range`.
 func chunk(_ range: Range<Int>, of snapshot: Snapshot, in term: Term = 3) -> InstallSnapshot {
   InstallSnapshot(
     term: term, snapshot: snapshot.metadata, offset: range.lowerBound, data: Array(snapshot.data[range]),
     isLast: range.upperBound == snapshot.data.count)
 }
 
-/// A snapshot in a few words, by the first thing in which it differs from `original`.
+/// Describes `found` by the first way in which it differs from `original`.
 func words(for found: Snapshot?, beside original: Snapshot) -> String {
-  guard let found else { return "none" }
-  if found.last != original.last { return "one through \(found.last)" }
-  if found.metadata != original.metadata { return "one with the configuration \(found.metadata.configuration)" }
-  if found.data.count != original.data.count { return "one of \(count(found.data.count, "byte"))" }
-  return found == original ? "the snapshot" : "one with other bytes"
+  guard let found else { return "no snapshot" }
+  if found.last != original.last { return "a snapshot through \(found.last)" }
+  if found.metadata != original.metadata { return "a snapshot with the configuration \(found.metadata.configuration)" }
+  if found.data.count != original.data.count { return "a snapshot of \(count(found.data.count, "byte"))" }
+  return found == original ? "the complete snapshot" : "a snapshot with different bytes"
 }
 
-/// "1 byte", "2 bytes".
+/// Formats a number with a singular or plural noun: "1 byte", "2 bytes".
 func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
   "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
 }
 
 extension CheckedCluster where Server: CompactedLog {
-  /// The terms of the entries that a server's log still holds.
+  /// Returns the terms of the entries that remain in a server's log.
   func held(_ id: ServerID) -> [Term] { state(id)?.entries.map(\.term) ?? [] }
 
-  /// The position after which a server's log begins.
+  /// Returns the base of a server's log.
   func base(_ id: ServerID) -> LogPosition { status(id)?.base ?? .origin }
 
-  /// How many bytes of entries a server's log holds.
+  /// Returns the total size of the entries in a server's log, in bytes.
   func size(_ id: ServerID) -> Int { state(id)?.entries.reduce(0) { $0 + $1.size } ?? 0 }
 
-  /// The last entry that a server's state machine has applied.
+  /// Returns the last index that a server's state machine has applied.
   func applied(_ id: ServerID) -> Index { simulation.world.applied(by: id) }
 
-  /// The chunks of a server's snapshot, as the leader of a term sends them.
+  /// Splits a server's snapshot into the chunks that a leader in `term` would send.
   func chunks(of id: ServerID, in term: Term, size: Int = 16) throws -> [Message] {
-    guard let snapshot = state(id)?.snapshot else { throw Violation(.coverage, "\(id) has no snapshot.") }
+    guard let snapshot = state(id)?.snapshot else {
+      throw Violation(.coverage, "Expected \(id) to have a snapshot, but it has none.")
+    }
     return stride(from: 0, to: snapshot.data.count, by: size).map { start in
       .installSnapshot(chunk(start..<min(start + size, snapshot.data.count), of: snapshot, in: term))
     }
   }
 
-  /// Commits commands and compacts all logs, except for one server, which is cut off meanwhile.
+  /// Isolates one server, and then commits commands and compacts the logs on all the others.
   mutating func leaveBehind(_ id: ServerID, commands: Int = 5) throws {
     isolate(id)
     let others = servers.subtracting([id])
@@ -81,19 +83,19 @@ extension CheckedCluster where Server: CompactedLog {
     for other in others { try compact(other) }
   }
 
-  /// Fails unless the server's log begins after `base` and holds entries of these terms.
+  /// Requires that the server's log has the given base, followed by entries with the given terms.
   func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
     try require(
       self.base(id) == base && held(id) == terms, .compaction,
       """
-      \(story). Expected: \(id)'s log begins after \(base) and holds entries of the terms \(terms). It begins after \
-      \(self.base(id)) and holds \(held(id)).
+      \(story). Expected \(id)'s log to have base \(base) and entries with terms \(terms), but it has base \
+      \(self.base(id)) and terms \(held(id)).
       """)
   }
 }
 
 extension Step {
-  /// The outcome in the reply to a chunk of a snapshot, if the server sent one.
+  /// The outcome in the server's InstallSnapshot reply, if it sent one.
   var installation: InstallSnapshot.Reply.Outcome? {
     for case (.installSnapshotReply(let reply), _) in sent { return reply.outcome }
     return nil

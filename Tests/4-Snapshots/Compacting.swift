@@ -5,10 +5,10 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a server compacts its own log (§7).
+/// Behavior tests: each server compacts its own log (§7).
 @Suite("Compacting")
 struct Compacting {
-  @Test("Logs are compacted again and again, and the cluster goes on", .graded("§7"), arguments: [1, 2, 3, 5])
+  @Test("The cluster keeps working through repeated compactions", .graded("§7"), arguments: [1, 2, 3, 5])
   func basic(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: onRequest, covering: .compaction) { cluster in
       for round in 1...3 {
@@ -18,10 +18,10 @@ struct Compacting {
           try cluster.compact(id)
           try cluster.expect(
             id, base: cluster.status(id)?.last ?? .origin, holding: [],
-            after: "\(id) has applied all of its log, and compacts it")
+            after: "\(id) applied its whole log and compacted it")
           try require(
             cluster.log(id) == before, .compaction,
-            "\(id) compacts its log. Expected: the entries are the same. They are not.")
+            "Expected \(id)'s snapshot and log to represent the same entries after compaction, but they changed.")
         }
       }
       try cluster.commit(command("on"))
@@ -30,7 +30,7 @@ struct Compacting {
     }
   }
 
-  @Test("A snapshot that is outdated, or beyond the commit index, is refused", .graded("§7"))
+  @Test("A snapshot that is outdated or beyond the commit index is refused", .graded("§7"))
   func refusals() {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -48,8 +48,8 @@ struct Compacting {
         try require(
           answer == expected && server.base.index == base, .compaction,
           """
-          S1's log ends at 1.5 and is committed up to 4. The state machine returns a snapshot through \(index). \
-          Expected: "\(expected)", and the log begins after \(base). The answer is "\(answer)", and it begins after \
+          S1's log ends at 1.5 and is committed through index 4. Expected compaction through index \(index) to return \
+          "\(expected)" and leave the base at index \(base), but it returned "\(answer)" and the base is \
           \(server.base).
           """)
       }
@@ -57,7 +57,7 @@ struct Compacting {
   }
 
   @Test(
-    "Every server asks for snapshots, whether it leads or not, and no log grows", .graded("§7"), arguments: [1, 3])
+    "Leaders and followers both request snapshots, so every log stays small", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
     lab.examine(servers: servers, seeds: 2, settings: often, covering: .snapshot, .compaction) { cluster in
       for number in 1...150 {
@@ -67,7 +67,7 @@ struct Compacting {
           try require(
             cluster.size(id) <= 250, .compaction,
             """
-            A snapshot is due every 150 bytes. Expected: at most 250 bytes in \(id)'s log. There are \
+            With a snapshot interval of 150 bytes, expected at most 250 bytes in \(id)'s log, but found \
             \(cluster.size(id)).
             """
           )
@@ -77,8 +77,8 @@ struct Compacting {
         try require(
           cluster.base(id).index > 100, .compaction,
           """
-          \(cluster.committed.count) entries are committed. Expected: \(id)'s log begins after 100. It begins after \
-          \(cluster.base(id)).
+          With \(cluster.committed.count) committed entries, expected \(id)'s log to be compacted beyond index 100, \
+          but its base is \(cluster.base(id)).
           """)
       }
       try cluster.expectNoElection(for: .seconds(1))
@@ -86,7 +86,7 @@ struct Compacting {
   }
 
   @Test(
-    "The next snapshot is due after the interval, or after as many bytes as the latest one has", .graded("§7"),
+    "A snapshot is due after the interval or the latest snapshot's size, whichever is larger", .graded("§7"),
     arguments: [20, 30], [0, 100, 400])
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
@@ -105,14 +105,14 @@ struct Compacting {
       try require(
         !found.isEmpty && found.allSatisfy { $0 == expected }, .compaction,
         """
-        A snapshot is due every 160 bytes, each has \(snapshot), and an entry has \(entry). Expected: one after every \
-        \(expected) entries. They come after \(found).
+        The snapshot interval is 160 bytes, each snapshot has \(snapshot) bytes, and each entry has \(entry) bytes. \
+        Expected a snapshot request every \(expected) entries, but the gaps between requests were \(found).
         """,
-        advice: "Which entries are counted, up to how many bytes, and when does a new count begin?")
+        advice: "Check which entries are counted, the threshold in bytes, and when the count restarts.")
     }
   }
 
-  @Test("A snapshot is requested after the entries that it replaces", .graded("§7"))
+  @Test("A snapshot is requested after the entries that it covers are applied", .graded("§7"))
   func request() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var server = try lab.start(1, in: Configuration(voters: [1]), settings: often).server
@@ -126,8 +126,8 @@ struct Compacting {
             try require(
               index == applied, .compaction,
               """
-              A server has applied its log up to \(applied). Expected: a snapshot through that. It asks for one \
-              through \(index).
+              Expected a snapshot request through the last applied index, \(applied), but got one through index \
+              \(index).
               """
             )
             return
@@ -137,11 +137,11 @@ struct Compacting {
       }
       throw Violation(
         .compaction,
-        "40 entries are committed, and a snapshot is due every 150 bytes. Expected: one is requested. None is.")
+        "Expected a snapshot request within 40 committed entries at an interval of 150 bytes, but got none.")
     }
   }
 
-  @Test("Entries that a restart finds in the log count for the next snapshot", .graded("§7"))
+  @Test("Entries recovered at startup count toward the next snapshot", .graded("§7"))
   func restart() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let kept = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
@@ -153,26 +153,26 @@ struct Compacting {
       try require(
         effects.contains(.takeSnapshot(through: 8)), .compaction,
         """
-        A server starts with 8 entries of 20 bytes, its leader has committed them, and a snapshot is due every 150 \
-        bytes. Expected: one through 8 is requested. None is.
+        A server restarted with 8 entries of 20 bytes each and learned that they are committed. With an interval of \
+        150 bytes, expected a snapshot request through index 8, but got none.
         """,
-        advice: "Which entries are counted, up to how many bytes, and when does a new count begin?")
+        advice: "Check which entries are counted, the threshold in bytes, and when the count restarts.")
     }
   }
 
-  @Test("Without an interval a server asks for no snapshot", .graded("§7"))
+  @Test("A server without a snapshot interval never requests a snapshot", .graded("§7"))
   func never() {
     lab.examine(servers: 3, settings: onRequest) { cluster in
       for number in 1...30 { try cluster.commit(command(number)) }
       let found = cluster.coverage[.snapshot]
       try require(
         found == 0, .compaction,
-        "There is no interval. Expected: no snapshot. Taken: \(found).",
-        advice: "When is a snapshot due if the settings have no interval?")
+        "Expected no snapshots because the interval is nil, but the servers took \(found).",
+        advice: "Never request a snapshot if `settings.snapshots.interval` is nil.")
     }
   }
 
-  @Test("A server whose snapshot is never taken asks again", .graded("§7"))
+  @Test("A server requests another snapshot if the host never delivers one", .graded("§7"))
   func again() {
     lab.examine(servers: 3, settings: often, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -190,14 +190,14 @@ struct Compacting {
       try require(
         asked.count >= 5, .compaction,
         """
-        60 entries are committed, a snapshot is due every 150 bytes, and none is taken. Expected: it is asked for five \
-        times or more. It was, through \(asked).
+        The leader committed 60 entries with a snapshot interval of 150 bytes, and the host ignored its snapshot \
+        requests. Expected at least five requests, but got them only through the indexes \(asked).
         """,
-        advice: "Which entries are counted, up to how many bytes, and when does a new count begin?")
+        advice: "Check which entries are counted, the threshold in bytes, and when the count restarts.")
     }
   }
 
-  @Test("Entries that a slow state machine has not applied yet stay in the log", .graded("§7"), arguments: [1, 3])
+  @Test("Entries stay in the log until a slow state machine has applied them", .graded("§7"), arguments: [1, 3])
   func waiting(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: often, covering: .compaction, .restart) { cluster in
       for id in cluster.servers {
@@ -211,8 +211,8 @@ struct Compacting {
           try require(
             cluster.base(id).index <= cluster.applied(id), .compaction,
             """
-            \(id)'s state machine has applied the entries up to \(cluster.applied(id)). Expected: the log does not \
-            begin later. It begins after \(cluster.base(id)).
+            Expected \(id)'s log to be compacted at most through its last applied index, \(cluster.applied(id)), but \
+            its base is \(cluster.base(id)).
             """)
         }
       }
@@ -222,8 +222,8 @@ struct Compacting {
     }
   }
 
-  /// S2 is a follower, and the test plays S1 and S3. It holds the entries 1.1 to 1.6, has committed the first five, and
-  /// has compacted the first three.
+  /// Runs a scenario in which the test acts as S1 and S3. The follower S2 has received entries 1.1 to 1.6, committed
+  /// the first five, and compacted the first three.
   private func follow(_ story: @escaping (inout Cluster) throws -> Void) {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
@@ -231,12 +231,12 @@ struct Compacting {
       try cluster.compact(2)
       let rest = entries([1, 1, 1], after: 3)
       try cluster.hand(cluster.append(rest, after: at(1, 3), of: 1, committed: 5), from: 1, to: 2)
-      try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 has compacted its log through 3")
+      try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 compacted its log through index 3")
       try story(&cluster)
     }
   }
 
-  @Test("A request before, at, or after the base is no conflict, and removes nothing", .graded("§7; braft"))
+  @Test("AppendEntries that starts before, at or after the base matches and removes nothing", .graded("§7; braft"))
   func late() {
     follow { cluster in
       for previous in Index(0)...6 {
@@ -245,21 +245,21 @@ struct Compacting {
           let position = previous == .zero ? .origin : at(1, previous)
           let request = cluster.append(some, after: position, of: 1, committed: 5, number: 7)
           let step = try cluster.hand(request, from: 1, to: 2)
-          // What is committed matches in any case: the reply may say so, or what the request says.
+          // Committed entries always match, so the reply may also report the base or the commit index.
           let end = previous.advanced(by: number)
           let expected = AppendEntries.Reply.Outcome.matched(through: end)
           let committed = [3, 5].filter { $0 > end }.map { AppendEntries.Reply.Outcome.matched(through: $0) }
           let sent = count(number, "entry", "entries")
-          let story = "S2's log begins after 1.3 and ends at 1.6, and receives \(sent) after \(position)"
+          let story = "S2, whose log has base 1.3 and ends at 1.6, received \(sent) after \(position)"
           try require(
             step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 }, .compaction,
-            """
-            \(story). Expected: "\(expected)". The reply is "\(step.answer?.outcome.description ?? "none")".
-            """,
-            advice: "Where is the previous position looked up? All before the base is committed, and matches.")
+            "\(story). Expected the reply \"\(expected)\", but got \"\(step.answer?.outcome.description ?? "none")\".",
+            advice: """
+              Check how you look up the previous position. Entries through the base are committed, so they always match.
+              """)
           try require(
             step.answer?.number == 7, .requestNumbers,
-            "\(story). Expected: the reply has the request's number, 7. It has \(step.answer?.number ?? .zero).")
+            "\(story). Expected the reply to echo request number 7, but got \(step.answer?.number ?? .zero).")
           try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: story)
         }
       }
@@ -267,43 +267,48 @@ struct Compacting {
   }
 
   @Test(
-    "A request that ends before the base commits nothing after it", .graded("Figure 2, AppendEntries (5); §7"))
+    "AppendEntries that ends before the base commits nothing after the base", .graded("Figure 2, AppendEntries (5); §7")
+  )
   func lateCommit() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
       try cluster.hand(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
-      // These two are of a leader whose entries were not committed, and may be replaced.
+      // These two entries are uncommitted, so a later leader may replace them.
       try cluster.hand(cluster.append(entries([1, 1], after: 3), after: at(1, 3), of: 1), from: 1, to: 2)
       let request = cluster.append(entries([1], after: 1), after: at(1, 1), of: 2, committed: 5)
       try cluster.hand(request, from: 3, to: 2)
       try require(
         cluster.commitIndex(2) == 3, .stateMachineSafety,
         """
-        S2's log begins after 1.3 and ends at 1.5. S3 leads term 2, has committed up to 5, and sends the entry 1.2. \
-        Expected: S2 stays committed up to 3, because its entries 4 and 5 may not be S3's. It is committed up to \
+        S2's log has base 1.3 and ends at 1.5. S3, the leader of term 2, sent entry 1.2 with commit index 5. Expected \
+        S2's commit index to stay at 3, because its entries 4 and 5 may differ from S3's, but it is \
         \(cluster.commitIndex(2)).
         """)
     }
   }
 
-  @Test("A request that reaches beyond the base stores its new entries", .graded("§7"))
+  @Test("AppendEntries that spans the base stores the entries after the base", .graded("§7"))
   func over() {
     follow { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
       try cluster.hand(request, from: 1, to: 2)
       try cluster.expect(
-        2, base: at(1, 3), holding: [1, 1, 2], after: "The entries 2 to 6 arrived, the last of term 2")
+        2, base: at(1, 3), holding: [1, 1, 2], after: "S2 received entries 2 to 6, the last one from term 2")
       try require(
         cluster.commitIndex(2) == 6, .replication,
-        "The entries 2 to 6 arrived, all committed. Expected: commit index 6. It is \(cluster.commitIndex(2)).")
+        """
+        S2 received entries 2 to 6 with commit index 6. Expected its commit index to be 6, but it is \
+        \(cluster.commitIndex(2)).
+        """)
       try cluster.hand(cluster.append([], after: at(2, 9), of: 2), from: 1, to: 2)
       try cluster.expect(
-        2, base: at(1, 3), holding: [1, 1, 2], after: "A heartbeat after 2.9 arrived, which S2 does not hold")
+        2, base: at(1, 3), holding: [1, 1, 2],
+        after: "S2 received a heartbeat with previous position 2.9, which is not in its log")
     }
   }
 
-  @Test("A server without an entry votes by its base", .graded("§5.4.1, §7"))
+  @Test("A server with a fully compacted log compares candidates with its base", .graded("§5.4.1, §7"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
@@ -315,8 +320,8 @@ struct Compacting {
         try require(
           step.vote?.granted == isGranted, .voteRule,
           """
-          S2's log ended at 2.3 and was compacted. A candidate's log ends at \(last). Expected: S2 \
-          \(isGranted ? "grants" : "refuses") its vote. It \(step.verdict).
+          S2 compacted its whole log, which ended at 2.3. Expected it to \(isGranted ? "grant" : "refuse") its vote to \
+          a candidate whose log ends at \(last), but it \(step.verdict).
           """)
       }
     }

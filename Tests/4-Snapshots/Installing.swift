@@ -5,11 +5,11 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a follower receives its leader's snapshot (Figure 13, Receiver implementation). The test plays the
-/// leader, S1. S3 has taken the snapshot, which is through 1.5 and is sent in three chunks.
+/// Behavior tests: a follower receives a snapshot from the leader (Figure 13, receiver implementation). The test acts
+/// as the leader, S1. It uses S3 to produce a snapshot through 1.5, which it sends in three chunks.
 @Suite("Installing")
 struct Installing {
-  /// S2 holds entries of these terms, committed up to an index.
+  /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`.
   private func examine(
     _ terms: [Term] = [], committed: Index = 0, _ story: @escaping (inout Cluster, [Message]) throws -> Void
   ) {
@@ -28,32 +28,32 @@ struct Installing {
   private func expect(_ step: Step, _ outcome: InstallSnapshot.Reply.Outcome, _ story: String) throws {
     try require(
       step.installation == outcome, outcome == .refused ? .staleTerm : .installation,
-      "\(story). Expected from S2: \"\(outcome)\". It replies \"\(step.installation?.description ?? "nothing")\".")
+      "\(story). Expected S2 to reply \"\(outcome)\", but got \"\(step.installation?.description ?? "no reply")\".")
   }
 
   @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
   func whole() {
     examine { cluster, chunks in
       try expect(
-        try cluster.hand(chunks[0], from: 1, to: 2), .received(last: at(1, 5), bytes: 16), "The first chunk arrives")
-      try cluster.expect(2, base: .origin, holding: [], after: "One chunk of three arrived")
+        try cluster.hand(chunks[0], from: 1, to: 2), .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
+      try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
       try expect(
-        try cluster.hand(chunks[1], from: 1, to: 2), .received(last: at(1, 5), bytes: 32), "The second chunk arrives")
-      try expect(try cluster.hand(chunks[2], from: 1, to: 2), .installed(through: 5), "The last chunk arrives")
+        try cluster.hand(chunks[1], from: 1, to: 2), .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
+      try expect(try cluster.hand(chunks[2], from: 1, to: 2), .installed(through: 5), "The last chunk arrived")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
       try require(
         cluster.applied(2) == 5, .installation,
         """
-        S2 installed a snapshot through 1.5. Expected: its state machine is at index 5. It is at \
+        Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
         \(cluster.applied(2)).
         """
       )
       try cluster.hand(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
-      try cluster.expect(2, base: at(1, 5), holding: [1], after: "Another entry arrived")
+      try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
     }
   }
 
-  @Test("Chunks arrive twice, in another order, and too early", .graded("Figure 13"))
+  @Test("A follower installs a snapshot despite duplicate and reordered chunks", .graded("Figure 13"))
   func disorder() {
     examine { cluster, chunks in
       let orders = [[1, 0, 0, 2, 1, 0, 1, 2], [2, 2, 1, 0, 1, 1, 2], [0, 2, 1, 0, 2]]
@@ -62,99 +62,103 @@ struct Installing {
         for place in order { try copy.hand(chunks[place], from: 1, to: 2) }
         try copy.expect(2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order)")
         let step = try copy.hand(chunks[2], from: 1, to: 2)
-        try expect(step, .installed(through: 5), "The snapshot is installed, and its last chunk arrives again")
+        try expect(step, .installed(through: 5), "The last chunk arrived again after the snapshot was installed")
       }
     }
   }
 
-  @Test("A former leader's chunks are refused, and do not restart the election timer", .graded("§5.1, Figure 13"))
+  @Test("Chunks from a stale term are refused and do not restart the election timer", .graded("§5.1, Figure 13"))
   func oldTerm() {
     examine { cluster, chunks in
       try cluster.hand(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
       for chunk in chunks {
         let step = try cluster.hand(chunk, from: 1, to: 2)
-        try expect(step, .refused, "S2 is in term 2, and a chunk of term 1 arrives")
+        try expect(step, .refused, "S2 is in term 2 and received a chunk from term 1")
         try require(
           !step.arms(.election), .electionTimer,
-          "S2 is in term 2, and a chunk of term 1 arrives. Expected: its election timer goes on. It restarts.")
+          """
+          S2 is in term 2. Expected it to leave its election timer alone on a chunk from term 1, but it restarted the \
+          timer.
+          """)
       }
-      try cluster.expect(2, base: .origin, holding: [], after: "A snapshot of an old term arrived")
+      try cluster.expect(2, base: .origin, holding: [], after: "S2 received a snapshot from a stale term")
     }
   }
 
-  @Test("A newer term is adopted with a chunk", .graded("§5.1"))
+  @Test("A follower adopts the higher term of a chunk", .graded("§5.1"))
   func newTerm() {
     examine { cluster, _ in
       try cluster.hand(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
       try require(
         cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .termRule,
         """
-        S1 leads term 4 and sends a chunk. Expected: S2 follows S1 in term 4. It is \
+        Expected S2 to follow S1 in term 4 after receiving its chunk, but S2 is \
         \(cluster.role(2)?.description ?? "down") in term \(cluster.term(2)).
         """)
     }
   }
 
-  @Test("Every chunk of the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
+  @Test("Every chunk from the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
     examine { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.hand(chunk, from: 1, to: 2)
         try require(
           step.arms(.election), .electionTimer,
-          "S2 receives a chunk of its leader. Expected: its election timer restarts. It goes on.")
+          "Expected S2 to restart its election timer on a chunk from its leader, but it did not.")
       }
     }
   }
 
-  @Test("A follower that holds the snapshot's last entry keeps the entries after it", .graded("§7, Figure 13 (6)"))
+  @Test("A follower that has the snapshot's last entry keeps the entries after it", .graded("§7, Figure 13 (6)"))
   func suffix() {
     examine([1, 1, 1, 1, 1, 1, 1], committed: 2) { cluster, chunks in
       let step = try cluster.hand(chunks[0], from: 1, to: 2)
-      try expect(step, .installed(through: 5), "S2's log ends at 1.7, and a chunk of a snapshot through 1.5 arrives")
+      try expect(
+        step, .installed(through: 5), "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
       try require(
         cluster.terms(2) == [1, 1, 1, 1, 1, 1, 1], .durability,
         """
-        S2 has acknowledged 7 entries, and receives a snapshot through 1.5. Expected: it holds all 7. It holds \
+        S2 acknowledged 7 entries and then received a snapshot through 1.5. Expected it to keep all 7, but it has \
         \(cluster.terms(2).count).
         """)
       try require(
         cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .replication,
         """
-        S2 holds 7 entries, and receives a snapshot through 1.5. Expected: it commits and applies up to 5. It has \
-        committed up to \(cluster.commitIndex(2)) and applied up to \(cluster.applied(2)).
+        S2 has 7 entries and received a snapshot through 1.5. Expected it to commit and apply through index 5, but it \
+        committed through \(cluster.commitIndex(2)) and applied through \(cluster.applied(2)).
         """)
     }
   }
 
-  @Test("A state machine never goes back to an older snapshot", .graded("§7"), arguments: [5, 6, 7])
+  @Test("An old snapshot never rolls back the state machine", .graded("§7"), arguments: [5, 6, 7])
   func back(committed: Int) {
     examine([1, 1, 1, 1, 1, 1, 1], committed: Index(UInt64(committed))) { cluster, chunks in
       for chunk in chunks {
         try expect(
           try cluster.hand(chunk, from: 1, to: 2), .installed(through: 5),
-          "S2 has committed up to \(committed), and a chunk of a snapshot through 1.5 arrives")
+          "S2's commit index is \(committed), and it received a chunk of a snapshot through 1.5")
       }
       try require(
         cluster.commitIndex(2) == Index(UInt64(committed)) && cluster.applied(2) == Index(UInt64(committed)),
         .stateMachineSafety,
         """
-        S2 has committed and applied up to \(committed), and receives a snapshot through 1.5. Expected: it stays \
-        there. It has committed up to \(cluster.commitIndex(2)) and applied up to \(cluster.applied(2)).
+        S2 received a snapshot through 1.5. Expected its commit index and last applied index to stay at \(committed), \
+        but they are \(cluster.commitIndex(2)) and \(cluster.applied(2)).
         """)
       try cluster.compact(2)
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
       try require(
         cluster.base(2).index.place == committed, .compaction,
         """
-        S2's log begins after \(committed), and a snapshot through 1.5 arrives. Expected: that stays so. It begins \
-        after \(cluster.base(2)).
+        S2 received a snapshot through 1.5. Expected the base of its log to stay at index \(committed), but it is \
+        \(cluster.base(2)).
         """)
     }
   }
 
-  @Test("A snapshot replaces all entries of a log that conflicts with it", .graded("§7, Figure 13 (7)"))
+  @Test("A snapshot replaces a conflicting log completely", .graded("§7, Figure 13 (7)"))
   func conflict() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
@@ -166,11 +170,11 @@ struct Installing {
       try cluster.compact(3)
       for chunk in try cluster.chunks(of: 3, in: 3) { try cluster.hand(chunk, from: 1, to: 2) }
       try cluster.expect(
-        2, base: at(3, 4), holding: [], after: "S2 held entries of term 2, and installed a snapshot through 3.4")
+        2, base: at(3, 4), holding: [], after: "S2 had entries from term 2 and installed a snapshot through 3.4")
     }
   }
 
-  @Test("The chunks of two leaders are not put together", .graded("Figure 13"))
+  @Test("Chunks from different leaders are never combined", .graded("Figure 13"))
   func half() {
     examine { cluster, chunks in
       try cluster.hand(chunks[0], from: 1, to: 2)
@@ -179,17 +183,17 @@ struct Installing {
       let step = try cluster.hand(others[2], from: 3, to: 2)
       try expect(
         step, .received(last: at(1, 5), bytes: 0),
-        "Two chunks of S1 arrived, and then the third of S3, which leads the next term")
+        "Two chunks arrived from S1, and then the third chunk arrived from S3, the leader of the next term")
       for (chunk, bytes) in zip(others.dropLast(), [16, 32]) {
         try expect(
           try cluster.hand(chunk, from: 3, to: 2), .received(last: at(1, 5), bytes: bytes),
-          "S3 sends its snapshot from the beginning")
+          "S3 sent its snapshot from the beginning")
       }
-      try expect(try cluster.hand(others[2], from: 3, to: 2), .installed(through: 5), "All chunks of S3 arrived")
+      try expect(try cluster.hand(others[2], from: 3, to: 2), .installed(through: 5), "All chunks from S3 arrived")
     }
   }
 
-  @Test("The chunks of two snapshots are not put together", .graded("Figure 13"))
+  @Test("Chunks of different snapshots are never combined", .graded("Figure 13"))
   func two() {
     examine { cluster, old in
       try cluster.hand(cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
@@ -198,19 +202,19 @@ struct Installing {
       try cluster.hand(old[0], from: 1, to: 2)
       try expect(
         try cluster.hand(new[1], from: 1, to: 2), .received(last: at(1, 7), bytes: 0),
-        "The first chunk of a snapshot through 1.5 arrived, and then the second of one through 1.7")
+        "The first chunk of a snapshot through 1.5 arrived, followed by the second chunk of a snapshot through 1.7")
       try cluster.hand(new[0], from: 1, to: 2)
       try cluster.hand(new[1], from: 1, to: 2)
       try expect(
         try cluster.hand(new[2], from: 1, to: 2), .installed(through: 7), "All chunks of the newer snapshot arrived")
       try expect(
         try cluster.hand(old[2], from: 1, to: 2), .installed(through: 5),
-        "The last chunk of the older snapshot arrives late")
+        "The last chunk of the older snapshot arrived late")
       try cluster.expect(2, base: at(1, 7), holding: [], after: "The newer snapshot was installed")
     }
   }
 
-  @Test("A slow state machine restores the snapshot after the entries before it", .graded("§7"))
+  @Test("A slow state machine applies pending entries before it restores a snapshot", .graded("§7"))
   func slow() {
     examine { cluster, _ in
       cluster.world { $0.setApplyTime(.milliseconds(30) ... .milliseconds(30), of: 2) }
@@ -223,18 +227,18 @@ struct Installing {
       try require(
         cluster.applied(2) == 5, .installation,
         """
-        S2 installed a snapshot through 1.5. Expected: its state machine is at index 5. It is at \
+        Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
         \(cluster.applied(2)).
         """
       )
     }
   }
 
-  @Test("A half-received snapshot does not outlive its leader", .graded("Figure 13"))
+  @Test("A partial snapshot is dropped when a new term begins", .graded("Figure 13"))
   func leaderIsGone() {
     examine { cluster, chunks in
       guard let fresh = cluster.simulation.server(2) else { return }
-      // Only the bytes of the snapshot differ, so that a server may count what it receives.
+      // The two copies receive the same messages with different data, so they differ only if they retain that data.
       let servers = [UInt8(1), 2].map { byte in
         var server = fresh
         for case .installSnapshot(let chunk) in chunks.dropLast() {
@@ -249,10 +253,10 @@ struct Installing {
       try require(
         servers[0] == servers[1], .installation,
         """
-        S2 received two of three chunks of the leader of term 1, and then a heartbeat of the leader of term 2. \
-        Expected: the chunks are dropped. S2's state still depends on their bytes.
+        S2 received two of three chunks in term 1, and then a heartbeat from the leader of term 2. Expected S2 to drop \
+        the chunks, but its state still depends on their data.
         """,
-        advice: "When can the chunks that have arrived no longer be of use, and where are they dropped?")
+        advice: "Drop a partial snapshot as soon as it can no longer be completed or is no longer needed.")
     }
   }
 }

@@ -6,10 +6,10 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behaviour tests: long random runs.
+/// Behavior tests: long randomized runs.
 @Suite("Long runs")
 struct LongRuns {
-  @Test("Commands and snapshots under a random mix of faults", .graded("§7"), arguments: 1...7)
+  @Test("The cluster commits commands and takes snapshots under random faults", .graded("§7"), arguments: 1...7)
   func faults(servers: Int) {
     durableLab.examine(servers: servers, seeds: 8, settings: often, covering: .crash, .restart, .compaction) {
       cluster in
@@ -32,7 +32,7 @@ struct LongRuns {
         if number % 4 == 0 { cluster.world { $0.crash(victim, afterEffects: number % 9) } }
       }
       try cluster.recover()
-      // However few commands the faults have let through, now the log is long enough for a snapshot.
+      // The faults may have blocked most commands, so commit enough to guarantee a snapshot.
       for number in 1...8 { try cluster.commit(command(1000 + number)) }
     }
   }
@@ -41,7 +41,7 @@ struct LongRuns {
     cluster.simulation.world.random.chance(0.5)
   }
 
-  @Test("Servers that were down need a snapshot", .graded("§7"), arguments: [3, 5])
+  @Test("Restarted servers catch up from snapshots", .graded("§7"), arguments: [3, 5])
   func comingAndGoing(servers: Int) {
     durableLab.examine(
       servers: servers, seeds: 6, settings: often, covering: .crash, .restart, .installedSnapshot

@@ -6,12 +6,12 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behaviour tests: snapshots across crashes. The servers write their persistent state to their disks.
+/// Behavior tests: snapshots survive crashes. Most of these tests use servers that save their state to disk.
 @Suite("Restarts")
 struct Restarts {
   typealias DurableCluster = CheckedCluster<Submitted<Durable<CompactingServer>>>
 
-  /// All servers crash and start again, with the logs and the state machines that they had.
+  /// Crashes and restarts all servers, and requires that each recovers its log and its snapshot.
   private func restartAll(_ cluster: inout DurableCluster, _ story: String) throws {
     for id in cluster.servers { try cluster.crash(id) }
     for id in cluster.servers {
@@ -19,12 +19,15 @@ struct Restarts {
       try cluster.start(id)
       try require(
         cluster.log(id).starts(with: log), .durability,
-        "\(story), \(id) restarts. Expected: its \(log.count) entries are there. There are \(cluster.log(id).count).")
+        """
+        \(id) restarted \(story). Expected it to recover its \(log.count) entries unchanged, but its log of \
+        \(cluster.log(id).count) entries differs.
+        """)
       try require(
         cluster.applied(id) >= cluster.base(id).index, .compaction,
         """
-        \(story), \(id) restarts with a log that begins after \(cluster.base(id)). Expected: its state machine is \
-        there, or further. It is at \(cluster.applied(id)).
+        \(id) restarted \(story). Expected its state machine to be at least at the base of the log, \
+        \(cluster.base(id)), but it is at index \(cluster.applied(id)).
         """)
     }
   }
@@ -40,17 +43,17 @@ struct Restarts {
         try require(
           effects.first == .restore(kept) && server.base == at(1, 5), .compaction,
           """
-          One of \(count(voters.count, "voter")) starts with a snapshot through 1.5 and two entries after it. \
-          Expected: its first effect restores the state machine, and its log begins after 1.5. The first effect is \
-          \(effects.first.map { "\($0)" } ?? "missing"), and the log begins after \(server.base).
+          In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
+          entries. Expected its first effect to restore the snapshot and its base to be 1.5, but the first effect is \
+          \(effects.first.map { "\($0)" } ?? "missing") and the base is \(server.base).
           """)
-        // The only voter leads at once, and appends a no-op.
+        // A sole voter becomes leader immediately and appends a no-op.
         let last: Index = voters == [1] ? 8 : 7
         try require(
           server.status.last.index == last, .replication,
           """
-          One of \(count(voters.count, "voter")) starts with a log that ends at 1.7. Expected: it ends at index \
-          \(last) now. It ends at \(server.status.last).
+          In a cluster with \(count(voters.count, "voter")), S1 started with a log that ends at 1.7. Expected the log \
+          to end at index \(last) after startup, but it ends at \(server.status.last).
           """)
         _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
         _ = server.timerFired(.election)
@@ -58,37 +61,40 @@ struct Restarts {
         try require(
           isCommitted == (voters == [1]), isCommitted ? .leaderCompleteness : .replication,
           """
-          One of \(count(voters.count, "voter")) is in term 9, and its election timer runs out. Expected: it \
-          \(voters == [1] ? "leads at once, and commits its log" : "commits nothing"). It is \(server.status.role), \
-          and has committed up to \(server.status.commitIndex) of \(server.status.last).
+          In a cluster with \(count(voters.count, "voter")), S1's election timer expired in term 9. Expected it to \
+          \(voters == [1] ? "become leader and commit its whole log" : "commit nothing"), but it is \
+          \(server.status.role) with commit index \(server.status.commitIndex) and a log that ends at \
+          \(server.status.last).
           """)
         let (_, others) = try lab.start(1, in: configuration, settings: onRequest)
         let isRestored = others.contains { if case .restore = $0 { true } else { false } }
-        try require(!isRestored, .compaction, "A server starts without a snapshot. Expected: none is restored. One is.")
+        try require(
+          !isRestored, .compaction,
+          "Expected no `.restore` effect when a server starts without a snapshot, but got one.")
       }
     }
   }
 
-  @Test("A restart finds the snapshot and the entries after it, again and again", .graded("§7"), arguments: [1, 3])
+  @Test("Every restart recovers the latest snapshot and the entries after it", .graded("§7"), arguments: [1, 3])
   func generations(servers: Int) {
     durableLab.examine(servers: servers, seeds: 3, settings: onRequest, covering: .restart, .compaction) { cluster in
       for round in 1...3 {
         for number in 1...3 { try cluster.commit(command(10 * round + number)) }
         try cluster.compactAll()
-        try restartAll(&cluster, "With snapshot \(round) and no entry")
+        try restartAll(&cluster, "right after snapshot \(round)")
         for number in 4...5 { try cluster.commit(command(10 * round + number)) }
-        try restartAll(&cluster, "With snapshot \(round) and two entries")
+        try restartAll(&cluster, "two commands after snapshot \(round)")
         for id in cluster.servers {
           try require(
             cluster.base(id).index > .zero, .compaction,
-            "\(id) had a snapshot and restarts. Expected: it has one. It has none.")
+            "Expected \(id) to recover its snapshot after a restart, but it has none.")
         }
       }
       try cluster.recover()
     }
   }
 
-  @Test("A rewritten journal holds the term and the vote", .graded("Figure 2, §7"))
+  @Test("A rewritten journal contains the term and the vote", .graded("Figure 2, §7"))
   func vote() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .restart) { cluster in
       try cluster.start(2)
@@ -96,26 +102,27 @@ struct Restarts {
       try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
       try cluster.compact(2)
       try cluster.restart(2)
-      let story = "S2 voted for S1 in term 5, compacted its log, and restarts"
+      let story = "S2 voted for S1 in term 5, compacted its log, and restarted"
       try require(
         cluster.term(2) == 5, .monotonicTerms,
-        "\(story). Expected: term 5. It is in term \(cluster.term(2)).",
-        advice: "Which records does the rewritten journal hold?")
+        "\(story). Expected it to be in term 5, but it is in term \(cluster.term(2)).",
+        advice: "Check that the rewritten journal includes the term and the vote.")
       try require(
         cluster.status(2)?.vote == 1, .oneVote,
         """
-        \(story). Expected: the vote for S1. It has \
+        \(story). Expected it to remember that vote, but it has \
         \(cluster.status(2)?.vote.map { "a vote for \($0)" } ?? "no vote").
         """,
-        advice: "Which records does the rewritten journal hold?")
+        advice: "Check that the rewritten journal includes the term and the vote.")
       let step = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
       try require(
         step.vote?.granted == false, .oneVote,
-        "S2 voted for S1 in term 5, and S3 requests its vote in that term. Expected: it is refused. It is not.")
+        "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it did not.")
     }
   }
 
-  /// Commands, a compaction, more commands, and a server that needs the snapshot.
+  /// Runs a scenario in which the cluster commits commands and compacts its logs while S3 is partitioned, so that S3
+  /// then needs a snapshot.
   private func live(_ cluster: inout DurableCluster) throws {
     try cluster.startAll()
     try cluster.run(for: .milliseconds(350))
@@ -134,7 +141,7 @@ struct Restarts {
   }
 
   @Test(
-    "A crash between any two effects of any server loses nothing", .graded("Figure 2, §7"), arguments: [1, 3])
+    "A crash after any effect on any server loses no state", .graded("Figure 2, §7"), arguments: [1, 3])
   func anywhere(servers: Int) {
     durableLab.examine(
       servers: servers, absent: ServerSet(first: servers), settings: onRequest, covering: .crash, .restart, .compaction
@@ -153,7 +160,7 @@ struct Restarts {
   }
 
   @Test(
-    "A crash between any two effects of a compaction loses nothing", .graded("Figure 2, §7"),
+    "A crash at any point during compaction loses no state", .graded("Figure 2, §7"),
     arguments: [1, 2, 3, 4])
   func compaction(seed: Int) {
     durableLab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .crash, .restart) { cluster in
@@ -174,9 +181,9 @@ struct Restarts {
           try require(
             cluster.log(id) == log && cluster.term(id) >= term, .durability,
             """
-            \(id) had \(log.count) entries in term \(term), and crashed after \(count(effects, "effect")) of a \
-            compaction. Expected: they are there, and the term is not older. It restarts with \
-            \(cluster.log(id).count) in term \(cluster.term(id)).
+            \(id) crashed after \(count(effects, "effect")) of a compaction. Expected it to restart with the same \
+            \(log.count) entries in term \(term) or higher, but it has \(cluster.log(id).count) entries in term \
+            \(cluster.term(id)).
             """)
         }
         try cluster.commit(command("after \(effects)"))
@@ -185,7 +192,8 @@ struct Restarts {
     }
   }
 
-  /// Starts S3, which takes a snapshot through 1.5, and S2 with an empty log. The test plays the leader, S1.
+  /// Starts S2 with an empty log, and returns the chunks of a snapshot through 1.5 that S3 produced. The test acts as
+  /// the leader, S1.
   private func chunksForS2(_ cluster: inout DurableCluster) throws -> [Message] {
     try cluster.start(3)
     let all = cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5)
@@ -196,7 +204,7 @@ struct Restarts {
   }
 
   @Test(
-    "A crash between any two effects of an installation loses nothing that was acknowledged", .graded("Figure 2, §7")
+    "A crash at any point during installation loses no acknowledged snapshot", .graded("Figure 2, §7")
   )
   func installation() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .crash, .restart) { cluster in
@@ -211,15 +219,15 @@ struct Restarts {
         try require(
           copy.base(2) == at(1, 5) || step.installation == nil, .durability,
           """
-          S2 replied that it installed a snapshot through 1.5, and crashed. Expected: it restarts with a log that \
-          begins after 1.5. It begins after \(copy.base(2)).
+          S2 acknowledged a snapshot through 1.5 and crashed. Expected it to restart with base 1.5, but its base is \
+          \(copy.base(2)).
           """)
         cluster.simulation.world.coverage = copy.coverage
       }
     }
   }
 
-  @Test("After a compaction only new records are written", .graded("Figure 2, §7"))
+  @Test("After compaction, the journal is appended to rather than rewritten", .graded("Figure 2, §7"))
   func cost() {
     durableLab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
@@ -232,12 +240,12 @@ struct Restarts {
       try cluster.run(for: .seconds(1))
       try require(
         writes(cluster) == before, .cost,
-        "Nothing has changed since the compaction. Expected: no write. Got: \(writes(cluster) - before).")
+        "Expected no writes while the cluster was idle after compaction, but got \(writes(cluster) - before).")
       try cluster.commit(command("one"))
       try cluster.run(for: .milliseconds(200))
       try require(
         writes(cluster) == before + 3, writes(cluster) > before + 3 ? .cost : .persistBeforeReply,
-        "One entry is stored by three servers. Expected: 3 writes. Got: \(writes(cluster) - before).")
+        "Expected 3 writes when three servers store one entry, but got \(writes(cluster) - before).")
     }
   }
 }

@@ -5,10 +5,10 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a leader sends its snapshot to followers that are too far behind for its log (§7).
+/// Behavior tests: the leader sends its snapshot to followers whose next entry has been compacted (§7).
 @Suite("Sending")
 struct Sending {
-  @Test("A follower that was cut off receives the snapshot, and then the log", .graded("§7"), arguments: [3, 4, 5])
+  @Test("A follower that was partitioned receives the snapshot and then the log", .graded("§7"), arguments: [3, 4, 5])
   func behind(servers: Int) {
     lab.examine(servers: servers, seeds: 5, settings: onRequest, covering: .compaction, .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -21,7 +21,7 @@ struct Sending {
     }
   }
 
-  @Test("A follower that holds what the snapshot replaces is sent none", .graded("§7"))
+  @Test("An up-to-date follower is not sent a snapshot", .graded("§7"))
   func ahead() {
     lab.examine(servers: 3, seeds: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
@@ -32,7 +32,7 @@ struct Sending {
       try require(
         cluster.coverage[.installedSnapshot] == 0, .snapshotSending,
         """
-        All servers hold the entries that the snapshots replace. Expected: none is installed. Installed: \
+        Expected no snapshot to be installed, because every server already has the entries, but the servers installed \
         \(cluster.coverage[.installedSnapshot]).
         """)
       try cluster.expectSameLogs(of: cluster.servers)
@@ -56,13 +56,13 @@ struct Sending {
         try cluster.expectSameLogs(of: cluster.servers)
         try require(
           cluster.base(3).index > .zero, .snapshotSending,
-          "S3 lacks entries that S1 has compacted. Expected: it installs S1's snapshot. It has installed none.")
+          "Expected S3 to install S1's snapshot, because it lacks entries that S1 has compacted, but it did not.")
       }
     }
   }
 
-  /// S1 leads and S2 follows. S3 lacks five entries that S1 has compacted, and a sixth that is in S1's log. S1 has
-  /// sent S3 the first chunk of its snapshot.
+  /// Runs a scenario in which the leader, S1, has just sent the first chunk of its snapshot to S3. S3 lacks five
+  /// entries that S1 has compacted, and a sixth that is still in S1's log. S2 is up to date.
   private func begin(settings: Settings = onRequest, _ story: @escaping (inout Cluster) throws -> Void) {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -82,34 +82,37 @@ struct Sending {
     cluster.inFlight(.installSnapshot).filter { $0.sender == leader }
   }
 
-  @Test("Chunks have the size that the settings say", .graded("Figure 13"), arguments: [0, 1, 16, 1000])
+  @Test("Chunks have the configured size", .graded("Figure 13"), arguments: [0, 1, 16, 1000])
   func chunkSize(setting: Int) {
     begin(settings: Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: setting))) { cluster in
       let size = cluster.state(1)?.snapshot?.data.count ?? 0
       for start in stride(from: 0, to: size, by: max(1, setting)) {
         let expected = min(max(1, setting), size - start)
         guard case .installSnapshot(let chunk)? = chunks(from: 1, cluster).first?.message else {
-          throw Violation(.installation, "S3 holds \(start) of \(size) bytes. Expected: a chunk. S1 sends none.")
+          throw Violation(
+            .installation,
+            "S3 has \(start) of \(size) snapshot bytes. Expected S1 to send the next chunk, but it sent none.")
         }
         try require(
           chunk.offset == start && chunk.data.count == expected, .installation,
           """
-          S3 holds \(start) of \(size) bytes of a snapshot, and chunks have \(count(setting, "byte")). Expected: one \
-          with \(expected) from \(start) on. S1 sends \(chunk.data.count) from \(chunk.offset) on.
+          S3 has \(start) of \(size) snapshot bytes, and the chunk size is set to \(setting). Expected a chunk of \
+          \(count(expected, "byte")) at offset \(start), but S1 sent \(count(chunk.data.count, "byte")) at offset \
+          \(chunk.offset).
           """,
-          advice: "Where does the next chunk begin, and how many bytes may it have? It has at least one.")
+          advice: "Check the offset and the maximum size of the next chunk. A chunk size below 1 counts as 1.")
         try sendChunk(&cluster)
       }
     }
   }
 
-  /// Delivers a chunk of S1 to S3, and then the reply.
+  /// Delivers one chunk from S1 to S3, and then S3's reply.
   private func sendChunk(_ cluster: inout Cluster) throws {
     try cluster.deliver(.installSnapshot, from: 1, to: 3)
     try cluster.deliver(.installSnapshotReply, from: 3, to: 1)
   }
 
-  @Test("A leader keeps what follows a snapshot until the follower has it, unless that is too much", .graded("§7"))
+  @Test("The leader postpones compaction after a transfer, unless its log is too large", .graded("§7"))
   func compactionWaits() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 200))
     begin(settings: settings) { cluster in
@@ -119,16 +122,17 @@ struct Sending {
       for _ in 1...8 { try cluster.fire(.heartbeat, of: 1) }
       try cluster.compact(1)
       try cluster.expect(
-        1, base: at(1, 5), holding: [1], after: "S3 installed S1's snapshot eight heartbeats ago, and S1 takes another")
+        1, base: at(1, 5), holding: [1],
+        after: "S1 was asked to compact eight heartbeats after S3 installed its snapshot")
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
       _ = try cluster.converse(1, with: 2)
       try cluster.compact(1)
       try cluster.expect(
-        1, base: at(1, 16), holding: [], after: "S1's log has more than the 200 bytes that the settings allow")
+        1, base: at(1, 16), holding: [], after: "S1 was asked to compact a log that exceeds `largestLog` (200 bytes)")
     }
   }
 
-  @Test("A leader that learns of a newer term sends no snapshot", .graded("§5.1, §7"))
+  @Test("A leader that learns of a higher term sends no snapshot", .graded("§5.1, §7"))
   func deposed() {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -138,30 +142,35 @@ struct Sending {
       let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
         !step.sent.contains { $0.message.kind == .installSnapshot }, .roles,
-        "S3 lacks entries that S1 has compacted, and replies in a newer term. Expected: no chunk. S1 sends one.")
+        """
+        S3 needs a snapshot, but its reply has a higher term. Expected S1 to step down without sending a chunk, but it \
+        sent one.
+        """)
     }
   }
 
-  @Test("After the last chunk the log takes over at once", .graded("§7"))
+  @Test("Log replication resumes immediately after the last chunk", .graded("§7"))
   func takesOver() {
     begin { cluster in
       for _ in 1...3 { try sendChunk(&cluster) }
       let match = cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero
       try require(
-        match == 5, .snapshotSending, "S3 has installed a snapshot through 1.5. Expected: matchIndex 5. It is \(match)."
+        match == 5, .snapshotSending,
+        "Expected matchIndex 5 for S3 after it installed a snapshot through 1.5, but it is \(match)."
       )
       try require(
         chunks(from: 1, cluster).isEmpty, .snapshotSending,
-        "S3 has installed the snapshot. Expected: no more chunks. S1 sends another one.")
+        "Expected no more chunks after S3 installed the snapshot, but S1 sent another.")
       let next = cluster.inFlight(.appendEntries).first { $0.receiver == 3 }
       try require(
-        next != nil, .snapshotSending, "S3 has installed the snapshot. Expected: S1 sends the next entry. It does not.")
+        next != nil, .snapshotSending,
+        "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
       try cluster.deliver(.appendEntries, from: 1, to: 3)
-      try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot, and the next entry arrived")
+      try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
     }
   }
 
-  @Test("A later leadership does not continue the transfers of an earlier one", .graded("§7"))
+  @Test("A re-elected leader does not resume transfers from its earlier term", .graded("§7"))
   func forgets() {
     begin { cluster in
       try cluster.elect(2, with: [3])
@@ -172,11 +181,11 @@ struct Sending {
       for _ in 1...5 { try cluster.fire(.heartbeat, of: 1) }
       try require(
         chunks(from: 1, cluster).isEmpty, .snapshotSending,
-        "S1 leads again and does not know yet what S3 lacks. Expected: no chunk. It sends S3 one.")
+        "S1 was re-elected and has not heard from S3 yet. Expected it to send no chunk, but it sent one.")
     }
   }
 
-  @Test("Several followers receive a snapshot at a time, and heartbeats go on", .graded("§7"), arguments: [5, 7])
+  @Test("Several followers receive snapshots concurrently while heartbeats continue", .graded("§7"), arguments: [5, 7])
   func several(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: onRequest, link: inOrder, covering: .installedSnapshot) {
       cluster in
@@ -196,7 +205,7 @@ struct Sending {
         within: .seconds(1))
       try require(
         isServed, .snapshotSending,
-        "\(away) need a snapshot. Expected: chunks to all of them are in flight at the same time. They are not.")
+        "Expected concurrent snapshot transfers to \(away), but chunks were never in flight to all of them at once.")
       try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting(away))
       try cluster.expectNoElection(for: .seconds(2))
       try cluster.expectSameLogs(of: cluster.servers)
@@ -224,7 +233,7 @@ struct Sending {
     }
   }
 
-  @Test("The follower crashes in the middle of a transfer", .graded("§7"))
+  @Test("A follower that crashes during a transfer still catches up", .graded("§7"))
   func followerCrashes() {
     lab.examine(servers: 3, seeds: 5, settings: onRequest, covering: .restart, .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -241,7 +250,7 @@ struct Sending {
     }
   }
 
-  @Test("The leader changes in the middle of a transfer", .graded("§7"), arguments: [3, 5])
+  @Test("A follower catches up when the leader changes during a transfer", .graded("§7"), arguments: [3, 5])
   func leaderChanges(servers: Int) {
     lab.examine(servers: servers, seeds: 5, settings: onRequest, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -261,9 +270,9 @@ struct Sending {
     }
   }
 
-  @Test("A transfer is completed although the leader takes newer snapshots", .graded("§7"))
+  @Test("A transfer completes even if the leader takes newer snapshots", .graded("§7"))
   func newerSnapshots() {
-    // No log is too small to be compacted, so compaction does not wait for the follower.
+    // With `largestLog: 0`, compaction never waits for the follower.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 0))
     lab.examine(servers: 3, seeds: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -279,22 +288,22 @@ struct Sending {
         try require(
           progress <= cluster.status(last)?.last.index ?? .zero, .progress,
           """
-          \(last)'s log ends at \(cluster.status(last)?.last ?? .origin). Expected at \(leader): a matchIndex not \
-          beyond it. It is \(progress).
+          \(last)'s log ends at \(cluster.status(last)?.last ?? .origin). Expected \(leader)'s matchIndex for it to be \
+          no higher than that, but it is \(progress).
           """)
       }
       try require(
         cluster.base(last).index > .zero, .snapshotSending,
         """
-        \(leader) took 15 newer snapshots while it sent one to \(last). Expected: \(last) has installed one by now. \
-        It has not: does the transfer begin anew each time?
+        \(leader) took 15 newer snapshots during a transfer to \(last). Expected \(last) to have installed a snapshot, \
+        but it has not. Check that a new snapshot does not restart the transfer.
         """)
       try cluster.run(for: .seconds(1))
       try cluster.expectSameLogs(of: cluster.servers)
     }
   }
 
-  @Test("Snapshots arrive although messages are lost, duplicated and delayed", .graded("§7"), arguments: [3, 5])
+  @Test("Transfers complete despite lost, duplicated and delayed messages", .graded("§7"), arguments: [3, 5])
   func badLinks(servers: Int) {
     lab.examine(
       servers: servers, seeds: 10, settings: onRequest, covering: .installedSnapshot, .lostMessage, .duplicateMessage
@@ -321,7 +330,7 @@ struct Sending {
     }
   }
 
-  @Test("A snapshot of 64 MiB passes a slow link without an election", .graded("§7"))
+  @Test("A 64 MiB snapshot crosses a slow link without causing an election", .graded("§7"))
   func slowLink() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 18))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
@@ -330,7 +339,7 @@ struct Sending {
       cluster.world { $0.setSnapshotSize(64 << 20, of: leader) }
       try cluster.crash(last)
       try cluster.leaveBehind(last)
-      // A chunk takes longer than a heartbeat interval, and nearly half of an election timeout.
+      // Each chunk takes longer than a heartbeat interval, and almost half an election timeout.
       cluster.world { $0.network[leader, last].bytesPerSecond = 4 << 20 }
       cluster.reconnect()
       try cluster.start(last)
@@ -338,10 +347,13 @@ struct Sending {
       let isDone = try cluster.run(until: { $0.base(last).index > .zero }, within: .seconds(60))
       try require(
         isDone, .snapshotSending,
-        "64 MiB at 4 MiB a second take 16 seconds. Expected: they are installed within 60. They are not.")
+        """
+        Sending 64 MiB at 4 MiB/s takes 16 seconds. Expected the snapshot to be installed within 60 seconds, but it \
+        was not.
+        """)
       try require(
         cluster.coverage[.election] == elections, .stability,
-        "A snapshot is sent. Expected: no election meanwhile. Started: \(cluster.coverage[.election] - elections).")
+        "Expected no elections during the snapshot transfer, but \(cluster.coverage[.election] - elections) started.")
       try cluster.commit(command("after"), within: .seconds(10))
     }
   }

@@ -4,38 +4,39 @@ import Persistence
 import Testing
 import Vocabulary
 
-/// `TermRuns` and `SavedState` alone: the records that an event needs.
+/// Component tests for `TermRuns` and `SavedState`, which compute the records that an event requires.
 @Suite("Changes")
 struct Changes {
-  private let comparison = "What was saved, what is the state now, and from which index on do the two logs differ?"
+  private let comparison =
+    "Compare the saved state with the current state. At which index do the two logs first differ?"
 
-  /// The terms of a saved log and of another one, and up to which index they match.
+  /// The terms of a saved log and of the current log, and the last index at which they match.
   private static let logs: [(saved: [Term], now: [Term], same: Index)] = [
     ([], [], 0), ([], [1], 0), ([1], [1], 1), ([1, 1], [1, 1, 1], 2), ([1, 1, 1], [1], 1),
     ([1, 1, 1], [1, 2], 1), ([1, 1, 2, 2, 3], [1, 1, 2, 4], 3), ([1, 1, 2, 2], [3], 0),
     ([1, 2, 3, 4], [1, 2, 3, 5, 5], 3), ([2, 2, 2, 2, 2], [2, 2, 2, 3, 3], 3),
   ]
 
-  @Test("§5.3, Log Matching: two logs match up to the last index at which their terms are equal", .graded("§5.3"))
+  @Test("Two logs match up to the last index at which their terms are equal", .graded("§5.3"))
   func agreement() {
     lab.inspect {
       for (saved, now, same) in noted(Self.logs) {
         let index = TermRuns(of: entries(saved)).agreement(with: entries(now))
         try require(
           index == same, index > same ? .persistBeforeReply : .cost,
-          "Logs of the terms \(saved) and \(now): expected a match up to index \(same), got \(index).",
+          "Expected logs with terms \(saved) and \(now) to match through index \(same), but got \(index).",
           advice: comparison)
       }
     }
   }
 
-  /// The terms of a saved log and of another one, which begin after 2.3, and up to which index they match.
+  /// The same kind of cases for logs whose base is 2.3.
   private static let compactedLogs: [(saved: [Term], now: [Term], same: Index)] = [
     ([], [], 3), ([2], [2], 4), ([2], [2, 3], 4), ([2, 2], [2], 4), ([2, 2, 2], [2, 3], 4), ([2], [3], 3),
     ([2, 2, 3, 3], [2, 2, 4, 4, 4], 5),
   ]
 
-  @Test("§7: so do two logs that begin after a snapshot", .graded("§7, Log Matching"))
+  @Test("The match index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"))
   func agreementAfterSnapshot() {
     lab.inspect {
       for (saved, now, same) in noted(Self.compactedLogs) {
@@ -43,13 +44,13 @@ struct Changes {
         let index = runs.agreement(with: entries(now, after: 3))
         try require(
           index == same, index > same ? .persistBeforeReply : .cost,
-          "Logs of the terms \(saved) and \(now) after 2.3: expected a match up to index \(same), got \(index).",
+          "Expected logs with base 2.3 and terms \(saved) and \(now) to match through index \(same), but got \(index).",
           advice: comparison)
       }
     }
   }
 
-  @Test("The term runs of a log tell the term at every index, after every change", .graded("§5.3"))
+  @Test("Term runs return the term at every index after appends and truncations", .graded("§5.3"))
   func termRuns() {
     lab.inspect {
       var runs = TermRuns(of: entries([1, 1, 3, 3, 4], after: 3), after: at(1, 3))
@@ -58,16 +59,19 @@ struct Changes {
         let agreement = runs.agreement(with: log)
         try require(
           agreement == runs.last, agreement > runs.last ? .persistBeforeReply : .cost,
-          "A log of the terms \(log.map(\.term)) after 1.3 matches itself up to \(runs.last), not \(agreement).",
+          """
+          Expected a log with base 1.3 and terms \(log.map(\.term)) to match itself through index \(runs.last), but \
+          got \(agreement).
+          """,
           advice: comparison)
         for (index, term) in noted(zip(Index(4)..., terms)) {
           try require(
             runs.term(at: index) == term, .persistBeforeReply,
             """
-            The saved log has the terms \(log.map(\.term)) after 1.3. The term at index \(index): expected \
-            \(term.map { "\($0)" } ?? "none"), got \(runs.term(at: index).map { "\($0)" } ?? "none").
+            The saved log has base 1.3 and terms \(log.map(\.term)). Expected the term at index \(index) to be \
+            \(term.map { "\($0)" } ?? "nil"), but got \(runs.term(at: index).map { "\($0)" } ?? "nil").
             """,
-            advice: "Which runs are there after entries are appended or truncated, and where does each begin?")
+            advice: "Check how appending and truncating update the runs, and the first index of each run.")
         }
       }
       try expect([1, 1, 3, 3, 4, nil])
@@ -82,14 +86,17 @@ struct Changes {
       runs.truncate(after: 3)
       try require(
         runs.last == 3 && runs.base == at(1, 3), .persistBeforeReply,
-        "The saved log is truncated after 1.3: expected last index 3 and base 1.3, got \(runs.last) and \(runs.base).",
-        advice: "Which runs are there after entries are appended or truncated, and where does each begin?")
+        """
+        Expected last index 3 and base 1.3 after truncating the saved log to its base, but got last index \(runs.last) \
+        and base \(runs.base).
+        """,
+        advice: "Check how appending and truncating update the runs, and the first index of each run.")
     }
   }
 
-  /// The right records in another order cannot be replayed, and further ones are not needed.
+  /// Reports missing records, extra records and a wrong order as violations of different rules.
   private func expect(_ records: [Record], toBe expected: [Record], _ story: String) throws {
-    let explanation = "\(story): expected \(expected), got \(records)."
+    let explanation = "\(story): expected the records \(expected), got \(records)."
     try require(expected.allSatisfy { records.contains($0) }, .persistBeforeReply, explanation, advice: comparison)
     try require(records.count == expected.count, .cost, explanation, advice: comparison)
     try require(records == expected, .recovery, explanation)
@@ -99,28 +106,28 @@ struct Changes {
     PersistentState(term: term, vote: vote, entries: entries(terms))
   }
 
-  /// The state of a server before and after an event, and the records of the event.
+  /// A server's state before and after an event, and the records that the event requires.
   private static let changes: [(why: String, before: PersistentState, after: PersistentState, records: [Record])] = [
-    ("nothing has changed", state(1, 2, [1]), state(1, 2, [1]), []),
-    ("a newer term", state(1, 2, [1]), state(3, nil, [1]), [.term(3, vote: nil)]),
-    ("a vote", state(1, nil, [1]), state(1, 3, [1]), [.term(1, vote: 3)]),
-    ("a new entry", state(1, nil, [1]), state(1, nil, [1, 1]), [.entries([1], after: 1)]),
+    ("nothing changes", state(1, 2, [1]), state(1, 2, [1]), []),
+    ("the term increases", state(1, 2, [1]), state(3, nil, [1]), [.term(3, vote: nil)]),
+    ("the server votes", state(1, nil, [1]), state(1, 3, [1]), [.term(1, vote: 3)]),
+    ("an entry is appended", state(1, nil, [1]), state(1, nil, [1, 1]), [.entries([1], after: 1)]),
     (
-      "entries of a new leader", state(1, 2, []), state(2, nil, [1, 2]),
+      "entries arrive from a new leader", state(1, 2, []), state(2, nil, [1, 2]),
       [.term(2, vote: nil), .entries([1, 2], after: 0)]
     ),
     (
-      "entries that replace others", state(2, 2, [1, 1, 1]), state(2, 2, [1, 2]),
+      "conflicting entries are replaced", state(2, 2, [1, 1, 1]), state(2, 2, [1, 2]),
       [.truncate(after: 1), .entries([2], after: 1)]
     ),
-    ("entries that are removed", state(2, 2, [1, 1, 1]), state(2, 2, [1]), [.truncate(after: 1)]),
+    ("entries are removed", state(2, 2, [1, 1, 1]), state(2, 2, [1]), [.truncate(after: 1)]),
     (
-      "a newer term, and entries that replace others", state(2, 2, [1, 2]), state(3, nil, [1, 3, 3]),
+      "the term increases and conflicting entries are replaced", state(2, 2, [1, 2]), state(3, nil, [1, 3, 3]),
       [.term(3, vote: nil), .truncate(after: 1), .entries([3, 3], after: 1)]
     ),
   ]
 
-  @Test("Figure 2, Persistent state: the records of an event are its changes, in order", .graded("Figure 2"))
+  @Test("An event produces one record per change, in a crash-safe order", .graded("Figure 2"))
   func records() {
     lab.inspect {
       for (why, before, after, expected) in noted(Self.changes) {
@@ -131,13 +138,14 @@ struct Changes {
         let again = saved.records(for: after)
         try require(
           again.isEmpty, .cost,
-          "\(story), and then no further change: expected no record, got \(again).",
-          advice: "Once its records are made, a change counts as saved. Where is that noted?")
+          "\(story). Expected no records from a second call with the same state, but got \(again).",
+          advice: "A change counts as saved once its records are returned. Does `records(for:)` update the saved state?"
+        )
       }
     }
   }
 
-  @Test("One change follows another", .graded("Figure 2"))
+  @Test("Each event's records build on the state saved by the previous event", .graded("Figure 2"))
   func successive() {
     lab.inspect {
       var saved = SavedState(Self.state(1, nil, []))

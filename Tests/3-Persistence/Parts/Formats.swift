@@ -5,9 +5,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// The journal's format, byte by byte. A file that one version of a server wrote must be readable by every other one.
+/// Checks the journal format byte by byte, so that files stay compatible between versions of the server.
 ///
-/// The expected bytes were computed by another program, from `Notes/reference/journal-format.md`.
+/// The expected bytes were computed by an independent program from `Notes/reference/journal-format.md`.
 @Suite("Formats")
 struct Formats {
   private struct Sample {
@@ -83,14 +83,15 @@ struct Formats {
     let place = zip(bytes, sample.bytes).prefix { $0 == $1 }.count
     func shown(_ bytes: [UInt8]) -> String {
       let rest = bytes[min(place, bytes.count)...].prefix(8)
-      return rest.isEmpty ? "the end" : rest.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined(separator: " ")
+      return rest.isEmpty
+        ? "the end of the file" : rest.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined(separator: " ")
     }
     throw Violation(
-      .recovery, "\(story): from byte \(place) on expected \(shown(sample.bytes)), got \(shown(bytes)).")
+      .recovery, "\(story): expected \(shown(sample.bytes)) at byte \(place), got \(shown(bytes)).")
   }
 
   @Test(
-    "A record of every kind has the bytes of Notes/reference/journal-format.md",
+    "Every kind of record is written as the format specifies",
     .graded("Notes/reference/journal-format.md"))
   func written() {
     lab.inspect {
@@ -98,7 +99,7 @@ struct Formats {
         try expect(try journal(sample.records), sample, "A journal with \(sample.name)")
         var one = Journal()
         guard case .bytes(let bytes, _, _)? = one.append(sample.records) else {
-          throw Violation(.recovery, "A journal appends \(sample.name): expected a write of bytes, got none.")
+          throw Violation(.recovery, "Expected a write when appending \(sample.name) to a journal, but got none.")
         }
         try expect(bytes, sample, "A journal with \(sample.name) in one write")
       }
@@ -106,19 +107,20 @@ struct Formats {
   }
 
   @Test(
-    "A journal with the bytes of Notes/reference/journal-format.md is read",
+    "A journal that follows the format specification can be read",
     .graded("Notes/reference/journal-format.md"))
   func read() {
     lab.inspect {
       for sample in noted(Self.samples) {
         let state = try Recovery(of: sample.bytes).state
-        try expectState(state, toBe: sample.state, "A journal with \(sample.name) is read")
+        try expectState(state, toBe: sample.state, "After reading a journal with \(sample.name)")
       }
     }
   }
 
   @Test(
-    "A record must use all of its bytes, and no length in it is trusted", .graded("Notes/reference/journal-format.md"))
+    "The decoder rejects trailing bytes, truncated records and invalid fields",
+    .graded("Notes/reference/journal-format.md"))
   func decodes() {
     lab.inspect {
       for sample in noted(Self.samples) {
@@ -128,17 +130,17 @@ struct Formats {
           let longer = Array(payload) + [0]
           try require(
             (try? Record(decoding: longer[...])) == nil || payload.first == 4, .recovery,
-            "A byte follows a record of kind \(payload.first ?? 0), and the record is read.")
+            "Expected an error for a record of kind \(payload.first ?? 0) with a trailing byte, but it was decoded.")
           for length in noted(0..<payload.count) where payload.first != 4 && payload.first != 2 {
             try require(
               (try? Record(decoding: payload.prefix(length))) == nil, .recovery,
-              "A record of \(payload.count) bytes is cut to \(length): expected an error, got a record.")
+              "Expected an error for a \(payload.count)-byte record truncated to \(length) bytes, but it was decoded.")
           }
           place = payload.endIndex + 4
         }
       }
-      // An entry whose command claims to have 4 GiB, a server number, a kind of record and a kind of entry that do not
-      // exist.
+      // Invalid records: a command that claims to be 4 GiB long, an out-of-range server number, an unknown record kind,
+      // and an unknown entry kind.
       let command: [UInt8] = [2] + Array(repeating: 0, count: 16) + [1, 255, 255, 255, 255, 7]
       let vote: [UInt8] = [1] + Array(repeating: 0, count: 8) + [65]
       let kind: [UInt8] = [5] + Array(repeating: 0, count: 8)
@@ -146,7 +148,7 @@ struct Formats {
       for bytes in noted([command, vote, kind, entry, []]) {
         try require(
           (try? Record(decoding: bytes[...])) == nil, .recovery,
-          "The bytes \(bytes) are no record, and are read as one.")
+          "Expected an error for the invalid record \(bytes), but it was decoded.")
       }
     }
   }

@@ -5,31 +5,38 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// `Journal.append` and `Scan` alone: records in frames.
+/// Component tests for `Journal.append` and `Scan`, which write and read frames.
 @Suite("Frames")
 struct Frames {
-  @Test("The records of an event are one write, at the end of the file", .graded("Figure 2"))
+  @Test("An event's records are appended to the file in a single write", .graded("Figure 2"))
   func oneWrite() {
     lab.inspect {
       var one = Journal()
-      try require(one.append([]) == nil, .cost, "There is no record, and something is written.")
+      try require(one.append([]) == nil, .cost, "Expected no write for an empty list of records, but got one.")
       guard case .bytes(let all, Journal.file, at: 0)? = one.append(sample) else {
-        throw Violation(.recovery, "The first write should be bytes of the file \"\(Journal.file)\" at 0.")
+        throw Violation(
+          .recovery, "Expected the first append to write bytes to \"\(Journal.file)\" at offset 0, but it did not.")
       }
       let separate = try journal(sample)
       try require(
-        all == separate, .recovery, "Seven records have the same bytes in one write as in seven: they differ.")
+        all == separate, .recovery,
+        "Expected seven records to produce the same bytes in one write as in seven writes, but they differ.")
       guard case .bytes(_, Journal.file, at: all.count)? = one.append([.term(9, vote: nil)]) else {
-        throw Violation(.recovery, "The journal has \(all.count) bytes, and the next write does not begin there.")
+        throw Violation(
+          .recovery,
+          "Expected the second write to start at the end of the journal, offset \(all.count), but it did not.")
       }
-      try require(one.append([]) == nil, .cost, "There is no further record, and something is written.")
+      try require(one.append([]) == nil, .cost, "Expected no write for an empty list of records, but got one.")
       try require(
         one.length > all.count, .recovery,
-        "After a second write: expected a length of more than \(all.count), got \(one.length).")
+        """
+        Expected the journal to be longer than \(all.count) bytes after a second write, but its length is \
+        \(one.length).
+        """)
     }
   }
 
-  @Test("A complete frame is read; where the journal ends there is none", .graded("Notes/reference/journal-format.md"))
+  @Test("Every complete frame is read, and there is no frame at the end", .graded("Notes/reference/journal-format.md"))
   func reads() {
     lab.inspect {
       let bytes = try journal(sample)
@@ -40,17 +47,20 @@ struct Frames {
         let read = try payload.map { try Record(decoding: $0) }
         try require(
           read == record, .recovery,
-          "The frame at \(place): expected \(record), got \(read.map { "\($0)" } ?? "nothing").")
+          "Expected the frame at offset \(place) to contain \(record), but got \(read.map { "\($0)" } ?? "nil").")
         try require(
           payload.map { $0.startIndex == place + 8 } == true, .recovery,
-          "The record of the frame at \(place) should be a slice of the file from \(place + 8) on.")
+          """
+          Expected the frame at offset \(place) to be returned as a slice of the file that starts at index \
+          \(place + 8), but the slice starts elsewhere.
+          """)
       }
       let end = try scan.frame(at: bytes.count)
-      try require(end == nil, .recovery, "A frame is read at the end of the file.")
+      try require(end == nil, .recovery, "Expected nil at the end of the file, but got a frame.")
     }
   }
 
-  @Test("A frame that ends too early, or in zeros, is torn", .graded("braft, etcd: torn tails"))
+  @Test("A frame that is cut short or ends in zeros is torn", .graded("braft, etcd: torn tails"))
   func tornFrame() {
     lab.inspect {
       let whole = try journal([.term(1, vote: 2)])
@@ -64,16 +74,16 @@ struct Frames {
             throw Violation(
               .recovery,
               """
-              \(whole.count) bytes are cut to \(length), and zero-filled to \(bytes.count): expected a torn frame, \
-              got: \(error)
+              A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count). \
+              Expected nil for the torn frame, but got an error: \(error)
               """
             )
           }
           try require(
             payload == nil, .recovery,
             """
-            \(whole.count) bytes are cut to \(length), and zero-filled to \(bytes.count): expected a torn frame, got a \
-            record.
+            A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count). Expected \
+            nil for the torn frame, but got a record.
             """)
         }
       }
@@ -81,7 +91,7 @@ struct Frames {
   }
 
   @Test(
-    "A complete frame with a flipped bit is corrupt, and the frame's place is named",
+    "A complete frame with a flipped bit is reported as corrupt at its offset",
     .graded("braft, etcd: checksums"))
   func flippedFrame() {
     lab.inspect {
@@ -95,14 +105,16 @@ struct Frames {
           throw Violation(
             .recovery,
             """
-            Bit \(bit % 8) of byte \(bit / 8) is flipped, and the frame is \
-            \(payload == nil ? "taken for torn" : "read").
+            Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the frame was \
+            \(payload == nil ? "treated as torn" : "accepted").
             """
           )
         } catch let corrupt as CorruptJournal {
           try require(
             corrupt.offset == first.count, .recovery,
-            "The frame at \(first.count) is corrupt, and the error names \(corrupt.offset).")
+            """
+            Expected the error to report the corrupt frame's offset, \(first.count), but it reports \(corrupt.offset).
+            """)
         }
       }
     }

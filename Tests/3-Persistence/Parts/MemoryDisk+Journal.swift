@@ -4,21 +4,21 @@ import Simulator
 import Vocabulary
 
 extension MemoryDisk {
-  /// Performs an effect of a server or a journal that is about the disk.
+  /// Performs a write or a sync. Any other effect fails the test.
   mutating func perform(_ effect: Effect) throws {
     switch effect {
     case .write(let write): try perform(write)
     case .sync: try sync()
-    default: throw Violation(.persistBeforeReply, "Only writes and syncs are expected here, and not \(effect).")
+    default: throw Violation(.persistBeforeReply, "Expected only writes and syncs, but got \(effect).")
     }
   }
 
-  /// The state that the journal on this disk describes.
+  /// Recovers the state from the journal on this disk.
   func recovered() throws -> PersistentState {
     do {
       return try Recovery(of: files()[Journal.file]).state
     } catch {
-      throw Violation(.recovery, "The journal that was written cannot be read: \(error)")
+      throw Violation(.recovery, "Expected to read back the journal that was just written, but got an error: \(error)")
     }
   }
 }

@@ -5,33 +5,35 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// `Recovery` alone: a whole journal, a torn one, and a corrupt one.
+/// Component tests for `Recovery` on intact, torn and corrupt journals.
 @Suite("Recoveries")
 struct Recoveries {
-  @Test("The state that was written is recovered", .graded("Figure 2, Persistent state"))
+  @Test("Recovery returns the state that was written", .graded("Figure 2, Persistent state"))
   func roundTrip() {
     lab.inspect {
       for count in noted(0...sample.count) {
         let bytes = try journal(Array(sample.prefix(count)))
         let recovery = try Recovery(of: bytes)
-        try expectState(recovery.state, toBe: state(after: count), "A journal is read after record \(count)")
+        try expectState(recovery.state, toBe: state(after: count), "After reading a journal with \(count) record(s)")
         try require(
           recovery.journal.length == bytes.count, .recovery,
-          "A journal is complete: expected the length \(bytes.count), got \(recovery.journal.length).")
+          "Expected length \(bytes.count) for an intact journal, but got \(recovery.journal.length).")
         try require(
           recovery.repair.isEmpty, .recovery,
-          "A journal is complete: expected no repair, got \(recovery.repair).")
+          "Expected no repair for an intact journal, but got \(recovery.repair).")
       }
       let none = try Recovery(of: nil)
-      try expectState(none.state, toBe: PersistentState(), "There is no journal")
-      try require(none.repair.isEmpty, .recovery, "There is no journal: expected no repair, got \(none.repair).")
+      try expectState(none.state, toBe: PersistentState(), "After recovery without a journal")
       try require(
-        none.journal.length == 0, .recovery, "There is no journal: expected the length 0, got \(none.journal.length).")
+        none.repair.isEmpty, .recovery, "Expected no repair when there is no journal, but got \(none.repair).")
+      try require(
+        none.journal.length == 0, .recovery,
+        "Expected length 0 when there is no journal, but got \(none.journal.length).")
     }
   }
 
   @Test(
-    "A torn tail is cut off at any byte, and everything before it is recovered", .graded("braft, etcd: torn tails"))
+    "A torn tail is truncated wherever it ends, and earlier records are recovered", .graded("braft, etcd: torn tails"))
   func torn() {
     lab.inspect {
       let whole = try journal(sample)
@@ -40,12 +42,12 @@ struct Recoveries {
         let count = places.lastIndex { $0 <= length } ?? 0
         for zeros in noted([0, 1, 9, 100]) {
           let bytes = Array(whole.prefix(length)) + Array(repeating: 0, count: zeros)
-          let story = "\(whole.count) bytes are cut to \(length), and zero-filled to \(bytes.count)"
+          let story = "A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count)"
           let recovery: Recovery
           do {
             recovery = try Recovery(of: bytes)
           } catch {
-            throw Violation(.recovery, "\(story): expected a torn tail, got: \(error)")
+            throw Violation(.recovery, "\(story). Expected recovery to drop the torn tail, but got an error: \(error)")
           }
           try expectState(recovery.state, toBe: state(after: count), "\(story) (complete records: \(count))")
           try expectContinues(after: recovery, with: bytes)
@@ -54,14 +56,14 @@ struct Recoveries {
     }
   }
 
-  /// After the repair the journal can be appended to, and be read again.
+  /// Requires that the repaired journal can be appended to and read again.
   private func expectContinues(after recovery: Recovery, with bytes: [UInt8]) throws {
     var journal = recovery.journal
     var disk = MemoryDisk(DiskImage(files: [Journal.file: bytes]))
     for write in recovery.repair { try disk.perform(write) }
     if let write = journal.append([.term(99, vote: 7)]) { try disk.perform(write) }
     let second = try Recovery(of: disk.files()[Journal.file])
-    let story = "A torn journal is repaired, term 99 is appended, and the journal is read again"
+    let story = "After repairing a torn journal, appending term 99 and reading it again"
     try require(second.state.term == 99, .recovery, "\(story): expected term 99, got \(second.state.term).")
     try require(
       second.state.entries == recovery.state.entries, .recovery,
@@ -70,7 +72,7 @@ struct Recoveries {
   }
 
   @Test(
-    "A flipped bit anywhere in a complete journal is refused, and its place is named",
+    "A flipped bit anywhere in a journal is detected, and its frame is reported",
     .graded("braft, etcd: checksums"))
   func flipped() {
     lab.inspect {
@@ -82,24 +84,31 @@ struct Recoveries {
         do {
           let recovery = try Recovery(of: bytes)
           throw Violation(
-            .recovery, "Bit \(bit % 8) of byte \(bit / 8) is flipped, and the journal is read as \(recovery.state).")
+            .recovery,
+            """
+            Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the journal was read as \
+            \(recovery.state).
+            """)
         } catch let corrupt as CorruptJournal {
           let expected = places.last { $0 <= bit / 8 } ?? 0
           try require(
             corrupt.offset == expected && corrupt.description.contains("\"\(Journal.file)\""), .recovery,
-            "Byte \(bit / 8) is damaged: expected an error that names the file and place \(expected), got: \(corrupt)")
+            """
+            Byte \(bit / 8) is damaged. Expected an error that names the file and offset \(expected), but got: \
+            \(corrupt)
+            """)
         }
       }
     }
   }
 
-  @Test("Zeros with other bytes after them are no torn tail", .graded("braft, etcd: checksums"))
+  @Test("Zeros in the middle of a journal are corruption, not a torn tail", .graded("braft, etcd: checksums"))
   func zeroed() {
     lab.inspect {
       let whole = try journal(sample)
       let places = try framePlaces()
       for (place, next) in noted(zip(places, places.dropFirst())) {
-        // The checksum of the length, that of the record, and all of the frame; the last frame ends the file.
+        // Zero the length checksum, the record checksum or the whole frame, except at the end of the file.
         for zeros in noted([place + 4..<place + 8, next - 4..<next, place..<next]) where zeros.upperBound < whole.count
         {
           var bytes = whole
@@ -114,15 +123,15 @@ struct Recoveries {
           try require(
             offset == place, .recovery,
             """
-            The bytes \(zeros) of \(whole.count) are zeros: expected an error at place \(place), got \
-            \(offset.map { "one at \($0)" } ?? "none").
+            Bytes \(zeros) of a \(whole.count)-byte journal were zeroed. Expected an error at offset \(place), but got \
+            \(offset.map { "one at offset \($0)" } ?? "no error").
             """)
         }
       }
     }
   }
 
-  @Test("A record that cannot be replayed is corrupt, at its frame's place", .graded("Figure 2, Persistent state"))
+  @Test("A record that cannot be replayed is reported at its frame's offset", .graded("Figure 2, Persistent state"))
   func impossible() {
     lab.inspect {
       let end = try journal(sample).count
@@ -133,17 +142,22 @@ struct Recoveries {
         let bytes = try journal(sample + [record, .term(9, vote: nil)])
         do {
           _ = try Recovery(of: bytes)
-          throw Violation(.recovery, "A journal is read although no server can have written \"\(record)\" there.")
+          throw Violation(
+            .recovery,
+            """
+            Expected `CorruptJournal` because no server could have appended \"\(record)\" to this journal, but the \
+            journal was accepted.
+            """)
         } catch let corrupt as CorruptJournal {
           try require(
             corrupt.offset == end && !corrupt.reason.isEmpty, .recovery,
-            "The record at \(end) is impossible: expected an error with this place and a reason, got: \(corrupt)")
+            "Expected an error with offset \(end) and a reason for the invalid record, but got: \(corrupt)")
         }
       }
     }
   }
 
-  @Test("A frame at another place than it was written at is corrupt", .graded("braft, etcd: checksums"))
+  @Test("A frame that was moved to another offset is corrupt", .graded("braft, etcd: checksums"))
   func elsewhere() {
     lab.inspect {
       let whole = try journal(sample)
@@ -153,12 +167,13 @@ struct Recoveries {
       let withoutSecond = Array(terms[..<(8 + frame)] + terms[(8 + 2 * frame)...])
       for bytes in noted([withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]]) {
         try require(
-          (try? Recovery(of: bytes)) == nil, .recovery, "A frame is read at a place at which it was not written.")
+          (try? Recovery(of: bytes)) == nil, .recovery,
+          "Expected an error for a frame that was moved to another offset, but the journal was accepted.")
       }
     }
   }
 
-  @Test("A file with another beginning is no journal", .graded("Notes/reference/journal-format.md"))
+  @Test("A file without the current signature is rejected", .graded("Notes/reference/journal-format.md"))
   func otherFile() {
     lab.inspect {
       for text in noted(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
@@ -166,19 +181,20 @@ struct Recoveries {
           let torn = try Recovery(of: Array(text.utf8))
           try require(
             torn.journal.length == 0, .recovery,
-            "The signature is torn: expected the length 0, got \(torn.journal.length).")
+            "Expected length 0 for a journal with a torn signature, but got \(torn.journal.length).")
           try require(
             torn.repair == [.cut(Journal.file, to: 0)], .recovery,
-            "The signature is torn: expected a repair that cuts the file to 0 bytes, got \(torn.repair).")
+            "Expected the repair of a torn signature to truncate the file to 0 bytes, but got \(torn.repair).")
           continue
         }
         do {
           _ = try Recovery(of: Array(text.utf8))
-          throw Violation(.recovery, "A file that begins with \"\(text)\" is read as a journal.")
+          throw Violation(
+            .recovery, "Expected an error for a file that begins with \"\(text)\", but it was accepted as a journal.")
         } catch let corrupt as CorruptJournal {
           try require(
             corrupt.offset == 0, .recovery,
-            "The file begins with \"\(text)\": expected an error at place 0, got: \(corrupt)")
+            "Expected an error at offset 0 for a file that begins with \"\(text)\", but got: \(corrupt)")
         }
       }
     }

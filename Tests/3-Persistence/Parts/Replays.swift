@@ -4,53 +4,53 @@ import Persistence
 import Testing
 import Vocabulary
 
-/// `PersistentState.replay` alone: the change that a record describes, and what no server can have written.
+/// Component tests for `PersistentState.replay`, which applies valid records and rejects invalid ones.
 @Suite("Replays")
 struct Replays {
   private let snapshot = Snapshot(
     SnapshotMetadata(last: at(2, 3), configuration: Configuration(voters: [1])), data: [7])
 
-  @Test("Every record is replayed as its change", .graded("Figure 2, Persistent state"))
+  @Test("Replaying a record applies its change", .graded("Figure 2, Persistent state"))
   func changes() {
     lab.inspect {
       var replayed = PersistentState()
       for (count, record) in noted(zip(1..., sample)) {
         try replayed.replay(record)
-        try expectState(replayed, toBe: state(after: count), "\"\(record)\" is replayed")
+        try expectState(replayed, toBe: state(after: count), "After replaying \"\(record)\"")
       }
       var compacted = PersistentState(term: 3)
       try compacted.replay(.snapshot(snapshot))
       try compacted.replay(.entries([2, 3, 3], after: 3))
       try compacted.replay(.truncate(after: 5))
       let expected = PersistentState(term: 3, snapshot: snapshot, entries: entries([2, 3], after: 3))
-      try expectState(compacted, toBe: expected, "Entries after a snapshot are replayed")
+      try expectState(compacted, toBe: expected, "After replaying a snapshot, entries and a truncation")
     }
   }
 
-  /// Records that may follow `sample`, which ends in term 3 with a vote for S64 and four entries, the last of term 2.
+  /// Valid records after `sample`, which leaves term 3, a vote for S64, and four entries, the last from term 2.
   private static let possible: [Record] = [
     .term(3, vote: 64), .term(4, vote: nil), .term(4, vote: 1), .entries([2, 3], after: 4), .truncate(after: 4),
     .truncate(after: 0), .append([], after: 4),
   ]
 
-  /// Records that no server writes after `sample`.
+  /// Records that a correct server never writes after `sample`.
   private static let impossible: [(why: String, record: Record)] = [
     ("the term decreases", .term(2, vote: nil)),
     ("the vote changes", .term(3, vote: 5)),
-    ("the vote is taken back", .term(3, vote: nil)),
-    ("a gap in the log", .entries([3], after: 5)),
-    ("entries at indexes that the log has already", .entries([3], after: 3)),
-    ("an entry of an older term after newer ones", .entries([1], after: 4)),
-    ("terms that decrease among new entries", .entries([3, 2], after: 4)),
-    ("an entry of a newer term than the server's", .entries([4], after: 4)),
-    ("a truncation after the log's end", .truncate(after: 5)),
+    ("the vote is withdrawn", .term(3, vote: nil)),
+    ("it leaves a gap in the log", .entries([3], after: 5)),
+    ("the log already has entries at these indexes", .entries([3], after: 3)),
+    ("the entry's term is lower than the previous entry's", .entries([1], after: 4)),
+    ("the terms of the new entries decrease", .entries([3, 2], after: 4)),
+    ("the entry's term is higher than the server's", .entries([4], after: 4)),
+    ("the truncation is beyond the end of the log", .truncate(after: 5)),
     (
-      "a snapshot after entries",
+      "the snapshot comes after entries",
       .snapshot(Snapshot(SnapshotMetadata(last: at(2, 4), configuration: Configuration(voters: [1])), data: []))
     ),
   ]
 
-  @Test("A record that no server can have written here is refused", .graded("Figure 2, Persistent state"))
+  @Test("A record that no correct server could have written is rejected", .graded("Figure 2, Persistent state"))
   func refuses() {
     lab.inspect {
       for record in noted(Self.possible) {
@@ -58,32 +58,38 @@ struct Replays {
         do {
           try end.replay(record)
         } catch {
-          throw Violation(.recovery, "A server may write \"\(record)\" here, and it is refused: \(error)")
+          throw Violation(
+            .recovery, "Expected the valid record \"\(record)\" to be replayed, but it was rejected: \(error)")
         }
       }
       for (why, record) in noted(Self.impossible) {
         var end = state(after: sample.count)
         try require(
-          (try? end.replay(record)) == nil, .recovery, "\"\(record)\" is replayed, although it is impossible: \(why).")
-        try expectState(end, toBe: state(after: sample.count), "\"\(record)\" is refused, and must change nothing")
+          (try? end.replay(record)) == nil, .recovery,
+          "Expected the record \"\(record)\" to be rejected because \(why), but it was replayed.")
+        try expectState(end, toBe: state(after: sample.count), "The rejected record \"\(record)\" changed the state")
       }
     }
   }
 
-  @Test("Figure 2: a term without a vote may be followed by its vote", .graded("Figure 2, Persistent state"))
+  @Test("A vote can be recorded later than its term", .graded("Figure 2, Persistent state"))
   func votes() {
     lab.inspect {
       var state = PersistentState(term: 5)
       do {
         try state.replay(.term(5, vote: 2))
       } catch {
-        throw Violation(.recovery, "In term 5 the server had not voted, and its vote for S2 is refused: \(error)")
+        throw Violation(
+          .recovery,
+          "The server had not voted in term 5. Expected its vote for S2 to be replayed, but it was rejected: \(error)")
       }
-      try require(state.vote == 2, .oneVote, "The vote of term 5 is lost.")
+      try require(
+        state.vote == 2, .oneVote,
+        "Expected a vote for S2 after replaying it in term 5, but the state does not have that vote.")
     }
   }
 
-  @Test("§7: a snapshot comes before all entries, once, and is of no newer term", .graded("§7"))
+  @Test("A snapshot must be unique, precede all entries, and have a valid position", .graded("§7"))
   func snapshots() {
     lab.inspect {
       func metadata(_ last: LogPosition) -> Record {
@@ -91,24 +97,24 @@ struct Replays {
       }
       let cases: [(records: [Record], why: String)] = [
         ([.snapshot(snapshot), .snapshot(snapshot)], "a second snapshot"),
-        ([metadata(at(4, 3))], "a snapshot of a newer term than the server's"),
-        ([metadata(at(0, 0))], "a snapshot of no entry"),
-        ([metadata(at(1, Index(1 << 62)))], "a snapshot with an index of 2^62"),
-        ([.snapshot(snapshot), .entries([2], after: 0)], "entries that do not follow the snapshot"),
-        ([.snapshot(snapshot), .entries([1], after: 3)], "entries of an older term than the snapshot's"),
-        ([.snapshot(snapshot), .truncate(after: 2)], "a truncation before the snapshot's end"),
+        ([metadata(at(4, 3))], "a snapshot with a higher term than the server's"),
+        ([metadata(at(0, 0))], "a snapshot with index 0"),
+        ([metadata(at(1, Index(1 << 62)))], "a snapshot with index 2^62"),
+        ([.snapshot(snapshot), .entries([2], after: 0)], "entries that do not directly follow the snapshot"),
+        ([.snapshot(snapshot), .entries([1], after: 3)], "entries with a lower term than the snapshot's"),
+        ([.snapshot(snapshot), .truncate(after: 2)], "a truncation to an index inside the snapshot"),
       ]
       for (records, why) in noted(cases) {
         var state = PersistentState(term: 3)
         try require(
           (try? records.forEach { try state.replay($0) }) == nil, .recovery,
-          "Records are replayed, although they are impossible: \(why).")
+          "Expected replay to reject \(why), but it accepted the records.")
       }
       for index in noted([1, Index(1 << 62 - 1)]) {
         var state = PersistentState(term: 3)
         try require(
           (try? state.replay(metadata(at(3, index)))) != nil, .recovery,
-          "A snapshot of term 3 with index \(index) is possible for a server in term 3, and is refused.")
+          "Expected a server in term 3 to accept a snapshot with term 3 and index \(index), but it was rejected.")
       }
     }
   }

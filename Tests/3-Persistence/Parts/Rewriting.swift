@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// `Journal.replace` alone: a journal is rewritten when the log begins at another position than before (lesson 4).
+/// Component tests for `Journal.replace`, which rewrites the journal when the base of the log changes (lesson 4).
 @Suite("Rewriting")
 struct Rewriting {
   private let snapshot = Snapshot(
@@ -22,25 +22,25 @@ struct Rewriting {
     return (disk, journal)
   }
 
-  @Test("A rewritten journal holds the whole state, and can be appended to", .graded("Figure 2, §7"))
+  @Test("A rewritten journal contains the whole state and accepts new records", .graded("Figure 2, §7"))
   func continues() {
     lab.inspect {
       var (disk, journal) = try disk(holding: state(after: sample.count))
       for round in 1...2 {
         for effect in journal.replace(with: SavedState.allRecords(of: compacted)) { try disk.perform(effect) }
         let found = try disk.recovered()
-        try expectState(found, toBe: compacted, "The journal is read after rewrite \(round)")
+        try expectState(found, toBe: compacted, "After rewrite \(round) of the journal")
       }
       var longer = compacted
       longer.entries += entries([3], after: 5)
       var saved = SavedState(compacted)
       if let write = journal.append(saved.records(for: longer)) { try disk.perform(write) }
       let found = try disk.recovered()
-      try expectState(found, toBe: longer, "An entry is appended to the rewritten journal")
+      try expectState(found, toBe: longer, "After appending an entry to the rewritten journal")
     }
   }
 
-  @Test("After a crash there is the old journal or the new one, and each is complete", .graded("Figure 2, §7"))
+  @Test("A crash during a rewrite leaves either the old or the new journal intact", .graded("Figure 2, §7"))
   func crashes() {
     lab.inspect {
       let before = state(after: sample.count)
@@ -49,7 +49,7 @@ struct Rewriting {
         var (disk, journal) = try disk(holding: before)
         disk.faults.tearsWrites = seed % 2 == 0
         disk.faults.forgetsAnyWrite = seed % 3 == 0
-        // A file that an earlier attempt left.
+        // Leave a file behind, as an interrupted rewrite would.
         try disk.perform(.bytes(Array(repeating: 9, count: 5000), of: Journal.newFile, at: 0))
         try disk.sync()
         let effects = journal.replace(with: SavedState.allRecords(of: compacted))
@@ -60,16 +60,16 @@ struct Rewriting {
         try require(
           found == compacted || found == before && performed < effects.count, .recovery,
           """
-          A crash after effect \(performed) of \(effects.count): expected \
-          \(performed < effects.count ? "the old state or the new one" : "the new state"), got \
-          \(found == before ? "the old one" : found.description).
+          The server crashed after effect \(performed) of \(effects.count) of a rewrite. Expected to recover \
+          \(performed < effects.count ? "the old or the new state" : "the new state"), but got \
+          \(found == before ? "the old state" : found.description).
           """,
           advice: Property.persistBeforeReply.advice)
       }
     }
   }
 
-  @Test("§7: a durable server rewrites its journal when its log begins at another base", .graded("§7"))
+  @Test("A durable server rewrites its journal when the base of its log changes", .graded("§7"))
   func rewrites() {
     lab.inspect {
       var (disk, _) = try disk(holding: state(after: sample.count))
@@ -80,8 +80,8 @@ struct Rewriting {
       let later = Snapshot(SnapshotMetadata(last: at(3, 5), configuration: Configuration(voters: [1])), data: [1])
       let shorter = PersistentState(term: 3, vote: 64, snapshot: later, entries: entries([3], after: 5))
       let stages: [(state: PersistentState, story: String, writes: ClosedRange<Int>)] = [
-        (compacted, "The log begins after a snapshot", 1...5), (compacted, "Nothing has changed", 0...0),
-        (longer, "An entry is appended", 1...1), (shorter, "The log begins after a later snapshot", 1...5),
+        (compacted, "The log was compacted", 1...5), (compacted, "Nothing changed", 0...0),
+        (longer, "An entry was appended", 1...1), (shorter, "The log was compacted again", 1...5),
       ]
       for (state, story, writes) in noted(stages) {
         let (_, effects) = server.handle { inner in
@@ -90,15 +90,15 @@ struct Rewriting {
         }
         try require(
           effects.last == .disarm(.heartbeat), .persistBeforeReply,
-          "\(story): the inner server's effects should come last.")
+          "\(story). Expected the inner server's effects to come last, but they do not.")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let made = effects.filter { if case .write = $0 { true } else { false } }.count
         let bound = made < writes.lowerBound ? "at least \(writes.lowerBound)" : "at most \(writes.upperBound)"
         try require(
           writes.contains(made), made < writes.lowerBound ? .persistBeforeReply : .cost,
-          "\(story). Writes: expected \(bound), got \(made).")
+          "\(story). Expected \(bound) write(s), but got \(made).")
         let found = try disk.recovered()
-        try expectState(found, toBe: state, "\(story), and the journal is read")
+        try expectState(found, toBe: state, "\(story), and the journal was read back")
       }
     }
   }

@@ -5,7 +5,7 @@ import Simulator
 import Vocabulary
 
 extension Record {
-  /// Entries of these terms.
+  /// Returns an append record whose entries have the given terms.
   static func entries(_ terms: [Term], after index: Index) -> Record {
     .append(LabSuite.entries(terms, after: index)[...], after: index)
   }
@@ -26,7 +26,7 @@ let sample: [Record] = [
   .term(3, vote: 64),
 ]
 
-/// The state that the first `count` records of `sample` describe.
+/// Returns the state after the first `count` records of `sample`.
 func state(after count: Int) -> PersistentState {
   var state = PersistentState()
   for record in sample.prefix(count) {
@@ -40,7 +40,7 @@ func state(after count: Int) -> PersistentState {
   return state
 }
 
-/// The bytes of a journal with these records, one write for each.
+/// Returns the contents of a journal to which `records` were appended one at a time.
 func journal(_ records: [Record]) throws -> [UInt8] {
   var journal = Journal()
   var disk = MemoryDisk()
@@ -51,11 +51,14 @@ func journal(_ records: [Record]) throws -> [UInt8] {
   let bytes = disk.files()[Journal.file] ?? []
   try require(
     bytes.count > 12 * records.count, .recovery,
-    "After record \(records.count): expected a journal of more than \(12 * records.count) bytes, got \(bytes.count).")
+    """
+    Expected a journal with \(records.count) record(s) to be longer than \(12 * records.count) bytes, but it has \
+    \(bytes.count).
+    """)
   return bytes
 }
 
-/// The places of the frames of a journal with the records of `sample`, and its length.
+/// Returns the offset of each frame in the journal for `sample`, followed by the journal's length.
 func framePlaces() throws -> [Int] {
   try [8] + (1...sample.count).map { try journal(Array(sample.prefix($0))).count }
 }

@@ -1,7 +1,6 @@
 import Vocabulary
 
-/// A server with the features of all lessons and no rules: whatever the event is, it goes to the next term, and has one
-/// effect.
+/// A stub server that supports the features of every lesson. Each event increments its term and returns one effect.
 struct ScriptedServer: ReplicatedLog {
   var persistent: PersistentState
 
@@ -27,7 +26,7 @@ struct ScriptedServer: ReplicatedLog {
     (.beyondCommitted(index), advance())
   }
 
-  // MARK: What it shows
+  // MARK: Observable state
 
   static var compactsLog: Bool { true }
   static var holdsStateMachine: Bool { true }

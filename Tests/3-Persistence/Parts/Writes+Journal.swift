@@ -6,11 +6,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-// What a durable server does with a journal of the course's format, and with an inner server of any kind.
+// Tests of `Durable` that depend on the course's journal format.
 
 extension Writes {
   @Test(
-    "Nothing of a torn long record is left after a short one is written at its place", .graded("braft: recovery"))
+    "No bytes of a long torn record remain after a shorter record replaces it", .graded("braft: recovery"))
   func leftovers() {
     lab.examine(servers: 3, absent: [1, 2, 3], covering: .crash) { cluster in
       let long = Record.append([Entry(term: 3, .command(Array(repeating: 7, count: 500)))], after: 4)
@@ -20,18 +20,19 @@ extension Writes {
       try cluster.hand(cluster.request(of: 9, last: at(9, 9)), from: 1, to: 2)
       try cluster.restart(2)
       try require(
-        cluster.term(2) == 9, .monotonicTerms, "S2 voted in term 9, crashed, and restarts in term \(cluster.term(2))."
+        cluster.term(2) == 9, .monotonicTerms,
+        "S2 voted in term 9 and crashed. Expected it to restart in term 9, but it is in term \(cluster.term(2))."
       )
     }
   }
 
-  @Test("A torn tail is cut off and synced before anything else is written", .graded("braft: recovery"))
+  @Test("A torn tail is truncated and synced before anything else is written", .graded("braft: recovery"))
   func repair() {
     lab.examine(servers: 1, absent: [1]) { cluster in
       let whole = try journal(sample)
       try expectRepaired(first: DiskImage(files: [Journal.file: Array(whole.dropLast(3))]))
       try expectNothingWritten(for: DiskImage(files: [Journal.file: whole]))
-      // A crash in the middle of a rewrite has left another file, which is not read.
+      // An interrupted rewrite left a temporary file, which must be ignored.
       try expectNothingWritten(for: DiskImage(files: [Journal.file: whole, Journal.newFile: [7, 7]]))
       cluster.world { $0.setDisk(DiskImage(files: [Journal.file: Array(whole.dropLast(3))]), of: 1) }
       try cluster.start(1)
@@ -40,35 +41,40 @@ extension Writes {
       try require(
         cluster.term(1) > 3, .durability,
         """
-        S1 is the only voter, and has started twice from a torn journal of term 2: expected at least term 4, got \
-        \(cluster.term(1)).
+        S1 is the only voter, and started twice from a torn journal in term 2. Expected it to be in term 4 or higher, \
+        but it is in term \(cluster.term(1)).
         """,
-        advice: "Is the term of the election at the first start saved, after the repair?")
+        advice: "A sole voter starts an election at startup. Is that new term saved after the repair?")
       try require(
         cluster.log(1).prefix(4) == state(after: 6).entries.prefix(4), .durability,
-        "S1's log should begin with the terms \(state(after: 6).entries.map(\.term)), and has \(cluster.terms(1)).")
+        """
+        Expected S1's log to start with the recovered entries, with terms \(state(after: 6).entries.map(\.term)), but \
+        its terms are \(cluster.terms(1)).
+        """)
     }
   }
 
-  @Test("A server that cannot start says where its journal is damaged, and what to do", .graded("braft: recovery"))
+  @Test("A startup failure reports where the journal is damaged and what to do", .graded("braft: recovery"))
   func bootFailure() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var damaged = try journal(sample)
       damaged[20] ^= 1
       do {
         _ = try startedServer(from: DiskImage(files: [Journal.file: damaged]))
-        throw Violation(.recovery, "Byte 20 of the journal is damaged, and the server starts.")
+        throw Violation(
+          .recovery, "Expected the server to refuse to start because byte 20 of its journal is damaged, but it started."
+        )
       } catch let failure as BootFailure {
         for words in ["\"\(Journal.file)\"", "byte 8", "must not start"] {
           try require(
             failure.description.contains(words), .recovery,
-            "The journal is damaged in the frame at byte 8: the failure should say \(words), and is: \(failure)")
+            "The frame at byte 8 is damaged. Expected the error message to contain '\(words)', but got: \(failure)")
         }
       }
     }
   }
 
-  // MARK: Any server
+  // MARK: Any inner server
 
   private typealias Server = Durable<ScriptedServer>
 
@@ -76,12 +82,12 @@ extension Writes {
     ("a message", { $0.receive(.requestVote(RequestVote(term: 1, last: .origin)), from: 2) }),
     ("a timeout", { $0.timerFired(.election) }),
     ("a command", { $0.propose(command("a")).1 }),
-    ("a client's request", { $0.receive(Request(number: 1, .open), from: 1) }),
+    ("a client request", { $0.receive(Request(number: 1, .open), from: 1) }),
     ("a compaction", { $0.compact(through: 1, []).1 }),
   ]
 
   @Test(
-    "Whatever the event is, its changes are on the disk before its effects, and the inner server gives the answer",
+    "Every kind of event is saved before its effects, and returns the inner server's result",
     .graded("Figure 2"))
   func events() {
     lab.inspect {
@@ -92,43 +98,44 @@ extension Writes {
         let effects = event.handle(&server)
         try require(
           effects.last == .disarm(.heartbeat), .persistBeforeReply,
-          "The inner server's effect for \(event.name) should come last: got \(effects).")
+          "Expected the inner server's effect to come last after \(event.name), but got \(effects).")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let found = try disk.recovered()
         try expectState(
-          found, toBe: PersistentState(term: Term(term)), "On the disk after \(event.name)", else: .persistBeforeReply)
+          found, toBe: PersistentState(term: Term(term)), "State on disk after \(event.name)", else: .persistBeforeReply
+        )
       }
       try expectForwarding(by: server)
     }
   }
 
-  /// Requires that a durable server answers and shows what the inner one does.
+  /// Requires that a durable server returns the same results and properties as its inner server.
   private func expectForwarding(by server: Server) throws {
     var copy = server
     let inner = server.server
     let snapshot = server.stateMachineSnapshot
     let facts: [(name: String, isForwarded: Bool)] = [
-      ("the answer to a command", copy.propose(command("a")).0 == .refused(leader: 2)),
+      ("the result of a proposal", copy.propose(command("a")).0 == .refused(leader: 2)),
       ("the outcome of a compaction", copy.compact(through: 7, []).0 == .beyondCommitted(7)),
       ("the status", server.status == inner.status), ("the membership", server.membership == inner.membership),
       ("the base of the log", server.base == at(2, 3)),
       ("the state machine's snapshot", snapshot?.last == 5 && snapshot?.data == [6]),
-      ("whether the log is compacted", Server.compactsLog && !Durable<ReplicatingServer>.compactsLog),
+      ("`compactsLog`", Server.compactsLog && !Durable<ReplicatingServer>.compactsLog),
       (
-        "whether it holds a state machine",
+        "`holdsStateMachine`",
         Server.holdsStateMachine && !Durable<ReplicatingServer>.holdsStateMachine
       ),
     ]
     for (name, isForwarded) in facts {
       try require(
         isForwarded, .roles,
-        "Expected as of the inner server: \(name). It differs.",
-        advice: "Does the durable server return what the inner server returns, unchanged?")
+        "Expected `Durable` to forward \(name) from the inner server, but it returned a different value.",
+        advice: "Return the inner server's value unchanged.")
     }
   }
 }
 
-/// Requires that a start from this disk first cuts off the torn tail, and then syncs, also if the start itself writes.
+/// Requires that startup first truncates the torn tail and syncs, even if it also has new state to write.
 private func expectRepaired(first disk: DiskImage) throws {
   for voters: ServerSet in [[1, 2, 3], [1]] {
     let effects = try startedServer(of: voters, from: disk)
@@ -136,19 +143,19 @@ private func expectRepaired(first disk: DiskImage) throws {
       throw Violation(
         .recovery,
         """
-        The journal ends in a torn record, and S1 of \(voters) starts: expected a write that cuts it off and a sync \
-        first, got \(effects.map(\.kind).joined(separator: ", ")).
+        S1 started with voters \(voters) and a torn journal. Expected its first effects to truncate the file and sync, \
+        but got: \(effects.map(\.kind).joined(separator: ", ")).
         """)
     }
   }
 }
 
-/// Requires that a start from this disk writes and syncs nothing.
+/// Requires that starting from this disk causes no write and no sync.
 private func expectNothingWritten(for disk: DiskImage) throws {
   let effects = try startedServer(from: disk).map(\.kind)
   try require(
     !effects.contains("write") && !effects.contains("sync"), .cost,
-    "The journal is complete, and the start changes nothing: expected no write and no sync, got "
+    "Expected no write and no sync when starting from an intact journal with nothing to save, but got: "
       + "\(effects.joined(separator: ", ")).")
 }
 

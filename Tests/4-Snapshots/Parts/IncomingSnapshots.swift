@@ -4,18 +4,18 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of a part: the chunks of a snapshot that arrive (Figure 13, Receiver implementation, 2 to 4).
-@Suite("A snapshot that arrives")
+/// Component tests for `IncomingSnapshot` (Figure 13, receiver implementation, steps 2 to 4).
+@Suite("Incoming snapshots")
 struct IncomingSnapshots {
   private let data = Array(UInt8(0)..<100)
 
   private func expect(_ incoming: IncomingSnapshot, _ bytes: Int, _ story: String) throws {
     try require(
       incoming.count == bytes, .installation,
-      "\(story). Expected: \(count(bytes, "byte")) of the snapshot. Got: \(incoming.count).")
+      "\(story). Expected \(count(bytes, "byte")) to be buffered, but got \(incoming.count).")
   }
 
-  @Test("Chunks in order make up the snapshot, and the last one completes it", .graded("Figure 13 (2–4)"))
+  @Test("Chunks that arrive in order are assembled into the snapshot", .graded("Figure 13 (2–4)"))
   func inOrder() {
     lab.inspect {
       for size in noted([1, 7, 50, 99, 100, 200]) {
@@ -27,15 +27,16 @@ struct IncomingSnapshots {
           try require(
             result == (end == 100 ? original : nil), .installation,
             """
-            A snapshot of 100 bytes arrives in chunks of \(size). Expected after \(count(end, "byte")): \
-            \(end == 100 ? "the snapshot" : "no snapshot yet"). Got: \(words(for: result, beside: original)).
+            A 100-byte snapshot arrives in \(size)-byte chunks. After \(count(end, "byte")), expected \
+            \(end == 100 ? "the complete snapshot" : "no snapshot yet"), but got \
+            \(words(for: result, beside: original)).
             """)
         }
       }
     }
   }
 
-  @Test("An empty snapshot is complete with its only chunk", .graded("Figure 13 (2–4)"))
+  @Test("An empty snapshot is complete after a single chunk", .graded("Figure 13 (2–4)"))
   func empty() {
     lab.inspect {
       var incoming = IncomingSnapshot()
@@ -43,52 +44,54 @@ struct IncomingSnapshots {
       try require(
         result == snapshot([]), .installation,
         """
-        A snapshot of 0 bytes arrives in one chunk, the last. Expected: the snapshot. Got: \
+        Expected the only chunk of an empty snapshot to complete it, but got \
         \(words(for: result, beside: snapshot([]))).
         """)
     }
   }
 
-  @Test("A duplicate chunk, and one that comes too early, change nothing", .graded("Figure 13 (3): the offset"))
+  @Test("Duplicate and out-of-order chunks are ignored", .graded("Figure 13 (3): the offset"))
   func outOfOrder() {
     lab.inspect {
       let original = snapshot(data)
       var incoming = IncomingSnapshot()
       func receive(_ range: Range<Int>, _ story: String, leaving count: Int) throws {
         let isComplete = incoming.receive(chunk(range, of: original)) != nil
-        try require(!isComplete, .installation, "\(story). Expected: the snapshot is not complete. It is.")
+        try require(!isComplete, .installation, "\(story). Expected nil, but got a complete snapshot.")
         try expect(incoming, count, story)
       }
-      try receive(20..<40, "The second chunk arrives first", leaving: 0)
-      try receive(0..<20, "Then the first", leaving: 20)
-      try receive(0..<20, "The first again", leaving: 20)
-      try receive(40..<60, "The third, without the second", leaving: 20)
-      try receive(80..<100, "The last, too early", leaving: 20)
-      try receive(20..<40, "The second", leaving: 40)
-      try receive(0..<20, "The first, once more", leaving: 40)
-      try receive(40..<80, "The third", leaving: 80)
+      try receive(20..<40, "The second chunk arrived before the first", leaving: 0)
+      try receive(0..<20, "The first chunk arrived after the second", leaving: 20)
+      try receive(0..<20, "The first chunk arrived twice", leaving: 20)
+      try receive(40..<60, "The third chunk arrived before the second was accepted", leaving: 20)
+      try receive(80..<100, "The last chunk arrived too early", leaving: 20)
+      try receive(20..<40, "The second chunk arrived in order", leaving: 40)
+      try receive(0..<20, "The first chunk arrived again after the second", leaving: 40)
+      try receive(40..<80, "The third chunk arrived in order", leaving: 80)
       let result = incoming.receive(chunk(80..<100, of: original))
       try require(
         result == original, .installation,
-        "All chunks have arrived in order. Expected: the snapshot. Got: \(words(for: result, beside: original)).")
+        "Expected the complete snapshot after all chunks arrived, but got \(words(for: result, beside: original)).")
     }
   }
 
-  @Test("A chunk of another snapshot, or of another leader, begins anew", .graded("Figure 13 (2)"))
+  @Test("A chunk from another snapshot or leader discards the buffered bytes", .graded("Figure 13 (2)"))
   func others() {
     lab.inspect {
       let original = snapshot(data)
       let newer = snapshot(data.reversed(), through: at(1, 9))
       let others: [(name: String, chunk: InstallSnapshot)] = [
         ("of a newer snapshot", chunk(0..<10, of: newer)),
-        ("of the leader of the next term, whose bytes differ", chunk(0..<10, of: original, in: 4)),
-        ("of a snapshot through the same index in another term", chunk(0..<10, of: snapshot(data, through: at(2, 5)))),
+        ("from the leader of the next term", chunk(0..<10, of: original, in: 4)),
+        (
+          "of a snapshot with the same index but a different term", chunk(0..<10, of: snapshot(data, through: at(2, 5)))
+        ),
       ]
       for (name, other) in noted(others) {
         var incoming = IncomingSnapshot()
         _ = incoming.receive(chunk(0..<60, of: original))
         _ = incoming.receive(other)
-        try expect(incoming, 10, "60 bytes arrived, then the first 10 \(name)")
+        try expect(incoming, 10, "After 60 bytes of one snapshot, the next chunk was the first 10 bytes \(name)")
         incoming = IncomingSnapshot()
         _ = incoming.receive(chunk(0..<10, of: original))
         let further = InstallSnapshot(
@@ -96,10 +99,10 @@ struct IncomingSnapshots {
         try require(
           incoming.receive(further) == nil, .installation,
           """
-          10 bytes arrived, then the second chunk \(name). Expected: the two are not put together. They are, and the \
-          snapshot is complete.
+          After 10 bytes of one snapshot, the next chunk was the second chunk \(name). Expected the two to be kept \
+          apart, but they were combined into a complete snapshot.
           """)
-        try expect(incoming, 0, "10 bytes arrived, then the second chunk \(name)")
+        try expect(incoming, 0, "After 10 bytes of one snapshot, the next chunk was the second chunk \(name)")
       }
     }
   }

@@ -5,13 +5,13 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of parts: a log without its beginning (§7, Figure 12).
-@Suite("A log without its beginning")
+/// Component tests for `Log.compact` and `AppendEntries.trimmed` (§7, Figure 12).
+@Suite("Log compaction")
 struct LogCompaction {
-  /// A log of the terms 1, 1, 2, 2, 3, of which this many entries are committed.
+  /// Returns a log with terms 1, 1, 2, 2, 3 and the given commit index.
   private func log(committed: Index = 4) -> Log { Log(entries([1, 1, 2, 2, 3]), commitIndex: committed) }
 
-  @Test("Compaction keeps the entries after the index, at their places", .graded("§7, Figure 12"))
+  @Test("Compaction keeps later entries at their original indexes", .graded("§7, Figure 12"))
   func keepsTheRest() {
     lab.inspect {
       for (index, kept) in noted(zip(Index(1)...4, [4, 3, 2, 1])) {
@@ -22,16 +22,17 @@ struct LogCompaction {
         try require(
           log.base == base && log.entries.count == kept, .compaction,
           """
-          A log of 5 entries is compacted through \(index). Expected: it begins after \(base) and holds \
-          \(count(kept, "entry", "entries")). It begins after \(log.base) and holds \(log.entries.count).
+          After compacting a log of 5 entries through index \(index), expected base \(base) and \
+          \(count(kept, "entry", "entries")), but got base \(log.base) and \
+          \(count(log.entries.count, "entry", "entries")).
           """)
         for place in noted(index.place...5) {
           let term = log.term(at: Index(UInt64(place)))
           try require(
             term == terms[place - 1], .compaction,
             """
-            A log is compacted through \(index). Expected: the term at index \(place) is \(terms[place - 1] ?? 0) as \
-            before. It is \(term.map { "\($0)" } ?? "unknown").
+            After compaction through index \(index), expected the term at index \(place) to remain \
+            \(terms[place - 1] ?? 0), but it is \(term.map { "\($0)" } ?? "nil").
             """)
         }
       }
@@ -47,14 +48,14 @@ struct LogCompaction {
         try require(
           log.last == at(3, 5) && log.commitIndex == 4, .compaction,
           """
-          A log ends at 3.5, is committed up to 4, and is compacted through \(index). Expected: that stays so. It ends \
-          at \(log.last) and is committed up to \(log.commitIndex).
+          After compaction through index \(index), expected the log to keep its last position 3.5 and commit index 4, \
+          but they are \(log.last) and \(log.commitIndex).
           """)
       }
     }
   }
 
-  @Test("A second compaction counts from the base of the first", .graded("§7, Figure 12"))
+  @Test("A second compaction accounts for the base left by the first", .graded("§7, Figure 12"))
   func twice() {
     lab.inspect {
       var log = log()
@@ -64,35 +65,38 @@ struct LogCompaction {
       try require(
         log == before, .compaction,
         """
-        A log begins after 1.2 and is compacted through 2. Expected: nothing changes. It begins after \(log.base) and \
-        holds \(log.entries.map(\.term)).
+        Expected compaction through index 2 to leave a log with base 1.2 unchanged, but it now has base \(log.base) \
+        and terms \(log.entries.map(\.term)).
         """)
       log.compact(through: 4)
       try require(
         log.base == at(2, 4) && log.entries.map(\.term) == [3], .compaction,
         """
-        A log of the terms 2, 2, 3 after 1.2 is compacted through 4. Expected: it begins after 2.4 and holds [3]. It \
-        begins after \(log.base) and holds \(log.entries.map(\.term)).
+        A log with base 1.2 and terms [2, 2, 3] was compacted through index 4. Expected base 2.4 and terms [3], but \
+        got base \(log.base) and terms \(log.entries.map(\.term)).
         """)
     }
   }
 
-  @Test("A log without an entry ends at its base", .graded("§7, §5.4.1"))
+  @Test("A fully compacted log ends at its base", .graded("§7, §5.4.1"))
   func everything() {
     lab.inspect {
       var log = log(committed: 5)
       log.compact(through: 5)
-      let story = "A log is compacted through its end, 3.5"
-      try require(log.last == at(3, 5), .compaction, "\(story). Expected: it ends there. It ends at \(log.last).")
-      try require(log.contains(at(3, 5)), .compaction, "\(story). Expected: it contains that position. It does not.")
-      try require(log.entries.isEmpty, .compaction, "\(story). Expected: no entry. It holds \(log.entries.count).")
+      let story = "A log was compacted through its last entry, 3.5"
+      try require(
+        log.last == at(3, 5), .compaction, "\(story). Expected it to still end at 3.5, but it ends at \(log.last).")
+      try require(
+        log.contains(at(3, 5)), .compaction, "\(story). Expected `contains` to be true for 3.5, but it is false.")
+      try require(log.entries.isEmpty, .compaction, "\(story). Expected no entries, but found \(log.entries.count).")
       log.append(Entry(term: 4, .noop))
       try require(
-        log.last == at(4, 6), .compaction, "Expected: the next entry is at 4.6. It is at \(log.last).")
+        log.last == at(4, 6), .compaction,
+        "\(story). Expected the next entry to be appended at 4.6, but it is at \(log.last).")
     }
   }
 
-  /// A request by its `previous` and the terms of its entries, a log's base, and what is left of the request.
+  /// A request's previous position and entry terms, the base of a log, and the expected request after trimming.
   private static let requests:
     [(previous: LogPosition, terms: [Term], base: LogPosition, left: (LogPosition, [Term]))] =
       [
@@ -106,7 +110,7 @@ struct LogCompaction {
         (.origin, [1, 1, 2], at(1, 2), (at(1, 2), [2])),
       ]
 
-  @Test("A request that begins before the base is reduced to the entries after it", .graded("§7; Figure 2"))
+  @Test("A request that starts before the base is trimmed to the entries after it", .graded("§7; Figure 2"))
   func trims() {
     lab.inspect {
       for (previous, terms, base, left) in noted(Self.requests) {
@@ -116,17 +120,17 @@ struct LogCompaction {
         try require(
           trimmed.previous == left.0 && trimmed.entries == sent.suffix(left.1.count), .compaction,
           """
-          A request has entries of the terms \(terms) after \(previous), and the log begins after \(base). Expected: \
-          \(left.1) after \(left.0). Left are \(trimmed.entries.map(\.term)) after \(trimmed.previous).
+          A request with terms \(terms) after \(previous) was trimmed to base \(base). Expected terms \(left.1) after \
+          \(left.0), but got \(trimmed.entries.map(\.term)) after \(trimmed.previous).
           """,
-          advice: "Which entries of the request lie after the base, and which position precedes them?")
+          advice: "Which of the request's entries come after the base, and which position precedes them?")
         try require(
           trimmed.term == 4 && trimmed.number == 7 && trimmed.commitIndex == 3, .compaction,
           """
-          A request of term 4 has the number 7 and the commit index 3. Expected: they stay. They are \(trimmed.term), \
+          Expected the trimmed request to keep term 4, number 7 and commit index 3, but they are \(trimmed.term), \
           \(trimmed.number) and \(trimmed.commitIndex).
           """,
-          advice: "Which fields of a request does trimming change?")
+          advice: "Trimming changes only `previous` and `entries`.")
       }
     }
   }

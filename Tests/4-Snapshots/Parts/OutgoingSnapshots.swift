@@ -4,8 +4,8 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of a part: a snapshot that a leader sends to one follower (Figure 13).
-@Suite("A snapshot that is sent")
+/// Component tests for `OutgoingSnapshot`, the transfer of a snapshot to one follower (Figure 13).
+@Suite("Outgoing snapshots")
 struct OutgoingSnapshots {
   private let data = Array(UInt8(0)..<100)
 
@@ -14,36 +14,37 @@ struct OutgoingSnapshots {
   private func expect(
     _ chunk: InstallSnapshot, from start: Int, of original: Snapshot, size: Int
   ) throws {
-    let advice = "Compare the arguments of InstallSnapshot in Figure 13 with the chunk that you create."
+    let advice = "Compare your chunk with the arguments of InstallSnapshot in Figure 13."
     try require(
       chunk.offset == start, .installation,
-      "Expected: a chunk from byte \(start) on. It begins at byte \(chunk.offset).",
+      "Expected a chunk at offset \(start), but its offset is \(chunk.offset).",
       advice: advice)
     try require(
       chunk.term == 7, .currentTerm,
-      "Expected: a chunk of term 7. It is of term \(chunk.term).",
+      "Expected a chunk with term 7, but its term is \(chunk.term).",
       advice: advice)
-    try require(chunk.number == 9, .requestNumbers, "Expected: a chunk with the number 9. It has \(chunk.number).")
+    try require(
+      chunk.number == 9, .requestNumbers, "Expected a chunk with request number 9, but its number is \(chunk.number).")
     try require(
       chunk.snapshot == original.metadata, .installation,
       """
-      Expected: a chunk of a snapshot through \(original.last) with \(original.metadata.configuration). It names \
-      \(chunk.snapshot.last) with \(chunk.snapshot.configuration).
+      Expected a chunk of the snapshot through \(original.last) with \(original.metadata.configuration), but its \
+      metadata has \(chunk.snapshot.last) with \(chunk.snapshot.configuration).
       """,
       advice: advice)
     let (total, most) = (original.data.count, max(1, size))
     let end = min(total, start + most)
-    let story = "A snapshot of \(count(total, "byte")) is sent in chunks of \(size)"
+    let story = "A snapshot of \(count(total, "byte")) is sent with chunk size \(size)"
     try require(
       chunk.data == Array(original.data[start..<end]), .installation,
       """
-      \(story). Expected: \(count(end - start, "byte")) from byte \(start) on. The chunk has \
-      \(chunk.data.count == end - start ? "other bytes" : count(chunk.data.count, "byte")).
+      \(story). Expected the \(count(end - start, "byte")) at offset \(start), but the chunk contains \
+      \(chunk.data.count == end - start ? "different bytes" : count(chunk.data.count, "byte")).
       """,
       advice: advice)
     try require(
       chunk.isLast == (end == total), .installation,
-      "\(story). Expected of the chunk from byte \(start) on: isLast is \(end == total). It is \(chunk.isLast).",
+      "\(story). Expected `isLast` to be \(end == total) for the chunk at offset \(start), but it is \(chunk.isLast).",
       advice: advice)
   }
 
@@ -51,13 +52,13 @@ struct OutgoingSnapshots {
     (100, 30), (100, 50), (100, 100), (100, 1000), (100, 1), (0, 10), (1, 1), (5, 0), (5, -3),
   ]
 
-  @Test("The first chunk holds the first bytes", .graded("Figure 13: offset, data, done"))
+  @Test("The first chunk contains the start of the snapshot", .graded("Figure 13: offset, data, done"))
   func firstChunk() {
     lab.inspect {
       let covered = (0...9).filter { transfer.covers(RequestNumber(UInt64($0))) }
       try require(
         covered == [5, 6, 7, 8, 9], .chunkPacing,
-        "A transfer begins with request 5. Expected: it covers the requests [5, 6, 7, 8, 9]. It covers \(covered)."
+        "Expected a transfer that starts with request 5 to cover requests [5, 6, 7, 8, 9], but it covers \(covered)."
       )
       for (bytes, size) in noted(Self.sizes) {
         let original = snapshot(Array(data.prefix(bytes)))
@@ -67,7 +68,9 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("The chunks hold all bytes in order, and the last one says so", .graded("Figure 13: offset, data, done"))
+  @Test(
+    "The chunks contain all bytes in order, and only the last is marked as such",
+    .graded("Figure 13: offset, data, done"))
   func chunks() {
     lab.inspect {
       for (bytes, size) in noted(Self.sizes) where bytes > 0 {
@@ -81,19 +84,19 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("Only a reply that is new leads to another chunk", .graded("Figure 13; RFC 1123, §4.2.3.1"))
+  @Test("Stale and duplicate replies do not trigger another chunk", .graded("Figure 13; RFC 1123, §4.2.3.1"))
   func replies() {
     lab.inspect {
       var transfer = transfer
       let replies: [(heartbeats: Int, bytes: Int, isNew: Bool, offset: Int, why: String)] = [
         (0, 0, false, 0, "the first chunk is in flight"), (0, 30, true, 30, "the first chunk arrived"),
         (0, 30, false, 30, "a duplicate reply"), (0, 60, true, 60, "the second chunk arrived"),
-        (1, 30, false, 60, "an old reply"), (0, 0, false, 60, "an old reply"),
-        (1, 0, true, 0, "the chunk is overdue: the follower has lost what it held"),
-        (2, 0, false, 0, "a duplicate reply"), (0, 90, true, 90, "the follower holds more than was known"),
-        (0, 101, false, 90, "more than the snapshot has"), (2, -1, false, 90, "fewer than none"),
-        (0, 16, true, 16, "the chunk is overdue: the follower has begun anew"),
-        (0, 100, true, 100, "the follower holds the last byte"), (0, 100, false, 100, "a duplicate reply"),
+        (1, 30, false, 60, "a stale reply"), (0, 0, false, 60, "a stale reply"),
+        (1, 0, true, 0, "the chunk is overdue, so the follower must have lost its data"),
+        (2, 0, false, 0, "a duplicate reply"), (0, 90, true, 90, "the follower has more than the leader knew"),
+        (0, 101, false, 90, "more than the snapshot's size"), (2, -1, false, 90, "a negative count"),
+        (0, 16, true, 16, "the chunk is overdue, so the follower must have started over"),
+        (0, 100, true, 100, "the follower has the last byte"), (0, 100, false, 100, "a duplicate reply"),
       ]
       var (age, start) = (0, 0)
       for (heartbeats, bytes, isNew, offset, why) in noted(replies) {
@@ -103,16 +106,16 @@ struct OutgoingSnapshots {
         try require(
           isDue == isNew && transfer.offset == offset, .chunkPacing,
           """
-          \(count(age, "heartbeat")) after the chunk from byte \(start) on was sent, the follower reports \
-          \(count(bytes, "byte")): \(why). Expected: \(isNew ? "a" : "no") chunk is due, and the transfer is at byte \
-          \(offset). \(isDue ? "One" : "None") is due, and it is at byte \(transfer.offset).
+          The follower reported \(count(bytes, "byte")) (\(why)), \(count(age, "heartbeat")) after the chunk at offset \
+          \(start) was sent. Expected `acknowledged` to return \(isNew) with offset \(offset), but it returned \
+          \(isDue) with offset \(transfer.offset).
           """)
         if isNew { (age, start) = (0, offset) }
       }
     }
   }
 
-  @Test("A chunk without a reply is sent again, at longer and longer intervals", .graded("§5.1: RPCs are retried"))
+  @Test("An unacknowledged chunk is retransmitted with backoff", .graded("§5.1: RPCs are retried"))
   func retries() {
     lab.inspect {
       var transfer = transfer
@@ -121,13 +124,14 @@ struct OutgoingSnapshots {
       try require(
         ages == expected, .chunkPacing,
         """
-        The first chunk has no reply for 90 heartbeats. Expected: it is sent again after the heartbeats \(expected). \
-        It is after \(ages).
+        The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
+        them at \(ages).
         """)
     }
   }
 
-  @Test("The next chunk has twice the time that this one took", .graded("RFC 6298: retransmission timeouts"))
+  @Test(
+    "The retransmission timeout is twice the previous chunk's round trip", .graded("RFC 6298: retransmission timeouts"))
   func patience() {
     lab.inspect {
       var transfer = transfer
@@ -137,13 +141,19 @@ struct OutgoingSnapshots {
       let slow = repetitions(in: 180)
       try require(
         slow == [180], .chunkPacing,
-        "A chunk took 90 heartbeats. Expected: the next one is sent again after 180. It is after \(slow).")
+        """
+        A chunk was acknowledged after 90 heartbeats. Expected the next chunk to be retransmitted at heartbeats [180], \
+        but got \(slow).
+        """)
       _ = transfer.acknowledged(20, by: 5)
       _ = transfer.acknowledged(30, by: 5)
       let quick = repetitions(in: 2)
       try require(
         quick == [2], .chunkPacing,
-        "A chunk took no heartbeat. Expected: the next one is sent again after 2. It is after \(quick).")
+        """
+        A chunk was acknowledged immediately. Expected the next chunk to be retransmitted at heartbeats [2], but got \
+        \(quick).
+        """)
       transfer.sent(6)
       _ = transfer.acknowledged(40, by: 6)
       _ = repetitions(in: 60)
@@ -154,8 +164,8 @@ struct OutgoingSnapshots {
       try require(
         repeated == [6], .chunkPacing,
         """
-        A chunk was sent again after 60 heartbeats, and 3 heartbeats later came the reply to that request. Expected: \
-        the next one is sent again after 6. It is after \(repeated).
+        A chunk was retransmitted after 60 heartbeats, and that request was acknowledged 3 heartbeats later. Expected \
+        the next chunk to be retransmitted at heartbeats [6], but got \(repeated).
         """)
       for number in noted(8...40) {
         _ = repetitions(in: 60)
@@ -167,8 +177,8 @@ struct OutgoingSnapshots {
       try require(
         last == [6], .chunkPacing,
         """
-        A chunk was sent again 33 times, and 3 heartbeats after the last time came the reply to that request. \
-        Expected: the next one is sent again after 6. It is after \(last).
+        A chunk was retransmitted 33 times, and the last request was acknowledged after 3 heartbeats. Expected the \
+        next chunk to be retransmitted at heartbeats [6], but got \(last).
         """)
       transfer.sent(41)
       var latest: UInt64 = 41
@@ -180,8 +190,8 @@ struct OutgoingSnapshots {
       try require(
         !repetitions(in: 1200).isEmpty, .chunkPacing,
         """
-        The follower was paused for an hour, and then replies to the first of many requests with the same chunk. \
-        Expected: the next chunk is sent again within a minute, which is 1,200 heartbeats. It is not.
+        A follower paused for an hour, and then acknowledged the first of many copies of a chunk. Expected the next \
+        chunk to be retransmitted within a minute (1,200 heartbeats), but it was not.
         """)
     }
   }

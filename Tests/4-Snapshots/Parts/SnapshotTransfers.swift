@@ -5,22 +5,22 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of a part: the snapshots that a leader sends, each at its follower's pace (§7).
-@Suite("Followers that are too far behind")
+/// Component tests for `CompactedReplication`, which manages the leader's snapshot transfers (§7).
+@Suite("Snapshot transfers")
 struct SnapshotTransfers {
   private let data = Array(UInt8(0)..<100)
   private var old: Snapshot { snapshot(data) }
   private var new: Snapshot { snapshot(data.reversed(), through: at(1, 9)) }
 
-  /// A leadership of S1 in term 3, whose log ends at 1.10, and what it has sent.
+  /// The state of S1 as the leader of term 3, with a log that ends at 1.10.
   private struct Leader {
     var leadership: CompactedReplication
     var log: Log
     var snapshot: Snapshot?
-    /// The number of the last request.
+    /// The number of the most recent request.
     var last = RequestNumber.zero
 
-    /// Lets the leadership do something, and returns the effects.
+    /// Runs `body` on the leader's state, and returns the resulting effects.
     mutating func act(_ body: (inout CompactedReplication, inout Log, Snapshot?, inout Effects) -> Void) -> [Effect] {
       var effects = Effects()
       body(&leadership, &log, snapshot, &effects)
@@ -36,7 +36,7 @@ struct SnapshotTransfers {
 
     mutating func heartbeat() -> [Effect] { act { $0.sendHeartbeats(from: $1, into: &$3) } }
 
-    /// Looks which followers need a snapshot.
+    /// Calls `sendSnapshots`, and describes the chunks that it sends.
     mutating func look() -> [String] {
       chunks(act { $0.sendSnapshots($2, after: $1.base, into: &$3) })
     }
@@ -56,8 +56,8 @@ struct SnapshotTransfers {
     }
   }
 
-  /// A leader whose log begins after `base`, and which has no snapshot yet. These followers report where their logs
-  /// end, until the leader knows.
+  /// Returns a leader with the given base and no snapshot yet, which has learned each follower's last index from
+  /// `ends`.
   private func leader(_ ends: [ServerID: Index], base: Index = 9) -> Leader {
     let log = Log(entries([Term](repeating: 1, count: base.distance(to: 10)), after: base), after: at(1, base))
     let replication = Replication(
@@ -68,7 +68,7 @@ struct SnapshotTransfers {
     return leader
   }
 
-  /// Lets followers reply to heartbeats until the leader knows where their logs end.
+  /// Exchanges heartbeats and replies until the leader knows the last index of each follower.
   private func report(_ ends: [ServerID: Index], to leader: inout Leader) {
     for _ in 1...4 {
       for case .send(.appendEntries(let request), let follower) in leader.heartbeat() {
@@ -82,29 +82,30 @@ struct SnapshotTransfers {
   }
 
   private func expect(_ found: [String], _ expected: [String], _ story: String) throws {
-    func list(_ chunks: [String]) -> String { chunks.isEmpty ? "no chunk" : chunks.joined(separator: "; ") }
+    func list(_ chunks: [String]) -> String { chunks.isEmpty ? "none" : chunks.joined(separator: "; ") }
     try require(
-      found == expected, .snapshotSending, "\(story). Expected: \(list(expected)). Sent: \(list(found)).")
+      found == expected, .snapshotSending,
+      "\(story). Expected chunks: \(list(expected)). Actual chunks: \(list(found)).")
   }
 
   private func expect(receivers expected: ServerSet, _ leader: Leader, _ story: String) throws {
     let found = leader.leadership.snapshotReceivers
     try require(
       found == expected, .snapshotSending,
-      "\(story). Expected: a snapshot is being sent to \(expected). It is to \(found).")
+      "\(story). Expected transfers to \(expected), but found transfers to \(found).")
   }
 
-  @Test("A follower whose next entry the log no longer holds is sent the snapshot", .graded("§7"))
+  @Test("A follower whose next entry has been compacted is sent the snapshot", .graded("§7"))
   func lagging() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8, 4: 9, 5: 10])
-      try expect(leader.look(), [], "S2 and S3 need a snapshot, and there is none")
+      try expect(leader.look(), [], "S2 and S3 need a snapshot, but the leader has none")
       leader.snapshot = new
       try expect(
         leader.look(), ["S2: 1.9 from byte 0", "S3: 1.9 from byte 0"],
-        "The log begins after 1.9, and the logs of S2 to S5 end at 3, 8, 9 and 10")
+        "The leader's base is 1.9, and the logs of S2 to S5 end at indexes 3, 8, 9 and 10")
       try expect(receivers: [2, 3], leader, "S2 and S3 were sent the first chunk")
-      try expect(leader.look(), [], "S2 and S3 are being sent the snapshot, and the leader looks again")
+      try expect(leader.look(), [], "`sendSnapshots` was called again during the transfers to S2 and S3")
     }
   }
 
@@ -113,32 +114,35 @@ struct SnapshotTransfers {
     lab.inspect {
       var leader = leader([2: 3], base: 5)
       leader.snapshot = old
-      try expect(leader.look(), ["S2: 1.5 from byte 0"], "The log begins after 1.5, and S2's log ends at 3")
+      try expect(leader.look(), ["S2: 1.5 from byte 0"], "The leader's base is 1.5, and S2's log ends at index 3")
       (leader.snapshot, leader.log) = (new, Log(entries([1], after: 9), after: at(1, 9)))
       leader.leadership.setFollowers([2, 3], after: at(1, 10))
       report([3: 8], to: &leader)
       let found = leader.leadership.outgoing.map { "\($0.follower): \($0.snapshot.last)" }
       try expect(
         found, ["S2: 1.5", "S3: 1.9"],
-        "S2 is being sent the snapshot through 1.5. The leader takes one through 1.9, which S3 needs too")
+        """
+        While S2 was receiving the snapshot through 1.5, the leader took a snapshot through 1.9 and added S3, which \
+        needs it
+        """)
     }
   }
 
-  @Test("A transfer ends when the follower does not need it any more", .graded("§7"))
+  @Test("A transfer ends when the follower no longer needs it", .graded("§7"))
   func notNeeded() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
       leader.snapshot = new
       _ = leader.look()
       _ = leader.receive(AppendEntries.Reply.Outcome.matched(through: 9), from: 3, to: leader.last)
-      try expect(leader.look(), [], "S3's log turns out to match up to 9")
-      try expect(receivers: [2], leader, "S3 was being sent a snapshot, and its log turns out to match up to 9")
+      try expect(leader.look(), [], "S3 reported that its log matches through index 9")
+      try expect(receivers: [2], leader, "During its transfer, S3 reported that its log matches through index 9")
       leader.leadership.setFollowers([3], after: at(1, 10))
-      try expect(receivers: [], leader, "S2 is not replicated to any more")
+      try expect(receivers: [], leader, "S2 was removed from the followers")
     }
   }
 
-  @Test("A reply about another snapshot, or to an earlier request, sends nothing", .graded("§7"))
+  @Test("A reply for another snapshot or an earlier transfer triggers no chunk", .graded("§7"))
   func oldReplies() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
@@ -149,24 +153,25 @@ struct SnapshotTransfers {
       func received(_ snapshot: LogPosition) -> InstallSnapshot.Reply.Outcome { .received(last: snapshot, bytes: 10) }
       try expect(
         chunks(leader.receive(received(at(1, 9)), from: 2, to: before)), [],
-        "S2 replies to a request that was sent before its transfer began")
+        "S2 replied to a request that was sent before its transfer started")
       try expect(
         chunks(leader.receive(received(at(1, 5)), from: 2, to: last)), [],
-        "S2 reports bytes of a snapshot through 1.5, and is being sent one through 1.9")
+        "S2 is receiving the snapshot through 1.9, but acknowledged bytes of the snapshot through 1.5")
       try expect(
         chunks(leader.receive(received(at(1, 9)), from: 4, to: last)), [],
-        "S4, which is sent no snapshot, reports bytes of one")
+        "S4 acknowledged snapshot bytes, although no transfer to S4 is in progress")
       try expect(
-        chunks(leader.receive(received(at(1, 9)), from: 2, to: last, in: 2)), [], "A reply of term 2 arrives in term 3")
+        chunks(leader.receive(received(at(1, 9)), from: 2, to: last, in: 2)), [],
+        "A reply from term 2 arrived in term 3")
       try expect(
         chunks(leader.receive(received(at(1, 9)), from: 2, to: last)), ["S2: 1.9 from byte 10"],
-        "S2 reports the first 10 bytes of the snapshot that it is being sent")
+        "S2 acknowledged the first 10 bytes of its transfer")
       try expect(
-        chunks(leader.receive(received(at(1, 9)), from: 2, to: last)), [], "The same reply arrives again")
+        chunks(leader.receive(received(at(1, 9)), from: 2, to: last)), [], "The same reply arrived again")
     }
   }
 
-  @Test("A reply of another term sends nothing: this leadership is over", .graded("§5.1"))
+  @Test("A reply from another term triggers no chunk", .graded("§5.1"))
   func otherTerms() {
     lab.inspect {
       for term in noted([2, 4] as [Term]) {
@@ -174,15 +179,15 @@ struct SnapshotTransfers {
         leader.snapshot = new
         try expect(
           chunks(leader.receive(AppendEntries.Reply.Outcome.refused, from: 2, to: leader.last, in: term)), [],
-          "S1 leads term 3, S2 needs a snapshot, and an AppendEntries reply of term \(term) arrives")
+          "S2 needs a snapshot, and the leader of term 3 received an AppendEntries reply from term \(term)")
         try expect(
           chunks(leader.receive(InstallSnapshot.Reply.Outcome.refused, from: 2, to: leader.last, in: term)), [],
-          "S1 leads term 3, S2 needs a snapshot, and an InstallSnapshot reply of term \(term) arrives")
+          "S2 needs a snapshot, and the leader of term 3 received an InstallSnapshot reply from term \(term)")
       }
     }
   }
 
-  @Test("An installed snapshot ends its transfer, and the log takes over", .graded("§7; Figure 2, Leaders"))
+  @Test("An installed snapshot ends its transfer, and log replication resumes", .graded("§7; Figure 2, Leaders"))
   func installed() {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
@@ -191,14 +196,14 @@ struct SnapshotTransfers {
       let older = leader.receive(InstallSnapshot.Reply.Outcome.installed(through: 5), from: 2, to: leader.last)
       try expect(
         chunks(older), [],
-        "S2 is being sent the snapshot through 1.9, and reports that it installed an older one, through 5")
+        "S2 is receiving the snapshot through 1.9, but reported installing an older snapshot through index 5")
       try expect(
         receivers: [2, 3], leader,
-        "S2 is being sent the snapshot through 1.9, and reports that it installed an older one, through 5")
+        "S2 is receiving the snapshot through 1.9, but reported installing an older snapshot through index 5")
       _ = leader.receive(InstallSnapshot.Reply.Outcome.installed(through: 9), from: 2, to: leader.last, in: 2)
-      try expect(receivers: [2, 3], leader, "S2 is being sent the snapshot through 1.9, and a reply of term 2 arrives")
+      try expect(receivers: [2, 3], leader, "A reply from term 2 arrived during the transfer to S2 in term 3")
       let effects = leader.receive(InstallSnapshot.Reply.Outcome.installed(through: 9), from: 2, to: leader.last)
-      try expect(receivers: [3], leader, "S2 reports that it installed the snapshot through 1.9")
+      try expect(receivers: [3], leader, "S2 reported installing the snapshot through 1.9")
       let match = leader.leadership.followers.first { $0.follower == 2 }?.matchIndex ?? .zero
       let isFollowed = effects.contains { effect in
         if case .send(.appendEntries(let request), 2) = effect { request.previous == at(1, 9) } else { false }
@@ -206,13 +211,13 @@ struct SnapshotTransfers {
       try require(
         match == 9 && isFollowed, .snapshotSending,
         """
-        S2 reports that it installed the snapshot through 1.9. Expected: matchIndex 9, and the entry after it is sent. \
-        matchIndex is \(match), and it is \(isFollowed ? "" : "not ")sent.
+        S2 reported installing the snapshot through 1.9. Expected the leader to set matchIndex to 9 and send the next \
+        entry, but matchIndex is \(match) and the entry was \(isFollowed ? "" : "not ")sent.
         """)
     }
   }
 
-  @Test("After an older snapshot is installed the newer one is sent", .graded("§7"))
+  @Test("A follower that installs an outdated snapshot is sent the newer one", .graded("§7"))
   func installedOlder() {
     lab.inspect {
       var leader = leader([2: 3], base: 5)
@@ -222,31 +227,31 @@ struct SnapshotTransfers {
       try expect(
         chunks(leader.receive(InstallSnapshot.Reply.Outcome.installed(through: 5), from: 2, to: leader.last)),
         ["S2: 1.9 from byte 0"],
-        "S2 installed the snapshot through 1.5, and meanwhile the leader's log begins after 1.9")
+        "S2 installed the snapshot through 1.5, but the leader has since compacted its log through 1.9")
     }
   }
 
-  @Test("Compaction waits while a follower receives a snapshot, and a while longer", .graded("§7"))
+  @Test("Compaction is postponed for ten heartbeats after each InstallSnapshot reply", .graded("§7"))
   func delay() {
     lab.inspect {
       var fresh = leader([:])
-      try expect(delay: 0, &fresh, "A leadership begins")
+      try expect(delay: 0, &fresh, "The server has just become leader")
       for isInstalled in noted([false, true]) {
         var leader = leader([2: 3, 3: 8])
         leader.snapshot = new
         _ = leader.look()
-        try expect(delay: 0, &leader, "The log begins after 1.9, and S2 and S3 were sent the first chunk")
+        try expect(delay: 0, &leader, "S2 and S3 were sent their first chunks and have not replied")
         _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.last)
         for _ in 1...8 { _ = leader.heartbeat() }
         let outcome: InstallSnapshot.Reply.Outcome =
           isInstalled ? .installed(through: 9) : .received(last: at(1, 9), bytes: 10)
         _ = leader.receive(outcome, from: 3, to: leader.last)
-        try expect(delay: 10, &leader, "Eight heartbeats after a reply of S2, S3 reports \"\(outcome)\"")
+        try expect(delay: 10, &leader, "S3 replied \"\(outcome)\" eight heartbeats after a reply from S2")
       }
     }
   }
 
-  /// Fails unless compaction waits for so many heartbeats from now.
+  /// Requires that compaction is postponed for exactly `delay` more heartbeats.
   private func expect(delay: Int, _ leader: inout Leader, _ story: String) throws {
     var found = 0
     while leader.leadership.delaysCompaction(of: leader.log), found < 100 {
@@ -255,11 +260,14 @@ struct SnapshotTransfers {
     }
     try require(
       found == delay, .snapshotSending,
-      "\(story). Expected: compaction waits for \(count(delay, "heartbeat")). It waits for \(found).",
-      advice: "Which replies make compaction wait, and where are the heartbeats since then counted?")
+      """
+      \(story). Expected compaction to be postponed for \(count(delay, "heartbeat")), but it was postponed for \
+      \(found).
+      """,
+      advice: "Check which replies postpone compaction, and where heartbeats count the delay down.")
   }
 
-  @Test("A log that is too large is compacted all the same", .graded("§7"))
+  @Test("A log that reaches the size limit is compacted even during a transfer", .graded("§7"))
   func largestLog() {
     lab.inspect {
       var leader = leader([2: 3])
@@ -273,15 +281,15 @@ struct SnapshotTransfers {
         try require(
           leader.leadership.delaysCompaction(of: log) == isDelayed, .compaction,
           """
-          S2 is receiving a snapshot, and the largest log has 200 bytes. The log has \(size). Expected: \
-          compaction \(isDelayed ? "waits" : "does not wait"). It \(isDelayed ? "does not" : "does").
+          S2 is receiving a snapshot, `largestLog` is 200 bytes, and the log has \(size) bytes. Expected \
+          `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
           """,
-          advice: "From which size of the log on does compaction wait for no follower?")
+          advice: "At what log size does compaction stop waiting for followers?")
       }
     }
   }
 
-  @Test("A chunk that seems lost is sent again with the heartbeats", .graded("§5.1: RPCs are retried"))
+  @Test("Heartbeats trigger the retransmission of an unacknowledged chunk", .graded("§5.1: RPCs are retried"))
   func retries() {
     lab.inspect {
       var leader = leader([2: 3])
@@ -291,7 +299,7 @@ struct SnapshotTransfers {
       try require(
         repeated == [2, 4, 8], .chunkPacing,
         """
-        A chunk has no reply. Expected: it is sent again with the heartbeats [2, 4, 8] of eight. It is with \
+        A chunk got no reply for eight heartbeats. Expected retransmissions at heartbeats [2, 4, 8], but got them at \
         \(repeated).
         """
       )
@@ -300,15 +308,15 @@ struct SnapshotTransfers {
       try require(
         next == 2, .chunkPacing,
         """
-        The reply to the last of these requests arrives at once, and the next chunk is lost. Expected: that chunk is \
-        sent again with the second heartbeat. It is with \(next.map { "number \($0)" } ?? "none of eight").
+        A retransmitted chunk was acknowledged immediately, and the next chunk was lost. Expected a retransmission at \
+        heartbeat 2, but got \(next.map { "it at heartbeat \($0)" } ?? "none within eight heartbeats").
         """
       )
     }
   }
 }
 
-/// The chunks among some effects: to which server, of which snapshot, from which byte on.
+/// Describes each chunk in `effects` by its receiver, snapshot and offset.
 private func chunks(_ effects: [Effect]) -> [String] {
   effects.compactMap { effect in
     guard case .send(.installSnapshot(let chunk), let receiver) = effect else { return nil }

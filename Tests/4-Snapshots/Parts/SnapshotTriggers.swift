@@ -5,12 +5,12 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of a part: when a snapshot is due (§7).
-@Suite("When a snapshot is due")
+/// Component tests for `SnapshotTrigger`, which decides when a snapshot is due (§7).
+@Suite("Snapshot trigger")
 struct SnapshotTriggers {
-  private let counting = "Which entries are counted, up to how many bytes, and when does a new count begin?"
+  private let counting = "Check which entries are counted, the threshold in bytes, and when the count restarts."
 
-  /// Commits entries of `size` bytes one after another, and returns after which of them a snapshot was due.
+  /// Commits entries of `size` bytes one at a time, and returns the numbers of those that made a snapshot due.
   private func due(
     _ trigger: inout SnapshotTrigger, _ log: inout Log, entries: Int, ofSize size: Int = 25, latest: Int = 0
   ) -> [Int] {
@@ -25,29 +25,29 @@ struct SnapshotTriggers {
   private func expect(_ found: [Int], _ expected: [Int], _ story: String) throws {
     try require(
       found == expected, .compaction,
-      "\(story). Expected: a snapshot is due after the entries \(expected). It is after \(found).",
+      "\(story). Expected a snapshot to be due after entries \(expected), but got \(found).",
       advice: counting)
   }
 
-  @Test("A snapshot is due each time the committed entries reach the interval, and never without one", .graded("§7"))
+  @Test("A snapshot is due whenever the committed bytes reach the interval, if one is set", .graded("§7"))
   func interval() {
     lab.inspect {
       var (never, other) = (SnapshotTrigger(interval: nil, after: .zero), Log())
-      try expect(due(&never, &other, entries: 12), [], "Entries are committed, and there is no interval")
+      try expect(due(&never, &other, entries: 12), [], "The interval is nil")
       var (trigger, log) = (SnapshotTrigger(interval: 100, after: .zero), Log())
       try expect(
-        due(&trigger, &log, entries: 12), [4, 8, 12], "Entries of 25 bytes are committed, and the interval is 100 bytes"
+        due(&trigger, &log, entries: 12), [4, 8, 12], "The interval is 100 bytes, and each entry has 25 bytes"
       )
     }
   }
 
-  @Test("What exceeds the interval is not carried over to the next count", .graded("§7"))
+  @Test("Bytes beyond the interval do not carry over to the next count", .graded("§7"))
   func excess() {
     lab.inspect {
       var (trigger, log) = (SnapshotTrigger(interval: 100, after: .zero), Log())
       try expect(
         due(&trigger, &log, entries: 12, ofSize: 33), [4, 8, 12],
-        "Entries of 33 bytes are committed, and the interval is 100 bytes: each count begins at zero")
+        "The interval is 100 bytes, each entry has 33 bytes, and each count must restart at zero")
     }
   }
 
@@ -57,14 +57,14 @@ struct SnapshotTriggers {
       var (trigger, log) = (SnapshotTrigger(interval: 100, after: .zero), Log())
       try expect(
         due(&trigger, &log, entries: 12, latest: 150), [6, 12],
-        "Entries of 25 bytes are committed, the interval is 100 bytes, and the latest snapshot has 150")
+        "The interval is 100 bytes, the latest snapshot has 150 bytes, and each entry has 25 bytes")
       try expect(
         due(&trigger, &log, entries: 8, latest: 50), [4, 8],
-        "Entries of 25 bytes are committed, the interval is 100 bytes, and the latest snapshot has 50")
+        "The interval is 100 bytes, the latest snapshot has 50 bytes, and each entry has 25 bytes")
     }
   }
 
-  @Test("Only committed entries are counted, each once, and none that a snapshot replaces", .graded("§7"))
+  @Test("Only committed entries after the base are counted, each exactly once", .graded("§7"))
   func counted() {
     lab.inspect {
       let entry = Entry(term: 1, .command(command("12345678")))
@@ -73,33 +73,42 @@ struct SnapshotTriggers {
       var trigger = SnapshotTrigger(interval: 100, after: .zero)
       try require(
         !trigger.becomesDue(with: log, latestSize: 0), .compaction,
-        "A log has 200 bytes of entries, none committed. Expected: no snapshot is due. One is.",
+        "Expected no snapshot to be due for 200 bytes of uncommitted entries, but `becomesDue` returned true.",
         advice: counting)
       log.commit(through: 3, into: &effects)
       let answers = (1...5).map { _ in trigger.becomesDue(with: log, latestSize: 0) }
       try require(
         !answers.contains(true), .compaction,
-        "75 bytes are committed, and the trigger is asked five times. Expected: no snapshot is due. One is.",
+        """
+        The interval is 100 bytes, and 75 bytes are committed. Expected five repeated calls of `becomesDue` to return \
+        false, but one returned true.
+        """,
         advice: counting)
       var (other, longer) = (trigger, log)
       longer.commit(through: 4, into: &effects)
       try require(
         other.becomesDue(with: longer, latestSize: 0), .compaction,
-        "Then 25 more bytes are committed, which were in the log before. Expected: a snapshot is due. None is.",
+        """
+        The interval is 100 bytes. Expected a snapshot to be due when the committed bytes grew from 75 to 100, but \
+        `becomesDue` returned false.
+        """,
         advice: counting)
       log = Log([Entry](repeating: entry, count: 4), after: at(1, 100))
       log.commit(through: 103, into: &effects)
       try require(
         trigger.becomesDue(with: log, latestSize: 0), .compaction,
         """
-        75 bytes were counted. Then a snapshot replaced the log, and 75 bytes after its end were committed; the \
-        interval is 100. Expected: a snapshot is due. None is.
+        The interval is 100 bytes. The trigger counted 75 bytes, a snapshot replaced the log, and 75 more bytes were \
+        committed. Expected a snapshot to be due, but `becomesDue` returned false.
         """,
         advice: counting)
       log = Log([entry], after: at(1, 1000))
       try require(
         !trigger.becomesDue(with: log, latestSize: 0), .compaction,
-        "A snapshot replaced the log up to 1.1000. Expected: these entries are not counted. A snapshot is due.",
+        """
+        A snapshot replaced the log through 1.1000. Expected the replaced entries not to be counted, but `becomesDue` \
+        returned true.
+        """,
         advice: counting)
     }
   }
