@@ -1,39 +1,45 @@
 import Vocabulary
 
-/// Lesson 1's server: it elects a leader, and keeps it (§5.2). How it does so is yours to design.
+/// The server for lesson 1. It elects a leader, which then maintains its authority with heartbeats (§5.2). The design
+/// is up to you.
 ///
 /// There is no log yet. Every log ends at `.origin`, and nothing is ever committed.
 public struct ElectingServer: RaftServer {
-  /// Starts a server, for the first time or again. `disk.kept` is what `persistent` was before the crash.
+  /// Starts or restarts a server. After a crash, `disk.kept` contains the last value of `persistent`.
   ///
-  /// A server starts as a follower that waits for a leader. One that is a quorum by itself leads at once.
+  /// A server starts as a follower and arms its election timer. If its own vote is a quorum, it becomes leader
+  /// immediately instead.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ElectingServer, [Effect]) {
     (ElectingServer(), [])
   }
 
-  /// What a server must not lose in a crash (Figure 2, persistent state). The host keeps it after each event.
+  /// The state that must survive a crash (Figure 2, persistent state). The host saves it after every event.
   public var persistent: PersistentState { PersistentState() }
 
-  /// What Figure 2 says about the server.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }
 
-  /// Handles a message: RequestVote, AppendEntries as a heartbeat, and the replies to both (Figure 2).
+  /// Handles RequestVote requests, heartbeats, and the replies to both (Figure 2).
   ///
-  /// A heartbeat is an `AppendEntries` without entries, after `.origin`, with commit index `.zero`. The reply to the
-  /// leader of the server's own term is `.matched(through: .zero)`, and to any other `.refused`. `request.reply` makes
-  /// the reply to a request. All other messages belong to later lessons: of those only the term counts.
+  /// A heartbeat is an `AppendEntries` request with no entries, `.origin` as its previous position, and a commit index
+  /// of `.zero`. Reply with `.matched(through: .zero)` if the sender is the leader of the current term, and with
+  /// `.refused` otherwise. Build the reply with `request.reply(_:in:)`.
+  ///
+  /// All other messages belong to later lessons. Adopt their term if it is higher, and otherwise ignore them.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
-  /// Handles the timeout of a timer that the server armed.
+  /// Handles an expired timer.
   ///
-  /// The timer `.election` runs for `settings.election.timeout` while the server does not lead, and no other range. It
-  /// restarts when the server receives a message of its leader, grants a vote, starts an election, or steps down, and
-  /// on no other occasion. A candidate stays one until there is a leader or a newer term. The timer `.heartbeat` runs
-  /// for `settings.election.heartbeatInterval` while the server leads. Stop a timer that is not needed. A leader sends
-  /// its first heartbeats as soon as it is elected.
+  /// Followers and candidates run the `.election` timer. Always arm it with the full range `settings.election.timeout`.
+  /// Arm or restart it only when the server boots, receives a message from the current leader, grants a vote, starts an
+  /// election, or steps down as leader. A candidate remains a candidate until it wins, hears from the leader, or sees a
+  /// higher term, even if a majority refuses it.
+  ///
+  /// A leader runs the `.heartbeat` timer with `settings.election.heartbeatInterval`, and sends its first heartbeats as
+  /// soon as it is elected. When the role changes, cancel the timer that the new role does not use.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 }

@@ -1,46 +1,48 @@
 import Vocabulary
 
-/// Lesson 2's server: its leader takes commands, and replicates them to all logs in the same order (§5.3, §5.4). How it
-/// does so is yours to design.
+/// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,
+/// §5.4). The design is up to you.
 ///
-/// It elects a leader as lesson 1's server does. If you have written that one in open form, copy what you need from it.
+/// Leader election works as in lesson 1. If you wrote your own lesson 1 server in the open form, copy the code you need
+/// from it.
 public struct ReplicatingServer: ReplicatedLog {
-  /// Starts a server, for the first time or again. `disk.kept` is what `persistent` was before the crash.
+  /// Starts or restarts a server. After a crash, `disk.kept` contains the last value of `persistent`.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReplicatingServer, [Effect]) {
     (ReplicatingServer(), [])
   }
 
-  /// What a server must not lose in a crash: the term, the vote, and the entries. The host keeps it after each event.
+  /// The state that must survive a crash: the term, the vote, and the log. The host saves it after every event.
   public var persistent: PersistentState { PersistentState() }
 
-  /// What Figure 2 says about the server. A leader also lists what it knows of its followers' logs.
+  /// The server's current state, as defined in Figure 2. A leader includes each follower's `matchIndex` and
+  /// `nextIndex`.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }
 
-  /// Handles a message: RequestVote, AppendEntries, and the replies to both (Figure 2).
+  /// Handles RequestVote and AppendEntries requests, and the replies to both (Figure 2).
   ///
-  /// A follower applies each entry once, in order, as soon as it knows it to be committed: `.apply`. `Reply.Outcome` of
-  /// `AppendEntries` says what a follower replies. A conflict comes with a hint, so that the leader skips a whole term
-  /// at a time (§5.3).
+  /// As soon as a server learns that entries are committed, it returns one `.apply` effect for each, in log order.
+  /// `AppendEntries.Reply.Outcome` documents a follower's possible replies. A conflict reply includes a hint that lets
+  /// the leader skip a whole term at a time (§5.3).
   ///
-  /// A heartbeat is an `AppendEntries` without entries, after the last entry that was sent to the follower. If that
-  /// entry was lost, the reply is a conflict, and so the leader learns that it has to send it again.
+  /// A heartbeat is an `AppendEntries` request with no entries. Its previous position is that of the last entry sent to
+  /// the follower. If that entry was lost, the follower reports a conflict and the leader resends it.
   ///
-  /// What a leader sends after it has handled a reply carries the commit index that follows from the reply. A message
-  /// may name any index, up to `Index(.max)`: compare before you calculate.
+  /// When a leader handles a reply, it must update its commit index before it sends further requests. A message may
+  /// contain any index up to `Index(.max)`, so check bounds before doing arithmetic that could overflow.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
-  /// Handles the timeout of a timer that the server armed: `.election` or `.heartbeat`, as in lesson 1.
+  /// Handles an expired `.election` or `.heartbeat` timer, as in lesson 1.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 
-  /// Appends a command to the log, if the server leads, and replicates it at once.
+  /// If this server is the leader, appends a command to the log and starts replicating it immediately.
   ///
-  /// A new leader begins with an entry without a command, `.noop` (§8), and sends it at once, in the place of empty
-  /// heartbeats. Followers learn what is committed with the next entries or the next heartbeat: a commitment causes no
-  /// message of its own. `settings.replication` says how many entries go into a message, and how many messages may be
-  /// on their way to a follower.
+  /// A new leader first appends a `.noop` entry (§8) and sends it immediately, in place of the initial heartbeats.
+  /// Followers learn the commit index from the next request or heartbeat; do not send a separate message when it
+  /// advances. `settings.replication` limits the size of each request and the number of requests in flight to each
+  /// follower.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 }
