@@ -143,7 +143,7 @@ let folders: [String: [Target]] = [
       "DemoTests",
       "\(simulation) \(toolTests) demo LabSuite SuiteProtocol TerminalPlayer KeyValue StoreHistory Linearizability"),
     tests("QuizTests", "\(toolTests) quiz"),
-    tests("BookTests", "\(toolTests) book Checkers KnownBugs"),
+    tests("BookTests", "\(toolTests) book LessonPlaygrounds Checkers KnownBugs"),
     tests("ViewerTests", "\(simulation) \(toolTests) lab LessonPlaygrounds Playground KeyValue LogReplication"),
   ],
   "Tests/Analysis": [

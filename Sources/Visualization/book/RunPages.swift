@@ -1,5 +1,6 @@
 import Console
 import Course
+import LessonPlaygrounds
 
 /// Pages in which a reader walks through a run: the stories of `Notes/stories`, played by the lessons' servers, and the
 /// runs in which known bugs break a rule.
@@ -22,7 +23,7 @@ struct RunPages {
     stories = try checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().compactMap { path in
       let text = try checkout.text(of: path)
       guard let story = Story(text) else { return nil }
-      let played = try story.played()
+      let played = try story.run()
       let name = path.split(separator: "/").last?.dropLast(".md".count) ?? ""
       let title = Note(path: path, text: text).title
       return StoryPage(lesson: story.lesson, text: text, page: try page("run-\(name).html", title, played.recording))

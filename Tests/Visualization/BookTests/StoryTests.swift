@@ -2,9 +2,8 @@ import Console
 import Course
 import CourseTestSupport
 import Foundation
+import LessonPlaygrounds
 import Testing
-
-@testable import book
 
 /// The stories of `Notes/stories`, which explain the protocol by what the servers do, hold.
 ///
@@ -19,7 +18,9 @@ struct StoryTests {
     let file = Self.folder.appending(path: name)
     let text = try String(contentsOf: file, encoding: .utf8).replacing("\r\n", with: "\n")
     let story = try #require(Story(text), "say whose servers play: Lesson 1, 3 servers, seed 1.")
-    let told = try story.played().text
+    let run = try story.run()
+    let told = run.text
+    #expect(run.succeeded)
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
       try told.write(to: file, atomically: true, encoding: .utf8)
     } else {
@@ -36,7 +37,7 @@ struct StoryTests {
   @Test("a story for a lesson that does not exist is an error", arguments: [0, Lesson.all.count + 1])
   func unknownLesson(number: Int) throws {
     let story = try #require(Story("Lesson \(number), 3 servers, seed 1."))
-    let problem = try #require(throws: CommandError.self) { try story.played() }
+    let problem = try #require(throws: CommandError.self) { try story.run() }
     #expect(problem.message.hasSuffix("without the servers of lesson \(number)"))
   }
 }

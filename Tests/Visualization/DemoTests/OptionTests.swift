@@ -33,7 +33,10 @@ struct OptionTests {
       ("fast", "the number of a lesson, from 1 to \(Lesson.all.count), or nothing, not \"fast\""),
       ("\(Lesson.all.count + 1)", "from 1 to \(Lesson.all.count)"),
       ("1 2", "does not know what to do with \"2\""), ("1 --story crash", "leave out the 1, or the story"),
-      ("--spede 2", "it takes --plain, --story, --servers, --seed, --speed, --record, --format; did you mean --speed?"),
+      (
+        "--spede 2",
+        "it takes --plain, --story, --servers, --seed, --speed, --record, --format, --script; did you mean --speed?"
+      ),
       ("--speed", "--speed needs a value"), ("--speed fast", "1/10"), ("--speed 1/0", "1/10"), ("--speed 0", "1/10"),
       ("--servers 2", "from 3 to 7"), ("--servers 8", "from 3 to 7, not \"8\""), ("--servers many", "\"many\""),
       ("--seed -1", "a whole number"), ("--plian", "; did you mean --plain?"), ("--format xml", "text or json"),

@@ -1,14 +1,14 @@
 import Console
 import Course
 
-// The programs that run servers, and whose servers these are.
+// Selects the lessons that the demo, the quiz and the cluster are built with.
 
 extension Tool {
   private static let sourceFlags = ["--mine", "--reference"]
-  /// The lesson whose servers play the demo's story.
+  /// The lesson whose servers the full demo runs.
   private static let lessonOfStory = Lesson.all[5]
 
-  /// Runs a program that is built with lessons. The options that say whose code is built are not for the program.
+  /// Runs a program that is built with lessons. `--mine` and `--reference` select the code and are not passed on.
   func runWithLessons(_ words: [String], in context: Context) throws -> ExitCode {
     let source = try Arguments(words.filter(Self.sourceFlags.contains), of: name, flags: Self.sourceFlags).source()
     let words = words.filter { !Self.sourceFlags.contains($0) }
@@ -16,7 +16,7 @@ extension Tool {
     // The quiz takes its answers from the servers, and a cluster stores data with them: they have to be complete.
     let selection = try self == .cluster ? ofCluster(words, source, context) : ofQuiz(words, source, context)
     if let gap = try selection.gap(in: context.checkout) {
-      throw CommandError.failed("the \(name) needs servers that are complete, and \(gap)")
+      throw CommandError.failed("the \(name) needs complete servers, but \(gap)")
     }
     return try launch(words, with: selection, in: context)
   }
@@ -24,13 +24,16 @@ extension Tool {
   private func playDemo(_ words: [String], from source: CodeSource, in context: Context) throws -> ExitCode {
     let named = try Self.operand(in: words).map(Lesson.named)
     let lesson = named ?? Self.lessonOfStory
-    // Only the story's own servers can play a part of it.
+    // The scenarios that --story selects need the servers of the full demo.
     let mayBeEarlier = named == nil && !words.contains { $0.hasPrefix("--story") }
     guard let selection = try Self.ofDemo(lesson, orEarlier: mayBeEarlier, source, context) else {
       let missing = mayBeEarlier ? Lesson.all[0] : lesson
-      return try RecordedRun(context).play(because: "your server of lesson \(missing.number) is not written yet")
+      if words.contains(where: { $0.hasPrefix("--script") }) {
+        throw CommandError.failed("--script needs the servers of lesson \(missing.number); finish that lab first")
+      }
+      return try RecordedRun(context).play(because: "you have not written the server for lesson \(missing.number) yet")
     }
-    let gap = try selection.gap(in: context.checkout).map { " They play as far as they can: \($0)." }
+    let gap = try selection.gap(in: context.checkout).map { " They are incomplete: \($0)." }
     context.terminal.note((selection.words + (gap ?? "")).wrapped())
     let operand = selection.lesson == lesson ? [] : ["\(selection.lesson.number)"]
     return try launch(operand + words, with: selection, from: source, in: context)
@@ -64,13 +67,13 @@ extension Tool {
     let own = source == .ownStack ? Array(Lesson.all.prefix(lesson.number)) : []
     if let open = own.first(where: { context.checkout.form(of: $0) == .open }) {
       throw CommandError.failed(
-        "the cluster is built with the parts of the guided form, and you solve lesson \(open.number) in open form;"
-          + " without --mine it runs the course's own servers")
+        "the cluster needs the components of the guided form, but your lesson \(open.number) is in open form;"
+          + " omit --mine to run the reference solution")
     }
     return LessonSelection(lesson: last, own: own)
   }
 
-  /// The first of the words that is neither an option nor the value of one.
+  /// The first argument that is neither an option nor the value of one.
   private static func operand(in words: [String]) -> String? {
     zip([""] + words, words).first { before, word in
       !word.hasPrefix("--") && (!before.hasPrefix("--") || before == "--plain" || before.contains("="))

@@ -18,13 +18,15 @@ struct Options: Equatable {
   /// The file into which the run is recorded, for a page.
   var recording: String?
   var format = OutputFormat.text
+  /// The path of a story file to run instead of the demo.
+  var script: String?
 }
 
 extension Options {
   init(parsing words: [String]) throws {
     let arguments = try Arguments(
       words, of: "demo", flags: ["--plain"],
-      values: ["--story", "--servers", "--seed", "--speed", "--record", "--format"])
+      values: ["--story", "--servers", "--seed", "--speed", "--record", "--format", "--script"])
     try arguments.refuseOperands(after: 1)
     lesson = try arguments.operands.first.map(Self.lesson)
     if let name = try arguments.choice("--story", of: DemoScript.allCases.map(\.rawValue)),
@@ -51,6 +53,15 @@ extension Options {
     isPlain = arguments.has("--plain")
     recording = arguments.text("--record")
     format = try arguments.format()
+    script = arguments.text("--script")
+    guard script != nil else { return }
+    guard lesson != nil else {
+      throw CommandError.usage("--script needs a lesson, as in `swift run lab demo 1 --script FILE`")
+    }
+    let unsupported = ["--servers", "--seed", "--speed", "--record", "--format"]
+    if let other = unsupported.first(where: { arguments.text($0) != nil }) {
+      throw CommandError.usage("--script cannot be combined with \(other)")
+    }
   }
 
   private static func lesson(_ word: String) throws -> Int {
