@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: membership changes without faults (§6).
+/// Tests membership changes in a cluster without faults (§6).
 @Suite("Changes")
 struct Changes {
-  @Test("From one server to three, to five, and back", .graded("§6"))
+  @Test("A cluster grows from one server to five and shrinks back to one", .graded("§6"))
   func growAndShrink() {
     lab.examine(servers: 5, voters: [1], seeds: 5, covering: .committedConfiguration) { cluster in
       for target: ServerSet in [[1, 2, 3], [1, 2, 3, 4, 5], [3, 4, 5], [4]] {
@@ -20,7 +20,7 @@ struct Changes {
   }
 
   @Test(
-    "One server after another is added and removed, by both methods", .graded("§6, thesis §4.1"), arguments: [1, 2])
+    "Servers are added and removed one at a time, with either method", .graded("§6, thesis §4.1"), arguments: [1, 2])
   func oneByOne(method: Int) {
     lab.examine(
       servers: 5, voters: [1], seeds: 3, settings: method == 1 ? Settings() : oneAtATime,
@@ -54,7 +54,7 @@ struct Changes {
     }
   }
 
-  @Test("An even number of voters, and changes between even and odd", .graded("§6"))
+  @Test("Changes work with an even number of voters", .graded("§6"))
   func even() {
     lab.examine(servers: 6, voters: [1, 2], seeds: 3, covering: .committedConfiguration) { cluster in
       for target: ServerSet in [[1, 2, 3, 4], [3, 4], [1, 2, 3, 4, 5, 6], [5, 6]] {
@@ -65,7 +65,7 @@ struct Changes {
     }
   }
 
-  @Test("A server that has crashed is replaced by one that runs", .graded("§6"))
+  @Test("A crashed server can be replaced", .graded("§6"))
   func removeCrashed() {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 5, covering: .committedConfiguration, .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -81,7 +81,7 @@ struct Changes {
     }
   }
 
-  @Test("Removing a follower changes no leader", .graded("§6"))
+  @Test("Removing a follower does not change the leader", .graded("§6"))
   func followers() {
     lab.examine(servers: 5, seeds: 3, covering: .committedConfiguration) { cluster in
       var target = cluster.servers
@@ -93,13 +93,13 @@ struct Changes {
         try cluster.run(for: .milliseconds(100))
         try require(
           cluster.leader == leader, .stability,
-          "\(victim), a follower, was removed. Expected: \(leader) still leads. It does not.")
+          "Expected \(leader) to remain the leader after follower \(victim) was removed, but it did not.")
       }
       try cluster.expectCluster(target)
     }
   }
 
-  @Test("A change passes through C_old,new to C_new, and is announced", .graded("§6, Figure 11"))
+  @Test("A change goes through C_old,new to C_new and is then announced", .graded("§6, Figure 11"))
   func steps() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -108,8 +108,8 @@ struct Changes {
       try require(
         cluster.simulation.world.outcomes.isEmpty, .changesComplete,
         """
-        Expected: \(leader) announces nothing before C_new is committed. It has announced \
-        \(cluster.simulation.world.outcomes), and \(cluster.committedConfiguration) is committed.
+        Expected \(leader) to announce no outcome before C_new is committed, but it announced \
+        \(cluster.simulation.world.outcomes) while the committed configuration was \(cluster.committedConfiguration).
         """)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(5))
       let seen = cluster.committed.compactMap { entry in
@@ -118,16 +118,19 @@ struct Changes {
       let expected = [voters([1, 2, 3]), joint([1, 2, 3], [3, 4, 5]), voters([3, 4, 5])]
       try require(
         seen == expected, .succession,
-        "A change goes from {S1, S2, S3} to {S3, S4, S5}. Expected configurations: \(expected). They are \(seen).")
+        """
+        Expected the change from {S1, S2, S3} to {S3, S4, S5} to commit the configurations \(expected), but got \
+        \(seen).
+        """)
       try cluster.expectOutcome(.done(voters([3, 4, 5])))
       let snapshots = cluster.coverage[.snapshot]
       try require(
         snapshots == 0, .compaction,
-        "The log holds a few entries. Expected: no snapshot is due. Taken: \(snapshots).")
+        "Expected no snapshots, because the log has only a few entries, but the servers took \(snapshots).")
     }
   }
 
-  @Test("A single server is added in one step", .graded("Thesis §4.1"))
+  @Test("The single-server method adds a server in one step", .graded("Thesis §4.1"))
   func singleStep() {
     lab.examine(servers: 4, voters: [1, 2, 3], settings: oneAtATime, link: inOrder, covering: .committedConfiguration) {
       cluster in
@@ -137,14 +140,17 @@ struct Changes {
       let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
       try require(
         count == 2, .succession,
-        "A single server is to be added. Expected: 1 new configuration is committed. Committed: \(count - 1).")
+        """
+        Expected adding one server with the single-server method to commit 1 new configuration, but it committed \
+        \(count - 1).
+        """)
       try cluster.run(for: .seconds(1))
       let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadiness())
       try require(
         answer == .refused(.moreThanOne), .succession,
         """
-        One server at a time may be added or removed, and a change is to remove two. Expected: \
-        \(ChangeAnswer.refused(.moreThanOne)). It is \(answer?.description ?? "nothing").
+        The leader was asked to remove two servers with the single-server method. Expected the answer \
+        "\(ChangeAnswer.refused(.moreThanOne))", but got "\(answer?.description ?? "nothing")".
         """)
     }
   }

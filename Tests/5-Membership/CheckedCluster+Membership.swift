@@ -7,49 +7,49 @@ import Simulator
 import Snapshots
 import Vocabulary
 
-/// The lab of this lesson.
+/// Runs tests against this lesson's server.
 let lab = Lab<Submitted<ReconfigurableServer>>(lesson: 5)
 
-/// The same for servers that write their persistent state to their disks.
+/// Runs tests against this lesson's server wrapped in `Durable`, so that it writes its state to disk.
 let durableLab = Lab<Submitted<Durable<ReconfigurableServer>>>(lesson: 5)
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<ReconfigurableServer>>
 
-/// Servers of which one at a time is added or removed.
+/// Settings that select the single-server method.
 let oneAtATime = Settings(membership: MembershipSettings(method: .singleServer))
 
-/// Servers that compact their logs every few entries.
+/// Settings that make servers compact their logs every few entries.
 let compacting = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 64))
 
-/// Servers that send one entry at a time.
+/// Settings that make the leader send one entry at a time.
 let oneEntry = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 1))
 
-/// The configuration of these voters.
+/// Returns a configuration with a single group of voters.
 func voters(_ voters: ServerSet) -> Configuration { Configuration(voters: voters) }
 
-/// C_old,new of these groups.
+/// Returns the joint configuration C_old,new.
 func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(groups: [old, new]) }
 
-/// Fails unless a membership change request has the expected answer.
+/// Checks the answer to a membership change request.
 func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
   try require(
     found == expected, mustWait && found == .accepted ? .oneChange : .changesComplete,
-    "\(story). Expected: \(expected). It answers: \(found?.description ?? "nothing").",
-    advice: "Which reasons to refuse a change apply at this moment, and which of them comes first?")
+    "\(story). Expected the answer \"\(expected)\", but got \"\(found?.description ?? "nothing")\".",
+    advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
 }
 
-/// "1 entry", "2 entries".
+/// Formats a number with its noun, as in "1 entry" or "2 entries".
 func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
   "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
 }
 
 extension CheckedCluster where Server: Reconfigurable {
-  /// The configuration that is in force at a server.
+  /// Returns a server's current configuration.
   func configuration(_ id: ServerID) -> Configuration { status(id)?.configuration ?? .none }
 
-  /// The latest configuration that is committed.
+  /// The latest committed configuration.
   var committedConfiguration: Configuration {
     for entry in committed.reversed() {
       if case .configuration(let configuration) = entry.content { return configuration }
@@ -57,13 +57,13 @@ extension CheckedCluster where Server: Reconfigurable {
     return simulation.configuration
   }
 
-  /// The index of the latest configuration that is committed.
+  /// The log index of the latest committed configuration.
   var committedConfigurationIndex: Index {
     let place = committed.lastIndex { if case .configuration = $0.content { true } else { false } }
     return Index(UInt64((place ?? -1) + 1))
   }
 
-  /// Waits for a leader that has committed an entry of its term, and returns it.
+  /// Waits for a leader that has committed an entry from its own term, and returns it.
   @discardableResult
   mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
     let isReady = try run(
@@ -75,7 +75,7 @@ extension CheckedCluster where Server: Reconfigurable {
       throw Violation(
         .liveness,
         """
-        Expected: a leader that has committed an entry of its term within \(limit). There is none: \
+        Expected a leader to commit an entry from its own term within \(limit), but none did. Current state: \
         \(summary(of: running)).
         """
       )
@@ -83,7 +83,7 @@ extension CheckedCluster where Server: Reconfigurable {
     return leader
   }
 
-  /// Requests a change of the present leader, as often as necessary, and waits until it is committed.
+  /// Requests a change from the current leader, and retries until the change is committed.
   mutating func make(_ change: MembershipChange, of target: ServerSet, within limit: Duration = .seconds(10)) throws {
     let end = now + limit
     while now < end {
@@ -100,40 +100,40 @@ extension CheckedCluster where Server: Reconfigurable {
     throw Violation(
       .changesComplete,
       """
-      A change is requested for \(limit). Expected: the voters are \(target). They are \(committedConfiguration): \
-      \(summary(of: running)).
+      Expected the voters to be \(target) after retrying the change for \(limit), but they are \
+      \(committedConfiguration). Current state: \(summary(of: running)).
       """)
   }
 
-  /// Requests a change that a leader has to accept.
+  /// Requests a change and checks that the leader accepts it.
   mutating func begin(_ change: MembershipChange, at leader: ServerID) throws {
     let answer = try self.change(change, at: leader)
-    try expectAnswer(answer, .accepted, "\(leader) leads and is asked to \(change)")
+    try expectAnswer(answer, .accepted, "The leader, \(leader), was asked to \(change)")
   }
 
-  /// Waits until these servers follow one of them and have committed a command.
+  /// Checks that `voters` is the committed configuration, then waits for it to elect a leader and commit a command.
   mutating func expectCluster(_ voters: ServerSet, within limit: Duration = .seconds(5)) throws {
     try require(
       committedConfiguration == Configuration(voters: voters), .changesComplete,
-      "Expected voters: \(voters). They are \(committedConfiguration).")
+      "Expected the committed configuration to be \(voters), but it is \(committedConfiguration).")
     let group = voters.intersection(running)
     try awaitLeader(of: group, within: limit)
     try commit(command("ok"), by: group, within: limit)
   }
 
-  /// Fails unless this is the last outcome that was announced to an administrator.
+  /// Checks the last outcome announced to the administrator.
   func expectOutcome(_ outcome: ChangeOutcome) throws {
     let last = simulation.world.outcomes.last
     try require(
       last == outcome, .changesComplete,
-      "Expected announcement: \"\(outcome)\". The last one is \"\(last?.description ?? "none")\".")
+      "Expected the last announced outcome to be \"\(outcome)\", but it is \"\(last?.description ?? "none")\".")
   }
 
-  /// Fails unless this configuration is in force at a server.
+  /// Checks a server's current configuration.
   func expect(_ id: ServerID, inForce expected: Configuration, _ story: String) throws {
     let found = configuration(id)
     try require(
       found == expected, .latestConfiguration,
-      "\(story). Expected in force at \(id): \(expected). It is \(found).")
+      "\(story). Expected \(id)'s current configuration to be \(expected), but it is \(found).")
   }
 }

@@ -6,14 +6,14 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: long random runs.
+/// Tests membership changes in long randomized simulations.
 @Suite("Long runs")
 struct LongRuns {
   typealias DurableCluster = CheckedCluster<Submitted<Durable<ReconfigurableServer>>>
 
   private func draw(_ cluster: inout DurableCluster) -> Bool { cluster.simulation.world.random.chance(0.5) }
 
-  /// Any change.
+  /// Returns a random membership change.
   private func drawChange(_ cluster: inout DurableCluster, isSingle: Bool) -> MembershipChange {
     let id = ServerID(Int(cluster.simulation.world.random.number(in: 1...Int64(cluster.servers.count))))
     if isSingle { return draw(&cluster) ? .add(id) : .remove(id) }
@@ -22,7 +22,7 @@ struct LongRuns {
     return .replace(with: target)
   }
 
-  @Test("Random changes under a random mix of faults", .graded("§6"), arguments: [3, 4, 5, 7])
+  @Test("The cluster survives random changes under random faults", .graded("§6"), arguments: [3, 4, 5, 7])
   func changes(servers: Int) {
     for isSingle in [false, true] {
       let settings = Settings(
@@ -53,11 +53,11 @@ struct LongRuns {
     }
   }
 
-  /// Heals everything, waits until all changes are made or given up, and until the cluster works.
+  /// Heals all faults, then waits until no change is in progress and the cluster commits commands again.
   private func end(_ cluster: inout DurableCluster) throws {
     try cluster.heal()
     try cluster.run(for: .seconds(3))
-    // A change that was accepted long ago may still be made, and a server with a newer term may depose a leader.
+    // Retry, because an earlier change may still complete and a server with a newer term may depose the leader.
     for _ in 1...10 {
       let voters = cluster.committedConfiguration.voters
       try cluster.awaitReadiness()
@@ -70,12 +70,12 @@ struct LongRuns {
     throw Violation(
       .changesComplete,
       """
-      All faults ended long ago. Expected: \(cluster.committedConfiguration) follow a leader and hold the same log. \
-      They do not: \(cluster.summary(of: cluster.servers)).
+      Expected \(cluster.committedConfiguration) to agree on a leader and a log after all faults had healed, but they \
+      did not. Current state: \(cluster.summary(of: cluster.servers)).
       """)
   }
 
-  /// Whether these are the voters, one of them leads, and all of them have committed the same log.
+  /// Returns whether `voters` is the committed configuration, includes the leader, and has committed the whole log.
   private func isStable(_ voters: ServerSet, _ cluster: borrowing DurableCluster) -> Bool {
     guard let leader = cluster.leader, voters.contains(leader),
       cluster.committedConfiguration == Configuration(voters: voters)
@@ -86,7 +86,7 @@ struct LongRuns {
     return voters.allSatisfy { cluster.commitIndex($0) == end && cluster.log($0).count == cluster.log(leader).count }
   }
 
-  @Test("Leaders are deposed again and again while the membership changes", .graded("§6"), arguments: [5])
+  @Test("The cluster survives repeated leader changes during membership changes", .graded("§6"), arguments: [5])
   func churn(servers: Int) {
     durableLab.examine(
       servers: servers, voters: [1, 2, 3], seeds: 10, settings: compacting, covering: .committedConfiguration,

@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: servers that are added receive the log before they vote (§6; thesis §4.2.1).
+/// Tests that new servers receive the log before they become voters (§6; thesis §4.2.1).
 @Suite("New servers")
 struct NewServers {
-  /// S1 leads {S1, S2, S3}, and has committed its first entry with S2.
+  /// Runs a scenario in which S1 is the leader of {S1, S2, S3} and has committed its first entry with S2.
   private func lead(
     servers: Int = 4, absent: ServerSet = [], settings: Settings = Settings(),
     _ story: @escaping (inout Cluster) throws -> Void
@@ -20,29 +20,30 @@ struct NewServers {
     }
   }
 
-  @Test("A change first sends the log to the new servers, which do not vote yet", .graded("§6; thesis §4.2.1"))
+  @Test("New servers receive the log before they become voters", .graded("§6; thesis §4.2.1"))
   func begins() {
     lead { cluster in
       try cluster.begin(.add(4), at: 1)
-      try cluster.expect(1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, which holds nothing yet")
+      try cluster.expect(1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty")
       try cluster.fire(.heartbeat, of: 1)
       let isSent = cluster.inFlight(.appendEntries).contains { $0.receiver == 4 }
       try require(
-        isSent, .changesComplete, "S1 was asked to add S4. Expected: S1 sends it AppendEntries. It does not.")
+        isSent, .changesComplete, "Expected S1 to send AppendEntries to S4, which is being added, but it did not.")
     }
   }
 
   @Test(
-    "When the new servers have caught up, C_old,new is appended; one that is too slow is given up",
+    "The leader appends C_old,new after a catch-up, and aborts if it is too slow",
     .graded("§6, Figure 11"))
   func caughtUp() {
     lead { cluster in
       try cluster.begin(.add(4), at: 1)
       try cluster.fire(.heartbeat, of: 1)
       _ = try cluster.converse(1, with: 4)
-      try cluster.expect(1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 holds what S1 held when the change began")
+      try cluster.expect(
+        1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
-    // The test plays S4, which always has what S1 had 190 ms before.
+    // The test acts as S4, which always lags 190 ms behind S1.
     lead(absent: [4], settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
       try cluster.begin(.add(4), at: 1)
       for round in 1...2 {
@@ -56,13 +57,16 @@ struct NewServers {
         }
         try cluster.expect(
           1, inForce: voters([1, 2, 3]),
-          "Round \(round) took 190 ms, and the minimum election timeout is 150 ms. S4 lacks an entry")
+          """
+          Catch-up round \(round) took 190 ms, longer than the minimum election timeout of 150 ms, and S4 still lacks \
+          an entry
+          """)
       }
       try cluster.expectOutcome(.notCaughtUp([4]))
     }
   }
 
-  @Test("A new server has to hold the leader's log, not only what is committed", .graded("Thesis §4.2.1"))
+  @Test("A new server must also catch up on uncommitted entries", .graded("Thesis §4.2.1"))
   func uncommitted() {
     lead(settings: oneEntry) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
@@ -74,16 +78,16 @@ struct NewServers {
         try require(
           match >= 4 || !cluster.configuration(1).isJoint, .changesComplete,
           """
-          S1's log ends at 4 and is committed up to 1, and S4 holds the entries up to \(match). Expected: S4 has not \
-          caught up. \(cluster.configuration(1)) is in force.
+          S1's log ends at index 4 and is committed through index 1. S4 has the entries through index \(match). \
+          Expected S1 to wait for S4 to catch up, but it has already appended \(cluster.configuration(1)).
           """)
       }
       try cluster.expect(
-        1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 holds all that S1 held when the change began")
+        1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
   }
 
-  @Test("A server that does not exist, or does not run, is not added", .graded("Thesis §4.2.1"), arguments: [1, 2])
+  @Test("A server that is down or does not exist is not added", .graded("Thesis §4.2.1"), arguments: [1, 2])
   func absent(method: Int) {
     lab.examine(
       servers: 5, voters: [1, 2, 3], absent: [4], settings: method == 1 ? Settings() : oneAtATime
@@ -107,9 +111,9 @@ struct NewServers {
     }
   }
 
-  /// The test plays S4, which holds the first entries, and refuses every other request as a conflict.
+  /// The test acts as S4, which has the first `held` entries and rejects all later ones with a conflict.
   @Test(
-    "A new server that replies and makes no progress is given up", .graded("Thesis §4.2.1"),
+    "A change is aborted if a new server replies but makes no progress", .graded("Thesis §4.2.1"),
     arguments: [0, 1] as [Index])
   func stuck(held: Index) {
     lead(absent: [4]) { cluster in
@@ -128,8 +132,8 @@ struct NewServers {
         try require(
           heartbeat < 45, .changesComplete,
           """
-          In 45 heartbeats S4 has never held more than \(count(held.place, "entry", "entries")), whatever else it \
-          replied; the patience is 20. Expected: it is given up. It is not.
+          S4 has replied to 45 heartbeats without ever storing more than \(count(held.place, "entry", "entries")). \
+          Expected S1 to abort the change, because `patience` is 20 heartbeats, but it did not.
           """)
       }
       try cluster.expectOutcome(.notCaughtUp([4]))
@@ -137,7 +141,7 @@ struct NewServers {
   }
 
   @Test(
-    "While a new server receives a long log, the cluster goes on, also without one of its voters",
+    "The cluster stays available during a long catch-up, even with one voter down",
     .graded("Thesis §4.2.1"))
   func availability() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 20), window: 1))
@@ -156,18 +160,19 @@ struct NewServers {
       }
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(30))
       try require(
-        isMade, .changesComplete, "S4 receives 2,000 entries. Expected: it is added within 30 seconds. It is not.")
+        isMade, .changesComplete,
+        "Expected S4 to catch up on 2,000 entries and be added within 30 seconds, but it was not.")
       try require(
         cluster.log(4).count > 2000, .changesComplete,
-        "S4 votes. Expected: it holds more than 2000 entries. It holds \(cluster.log(4).count).")
+        "Expected S4 to have more than 2,000 entries once it is a voter, but it has \(cluster.log(4).count).")
     }
   }
 
-  @Test("A server that catches up neither starts elections nor counts", .graded("Thesis §4.2.1"))
+  @Test("A server that is catching up neither starts elections nor counts toward a quorum", .graded("Thesis §4.2.1"))
   func learners() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()
-      // S5's replies are lost for a while, so S4 waits for it.
+      // S5's replies are dropped for a while, so S4 has to wait for it.
       cluster.world { $0.cut(from: [5], to: $0.servers) }
       try cluster.begin(.replace(with: [1, 2, 3, 4, 5]), at: leader)
       try cluster.run(for: .milliseconds(300))
@@ -179,10 +184,10 @@ struct NewServers {
       try require(
         cluster.commitIndex(leader) == before, .leaderCompleteness,
         """
-        \(leader) is cut off from \(others), and S4 and S5 do not vote yet. Expected: it commits nothing beyond \
-        \(before). It commits up to \(cluster.commitIndex(leader)).
+        \(leader) is partitioned from \(others), and S4 and S5 are not voters yet. Expected its commit index to stay \
+        at \(before), but it advanced to \(cluster.commitIndex(leader)).
         """,
-        advice: "Which servers count towards a majority? One that catches up is no voter yet.")
+        advice: "Do not count a server that is still catching up toward the quorum.")
       try cluster.crash(leader)
       cluster.world { $0.heal() }
       try cluster.expectNoLeader(among: [4, 5], for: .seconds(2))
@@ -192,7 +197,7 @@ struct NewServers {
     }
   }
 
-  @Test("A server that is removed and added again is replicated to from the start", .graded("Thesis §4.2.1"))
+  @Test("Replication starts over for a server that is removed and added again", .graded("Thesis §4.2.1"))
   func addedAgain() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .committedConfiguration) { cluster in
@@ -200,7 +205,7 @@ struct NewServers {
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       _ = try cluster.converse(1, with: 2)
       try cluster.compact(1)
-      // S3 lacks all of this, and is sent a snapshot, of which only the first chunk arrives.
+      // S3 lacks these entries, so S1 sends it a snapshot. Only the first chunk arrives.
       try cluster.fire(.heartbeat, of: 1)
       _ = try cluster.converse(1, with: 3)
       try cluster.deliver(.installSnapshot, from: 1, to: 3)
@@ -211,7 +216,7 @@ struct NewServers {
       try require(
         cluster.committedConfiguration == voters([1, 2]), .changesComplete,
         """
-        S1 and S2 have exchanged all messages. Expected: {S1, S2} is committed. It is \
+        Expected {S1, S2} to be committed after S1 and S2 exchanged all messages, but the committed configuration is \
         \(cluster.committedConfiguration).
         """
       )
@@ -224,15 +229,15 @@ struct NewServers {
         try require(
           chunk.offset == 0, .snapshotSending,
           """
-          S3 is added again, and S1 does not know what it holds. Expected: no chunk of a snapshot, or the first. S1 \
-          sends "\(chunk)".
+          S3 is being added again, so its state is unknown to S1. Expected any snapshot transfer to start at offset 0, \
+          but S1 sent "\(chunk)".
           """,
-          advice: "What does the leader still know of a server that is added again? It may have lost its disk.")
+          advice: "Discard the replication progress of a server that is added again. It may have lost its disk.")
       }
     }
   }
 
-  @Test("A new server receives a snapshot if the log begins after it", .graded("§6, §7"))
+  @Test("A new server receives a snapshot if the leader's log is compacted", .graded("§6, §7"))
   func snapshot() {
     lab.examine(
       servers: 5, voters: [1, 2, 3], seeds: 3, settings: compacting, covering: .committedConfiguration,
@@ -245,7 +250,7 @@ struct NewServers {
     }
   }
 
-  @Test("A new server that receives a large snapshot is not given up", .graded("Thesis §4.2.1"))
+  @Test("A change is not aborted while a new server receives a large snapshot", .graded("Thesis §4.2.1"))
   func largeSnapshot() {
     let settings = Settings(
       snapshots: SnapshotSettings(interval: nil, chunkSize: 16), membership: MembershipSettings(patience: 5))
@@ -257,21 +262,21 @@ struct NewServers {
       cluster.world { $0.setSnapshotSize(800, of: leader) }
       for number in 1...3 { try cluster.commit(command(number), by: [1, 2, 3]) }
       try cluster.compact(leader)
-      // Fifty chunks take two seconds, and the patience is a quarter of a second.
+      // The 50 chunks take two seconds, while `patience` corresponds to a quarter of a second.
       cluster.world { $0.network[leader, 4].latency = .milliseconds(38) ... .milliseconds(38) }
       try cluster.begin(.add(4), at: leader)
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(10))
       try require(
         isMade, .changesComplete,
         """
-        S4 needs a snapshot of 50 chunks, which takes longer than the patience. Expected: it is added. It is not, and \
-        the last outcome is "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
+        S4 needs a snapshot of 50 chunks, which takes longer than `patience` heartbeats. Expected S4 to be added, but \
+        it was not. The last announced outcome is "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
         """,
-        advice: "Is the snapshot sent, and do its bytes count as progress of the catch-up?")
+        advice: "Check that the leader sends the snapshot and counts acknowledged bytes as catch-up progress.")
     }
   }
 
-  @Test("A new server that needs a snapshot is added although new commands never stop", .graded("Thesis §4.2.1, §7"))
+  @Test("A new server that needs a snapshot is added under continuous load", .graded("Thesis §4.2.1, §7"))
   func underLoad() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     let link = Link(latency: .milliseconds(5) ... .milliseconds(5))
@@ -289,10 +294,10 @@ struct NewServers {
       throw Violation(
         .changesComplete,
         """
-        S4 needs a snapshot, which takes 640 ms. A command arrives every 3 ms, and \(leader) compacts its log every \
-        90 ms. Expected: S4 is added within two seconds. It is not.
+        S4 needs a snapshot that takes 640 ms to send. A command arrives every 3 ms, and \(leader) compacts its log \
+        every 90 ms. Expected S4 to be added within two seconds, but it was not.
         """,
-        advice: "What does S4 need after the snapshot, and does the log still hold it then?")
+        advice: "Check that the leader keeps the entries that S4 will need after installing the snapshot.")
     }
   }
 }

@@ -5,11 +5,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a leader that is not in C_new (§6; thesis §4.2.2).
+/// Tests changes that remove the leader itself (§6; thesis §4.2.2).
 @Suite("Removed leaders")
 struct RemovedLeaders {
   @Test(
-    "A leader that is removed leads until that is committed, and no longer", .graded("§6, thesis §4.2.2"),
+    "A removed leader stays the leader until its removal is committed", .graded("§6, thesis §4.2.2"),
     arguments: [2, 3, 4, 5])
   func itself(servers: Int) {
     for method in [Settings(), oneAtATime] {
@@ -21,20 +21,22 @@ struct RemovedLeaders {
         try require(
           isMade, .changesComplete,
           """
-          \(leader) is asked to remove itself. Expected within 2 seconds: \(target). The voters are \
-          \(cluster.committedConfiguration).
+          \(leader) was asked to remove itself. Expected \(target) to be committed within 2 seconds, but the committed \
+          configuration is \(cluster.committedConfiguration).
           """)
         try cluster.run(for: .seconds(1))
         try cluster.expectCluster(target)
         try require(
           !cluster.leads(leader), .removedLeader,
-          "\(leader)'s removal was committed a second ago. Expected: it does not lead. It does.")
+          """
+          Expected \(leader) to step down within a second after its removal was committed, but it is still the leader.
+          """)
       }
     }
   }
 
   @Test(
-    "A removed leader steps down in its own term when C_new is committed, and announces that",
+    "A removed leader announces the outcome and steps down without changing its term",
     .graded("§6, Figure 11"))
   func stepsDown() {
     for method in [Settings(), oneAtATime] {
@@ -48,9 +50,9 @@ struct RemovedLeaders {
         try require(
           cluster.role(1) == .follower(of: nil) && cluster.term(1) == 1, .removedLeader,
           """
-          S1 led term 1 and was asked to remove itself; \(cluster.committedConfiguration) is committed. Expected: {S2, \
-          S3} is committed, and S1 is a follower in term 1 that knows no leader. It is \
-          \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
+          S1, the leader of term 1, was asked to remove itself. Expected it to commit {S2, S3} and become a follower \
+          in term 1 with no known leader, but it is \(cluster.role(1)?.description ?? "down") in term \
+          \(cluster.term(1)). The committed configuration is \(cluster.committedConfiguration).
           """)
         try cluster.expectOutcome(.done(voters([2, 3])))
         try cluster.run(for: .seconds(1))
@@ -59,7 +61,7 @@ struct RemovedLeaders {
     }
   }
 
-  @Test("A leader outside C_new does not count itself", .graded("§6, thesis §4.2.2"))
+  @Test("A leader that is not in C_new does not count itself toward the quorum", .graded("§6, thesis §4.2.2"))
   func counting() {
     lab.examine(servers: 6, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -67,33 +69,34 @@ struct RemovedLeaders {
       try cluster.begin(.replace(with: [4, 5, 6]), at: 1)
       try cluster.fire(.heartbeat, of: 1)
       for id: ServerID in [4, 5, 6] { _ = try cluster.converse(1, with: id) }
-      // C_old,new is in S1's log. With S2, S4 and S5 it has both majorities.
+      // S1 has appended C_old,new. Replicating it to S2, S4 and S5 gives both majorities.
       for id: ServerID in [2, 4, 5] {
         while cluster.configuration(1).isJoint, cluster.inFlight(.appendEntries).contains(where: { $0.receiver == id })
         {
           try cluster.exchange(.appendEntries, from: 1, to: id)
         }
       }
-      try cluster.expect(1, inForce: voters([4, 5, 6]), "A majority of each group holds C_old,new")
+      try cluster.expect(1, inForce: voters([4, 5, 6]), "A majority of each group has C_old,new")
       let index = cluster.status(1)?.configurationIndex ?? .zero
-      // Of C_new, S4 alone receives C_new.
+      // S4 is the only member of C_new that receives the C_new entry.
       cluster.drop(.appendEntries, of: [2, 3, 5, 6])
       _ = try cluster.converse(1, with: 4)
       let found = cluster.commitIndex(1)
       try require(
         found < index, .leaderCompleteness,
         """
-        S1 and S4 hold {S4, S5, S6}, which is in force, at \(index). Expected: S1 does not commit it, because it is \
-        none of the three. It commits up to \(found).
+        Only S1 and S4 have C_new, {S4, S5, S6}, at index \(index). Expected S1 not to commit it, because S1 is not a \
+        voter in C_new, but its commit index is \(found).
         """,
-        advice: "Which servers count towards a majority of C_new? Is the leader one of them?")
+        advice: "Count only the voters of C_new toward its majority. The leader may not be one of them.")
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster([4, 5, 6])
     }
   }
 
   @Test(
-    "Of two servers, the leader is removed and crashes at any moment", .graded("Thesis §4.2.2"), arguments: 0...12)
+    "A two-server cluster recovers if the leader crashes while removing itself", .graded("Thesis §4.2.2"),
+    arguments: 0...12)
   func two(effects: Int) {
     for method in [Settings(), oneAtATime] {
       lab.examine(servers: 2, settings: method, link: inOrder, covering: .crash) { cluster in

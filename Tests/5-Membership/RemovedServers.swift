@@ -5,17 +5,17 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: removed servers do not disrupt the cluster (§6; thesis §4.2.3).
+/// Tests that removed servers do not disrupt the cluster (§6; thesis §4.2.3).
 @Suite("Removed servers")
 struct RemovedServers {
   @Test(
-    "A removed server that does not know of its removal deposes no leader", .graded("§6, thesis §4.2.3"),
+    "A server that is unaware of its removal cannot depose the leader", .graded("§6, thesis §4.2.3"),
     arguments: [3, 4, 5])
   func removed(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .committedConfiguration, .ignoredCandidate) { cluster in
       let leader = try cluster.awaitReadiness()
       let victim = ServerID(leader.number % servers + 1)
-      // It receives nothing about its removal.
+      // The victim never learns of its removal.
       cluster.world { $0.cut(from: $0.servers, to: [victim]) }
       let target = cluster.servers.subtracting([victim])
       try cluster.make(.remove(victim), of: target)
@@ -26,27 +26,27 @@ struct RemovedServers {
         cluster.leader == leader && cluster.term(leader) == cluster.term(target.first { $0 != leader } ?? leader),
         .stickiness,
         """
-        \(victim) was removed and does not know it. Expected: \(leader) leads as before, and the voters are in its \
-        term. Now \(cluster.summary(of: cluster.running)).
+        \(victim) is unaware that it was removed. Expected \(leader) to remain the leader, with the other voters in \
+        its term, but the state is: \(cluster.summary(of: cluster.running)).
         """)
       try cluster.expectCluster(target)
     }
   }
 
-  /// Fails unless a removed server holds the configuration without it, and knows that it is committed.
+  /// Checks that a removed server has the configuration that removes it, and knows that it is committed.
   private func expectKnowledge(of victim: ServerID, _ cluster: Cluster) throws {
     let (index, committed) = (cluster.committedConfigurationIndex, cluster.commitIndex(victim))
     try require(
       cluster.configuration(victim) == cluster.committedConfiguration && committed >= index, .changesComplete,
       """
-      \(victim) was removed half a second ago by \(cluster.committedConfiguration) at \(index). Expected: it holds \
-      that entry and has committed it. \(cluster.configuration(victim)) is in force, and it is committed up to \
-      \(committed).
+      \(victim) was removed half a second ago by the configuration \(cluster.committedConfiguration) at index \
+      \(index). Expected it to have stored and committed that entry, but its configuration is \
+      \(cluster.configuration(victim)) and its commit index is \(committed).
       """,
-      advice: "For how long does the leader replicate to a removed server, and from when is that counted?")
+      advice: "Keep replicating to a removed server for `patience` heartbeats after its removal is committed.")
   }
 
-  @Test("A removed server receives its removal, and starts no election", .graded("§6"), arguments: [1, 2])
+  @Test("A removed server learns of its removal and starts no elections", .graded("§6"), arguments: [1, 2])
   func told(method: Int) {
     lab.examine(
       servers: 4, seeds: 3, settings: method == 1 ? Settings() : oneAtATime, covering: .committedConfiguration
@@ -61,11 +61,11 @@ struct RemovedServers {
       try require(
         cluster.coverage[.election] == elections, .candidacy,
         """
-        \(victim) knows that it was removed. Expected: no election. Started: \
+        Expected no elections, because \(victim) knows that it was removed, but counted \
         \(cluster.coverage[.election] - elections).
         """
       )
-      // The next one is told, too, also when only the leader's snapshot says that it was a member.
+      // A second server also learns of its removal, even if only the leader's snapshot lists it as a member.
       try cluster.compactAll()
       let rest = cluster.servers.subtracting([victim])
       let others = rest.subtracting([try cluster.awaitReadiness()])
@@ -76,7 +76,7 @@ struct RemovedServers {
     }
   }
 
-  @Test("A removed server receives its removal, however long it takes to commit", .graded("§6"), arguments: [1, 2])
+  @Test("A removed server learns of its removal even if the commit is slow", .graded("§6"), arguments: [1, 2])
   func toldLate(method: Int) {
     lab.examine(
       servers: 4, settings: method == 1 ? Settings() : oneAtATime, link: inOrder, covering: .committedConfiguration
@@ -84,7 +84,7 @@ struct RemovedServers {
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(100))
       let victim = ServerID(leader.number % 4 + 1)
-      // The voters' replies are lost for 40 heartbeats, twice the patience.
+      // The voters' replies are dropped for 40 heartbeats, which is twice `patience`.
       cluster.world { $0.cut(from: $0.servers.subtracting([leader]), to: [leader]) }
       try cluster.begin(.remove(victim), at: leader)
       try cluster.run(for: .seconds(2))
@@ -96,7 +96,7 @@ struct RemovedServers {
     }
   }
 
-  @Test("A removed server is not replicated to for ever", .graded("§6"))
+  @Test("The leader eventually stops replicating to a removed server", .graded("§6"))
   func leak() {
     lab.examine(servers: 4, seeds: 2, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -110,14 +110,14 @@ struct RemovedServers {
       try require(
         after == before, .cost,
         """
-        \(victim) was removed three seconds ago. Expected: no more messages to it. \(leader) sends \(after - before) \
-        in a second.
+        Expected no messages to \(victim) three seconds after its removal, but \(leader) sent it \(after - before) in \
+        one second.
         """,
-        advice: "When does the leader stop replicating to a removed server?")
+        advice: "Stop replicating to a removed server `patience` heartbeats after its removal is committed.")
     }
   }
 
-  @Test("A server whose removal a snapshot holds is not replicated to again", .graded("§6, §7"))
+  @Test("The leader does not contact a server whose removal has been compacted", .graded("§6, §7"))
   func compacted() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
     lab.examine(servers: 5, settings: onRequest, link: inOrder, covering: .committedConfiguration, .compaction) {
@@ -134,11 +134,10 @@ struct RemovedServers {
       try require(
         after == before, .cost,
         """
-        \(first)'s removal is in \(leader)'s snapshot, and then \(second) is removed. Expected: no message to \
-        \(first). \
-        \(leader) sends \(after - before).
+        \(leader) compacted \(first)'s removal into a snapshot and then removed \(second). Expected it to send no \
+        messages to \(first), but it sent \(after - before).
         """,
-        advice: "Which configurations does the server still keep after a compaction?")
+        advice: "After a compaction, discard the configurations that the snapshot replaced.")
     }
   }
 }

@@ -5,23 +5,23 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: membership change requests of administrators.
+/// Tests how servers answer membership change requests.
 @Suite("Requests")
 struct Requests {
   private func expect(
     _ answer: ChangeAnswer?, _ expected: ChangeAnswer, _ question: MembershipChange, _ id: ServerID
   ) throws {
-    try expectAnswer(answer, expected, "\(id) is asked to \(question)")
+    try expectAnswer(answer, expected, "\(id) was asked to \(question)")
   }
 
-  /// A server that has this configuration in its log and on its disk.
+  /// Starts a server whose persisted log contains `configuration`.
   private func server(_ id: ServerID, _ configuration: Configuration) throws -> Submitted<ReconfigurableServer> {
     let state = PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))])
     return try lab.start(id, in: .none, from: DiskImage(kept: state)).server
   }
 
   @Test(
-    "A leader accepts a change and replicates to the new server; every other server names the leader", .graded("§6"))
+    "Only the leader accepts a change, and it replicates to the new server", .graded("§6"))
   func accepted() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var leader = try server(1, voters([1]))
@@ -29,23 +29,24 @@ struct Requests {
       try expect(answer, .accepted, .add(2), 1)
       try require(
         leader.configuration == voters([1]), .changesComplete,
-        "S2 is to be added and has not caught up. Expected in force at S1: {S1}. It is \(leader.configuration).")
+        "Expected S1's configuration to remain {S1} until S2 has caught up, but it is \(leader.configuration).")
       let isSent = leader.timerFired(.heartbeat).contains {
         if case .send(.appendEntries, to: 2) = $0 { true } else { false }
       }
-      try require(isSent, .changesComplete, "S2 is to be added. Expected: S1 sends it heartbeats. It does not.")
+      try require(
+        isSent, .changesComplete, "Expected S1 to send a heartbeat to S2, which is being added, but it did not.")
       try expect(leader.change(.add(3)).0, .refused(.anotherChange), .add(3), 1)
       var follower = try server(2, voters([1, 2]))
       let log = follower.persistent.entries
       try expect(follower.change(.add(3)).0, .refused(.notLeader(nil)), .add(3), 2)
       try require(
         follower.persistent.entries == log, .changesComplete,
-        "S2 refused a change. Expected: its log is the same. It is not.",
-        advice: "Is anything appended before the request is checked?")
+        "Expected S2's log to be unchanged after it refused a change, but the log changed.",
+        advice: "Validate the request before appending anything.")
     }
   }
 
-  @Test("A request that makes no sense is refused, and changes nothing", .graded("§6"))
+  @Test("An invalid request is refused and has no effect", .graded("§6"))
   func nonsense() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       try expect(try cluster.change(.add(4), at: 2), .refused(.notLeader(nil)), .add(4), 2)
@@ -60,15 +61,15 @@ struct Requests {
       }
       try require(
         cluster.log(leader) == log, .changesComplete,
-        "Requests were refused. Expected: \(leader)'s log is the same. It is not.",
-        advice: "Is anything appended before the request is checked?")
+        "Expected \(leader)'s log to be unchanged after it refused the requests, but the log changed.",
+        advice: "Validate the request before appending anything.")
       let follower = ServerID(leader.number % 3 + 1)
       try expect(try cluster.change(.add(4), at: follower), .refused(.notLeader(leader)), .add(4), follower)
     }
   }
 
   @Test(
-    "A leader accepts no change before it has committed an entry of its term",
+    "A leader refuses changes until it has committed an entry from its term",
     .graded("Thesis §4.1, erratum of 2015"))
   func early() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
@@ -79,7 +80,7 @@ struct Requests {
     }
   }
 
-  @Test("A second change is refused until the first is made", .graded("§6"))
+  @Test("A second change is refused until the first is complete", .graded("§6"))
   func overlapping() {
     for method in [Settings(), oneAtATime] {
       lab.examine(servers: 5, voters: [1, 2, 3], settings: method, link: inOrder, covering: .committedConfiguration) {
@@ -100,7 +101,7 @@ struct Requests {
     }
   }
 
-  @Test("A leader that is deposed in the middle of a change announces that", .graded("§6"))
+  @Test("A leader deposed during a change announces that the outcome is undecided", .graded("§6"))
   func deposed() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -116,7 +117,7 @@ struct Requests {
     }
   }
 
-  @Test("A later leadership does not continue the catch-up of an earlier one", .graded("§6"))
+  @Test("A reelected leader does not resume a catch-up from its earlier term", .graded("§6"))
   func again() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [4], link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -126,7 +127,7 @@ struct Requests {
       try cluster.awaitLeader(of: others)
       cluster.reconnect()
       try cluster.run(for: .milliseconds(100))
-      // The others are paused, one after the other, until the first leads again.
+      // Pause each new leader in turn until the original leader is elected again.
       for _ in 1...10 where cluster.leader != leader {
         if let other = cluster.leader { cluster.world { $0.pause(other, for: .milliseconds(400)) } }
         try cluster.run(for: .milliseconds(600))

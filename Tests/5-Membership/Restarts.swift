@@ -6,10 +6,14 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: the configuration after a crash.
+/// Tests which configuration a server uses after a restart or `resetPeers`.
 @Suite("Restarts")
 struct Restarts {
-  private let declaring = "Which cluster may a server declare, in which term, and what does it do next?"
+  private let declaring =
+    """
+    resetPeers must refuse voters that exclude the server itself. Otherwise it must append the configuration in a new \
+    term and start an election.
+    """
 
   typealias DurableCluster = CheckedCluster<Submitted<Durable<ReconfigurableServer>>>
 
@@ -19,43 +23,45 @@ struct Restarts {
       try cluster.restart(id)
       try require(
         cluster.configuration(id) == before, .latestConfiguration,
-        "\(story), \(id) restarts. Expected in force: \(before). It is \(cluster.configuration(id)).")
+        """
+        \(story), \(id) restarted. Expected its configuration to be \(before), but it is \(cluster.configuration(id)).
+        """)
     }
   }
 
-  @Test("The log's configuration comes first, then the snapshot's, then the one of the start", .graded("§6, braft"))
+  @Test("A server keeps its configuration across restarts and compactions", .graded("§6, braft"))
   func precedence() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
     durableLab.examine(
       servers: 4, voters: [1, 2, 3], settings: onRequest, covering: .restart, .committedConfiguration, .compaction
     ) { cluster in
       try cluster.run(for: .milliseconds(500))
-      try restartAll(&cluster, "At the beginning")
+      try restartAll(&cluster, "Before any change")
       try cluster.make(.add(4), of: [1, 2, 3, 4])
       try cluster.run(for: .milliseconds(300))
       try restartAll(&cluster, "With a configuration in the log")
       try cluster.run(for: .milliseconds(500))
       try cluster.compactAll()
-      try restartAll(&cluster, "With a configuration in the snapshot alone")
+      try restartAll(&cluster, "With a configuration only in the snapshot")
       try cluster.make(.remove(1), of: [2, 3, 4])
       try cluster.run(for: .milliseconds(300))
       try restartAll(&cluster, "With a configuration in the snapshot and another in the log")
       try cluster.run(for: .milliseconds(500))
       try cluster.compactAll()
-      try restartAll(&cluster, "With a second snapshot")
+      try restartAll(&cluster, "After a second snapshot")
       try cluster.expectCluster([2, 3, 4])
     }
   }
 
   @Test(
-    "A snapshot holds the configuration as of its last entry, not as of the log's end", .graded("§6, §7"),
+    "A snapshot records the configuration as of its last included entry", .graded("§6, §7"),
     arguments: 0...6)
   func older(entry: Int) {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 64))
     lab.examine(servers: 5, voters: [1, 2, 3], settings: onRequest, link: inOrder, covering: .committedConfiguration) {
       cluster in
       let leader = try cluster.awaitReadiness()
-      // The state machines are slow, so that snapshots end before, between and after the configurations.
+      // Slow down the state machines so that snapshots end before, between and after the configuration entries.
       for id in cluster.servers { cluster.world { $0.setApplyTime(.milliseconds(40) ... .milliseconds(40), of: id) } }
       try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(2))
@@ -67,7 +73,7 @@ struct Restarts {
     }
   }
 
-  @Test("All servers crash in the middle of a change, and it is made or undone", .graded("§6"), arguments: [1, 2])
+  @Test("A change completes or is rolled back after all servers crash", .graded("§6"), arguments: [1, 2])
   func middle(method: Int) {
     durableLab.examine(
       servers: 5, voters: [1, 2, 3], seeds: 12, settings: method == 1 ? Settings() : oneAtATime, covering: .restart
@@ -87,7 +93,7 @@ struct Restarts {
   }
 
   @Test(
-    "A majority is lost for good, and an administrator declares the rest to be the cluster",
+    "resetPeers recovers a cluster that has permanently lost its majority",
     .graded("braft: reset_peers"),
     arguments: [0, 1]
   )
@@ -98,7 +104,7 @@ struct Restarts {
       let leader = try cluster.awaitReadiness()
       let survivors = cluster.servers.subtracting([leader]).prefix(2).reduce(into: ServerSet()) { $0.insert($1) }
       guard let first = survivors.first(where: { _ in true }) else { return }
-      // The old leader is lost with an entry that no other server holds.
+      // The old leader is lost together with an entry that no other server has.
       cluster.isolate(leader)
       try cluster.propose(command("lost"), to: leader)
       for id in cluster.servers.subtracting(survivors) { try cluster.crash(id) }
@@ -107,8 +113,8 @@ struct Restarts {
       try require(
         answer == .refused(.notMember(first)), .changesComplete,
         """
-        \(first) is to declare a cluster without itself. Expected: \(ChangeAnswer.refused(.notMember(first))). It \
-        answers: \(answer?.description ?? "nothing").
+        resetPeers was called on \(first) with voters that exclude \(first). Expected the answer \
+        "\(ChangeAnswer.refused(.notMember(first)))", but got "\(answer?.description ?? "nothing")".
         """,
         advice: declaring)
       try cluster.resetPeers(to: survivors, at: first)
@@ -117,7 +123,8 @@ struct Restarts {
       try require(
         cluster.committed.count > 5, .changesComplete,
         """
-        Expected: more than the 5 commands from before the reset are committed. Committed: \(cluster.committed.count).
+        Expected the 5 commands from before resetPeers to stay committed along with later entries, but the number of \
+        committed entries is \(cluster.committed.count).
         """,
         advice: declaring)
       for id in survivors { try cluster.restart(id) }
@@ -126,7 +133,7 @@ struct Restarts {
     }
   }
 
-  @Test("A single survivor declares itself to be the cluster", .graded("braft: reset_peers"))
+  @Test("resetPeers turns a single survivor into a cluster of one", .graded("braft: reset_peers"))
   func soleSurvivor() {
     durableLab.examine(servers: 3, seeds: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
@@ -141,7 +148,7 @@ struct Restarts {
   }
 
   @Test(
-    "A server starts with the configuration of its log, or else of its snapshot, or else of the start",
+    "At startup, the log's configuration overrides the snapshot's, which overrides the argument",
     .graded("§6, §7"))
   func start() {
     lab.examine(servers: 1, absent: [1]) { _ in
@@ -149,28 +156,31 @@ struct Restarts {
       let metadata = SnapshotMetadata(last: at(1, 4), configuration: voters([2, 3]))
       let ofLog = Entry(term: 1, .configuration(voters([3, 4])))
       let cases: [(state: PersistentState, expected: Configuration, story: String)] = [
-        (PersistentState(), given, "The disk is empty"),
-        (PersistentState(term: 1, entries: entries([1, 1])), given, "The log holds commands"),
-        (PersistentState(term: 1, entries: [ofLog]), voters([3, 4]), "The log holds {S3, S4}"),
+        (PersistentState(), given, "Its disk is empty"),
+        (PersistentState(term: 1, entries: entries([1, 1])), given, "Its log contains only commands"),
+        (PersistentState(term: 1, entries: [ofLog]), voters([3, 4]), "Its log contains {S3, S4}"),
         (
           PersistentState(term: 1, snapshot: Snapshot(metadata, data: [])), voters([2, 3]),
-          "The snapshot holds {S2, S3}"
+          "Its snapshot contains {S2, S3}"
         ),
         (
           PersistentState(term: 1, snapshot: Snapshot(metadata, data: []), entries: [ofLog]), voters([3, 4]),
-          "The snapshot holds {S2, S3}, and the log {S3, S4}"
+          "Its snapshot contains {S2, S3} and its log contains {S3, S4}"
         ),
       ]
       for (state, expected, story) in cases {
         let server = try lab.start(2, in: given, from: DiskImage(kept: state)).server
         try require(
           server.configuration == expected, .latestConfiguration,
-          "S2 starts with \(given). \(story). Expected in force: \(expected). It is \(server.configuration).")
+          """
+          S2 was started with \(given). \(story). Expected its configuration to be \(expected), but it is \
+          \(server.configuration).
+          """)
       }
     }
   }
 
-  @Test("A declared configuration is of a new term, and is followed by an election", .graded("braft: reset_peers"))
+  @Test("resetPeers appends the configuration in a new term and starts an election", .graded("braft: reset_peers"))
   func declared() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 4, .configuration(voters([1, 2, 3]))), Entry(term: 4, .command([1]))]
@@ -180,8 +190,8 @@ struct Restarts {
       try require(
         refusal == .refused(.notMember(1)) && server == started, .changesComplete,
         """
-        S1 is to declare the cluster {S2, S3}. Expected: \(ChangeAnswer.refused(.notMember(1))), and nothing changes. \
-        It answers: \(refusal), and its state \(server == started ? "is the same" : "has changed").
+        resetPeers was called on S1 with {S2, S3}. Expected the answer "\(ChangeAnswer.refused(.notMember(1)))" and no \
+        change of state, but got "\(refusal)", and the state \(server == started ? "did not change" : "changed").
         """,
         advice: declaring)
       let (answer, _) = server.resetPeers(to: [1])
@@ -189,38 +199,39 @@ struct Restarts {
       try require(
         answer == .accepted && entry == Entry(term: 5, .configuration(voters([1]))), .changesComplete,
         """
-        S1 is in term 4 and is to declare the cluster {S1}. Expected: accepted, and {S1} is appended in term 5. It \
-        answers: \(answer); appended is \(entry.map { "\($0.content) of term \($0.term)" } ?? "nothing").
+        resetPeers was called on S1 with {S1} in term 4. Expected S1 to accept and append {S1} in term 5, but it \
+        answered "\(answer)" and appended \(entry.map { "\($0.content) from term \($0.term)" } ?? "nothing").
         """,
         advice: declaring)
       try require(
         server.status.role == .leader && server.status.term == 6 && server.configuration == voters([1])
           && server.status.commitIndex == server.status.last.index && server.status.last.term == 6, .changesComplete,
         """
-        S1 declared the cluster {S1} in term 5. Expected: it leads it in term 6, and has committed its first entry. \
-        It is \(server.status.role) in term \(server.status.term), with \(server.configuration) in force, and has \
-        committed up to \(server.status.commitIndex) of \(server.status.last).
+        resetPeers made {S1} the configuration in term 5. Expected S1 to be the leader in term 6 with its whole log \
+        committed, but it is \(server.status.role) in term \(server.status.term) with configuration \
+        \(server.configuration), commit index \(server.status.commitIndex) and last entry \(server.status.last).
         """,
         advice: declaring)
     }
   }
 
-  @Test("A cluster of one writes down its configuration, which is in force for its own entry", .graded("§6"))
+  @Test("A cluster of one appends and commits its initial configuration", .graded("§6"))
   func alone() {
     lab.examine(servers: 1, covering: .committedConfiguration) { cluster in
       try require(
         cluster.committed.first?.content == .configuration(voters([1])) && cluster.commitIndex(1) == 1,
         .latestConfiguration,
         """
-        S1 is started as a cluster of one. Expected: it leads, and has committed its configuration at index 1. \
-        Committed are \(cluster.committed.map(\.content)), and its commit index is \(cluster.commitIndex(1)).
+        S1 was started as a cluster of one. Expected it to become leader and commit its configuration at index 1, but \
+        the committed entries are \(cluster.committed.map(\.content)) and its commit index is \
+        \(cluster.commitIndex(1)).
         """,
-        advice: "What does the first leader of a cluster append, and when does a single voter lead and commit?")
+        advice: "The first leader appends its configuration instead of a no-op. A sole voter commits without waiting.")
       try cluster.accept(command("on"), by: 1)
       try require(
         cluster.commitIndex(1) == 2, .replication,
         """
-        S1 is a cluster of one and has accepted a command. Expected: it is committed at 2. The commit index is \
+        Expected S1, the only voter, to commit the command that it accepted at index 2, but its commit index is \
         \(cluster.commitIndex(1)).
         """
       )

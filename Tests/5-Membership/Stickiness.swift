@@ -6,45 +6,45 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Leader stickiness (§6, last paragraphs). S2 follows, and the test plays S1 and S3.
+/// Tests leader stickiness (end of §6). In most tests S2 is the follower, and the test acts as S1 and S3.
 @Suite("Leader stickiness")
 struct Stickiness {
   @Test(
-    "A server that belongs to no cluster and holds no entry ignores RequestVote", .graded("Thesis §11.7.2"))
+    "A server with no configuration and an empty log ignores RequestVote", .graded("Thesis §11.7.2"))
   func blank() {
     lab.examine(servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.effects.isEmpty && cluster.term(2) == 0, .stickiness,
         """
-        S2 belongs to no cluster and holds no entry, and receives a RequestVote of term 4. Expected: it stays in term \
-        0, without effects. It is in term \(cluster.term(2)), with the effects \(step.effects).
+        S2 has no configuration and an empty log. Expected it to ignore a RequestVote for term 4 and stay in term 0, \
+        but it is in term \(cluster.term(2)) and returned the effects \(step.effects).
         """,
-        advice: "A server without a configuration and without an entry may have lost its disk. May it vote?")
+        advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
       let heartbeat = try cluster.hand(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
       try require(
         !heartbeat.sent.isEmpty && cluster.term(2) == 4, .roles,
         """
-        Then S2 receives a heartbeat of term 4. Expected: it adopts term 4, and replies. It is in term \
-        \(cluster.term(2)), and \(heartbeat.sent.isEmpty ? "does not reply" : "replies").
+        Expected S2, which has no configuration, to adopt term 4 from a heartbeat and reply, but it is in term \
+        \(cluster.term(2)) and \(heartbeat.sent.isEmpty ? "did not reply" : "replied").
         """,
-        advice: "Which messages does a server without a configuration ignore? It needs those of a leader.")
+        advice: "A server with no configuration ignores only RequestVote. It must handle messages from a leader.")
     }
   }
 
-  @Test("A voter that has received no message of a leader votes", .graded("§5.2"))
+  @Test("A voter that has not heard from a leader grants its vote", .graded("§5.2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .voteRule,
-        "S2 has received no message of a leader, and S3 requests its vote. Expected: it is granted. It is not.",
-        advice: "Which servers ignore RequestVote? S2 has an empty log, but it has a configuration and no leader.")
+        "Expected S2, which has not heard from a leader, to grant its vote to S3, but it did not.",
+        advice: "S2 has an empty log, but it has a configuration and no leader, so it must handle RequestVote.")
     }
   }
 
   @Test(
-    "A server ignores RequestVote for the minimum election timeout after its leader's message", .graded("§6"),
+    "A server ignores RequestVote for the minimum election timeout after hearing from its leader", .graded("§6"),
     arguments: ["AppendEntries", "InstallSnapshot"])
   func sticky(message: String) {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
@@ -57,14 +57,14 @@ struct Stickiness {
       for term: Term in [1, 2, 9] { try cluster.hand(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2) }
       try require(
         cluster.status(2) == before, .stickiness,
-        "S2 has just received its leader's \(message). Expected: it ignores RequestVote. It does not.")
+        "Expected S2 to ignore RequestVote right after receiving \(message) from its leader, but its state changed.")
       try cluster.run(for: .milliseconds(149))
       try cluster.hand(cluster.request(of: 9, last: at(9, 9)), from: 3, to: 2)
       try require(
         cluster.term(2) == 1, .stickiness,
         """
-        S2 received its leader's \(message) 149 ms ago, and the minimum election timeout is 150. Expected: it ignores \
-        RequestVote, and is in term 1. It is in term \(cluster.term(2)).
+        S2 received \(message) from its leader 149 ms ago, and the minimum election timeout is 150 ms. Expected it to \
+        ignore RequestVote and stay in term 1, but it is in term \(cluster.term(2)).
         """)
       try cluster.run(for: .milliseconds(1))
       let term = max(cluster.term(2).next, 9)
@@ -72,13 +72,13 @@ struct Stickiness {
       try require(
         step.vote?.granted == true, .stickiness,
         """
-        S2 received its leader's \(message) 150 ms ago, which is the minimum election timeout. Expected: it votes. \
-        It does not.
+        S2 received \(message) from its leader 150 ms ago, so the minimum election timeout has elapsed. Expected it to \
+        grant its vote, but it did not.
         """)
     }
   }
 
-  @Test("A former leader's message does not make a server sticky", .graded("§6: a current leader"))
+  @Test("A message from a deposed leader does not make a server sticky", .graded("§6: a current leader"))
   func formerLeader() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
@@ -87,13 +87,13 @@ struct Stickiness {
       try require(
         step.vote?.granted == true, .stickiness,
         """
-        S2 is in term 4 and has received an AppendEntries of term 1. S3 requests its vote in term 5. Expected: it is \
-        granted. It is not.
+        S2 is in term 4 and received a stale AppendEntries from term 1. Expected it to grant its vote to S3 in term 5, \
+        but it did not.
         """)
     }
   }
 
-  @Test("A leader ignores RequestVote, and steps down for a newer leader", .graded("§6, §5.1"))
+  @Test("A leader ignores RequestVote but steps down for a newer leader", .graded("§6, §5.1"))
   func leader() {
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.elect(1, with: [2])
@@ -101,15 +101,15 @@ struct Stickiness {
       try require(
         cluster.leads(1) && cluster.term(1) == 1, .stickiness,
         """
-        S1 leads term 1 and receives a RequestVote of term 7. Expected: it leads term 1. Now \
+        Expected S1 to ignore a RequestVote for term 7 and remain the leader of term 1, but the state is: \
         \(cluster.summary(of: [1])).
         """)
       try cluster.hand(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
         cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .termRule,
         """
-        S1 leads term 1 and receives a heartbeat of S3, the leader of term 7. Expected: it follows S3 in term 7. It is \
-        \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
+        S1, the leader of term 1, received a heartbeat from S3 in term 7. Expected it to follow S3 in term 7, but it \
+        is \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
         """)
     }
   }

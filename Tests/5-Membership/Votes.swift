@@ -6,10 +6,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: elections and commitment by two majorities, and by different configurations (§6).
+/// Tests elections and commits under joint configurations, and between servers whose configurations differ (§6).
 @Suite("Votes")
 struct Votes {
-  @Test("In C_old,new a leader needs a majority of both groups", .graded("§6"))
+  @Test("Winning an election under C_old,new requires a majority of each group", .graded("§6"))
   func elections() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .election) { cluster in
       try cluster.elect(3, with: [1])
@@ -20,12 +20,12 @@ struct Votes {
         until: { cluster in (1...5).allSatisfy { cluster.configuration(ServerID($0)) == both } }, within: .seconds(1))
       try require(
         cluster.configuration(5) == both, .changesComplete,
-        "A change is under way. Expected in force at S5: \(both). It is \(cluster.configuration(5)).")
+        "Expected S5's current configuration to be \(both) during the change, but it is \(cluster.configuration(5)).")
       cluster.partition([1, 2], from: [3, 4, 5])
       cluster.dropAll()
       try cluster.crash(3)
       try cluster.start(3)
-      // {S3, S4, S5} are all of C_new, and one of three of C_old.
+      // {S3, S4, S5} is all of C_new, but includes only one of the three servers in C_old.
       try cluster.expectNoLeader(among: [1, 2, 3, 4, 5], for: .seconds(3))
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
@@ -33,7 +33,7 @@ struct Votes {
     }
   }
 
-  @Test("In C_old,new an entry needs a majority of both groups to be committed", .graded("§6"), arguments: [1, 2])
+  @Test("Committing an entry under C_old,new requires a majority of each group", .graded("§6"), arguments: [1, 2])
   func commitment(side: Int) {
     lab.examine(servers: 7, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(3, with: [1])
@@ -49,10 +49,10 @@ struct Votes {
       try require(
         cluster.commitIndex(3) == before, .leaderCompleteness,
         """
-        \(cut), a majority of one group, are cut off. Expected: S3 commits nothing beyond \(before). It commits up to \
-        \(cluster.commitIndex(3)).
+        \(cut), a majority of one group in C_old,new, is partitioned from the leader, S3. Expected S3's commit index \
+        to stay at \(before), but it advanced to \(cluster.commitIndex(3)).
         """,
-        advice: "Is a majority counted in each group of C_old,new by itself?")
+        advice: "Count the majority separately in each group of C_old,new.")
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
       let target: ServerSet = [3, 4, 5, 6, 7]
@@ -69,14 +69,14 @@ struct Votes {
     lab.examine(servers: 3, voters: [1], link: inOrder, covering: .committedConfiguration) { cluster in
       try cluster.awaitReadiness()
       try cluster.begin(.add(2), at: 1)
-      // Only S1 holds the configuration with S2, and needs S2's vote.
+      // Only S1 has the configuration that includes S2, and it needs S2's vote.
       _ = try cluster.run(until: { $0.configuration(1).voters.contains(2) }, within: .seconds(1))
       cluster.dropAll()
       try require(
         cluster.configuration(2) == voters([1]), .latestConfiguration,
         """
-        S2 is being added to {S1}. Expected: it has caught up, so {S1} is in force there. It is \
-        \(cluster.configuration(2)).
+        S2 is being added to {S1}. Expected it to have learned the configuration {S1} while catching up, but its \
+        configuration is \(cluster.configuration(2)).
         """)
       try cluster.restart(1)
       try cluster.run(for: .seconds(1))
@@ -84,7 +84,7 @@ struct Votes {
     }
   }
 
-  @Test("A server whose election timer runs out starts an election only if it may", .graded("Thesis §4.2.2"))
+  @Test("Only an eligible server starts an election when its timer expires", .graded("Thesis §4.2.2"))
   func electionTimer() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
@@ -95,9 +95,9 @@ struct Votes {
         try require(
           (server.status.term > before) == may, .candidacy,
           """
-          \(id)'s log holds {S2, S3} and then {S1, S2}, nothing is committed, and its election timer runs out. \
-          Expected: it \(may ? "starts an" : "starts no") election. It is \(server.status.role) in term \
-          \(server.status.term).
+          \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
+          \(may ? "to start an" : "not to start an") election when its election timer expires, but it is \
+          \(server.status.role) in term \(server.status.term).
           """)
       }
       let alone = DiskImage(kept: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(voters([1])))]))
@@ -105,38 +105,45 @@ struct Votes {
       let heartbeat = server.timerFired(.heartbeat)
       try require(
         heartbeat.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }, .stability,
-        "S1 leads, and its heartbeat timer runs out. Expected: the timer restarts. It does not.",
-        advice: "Does the heartbeat timer restart when there is no follower?")
+        "Expected S1, the leader, to restart its heartbeat timer when it expired, but it did not.",
+        advice: "Restart the heartbeat timer even if there are no followers.")
       _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
       _ = server.timerFired(.election)
       try require(
         server.status.isLeader && server.status.commitIndex == server.status.last.index, .replication,
         """
-        S1, the only voter, was deposed, and its election timer runs out. Expected: it leads, and has committed its \
-        log. It is \(server.status.role), and has committed up to \(server.status.commitIndex) of \(server.status.last).
+        S1, the only voter, was deposed, and then its election timer expired. Expected it to become leader and commit \
+        its whole log, but it is \(server.status.role) with commit index \(server.status.commitIndex) and last entry \
+        \(server.status.last).
         """,
-        advice: "A single voter receives no reply. In which event does it win its election, and commit?")
+        advice: "A sole voter receives no replies, so it must win and commit while handling the timer.")
     }
   }
 
-  @Test("A server outside its own configuration votes", .graded("Thesis §4.2.2"))
+  @Test("A server that is not in its own configuration still votes", .graded("Thesis §4.2.2"))
   func outside() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
       try cluster.hand(cluster.append(change, after: .origin, of: 1, committed: 1), from: 1, to: 2)
       try require(
         cluster.configuration(2) == voters([1, 3]), .latestConfiguration,
-        "S2 holds the configuration {S1, S3}. Expected: it is in force. It is \(cluster.configuration(2)).")
+        """
+        Expected S2's current configuration to be {S1, S3}, the latest one in its log, but it is \
+        \(cluster.configuration(2)).
+        """)
       try cluster.run(for: .milliseconds(150))
       let step = try cluster.hand(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .voteRule,
-        "S2 is not in {S1, S3}, its configuration, and S3's log is as long. Expected: it votes for S3. It does not.",
-        advice: "Does the vote depend on the voter's configuration? The candidate's may be another one.")
+        """
+        S2 is not in its own configuration, {S1, S3}. Expected it to vote for S3, whose log is up-to-date, but it did \
+        not.
+        """,
+        advice: "Do not consult the configuration when granting a vote. The candidate may have a different one.")
     }
   }
 
-  @Test("A candidate outside the voter's configuration receives its vote", .graded("§6; thesis §4.2.2"))
+  @Test("A server can vote for a candidate that is not in its configuration", .graded("§6; thesis §4.2.2"))
   func foreignCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: inOrder) { cluster in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]
@@ -147,17 +154,19 @@ struct Votes {
         try require(
           step.vote?.granted == isGranted, .voteRule,
           """
-          S2's configuration is {S1, S2, S3}, its log ends at 1.2, and S4, whose log ends at \(last), requests its \
-          vote: S4 may have been added since. Expected: it is \(isGranted ? "granted" : "refused"). \
-          \(step.vote.map { $0.granted ? "It is granted" : "It is refused" } ?? "There is no reply").
+          S2 has the configuration {S1, S2, S3} and a log that ends at 1.2. S4, which may have been added since, \
+          requested its vote with a log that ends at \(last). Expected the vote to be \
+          \(isGranted ? "granted" : "refused"), but \
+          \(step.vote.map { $0.granted ? "it was granted" : "it was refused" } ?? "S2 did not reply").
           """,
-          advice: "Does the vote depend on the voter's configuration, or only on terms, votes and logs?")
+          advice: "A vote depends only on terms, earlier votes and logs, not on the voter's configuration.")
       }
     }
   }
 
   @Test(
-    "Partitions along and across C_old and C_new, at any moment of a change", .graded("§6"), arguments: [1, 2, 3, 4])
+    "A change survives partitions within and between C_old and C_new at any point", .graded("§6"),
+    arguments: [1, 2, 3, 4])
   func partitions(story: Int) {
     let sides: [ServerSet] = [[1, 2], [1, 4], [1, 2, 3], [3]]
     lab.examine(servers: 5, voters: [1, 2, 3], covering: .partition) { cluster in

@@ -6,18 +6,18 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: servers that lose their disks, and start again under their old identifiers (thesis §11.7.2).
-@Suite("Servers without their disks")
+/// Tests servers that lose their disks and restart under their old IDs (thesis §11.7.2).
+@Suite("Wiped servers")
 struct WipedServers {
   @Test(
-    "A server without its disk neither votes nor starts elections until it holds an entry",
+    "A wiped server neither votes nor starts elections while its log is empty",
     .graded("RethinkDB #5289"))
   func wiped() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
       try cluster.elect(1, with: [2])
       _ = try cluster.converse(1, with: 2)
       _ = try cluster.converse(1, with: 3)
-      // S1 and S2 commit what S3 lacks. Then S1 crashes, and S2 loses its disk.
+      // S1 and S2 commit an entry that S3 lacks. Then S1 crashes and S2 loses its disk.
       cluster.isolate(3)
       try cluster.commit(command("precious"), by: [1, 2])
       try cluster.crash(1)
@@ -27,8 +27,8 @@ struct WipedServers {
       let step = try cluster.hand(request, from: 3, to: 2)
       try require(
         step.sent.isEmpty, .stickiness,
-        "S2 holds no entry and belongs to no cluster, and S3 requests its vote. Expected: no reply. It replies.",
-        advice: "A server without a configuration and without an entry may have lost its disk. May it vote?")
+        "Expected S2, which has no configuration and an empty log, to ignore S3's RequestVote, but it replied.",
+        advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
       cluster.reconnect()
       try cluster.expectNoLeader(among: [2, 3], for: .seconds(2))
       try cluster.start(1)
@@ -37,7 +37,7 @@ struct WipedServers {
     }
   }
 
-  @Test("A server without its disk is removed, and added again", .graded("Thesis §11.7.2"))
+  @Test("A wiped server can be removed and added again", .graded("Thesis §11.7.2"))
   func removedAndAdded() {
     lab.examine(servers: 3, seeds: 3, covering: .committedConfiguration) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
@@ -48,7 +48,7 @@ struct WipedServers {
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(3), at: leader)
       try cluster.run(for: .milliseconds(300))
-      try expectTruth(of: 3, at: leader, cluster, "S3 lost its disk, was removed, and is added again")
+      try expectTruth(of: 3, at: leader, cluster, "S3 lost its disk, was removed, and was added again")
       try cluster.make(.add(3), of: [1, 2, 3])
       try cluster.run(for: .milliseconds(300))
       try cluster.expectCluster([1, 2, 3])
@@ -56,19 +56,22 @@ struct WipedServers {
     }
   }
 
-  /// Fails if the leader takes a server to hold more than it does.
+  /// Checks that the leader's match index for a server does not exceed the end of that server's log.
   private func expectTruth(of id: ServerID, at leader: ServerID, _ cluster: Cluster, _ story: String) throws {
     let match = cluster.progress(of: id, at: leader)?.matchIndex ?? .zero
     let last = cluster.status(id)?.last ?? .origin
     try require(
       match <= last.index, .progress,
-      "\(story). Its log ends at \(last). Expected at \(leader): a matchIndex not beyond it. It is \(match).")
+      """
+      \(story). Its log ends at \(last). Expected \(leader)'s matchIndex for it not to exceed that index, but it is \
+      \(match).
+      """)
   }
 
-  /// S1 leads. S3 acknowledges four entries, and its last reply is delayed. Meanwhile S3 is removed, loses its disk,
-  /// and is added again, all in one term. Then the reply arrives.
+  /// S3 acknowledges four entries to the leader, S1, but its last reply is delayed. Within the same term, S3 is
+  /// removed, loses its disk and is added again. Then the delayed reply arrives.
   @Test(
-    "A reply from before a server lost its disk says nothing about its new log", .graded("etcd #21178"),
+    "The leader ignores a reply that a server sent before losing its disk", .graded("etcd #21178"),
     arguments: [true, false])
   func lateReply(isSingle: Bool) {
     lab.examine(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
@@ -84,7 +87,7 @@ struct WipedServers {
       try require(
         cluster.committedConfiguration == voters([1, 2]), .changesComplete,
         """
-        S1 and S2 have exchanged all messages. Expected: {S1, S2} is committed. It is \
+        Expected {S1, S2} to be committed after S1 and S2 exchanged all messages, but the committed configuration is \
         \(cluster.committedConfiguration).
         """
       )
@@ -94,10 +97,11 @@ struct WipedServers {
       try cluster.begin(.add(3), at: 1)
       try cluster.deliver(reply)
       try expectTruth(
-        of: 3, at: 1, cluster, "S3 was removed, lost its disk, and is added again. A reply from before that arrives")
+        of: 3, at: 1, cluster,
+        "S3 was removed, lost its disk, and was added again. Then one of its old replies reached S1")
       try require(
         cluster.configuration(1) == voters([1, 2]), .changesComplete,
-        "S3 has received nothing since it lost its disk. Expected: it does not vote yet. It does.")
+        "Expected S3 not to be a voter yet, because it has received nothing since losing its disk, but it is one.")
       cluster.dropAll()
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster([1, 2, 3])
@@ -106,9 +110,9 @@ struct WipedServers {
     }
   }
 
-  /// The same by chance: nothing is injected, but a third of all messages is delayed by up to a second.
+  /// A randomized version of `lateReply`, in which about a third of all messages are delayed by up to a second.
   @Test(
-    "A server is removed, loses its disk, and is added again, while messages are delayed", .graded("etcd #21178"))
+    "A server can be removed, wiped and added again while messages are delayed", .graded("etcd #21178"))
   func delays() {
     lab.examine(servers: 3, seeds: 40, covering: .committedConfiguration, .reorderedMessage) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
@@ -127,7 +131,7 @@ struct WipedServers {
         for _ in 1...20 {
           try cluster.run(for: .milliseconds(100))
           guard cluster.leads(leader) else { break }
-          try expectTruth(of: victim, at: leader, cluster, "\(victim) was removed, lost its disk, and is added again")
+          try expectTruth(of: victim, at: leader, cluster, "\(victim) was removed, lost its disk, and was added again")
         }
       }
       cluster.world { $0.heal() }
@@ -138,13 +142,13 @@ struct WipedServers {
       try cluster.expectCluster([1, 2, 3])
       try cluster.run(for: .milliseconds(300))
       try expectTruth(
-        of: victim, at: cluster.leader ?? now, cluster, "\(victim) was removed, lost its disk, and is added again")
+        of: victim, at: cluster.leader ?? now, cluster, "\(victim) was removed, lost its disk, and was added again")
       try cluster.expectSameLogs(of: [1, 2, 3])
     }
   }
 
   @Test(
-    "A leader that learns that a voter lost its disk starts over with it", .graded("§5.3; thesis §11.7.2"),
+    "The leader starts replication over when it detects that a voter lost its disk", .graded("§5.3; thesis §11.7.2"),
     arguments: [true, false])
   func startsOver(isCompacted: Bool) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
@@ -165,11 +169,12 @@ struct WipedServers {
         cluster.status(3)?.last == cluster.status(1)?.last && cluster.progress(of: 3, at: 1)?.matchIndex == 4,
         .replication,
         """
-        S3 lost its disk and reports a conflict at an index that S1 takes it to hold. Expected: S1 sends it everything \
-        again, up to \(cluster.status(1)?.last ?? .origin). Its log ends at \(cluster.status(3)?.last ?? .origin), and \
-        matchIndex is \(cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero).
+        S3 lost its disk and reported a conflict at an index that it had acknowledged earlier. Expected S1 to resend \
+        everything through \(cluster.status(1)?.last ?? .origin), but S3's log ends at \
+        \(cluster.status(3)?.last ?? .origin) and its matchIndex is \
+        \(cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero).
         """,
-        advice: "What does the leader do when a new reply reports a conflict at or below matchIndex?")
+        advice: "Reset a follower's progress when a fresh reply reports a conflict at or below its matchIndex.")
       try cluster.expectCluster([1, 2, 3])
     }
   }

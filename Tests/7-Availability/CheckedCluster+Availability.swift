@@ -5,26 +5,26 @@ import Persistence
 import Simulator
 import Vocabulary
 
-/// The lab of this lesson.
+/// Runs tests against this lesson's server.
 let lab = Lab<Submitted<AvailableServer>>(lesson: 7)
 
-/// The same for servers that write their persistent state to their disks.
+/// Runs tests against this lesson's server wrapped in `Durable`, so that it writes its state to disk.
 let durableLab = Lab<Submitted<Durable<AvailableServer>>>(lesson: 7)
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<AvailableServer>>
 
-/// The configuration of these voters and learners.
+/// Returns a configuration with these voters and learners.
 func voters(_ voters: ServerSet, learners: ServerSet = []) -> Configuration {
   Configuration(voters: voters, learners: learners)
 }
 
-/// The maximum election timeout of the settings that no test changes.
+/// The default maximum election timeout.
 let electionTimeout = ElectionSettings().timeout.upperBound
 
-/// Steps of stories in which servers ask before they start an election.
+/// Scenario steps for servers that use PreVote.
 extension CheckedCluster where Server: LeadershipTransferring {
-  /// The candidate's timer runs out, and it requests all votes, because these voters would vote for it.
+  /// Fires the candidate's election timer and runs a PreVote round with `voters`, so that the election starts.
   mutating func campaign(_ candidate: ServerID, with voters: ServerSet) throws {
     let term = self.term(candidate)
     try fire(.election, of: candidate)
@@ -32,29 +32,29 @@ extension CheckedCluster where Server: LeadershipTransferring {
     try require(
       self.term(candidate) == term.next, .preVote,
       """
-      \(candidate) asked in term \(term), and \(voters) would vote for it. Expected: it starts an election in term \
-      \(term.next). It is in term \(self.term(candidate)).
+      Expected \(candidate) to start an election in term \(term.next) after \(voters) granted its PreVote in term \
+      \(term), but it is in term \(self.term(candidate)).
       """)
   }
 
-  /// A PreVote arrives, and then the reply.
+  /// Delivers a PreVote request and its reply.
   mutating func ask(_ voter: ServerID, by candidate: ServerID) throws {
     try deliver(.preVote, from: candidate, to: voter)
     try deliver(.preVoteReply, from: voter, to: candidate)
   }
 
-  /// The candidate asks these voters first, then it has their votes, and leads.
+  /// Makes `candidate` the leader, with a PreVote round and an election in which `voters` support it.
   mutating func elect(_ candidate: ServerID, with voters: ServerSet) throws {
     try campaign(candidate, with: voters)
     for voter in voters { try exchange(.requestVote, from: candidate, to: voter) }
     try require(
       leads(candidate), .liveness,
-      "\(candidate) has the votes of \(voters) and its own. Expected: it leads. It does not.")
+      "Expected \(candidate) to become leader with its own vote and those of \(voters), but it did not.")
   }
 }
 
 extension CheckedCluster where Server: Reconfigurable {
-  /// The latest configuration that is committed.
+  /// The latest committed configuration.
   var committedConfiguration: Configuration {
     for entry in committed.reversed() {
       if case .configuration(let configuration) = entry.content { return configuration }
@@ -62,7 +62,7 @@ extension CheckedCluster where Server: Reconfigurable {
     return simulation.configuration
   }
 
-  /// Waits for a leader that all running voters follow, and that has committed all of its log.
+  /// Waits for a leader that has committed its whole log, including an entry from its own term, and returns it.
   @discardableResult
   mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
     let isReady = try run(
@@ -76,13 +76,14 @@ extension CheckedCluster where Server: Reconfigurable {
       throw Violation(
         .liveness,
         """
-        Expected: within \(limit) a leader that has committed all of its log. There is none: \(summary(of: running)).
+        Expected a leader to commit its whole log within \(limit), but none did. Current state: \
+        \(summary(of: running)).
         """)
     }
     return leader
   }
 
-  /// Requests a change that the leader has to accept, and waits until this configuration is committed.
+  /// Requests a change, checks that the leader accepts it, and waits until `expected` is committed.
   mutating func make(
     _ change: MembershipChange, at leader: ServerID, _ expected: Configuration, within limit: Duration = .seconds(3)
   ) throws {
@@ -90,22 +91,23 @@ extension CheckedCluster where Server: Reconfigurable {
     try require(
       answer == .accepted, .changesComplete,
       """
-      \(leader) leads and is asked to \(change). Expected: accepted. It answers: \(answer?.description ?? "nothing").
+      Expected the leader, \(leader), to accept the request to \(change), but got the answer \
+      "\(answer?.description ?? "nothing")".
       """,
-      advice: "Which reasons to refuse a change apply at this moment?")
+      advice: "Check which reasons for refusing a change apply in this state.")
     let isMade = try run(until: { $0.committedConfiguration == expected }, within: limit)
     try require(
       isMade, .changesComplete,
       """
-      \(leader) was asked to \(change). Expected within \(limit): \(expected) is committed. It is \
-      \(committedConfiguration).
+      \(leader) was asked to \(change). Expected \(expected) to be committed within \(limit), but the committed \
+      configuration is \(committedConfiguration).
       """)
   }
 
-  /// Fails unless a leader has stayed, in its term.
+  /// Checks that `leader` is the leader of `term`.
   func expectStays(_ leader: ServerID, in term: Term, _ property: Property, _ story: String) throws {
     try require(
       self.leader == leader && self.term(leader) == term, property,
-      "\(story). Expected: \(leader) leads term \(term). Now \(summary(of: running)).")
+      "\(story). Expected \(leader) to be the leader of term \(term), but the state is: \(summary(of: running)).")
   }
 }

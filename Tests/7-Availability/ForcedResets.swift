@@ -5,12 +5,16 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: the last resort, and what keeps it from doing harm (braft's reset_peers).
+/// Tests `resetPeers` and its safeguards (`reset_peers` in braft).
 @Suite("Forced resets")
 struct ForcedResets {
-  private let declaring = "When may a server declare the cluster, in which term, and what does it do next?"
+  private let declaring =
+    """
+    resetPeers must refuse if the voters exclude the server or if it has a leader. Otherwise it must append the \
+    configuration in a new term and start an election.
+    """
 
-  @Test("As long as there is a leader, no server declares another cluster", .graded("braft, reset_peers"))
+  @Test("resetPeers is refused while the cluster has a leader", .graded("braft, reset_peers"))
   func refused() {
     lab.examine(servers: 3, seeds: 2) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -21,8 +25,8 @@ struct ForcedResets {
         try require(
           answer == .refused(.leaderIsAlive), .latestConfiguration,
           """
-          \(leader) leads. \(id) is asked to be a cluster by itself. Expected: \
-          \(ChangeAnswer.refused(.leaderIsAlive)). It answers: \(answer?.description ?? "nothing").
+          resetPeers was called on \(id) while \(leader) is the leader. Expected the answer \
+          "\(ChangeAnswer.refused(.leaderIsAlive))", but got "\(answer?.description ?? "nothing")".
           """,
           advice: declaring)
         let other = ServerID(id.number % 3 + 1)
@@ -30,15 +34,16 @@ struct ForcedResets {
         try require(
           second == .refused(.notMember(id)), .latestConfiguration,
           """
-          \(id) is asked to declare \(other) to be the cluster. Expected: refused, because \(id) would not belong to \
-          it. It answers: \(second?.description ?? "nothing").
+          resetPeers was called on \(id) with \(other) as the only voter. Expected a refusal, because \(id) is not \
+          among the voters, but got the answer "\(second?.description ?? "nothing")".
           """, advice: declaring)
       }
-      try cluster.expectStays(leader, in: term, .stability, "Three requests for a reset were refused")
+      try cluster.expectStays(leader, in: term, .stability, "All resetPeers requests were refused")
     }
   }
 
-  @Test("What is left of a cluster goes on, in a newer term, and after a restart", .graded("braft, reset_peers"))
+  @Test(
+    "After resetPeers, the survivors continue in a newer term, even across a restart", .graded("braft, reset_peers"))
   func fenced() {
     durableLab.examine(servers: 5, seeds: 3, covering: .crash, .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -52,9 +57,9 @@ struct ForcedResets {
       try require(
         answer == .accepted && cluster.term(survivor) > term.next, .latestConfiguration,
         """
-        \(lost) are lost, and \(survivor) was in term \(term). It declares itself and \(second) to be the cluster. \
-        Expected: accepted, with a term for the configuration and one for the election. It answers \
-        "\(answer?.description ?? "nothing")", and is in term \(cluster.term(survivor)).
+        After \(lost) were lost, resetPeers was called on \(survivor) in term \(term) to form a cluster with \
+        \(second). Expected it to accept and advance two terms, one for the configuration and one for the election, \
+        but it answered "\(answer?.description ?? "nothing")" and is in term \(cluster.term(survivor)).
         """, advice: declaring)
       for id: ServerID in [survivor, second] { try cluster.restart(id) }
       try cluster.run(for: .seconds(1))
@@ -62,7 +67,7 @@ struct ForcedResets {
     }
   }
 
-  @Test("A server that is left alone leads at once", .graded("braft, reset_peers"))
+  @Test("A sole survivor becomes leader immediately after resetPeers", .graded("braft, reset_peers"))
   func alone() {
     lab.examine(servers: 3, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -73,9 +78,9 @@ struct ForcedResets {
         cluster.leads(leader) && cluster.commitIndex(leader) == cluster.status(leader)?.last.index,
         .latestConfiguration,
         """
-        \(leader) declares itself to be the cluster. Expected: it leads at once, and has committed all of its log. Now \
-        \(cluster.summary(of: [leader])), and has committed up to \(cluster.commitIndex(leader)) of \
-        \(cluster.status(leader)?.last.index ?? .zero).
+        resetPeers made \(leader) the only voter. Expected it to become leader immediately and commit its whole log, \
+        but \(cluster.summary(of: [leader])) and has committed \(cluster.commitIndex(leader)) of \
+        \(cluster.status(leader)?.last.index ?? .zero) entries.
         """,
         advice: declaring)
     }

@@ -5,15 +5,15 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a healthy leader stays.
+/// Tests that a healthy cluster keeps its leader.
 @Suite("Healthy clusters")
 struct HealthyClusters {
-  /// The usual proportions of timeout and heartbeat, and few enough heartbeats for a test.
+  /// Timeouts and heartbeats in roughly the usual ratio, scaled up so that ten hours are quick to simulate.
   private let slow = Settings(
     election: ElectionSettings(timeout: .seconds(100) ... .seconds(200), heartbeatInterval: .seconds(30)))
 
   @Test(
-    "One leader for ten hours, with clocks 5 % apart and 1 % of all messages lost", .graded("Thesis §9.6, §6.2"),
+    "A leader lasts ten hours with 5% clock drift and 1% message loss", .graded("Thesis §9.6, §6.2"),
     arguments: [3, 5])
   func tenHours(servers: Int) {
     lab.examine(servers: servers, settings: slow, covering: .lostMessage) { cluster in
@@ -25,7 +25,8 @@ struct HealthyClusters {
       faults.loss = 0.01
       cluster.world { $0.setLinks(faults) }
       try cluster.run(for: .seconds(10 * 3600))
-      try cluster.expectStays(leader, in: term, .stability, "Ten hours have passed, and nothing was wrong")
+      try cluster.expectStays(
+        leader, in: term, .stability, "The cluster ran for ten hours with only slight clock drift and message loss")
     }
   }
 }

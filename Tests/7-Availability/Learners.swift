@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: servers that receive the log and do not vote (thesis §4.2.1).
+/// Tests learners, which receive the log but do not vote (thesis §4.2.1).
 @Suite("Learners")
 struct Learners {
-  @Test("Learners receive the log, and count for nothing", .graded("Thesis §4.2.1"))
+  @Test("Learners receive the log but do not count toward a quorum", .graded("Thesis §4.2.1"))
   func replicate() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -23,16 +23,16 @@ struct Learners {
       try require(
         [1, 2, 3].contains { transfer == .accepted(to: $0) }, .learners,
         """
-        The learners hold more of \(leader)'s log than any voter. \(leader) is asked to hand over to the best server. \
-        Expected: it takes a voter. It answers: \(transfer?.description ?? "nothing").
+        \(leader) was asked to transfer leadership without a target, while the learners had more of its log than any \
+        voter. Expected it to choose a voter, but got the answer "\(transfer?.description ?? "nothing")".
         """,
-        advice: "Among which servers does the leader choose its successor?")
+        advice: "Choose the successor only among the voters.")
       try cluster.run(for: .milliseconds(200))
       try require(
         cluster.commitIndex(leader) < position.index, .learners,
         """
-        Only learners receive \(leader)'s entry at \(position). Expected: it is not committed. \(leader) has \
-        committed up to \(cluster.commitIndex(leader)).
+        Only learners received \(leader)'s entry at \(position). Expected the entry to stay uncommitted, but \
+        \(leader)'s commit index is \(cluster.commitIndex(leader)).
         """)
       try cluster.expectNoLeader(among: [4, 5], for: .seconds(2))
       cluster.reconnect()
@@ -41,25 +41,27 @@ struct Learners {
     }
   }
 
-  /// S4 and S5 are learners: they cannot become learners again, nor be removed like voters.
+  /// Checks that the leader refuses to make the learners S4 and S5 learners again, or to remove S4 like a voter.
   private func expectRefusals(at leader: ServerID, _ cluster: inout Cluster) throws {
     let answer = try cluster.change(.setLearners([4, 5]), at: leader)
     try require(
       answer == .refused(.unchanged), .learners,
       """
-      S4 and S5 are learners, and the same learners are requested again. Expected: \
-      \(ChangeAnswer.refused(.unchanged)). The answer: \(answer?.description ?? "none").
+      The leader was asked to make S4 and S5 the learners, which they already are. Expected the answer \
+      "\(ChangeAnswer.refused(.unchanged))", but got "\(answer?.description ?? "none")".
       """)
     let removal = try cluster.change(.remove(4), at: leader)
     try require(
       removal == .refused(.notMember(4)), .learners,
       """
-      \(leader) is asked to remove S4, a learner. Expected: refused, because S4 does not vote. The answer: \
-      \(removal?.description ?? "none").
+      Expected \(leader) to refuse to remove S4 with `notMember`, because S4 is a learner, but got the answer \
+      "\(removal?.description ?? "none")".
       """)
   }
 
-  @Test("A learner becomes a voter, and a voter a learner", .graded("Thesis §4.2.1"), arguments: [false, true])
+  @Test(
+    "A learner can be promoted to voter, and a voter demoted to learner", .graded("Thesis §4.2.1"),
+    arguments: [false, true])
   func promotion(ofLeader: Bool) {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
       var leader = try cluster.awaitReadiness()
@@ -71,9 +73,12 @@ struct Learners {
       try cluster.run(for: .milliseconds(300))
       try require(
         cluster.status(leader)?.configuration?.voters.contains(4) == false, .learners,
-        "S4, a learner that is down, is to vote. Expected: it catches up first. It counts as a voter already.",
+        """
+        The learner S4 is down and is being promoted. Expected it not to be a voter until it has caught up, but it is \
+        one.
+        """,
         advice:
-          "Does the leader rely on what S4 acknowledged before the request? That does not show that S4 still runs.")
+          "Discard what S4 acknowledged before the request. Old replies do not show that S4 is still running.")
       _ = try cluster.run(until: { $0.simulation.world.outcomes.last == .notCaughtUp([4]) }, within: .seconds(5))
       try cluster.start(4)
       try cluster.make(.add(4), at: leader, voters([1, 2, 3, 4]))
@@ -85,18 +90,19 @@ struct Learners {
       try require(
         outcome == .done(voters(rest, learners: [demoted])), .learners,
         """
-        \(demoted) was made a learner. Expected: the change is announced. \
-        The last report: \(outcome.map { "\($0)" } ?? "none").
+        Expected the leader to announce that \(demoted)'s demotion to learner is done, but the last outcome is \
+        "\(outcome.map { "\($0)" } ?? "none")".
         """
       )
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"), by: cluster.servers)
       try require(
-        !cluster.leads(demoted), .learners, "\(demoted) is a learner. Expected: it does not lead. It does.")
+        !cluster.leads(demoted), .learners,
+        "Expected \(demoted) not to be the leader after it became a learner, but it is.")
     }
   }
 
-  /// S4, a learner, is removed while it is down, and receives its removal after its restart.
+  /// Removes the learner S4 while it is down, and checks that it learns of its removal after restarting.
   private func removeCrashedLearner(at leader: ServerID, _ cluster: inout Cluster) throws {
     try cluster.crash(4)
     try cluster.make(.setLearners([]), at: leader, voters([1, 2, 3]))
@@ -105,13 +111,13 @@ struct Learners {
     try require(
       cluster.status(4)?.configuration == voters([1, 2, 3]), .learners,
       """
-      S4, a learner, was down when it was removed. Expected in force at S4 after its restart: {S1, S2, S3}. It is \
-      \(cluster.status(4)?.configuration ?? Configuration.none).
+      The learner S4 was removed while it was down. Expected its configuration to become {S1, S2, S3} after it \
+      restarted, but it is \(cluster.status(4)?.configuration ?? Configuration.none).
       """,
-      advice: "Does the leader still replicate to a removed learner for a while?")
+      advice: "Keep replicating to a removed learner for a while, as to any removed server.")
   }
 
-  @Test("Learners stay learners across crashes and snapshots", .graded("§7, thesis §4.2.1"))
+  @Test("Learners remain learners across crashes and snapshots", .graded("§7, thesis §4.2.1"))
   func restarts() {
     let compacting = Settings(snapshots: SnapshotSettings(interval: nil))
     durableLab.examine(
@@ -132,8 +138,8 @@ struct Learners {
         try require(
           found == voters([1, 2, 3], learners: [4, 5]), .learners,
           """
-          S4 and S5 are learners by a snapshot, and all servers were restarted. Expected at \(id): the same. \
-          It is \(found).
+          All servers restarted after a snapshot recorded S4 and S5 as learners. Expected \(id)'s configuration to \
+          have the voters {S1, S2, S3} and those learners, but it is \(found).
           """
         )
       }

@@ -5,11 +5,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: what a leader accepts and sends is bounded (thesis §10.2).
+/// Tests the limits on how much a leader accepts and sends (thesis §10.2).
 @Suite("Limits")
 struct Limits {
   @Test(
-    "A leader that cannot commit postpones commands, and accepts them again later",
+    "A leader that cannot commit postpones commands until it can commit again",
     .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func uncommitted() {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
@@ -22,8 +22,8 @@ struct Limits {
         try require(
           accepted == 8, .flowControl,
           """
-          In round \(round) \(leader) can commit nothing. A command takes 25 bytes, and the limit is 200. Expected: 8 \
-          commands are accepted. Accepted: \(accepted).
+          \(leader) is partitioned and cannot commit (round \(round) of the test). Expected it to accept 8 commands of \
+          25 bytes under the limit of 200 bytes, but it accepted \(accepted).
           """)
         cluster.reconnect()
         try cluster.run(for: .milliseconds(100))
@@ -35,7 +35,8 @@ struct Limits {
   }
 
   @Test(
-    "What a new leader finds uncommitted counts, too", .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
+    "Uncommitted entries that a new leader inherits count toward the limit",
+    .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func found() {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
     lab.examine(servers: 3, absent: [1], settings: settings, link: inOrder) { cluster in
@@ -47,19 +48,19 @@ struct Limits {
       try require(
         answer == .postponed(.tooMuchUncommitted), .flowControl,
         """
-        S1 leads, and 8 entries of 25 bytes in its log are not committed; the limit is 200. Expected: a command is \
-        postponed. The answer: \(answer?.description ?? "none").
+        S1 became leader with 8 uncommitted entries of 25 bytes each, and the limit is 200 bytes. Expected it to \
+        postpone a command, but got the answer "\(answer?.description ?? "none")".
         """)
     }
   }
 
-  @Test("A follower that does not reply is sent a window of entries, and no more", .graded("etcd-io/etcd 4969aa81a"))
+  @Test("An unresponsive follower is sent at most one window of entries", .graded("etcd-io/etcd 4969aa81a"))
   func window() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 10), window: 3))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
-      // S3's replies are lost.
+      // Drop S3's replies.
       cluster.world { $0.cut(from: [3], to: [1]) }
       var (requests, entries) = (0, 0)
       for number in 1...1000 {
@@ -76,8 +77,8 @@ struct Limits {
       try require(
         requests <= 3 && entries <= 30, .flowControl,
         """
-        S3 replies to nothing. Expected: S1 sends it at most 3 requests, with at most 30 entries in all. Requests: \
-        \(requests); entries: \(entries).
+        Expected S1 to send at most 3 requests and 30 entries to S3, which does not reply, but it sent \(requests) \
+        requests and \(entries) entries.
         """)
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
@@ -85,7 +86,7 @@ struct Limits {
     }
   }
 
-  @Test("Lost replies close the window for a heartbeat, and not for good", .graded("etcd-io/raft e419ba5"))
+  @Test("A window filled by lost messages reopens after a heartbeat", .graded("etcd-io/raft e419ba5"))
   func reopening() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
     lab.examine(servers: 3, seeds: 5, settings: settings, covering: .lostMessage) { cluster in
@@ -105,7 +106,7 @@ struct Limits {
     }
   }
 
-  @Test("One reply frees the requests before it, too", .graded("etcd-io/raft e419ba5"))
+  @Test("A reply also acknowledges all earlier requests", .graded("etcd-io/raft e419ba5"))
   func merged() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
@@ -121,13 +122,13 @@ struct Limits {
       try require(
         requests == 2, .flowControl,
         """
-        S3's replies to two requests were lost, and its reply to a heartbeat arrived. The window is 2, and two \
-        commands follow. Expected: 2 requests to S3. Sent: \(requests).
+        S3's replies to two requests were dropped, but its reply to a later heartbeat arrived. With a window of 2, \
+        expected S1 to send S3 2 requests for the next two commands, but it sent \(requests).
         """)
     }
   }
 
-  @Test("A half-received snapshot does not outlive its leader", .graded("Figure 13"))
+  @Test("A partially received snapshot is discarded when its leader's term ends", .graded("Figure 13"))
   func halfReceived() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       try lab.expectDropsHalfSnapshot(lab.start(1, in: voters([1, 2, 3])).server, 1)

@@ -6,7 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: long random runs.
+/// Tests all of the lesson's features together in long randomized simulations.
 @Suite("Long runs")
 struct LongRuns {
   typealias DurableCluster = CheckedCluster<Submitted<Durable<AvailableServer>>>
@@ -15,7 +15,7 @@ struct LongRuns {
     ServerSet(bits: UInt64(cluster.simulation.world.random.number(in: 0...Int64(cluster.servers.bits))))
   }
 
-  /// A request of an administrator, to the server that seems to lead.
+  /// Sends a random admin request to the server that appears to be the leader.
   private func administer(_ cluster: inout DurableCluster, _ number: Int) throws(Violation) {
     let leader = cluster.leader ?? 1
     let servers = draw(&cluster)
@@ -28,7 +28,7 @@ struct LongRuns {
   }
 
   @Test(
-    "Commands, changes and transfers under a random mix of faults", .graded("Thesis §3.10, §6.2, §9.6"),
+    "The cluster survives commands, changes and transfers under random faults", .graded("Thesis §3.10, §6.2, §9.6"),
     arguments: [3, 4, 5])
   func everything(servers: Int) {
     let settings = Settings(
@@ -54,7 +54,7 @@ struct LongRuns {
       let leader = try cluster.awaitReadiness()
       let term = cluster.term(leader)
       try cluster.run(for: .seconds(2))
-      try cluster.expectStays(leader, in: term, .stability, "All faults ended six seconds ago")
+      try cluster.expectStays(leader, in: term, .stability, "All faults healed several seconds ago")
     }
   }
 }

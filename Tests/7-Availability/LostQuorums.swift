@@ -5,35 +5,35 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: a leader that no quorum replies to steps down (thesis §6.2).
+/// Tests that a leader steps down when it stops hearing from a quorum (thesis §6.2).
 @Suite("CheckQuorum")
 struct LostQuorums {
-  /// Fails unless a leader steps down within two election timeouts, and stays in its term.
+  /// Checks that the leader steps down within two election timeouts, without changing its term.
   private func expectStepDown(of leader: ServerID, _ cluster: inout Cluster, _ story: String) throws {
     let term = cluster.term(leader)
     let isOver = try cluster.run(until: { !$0.leads(leader) }, within: electionTimeout * 2)
     try require(
       isOver && cluster.term(leader) == term, .quorumCheck,
       """
-      \(story). Expected: within two election timeouts \(leader) steps down, in term \(term). It is \
+      \(story). Expected \(leader) to step down within two election timeouts and stay in term \(term), but it is \
       \(cluster.role(leader)?.description ?? "down") in term \(cluster.term(leader)).
       """)
   }
 
   @Test(
-    "A leader that is cut off tells its clients that it does not lead", .graded("Thesis §6.2"), arguments: [3, 4, 5])
+    "A partitioned leader steps down and refuses commands", .graded("Thesis §6.2"), arguments: [3, 4, 5])
   func cutOff(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .seconds(2))
       cluster.isolate(leader)
-      try expectStepDown(of: leader, &cluster, "\(leader) led for two seconds, and is cut off")
+      try expectStepDown(of: leader, &cluster, "\(leader) was partitioned after two seconds as the leader")
       let answer = try cluster.propose(command("lost"), to: leader)
       try require(
         answer == .refused(leader: nil), .quorumCheck,
         """
-        \(leader) has stepped down. Expected: it refuses a command, and names no leader. \
-        It answers: \(answer.map { "\($0)" } ?? "nothing").
+        Expected \(leader), which has stepped down, to refuse a command without naming a leader, but got the answer \
+        "\(answer.map { "\($0)" } ?? "nothing")".
         """
       )
       cluster.reconnect()
@@ -43,21 +43,22 @@ struct LostQuorums {
   }
 
   @Test(
-    "A leader that sends and receives nothing makes room for another", .graded("Howard and Abraham, 2020"),
+    "A leader that can send but not receive is replaced", .graded("Howard and Abraham, 2020"),
     arguments: [3, 5])
   func deaf(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()
       let others = cluster.servers.subtracting([leader])
       cluster.world { $0.cut(from: others, to: [leader]) }
-      try expectStepDown(of: leader, &cluster, "\(leader)'s heartbeats arrive, and no reply reaches it")
+      try expectStepDown(of: leader, &cluster, "\(leader)'s heartbeats are delivered, but all replies are dropped")
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("goes on"), by: others)
     }
   }
 
   @Test(
-    "A quorum of one group is not enough in a joint configuration", .graded("§6, thesis §6.2"), arguments: [1, 2])
+    "Under a joint configuration, the leader needs replies from both groups", .graded("§6, thesis §6.2"),
+    arguments: [1, 2])
   func joint(side: Int) {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .quorumLoss) { cluster in
       try cluster.elect(3, with: [1])
@@ -67,24 +68,28 @@ struct LostQuorums {
       let cut: ServerSet = side == 1 ? [1, 2] : [4, 5]
       cluster.partition(cut, from: cluster.servers.subtracting(cut))
       cluster.dropAll()
-      try expectStepDown(of: 3, &cluster, "{S1, S2, S3} and {S3, S4, S5} are in force, and \(cut) are cut off")
+      try expectStepDown(
+        of: 3, &cluster,
+        """
+        S3's configuration is joint, with the groups {S1, S2, S3} and {S3, S4, S5}, and \(cut) are partitioned from it
+        """)
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
       try cluster.commit(command("end"), by: cluster.committedConfiguration.voters)
     }
   }
 
-  @Test("Learners keep no leader in office", .graded("Thesis §4.2.1, §6.2"))
+  @Test("Replies from learners do not keep a leader in place", .graded("Thesis §4.2.1, §6.2"))
   func learners() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 2, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
       cluster.partition([leader, 4, 5], from: ServerSet([1, 2, 3]).subtracting([leader]))
-      try expectStepDown(of: leader, &cluster, "Only S4 and S5, which are learners, reply to \(leader)")
+      try expectStepDown(of: leader, &cluster, "Only the learners S4 and S5 reply to \(leader)")
     }
   }
 
-  @Test("A follower that receives a snapshot is there, too", .graded("dragonboat"))
+  @Test("Replies to InstallSnapshot count for CheckQuorum", .graded("dragonboat"))
   func snapshots() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
@@ -96,7 +101,8 @@ struct LostQuorums {
       try cluster.fire(.heartbeat, of: 1)
       _ = try cluster.converse(1, with: 3)
       guard case .installSnapshot(let chunk)? = cluster.inFlight(.installSnapshot).first?.message else {
-        throw Violation(.snapshotSending, "S3 lacks entries that S1 has discarded. Expected: S1 sends a snapshot.")
+        throw Violation(
+          .snapshotSending, "Expected S1 to send a snapshot to S3, which needs compacted entries, but it did not.")
       }
       try cluster.fire(Timer("quorum check"), of: 1)
       cluster.isolate(1)
@@ -104,12 +110,16 @@ struct LostQuorums {
       let outcome = InstallSnapshot.Reply.Outcome.received(last: chunk.snapshot.last, bytes: chunk.data.count)
       try cluster.hand(.installSnapshotReply(chunk.reply(outcome, in: 1)), from: 3, to: 1)
       try cluster.fire(Timer("quorum check"), of: 1)
-      try cluster.expectStays(1, in: 1, .quorumCheck, "S3 has replied to a chunk of a snapshot, and to nothing else")
+      try cluster.expectStays(
+        1, in: 1, .quorumCheck, "In the last CheckQuorum period, S1 received only S3's reply to a snapshot chunk")
       try cluster.hand(cluster.reply(.matched(through: 1), of: 0), from: 2, to: 1)
       try cluster.fire(Timer("quorum check"), of: 1)
       try require(
         !cluster.leads(1), .quorumCheck,
-        "Since its last quorum check S1 has received a reply of an earlier term. Expected: it steps down. It leads.")
+        """
+        Expected S1 to step down, because the only reply in its last CheckQuorum period was from an earlier term, but \
+        it is still the leader.
+        """)
     }
   }
 }

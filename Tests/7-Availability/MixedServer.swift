@@ -2,7 +2,8 @@ import Availability
 import Membership
 import Vocabulary
 
-/// A server of a cluster that is being upgraded: those with even numbers are lesson 5's, and do not know PreVote.
+/// A server in a cluster that is partway through an upgrade. Servers with even IDs run lesson 5's code, without
+/// PreVote.
 enum MixedServer: Reconfigurable {
   case former(ReconfigurableServer)
   case present(AvailableServer)
@@ -25,7 +26,7 @@ enum MixedServer: Reconfigurable {
     }
   }
 
-  /// Lets the server inside handle an event.
+  /// Forwards an event to the wrapped server.
   private mutating func handle<Answer>(_ event: (inout any Reconfigurable) -> Answer) -> Answer {
     var server = server
     let answer = event(&server)

@@ -5,18 +5,18 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Behaviour tests: the leadership goes to another server on request (thesis §3.10).
+/// Tests leadership transfer (thesis §3.10).
 @Suite("Leadership transfer")
 struct Transfers {
-  /// Requests a transfer that the leader has to accept.
+  /// Requests a transfer and checks that the leader accepts it.
   private func begin(to target: ServerID?, at leader: ServerID, _ cluster: inout Cluster) throws {
     let answer = try cluster.transferLeadership(to: target, at: leader)
     guard case .accepted(let found)? = answer, target ?? found == found else {
       throw Violation(
         .leadershipTransfer,
         """
-        \(leader) leads, and is asked to hand over to \(target?.description ?? "the best server"). Expected: \
-        accepted. It answers: \(answer?.description ?? "nothing").
+        Expected the leader, \(leader), to accept a transfer to \(target?.description ?? "the best server"), but got \
+        the answer "\(answer?.description ?? "nothing")".
         """)
     }
   }
@@ -25,10 +25,12 @@ struct Transfers {
     let found = cluster.simulation.world.transferOutcomes.last
     try require(
       found == expected, .leadershipTransfer,
-      "Expected report: \"\(expected)\". The last one is \"\(found?.description ?? "none")\".")
+      "Expected the last transfer outcome to be \"\(expected)\", but it is \"\(found?.description ?? "none")\".")
   }
 
-  @Test("Every server can be given the leadership, without a pause", .graded("Thesis §3.10"), arguments: [2, 3, 5])
+  @Test(
+    "Leadership can be transferred to any voter without an election timeout", .graded("Thesis §3.10"),
+    arguments: [2, 3, 5])
   func around(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .timeoutNow) { cluster in
       try cluster.awaitReadiness()
@@ -39,7 +41,8 @@ struct Transfers {
         try begin(to: target, at: leader, &cluster)
         _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(100))
         try cluster.expectStays(
-          target, in: term.next, .leadershipTransfer, "\(leader) handed over to \(target) 100 ms ago")
+          target, in: term.next, .leadershipTransfer,
+          "\(leader) started a transfer to \(target), which has 100 ms to take over")
         try cluster.run(for: .milliseconds(20))
         try expectOutcome(.steppedDown(for: target), cluster)
         try cluster.commit(command("of \(target)"))
@@ -47,12 +50,12 @@ struct Transfers {
     }
   }
 
-  @Test("Without a target the best server takes over", .graded("Thesis §3.10"))
+  @Test("A transfer without a target chooses the most up-to-date responsive voter", .graded("Thesis §3.10"))
   func best() {
     lab.examine(servers: 5, seeds: 5, covering: .timeoutNow, .crash) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(100))
-      // The first follower is down. It held the whole log.
+      // Crash the first follower, which has the whole log.
       let first: ServerID = leader == 1 ? 2 : 1
       try cluster.crash(first)
       try cluster.run(for: .seconds(1))
@@ -62,8 +65,8 @@ struct Transfers {
       try require(
         isDone && cluster.term(cluster.leader ?? leader) == term.next, .leadershipTransfer,
         """
-        \(first) is down, and \(leader) hands over to the best server. Expected: another one leads term \(term.next) \
-        within 100 ms. It does not: \(cluster.summary(of: cluster.running)).
+        \(leader) started a transfer without a target while \(first) was down. Expected another server to become the \
+        leader of term \(term.next) within 100 ms, but the state is: \(cluster.summary(of: cluster.running)).
         """)
     }
     lab.examine(servers: 3, link: inOrder) { cluster in
@@ -72,20 +75,21 @@ struct Transfers {
       try cluster.accept(command("new"), by: 1)
       _ = try cluster.converse(1, with: 3)
       cluster.dropAll()
-      // A period of CheckQuorum has just begun. The replies of the last one still count.
+      // Start a new CheckQuorum period. Replies from the previous period must still count.
       try cluster.fire(Timer("quorum check"), of: 1)
       let answer = try cluster.transferLeadership(to: nil, at: 1)
       try require(
         answer == .accepted(to: 3), .leadershipTransfer,
         """
-        S3 holds S1's whole log, and S2 lacks an entry. Expected: S3 is to lead. S1 answers: \
-        \(answer?.description ?? "nothing").
+        Expected S1 to choose S3 as its successor, because S3 has the whole log and S2 lacks an entry, but got the \
+        answer "\(answer?.description ?? "nothing")".
         """,
-        advice: "Which servers can be the successor, and which of them holds the most of the log?")
+        advice:
+          "Choose the voter with the highest match index among those that replied in this period or the previous one.")
     }
   }
 
-  @Test("A target that is behind catches up first, and no command is lost", .graded("hashicorp/raft #581"))
+  @Test("A lagging target catches up first, and no command is lost", .graded("hashicorp/raft #581"))
   func underLoad() {
     let small = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 5), window: 1))
     lab.examine(servers: 3, seeds: 5, settings: small, covering: .timeoutNow) { cluster in
@@ -101,18 +105,18 @@ struct Transfers {
       try require(
         answer == .postponed(.leadershipTransfer(to: target)), .leadershipTransfer,
         """
-        \(leader) hands over to \(target). Expected: a command is postponed. It answers: \
-        \(answer?.description ?? "nothing").
+        Expected \(leader) to postpone a command during the transfer to \(target), but got the answer \
+        "\(answer?.description ?? "nothing")".
         """)
       _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
       try cluster.expectStays(
-        target, in: term.next, .leadershipTransfer, "\(target) lacked 100 entries, and was to lead")
+        target, in: term.next, .leadershipTransfer, "A transfer to \(target) started while it was 100 entries behind")
       try cluster.run(for: .milliseconds(200))
       try cluster.awaitApplied(accepted)
     }
   }
 
-  @Test("A target that is down is given up, and the leader leads on", .graded("Thesis §3.10"))
+  @Test("A transfer to a crashed server is aborted, and the leader continues", .graded("Thesis §3.10"))
   func down() {
     lab.examine(servers: 3, seeds: 3, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()
@@ -123,15 +127,16 @@ struct Transfers {
       try require(
         cluster.simulation.world.transferOutcomes.isEmpty, .leadershipTransfer,
         """
-        \(target) is down, and was to lead. Expected: it has an election timeout to take over. \
-        It was given up earlier.
+        Expected the transfer to \(target), which is down, to last for the maximum election timeout, but it ended \
+        earlier.
         """
       )
       try cluster.run(for: .milliseconds(2))
       try expectOutcome(.givenUp(target), cluster)
-      try cluster.expectStays(leader, in: term, .leadershipTransfer, "\(target) is down, and was to lead")
+      try cluster.expectStays(
+        leader, in: term, .leadershipTransfer, "The transfer to \(target) was aborted because that server is down")
       try cluster.accept(command("again"), by: leader)
-      // The next transfer has a whole election timeout, too.
+      // The leader accepts another transfer after aborting the first.
       try begin(to: ServerID(target.number % 3 + 1), at: leader, &cluster)
       _ = try cluster.run(until: { $0.leader != leader && $0.leader != nil }, within: .milliseconds(100))
       try cluster.start(target)
@@ -140,7 +145,7 @@ struct Transfers {
     }
   }
 
-  @Test("The leader asks again if its request is lost", .graded("Thesis §3.10"))
+  @Test("The leader resends a lost TimeoutNow", .graded("Thesis §3.10"))
   func lostRequest() {
     lab.examine(servers: 3, link: inOrder, covering: .lostMessage, .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
@@ -151,14 +156,14 @@ struct Transfers {
       try cluster.exchange(.appendEntries, from: 1, to: 3)
       try require(
         cluster.inFlight(.timeoutNow).count == before, .leadershipTransfer,
-        "S2 was asked to start an election, and S3 replies to a heartbeat. Expected: S2 is not asked again. It is.")
+        "Expected S1 not to resend TimeoutNow to the target, S2, when S3 replied to a heartbeat, but it did.")
       cluster.drop(.timeoutNow)
       _ = try cluster.run(until: { $0.leads(2) }, within: .milliseconds(100))
-      try cluster.expectStays(2, in: 2, .leadershipTransfer, "S1's first TimeoutNow to S2 was lost")
+      try cluster.expectStays(2, in: 2, .leadershipTransfer, "S1's first TimeoutNow to S2 was dropped")
     }
   }
 
-  @Test("Only the leader of the present term can ask for an election", .graded("Thesis §3.10"))
+  @Test("TimeoutNow is accepted only from the leader of the current term", .graded("Thesis §3.10"))
   func lateRequest() {
     lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
@@ -172,13 +177,13 @@ struct Transfers {
         try cluster.hand(.timeoutNow(TimeoutNow(term: 2)), from: sender, to: receiver)
         try cluster.run(for: .milliseconds(50))
         try cluster.expectStays(
-          2, in: 2, .leadershipTransfer, "S2 leads term 2. \(receiver) receives TimeoutNow of \(sender), which does not"
+          2, in: 2, .leadershipTransfer, "\(receiver) received TimeoutNow from \(sender), which is not the leader"
         )
       }
     }
   }
 
-  @Test("The leadership goes to and fro within an election timeout", .graded("Thesis §3.10"))
+  @Test("Leadership can be transferred back and forth within one election timeout", .graded("Thesis §3.10"))
   func toAndFro() {
     lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
@@ -189,21 +194,22 @@ struct Transfers {
       }
       try cluster.hand(.timeoutNow(TimeoutNow(term: 1)), from: 1, to: 2)
       try cluster.expectStays(
-        1, in: 3, .leadershipTransfer, "S1 leads term 3, and its TimeoutNow of term 1 arrives again")
-      // S1's timer from its first transfer still runs. It must not end this one.
+        1, in: 3, .leadershipTransfer, "S2 received a duplicate of S1's TimeoutNow from term 1")
+      // The timer from S1's first transfer is still armed. It must not abort this transfer.
       try cluster.crash(3)
       try begin(to: 3, at: 1, &cluster)
       try cluster.run(for: .milliseconds(250))
       try require(
         cluster.simulation.world.transferOutcomes.last == .steppedDown(for: 1), .leadershipTransfer,
         """
-        S1 asked S3 to lead 250 ms ago. Expected: S3 has 300 ms, so the last report is still that S2 stepped down for \
-        S1. It is: \(cluster.simulation.world.transferOutcomes.last?.description ?? "none").
+        S1 started a transfer to S3 250 ms ago, and the timeout is 300 ms. Expected no outcome since S2's earlier \
+        transfer to S1, but the last outcome is \
+        "\(cluster.simulation.world.transferOutcomes.last?.description ?? "none")".
         """)
     }
   }
 
-  @Test("What cannot be done is refused, with the reason", .graded("Thesis §3.10"))
+  @Test("An impossible transfer is refused with the right reason", .graded("Thesis §3.10"))
   func refusals() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       func expect(_ target: ServerID?, at id: ServerID, _ expected: TransferAnswer) throws {
@@ -211,12 +217,12 @@ struct Transfers {
         try require(
           answer == expected, .leadershipTransfer,
           """
-          \(id) is asked to hand over to \(target?.description ?? "the best server"). Expected: \(expected). It \
-          answers: \(answer?.description ?? "nothing").
+          \(id) was asked to transfer leadership to \(target?.description ?? "the best server"). Expected the answer \
+          "\(expected)", but got "\(answer?.description ?? "nothing")".
           """,
-          advice: "Which reasons to refuse a transfer apply at this moment, and which of them comes first?")
+          advice: "Check which reasons for refusing a transfer apply in this state, and which one takes precedence.")
       }
-      // S4 belongs to no cluster yet, and votes for no server. The rules are checked when the request arrives.
+      // S4 has no configuration, so it must not vote. The simulator's rules check this when the request arrives.
       try cluster.hand(.requestVoteInTransfer(RequestVote(term: 1, last: at(1, 1))), from: 1, to: 4)
       try expect(2, at: 1, .refused(.notLeader(nil)))
       try cluster.elect(1, with: [2])
@@ -236,8 +242,8 @@ struct Transfers {
       try require(
         answer == .refused(.leadershipTransfer), .leadershipTransfer,
         """
-        S1 hands over to S4, and is asked to remove it. Expected: \(ChangeAnswer.refused(.leadershipTransfer)). It \
-        answers: \(answer?.description ?? "nothing").
+        S1 was asked to remove S4 during a transfer to S4. Expected the answer \
+        "\(ChangeAnswer.refused(.leadershipTransfer))", but got "\(answer?.description ?? "nothing")".
         """)
     }
   }

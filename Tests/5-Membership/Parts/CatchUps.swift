@@ -4,19 +4,19 @@ import Membership
 import Testing
 import Vocabulary
 
-/// Tests of a part: new servers receive the log before they vote (thesis §4.2.1).
-@Suite("New servers catch up")
+/// Component tests for `CatchUp` (thesis §4.2.1).
+@Suite("Catch-up")
 struct CatchUps {
-  private let advice = "When does a round end, how long has it taken, and what counts as progress of a new server?"
+  private let advice = "Check when a round ends, how its duration is measured, and what counts as progress."
 
-  /// S4 and S5 are to be added, and the leader's log ends at 10. A heartbeat every 50 ms, a minimum election timeout of
-  /// 150 ms, at most 10 rounds, a patience of 20 heartbeats.
+  /// Starts a catch-up for S4 and S5 with a leader whose log ends at index 10. The default settings apply: a heartbeat
+  /// every 50 ms, a minimum election timeout of 150 ms, at most 10 rounds, and a `patience` of 20 heartbeats.
   private func catchUp() -> CatchUp { CatchUp(of: [4, 5], for: [1, 4, 5], upTo: 10, settings: Settings()) }
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ story: String) throws {
     try require(
       found == expected, .changesComplete,
-      "\(story). Expected: \(text(expected)). The verdict is: \(text(found)).",
+      "\(story). Expected the verdict \"\(text(expected))\", but got \"\(text(found))\".",
       advice: advice)
   }
 
@@ -35,19 +35,24 @@ struct CatchUps {
     return catchUp.verdict
   }
 
-  @Test("A round ends when every new server holds what the leader held as it began", .graded("Thesis §4.2.1"))
+  @Test("A round ends when every new server has reached the round's goal", .graded("Thesis §4.2.1"))
   func round() {
     lab.inspect {
       let empty = CatchUp(of: [], for: [1, 2], upTo: 10, settings: Settings())
-      try expect(empty.verdict, .ready, "A change adds no server")
+      try expect(empty.verdict, .ready, "The change adds no servers")
       var catchUp = catchUp()
-      try expect(reply(&catchUp, 4, 10), .undecided, "The first round is up to 10, S4 is at 10 and S5 at 0")
-      try expect(reply(&catchUp, 5, 9, last: 12), .undecided, "S5 is at 9")
-      try expect(reply(&catchUp, 5, 10, last: 12), .ready, "S5 is at 10, and no heartbeat has passed")
+      try expect(
+        reply(&catchUp, 4, 10), .undecided,
+        "The first round's goal is index 10. S4 has reached index 10, and S5 has no entries")
+      try expect(
+        reply(&catchUp, 5, 9, last: 12), .undecided,
+        "The first round's goal is index 10. S4 has reached index 10, and S5 index 9")
+      try expect(
+        reply(&catchUp, 5, 10, last: 12), .ready, "S4 and S5 reached the goal, index 10, before the first heartbeat")
     }
   }
 
-  @Test("After a round that was too long another one begins", .graded("Thesis §4.2.1"))
+  @Test("A round that takes too long is followed by another", .graded("Thesis §4.2.1"))
   func rounds() {
     lab.inspect {
       var catchUp = catchUp()
@@ -55,19 +60,21 @@ struct CatchUps {
       _ = reply(&catchUp, 4, 10, last: 20)
       try expect(
         reply(&catchUp, 5, 10, last: 20), .undecided,
-        "The first round took 150 ms, the minimum election timeout, and the leader's log ends at 20")
+        "The first round took 150 ms, exactly the minimum election timeout, and the leader's log has grown to index 20")
       for _ in 1...2 { catchUp.heartbeatPassed() }
       _ = reply(&catchUp, 5, 20, last: 25)
-      try expect(reply(&catchUp, 4, 19, last: 25), .undecided, "The second round is up to 20, and S4 is at 19")
-      try expect(reply(&catchUp, 4, 20, last: 30), .ready, "S4 is at 20, and the second round took 100 ms")
+      try expect(
+        reply(&catchUp, 4, 19, last: 25), .undecided, "The second round's goal is index 20, and S4 has reached index 19"
+      )
+      try expect(reply(&catchUp, 4, 20, last: 30), .ready, "S4 and S5 completed the second round in 100 ms")
       var quick = self.catchUp()
       for _ in 1...2 { quick.heartbeatPassed() }
       _ = reply(&quick, 4, 10, last: 12)
-      try expect(reply(&quick, 5, 10, last: 12), .ready, "Both are at 10, and the first round took 100 ms")
+      try expect(reply(&quick, 5, 10, last: 12), .ready, "S4 and S5 completed the first round in 100 ms")
     }
   }
 
-  @Test("After the last round the change is given up", .graded("Thesis §4.2.1"))
+  @Test("The catch-up fails if the last round also takes too long", .graded("Thesis §4.2.1"))
   func tooSlow() {
     lab.inspect {
       var catchUp = catchUp()
@@ -77,12 +84,12 @@ struct CatchUps {
         _ = reply(&catchUp, 4, end, last: end)
         try expect(
           reply(&catchUp, 5, end, last: end.advanced(by: 10)), round < 10 ? .undecided : .failed([4, 5]),
-          "Round \(round) of 10 took 150 ms, the minimum election timeout, as each before it")
+          "Every round through round \(round) of 10 took 150 ms, exactly the minimum election timeout")
       }
     }
   }
 
-  /// The first verdict but "undecided", and the number of its heartbeat.
+  /// Runs up to `heartbeats` heartbeats, and returns the first decided verdict with the number of its heartbeat.
   private func verdict(
     within heartbeats: Int, _ meanwhile: (inout CatchUp, Int) -> Void
   ) -> (heartbeat: Int, verdict: CatchUp.Verdict)? {
@@ -101,36 +108,36 @@ struct CatchUps {
     try require(
       found?.heartbeat == heartbeat && found?.verdict == .failed(servers), .changesComplete,
       """
-      \(story). Expected: \(servers) failed at heartbeat \(heartbeat). The verdict is: \
+      \(story). Expected the verdict "\(servers) failed" at heartbeat \(heartbeat), but got: \
       \(found.map { "\(text($0.verdict)) at heartbeat \($0.heartbeat)" } ?? "undecided").
       """,
       advice: advice)
   }
 
-  @Test("A new server that does not reply is given up", .graded("Thesis §4.2.1"))
+  @Test("A new server that does not reply fails", .graded("Thesis §4.2.1"))
   func silent() {
     lab.inspect {
       try expect(
         verdict(within: 60) { catchUp, heartbeat in
           catchUp.receivedReply(from: 4, matchIndex: Index(UInt64(heartbeat / 10)), snapshotBytes: heartbeat, last: 10)
           if heartbeat < 10 { catchUp.receivedReply(from: 5, matchIndex: 0, snapshotBytes: heartbeat, last: 10) }
-        }, 40, [5], "S4 makes progress, S5 only before heartbeat 10, and the patience is 20")
-      try expect(verdict(within: 60) { _, _ in }, 20, [4, 5], "Neither S4 nor S5 ever replies, and the patience is 20")
+        }, 40, [5], "S4 keeps making progress, S5 stops before heartbeat 10, and `patience` is 20")
+      try expect(verdict(within: 60) { _, _ in }, 20, [4, 5], "Neither S4 nor S5 ever replies, and `patience` is 20")
     }
   }
 
-  @Test("A new server that replies but makes no progress is given up", .graded("Thesis §4.2.1"))
+  @Test("A new server that replies without making progress fails", .graded("Thesis §4.2.1"))
   func stuck() {
     lab.inspect {
       try expect(
         verdict(within: 60) { catchUp, heartbeat in
           catchUp.receivedReply(from: 4, matchIndex: 10, snapshotBytes: 0, last: 10)
           catchUp.receivedReply(from: 5, matchIndex: 3, snapshotBytes: 7, last: 10)
-        }, 40, [5], "S4 has reached the goal, S5 replies that it stays at index 3 and byte 7, and the patience is 20")
+        }, 40, [5], "S4 has reached the goal, S5 keeps reporting index 3 and snapshot offset 7, and `patience` is 20")
     }
   }
 
-  @Test("Entries and bytes of a snapshot both count as progress", .graded("Thesis §4.2.1"))
+  @Test("Both entries and snapshot bytes count as progress", .graded("Thesis §4.2.1"))
   func progress() {
     lab.inspect {
       let found = verdict(within: 120) { catchUp, heartbeat in
@@ -145,26 +152,26 @@ struct CatchUps {
       try require(
         found == nil, .changesComplete,
         """
-        S4 receives bytes of a snapshot and then entries, one reply every 19 heartbeats, and S5 has reached the goal; \
-        the patience is 20. Expected: the catch-up goes on. The verdict is: \(text(found?.verdict ?? .undecided)) at \
-        heartbeat \(found?.heartbeat ?? 0).
+        S5 has reached the goal. S4 acknowledges snapshot bytes and then entries, once every 19 heartbeats, and \
+        `patience` is 20. Expected the catch-up to continue, but got the verdict \
+        "\(text(found?.verdict ?? .undecided))" at heartbeat \(found?.heartbeat ?? 0).
         """,
         advice: advice)
     }
   }
 
-  @Test("A verdict stays", .graded("Thesis §4.2.1"))
+  @Test("A verdict is final", .graded("Thesis §4.2.1"))
   func final() {
     lab.inspect {
       var failed = catchUp()
       for _ in 1...20 { failed.heartbeatPassed() }
       for _ in 1...3 { for id in noted([4, 5] as [ServerID]) { _ = reply(&failed, id, 10) } }
-      try expect(failed.verdict, .failed([4, 5]), "S4 and S5 failed, and then reach the goal in several rounds")
+      try expect(failed.verdict, .failed([4, 5]), "S4 and S5 failed, and reached the goal only afterward")
       var ready = catchUp()
       _ = reply(&ready, 4, 10)
       _ = reply(&ready, 5, 10)
       for _ in 1...60 { ready.heartbeatPassed() }
-      try expect(ready.verdict, .ready, "S4 and S5 were ready, and 60 heartbeats pass")
+      try expect(ready.verdict, .ready, "S4 and S5 were ready, and then 60 heartbeats passed")
     }
   }
 }

@@ -5,14 +5,14 @@ import Membership
 import Testing
 import Vocabulary
 
-/// Tests of a part: the configurations of a log (§6).
-@Suite("The configurations of a log")
+/// Component tests for `ConfigurationHistory` (§6).
+@Suite("Configuration history")
 struct ConfigurationHistories {
   private let old = voters([1, 2, 3])
   private let both = joint([1, 2, 3], [3, 4])
   private let new = voters([3, 4])
 
-  /// A log of the term 1 with C_old,new at index 3 and C_new at index 5.
+  /// A log from term 1 with C_old,new at index 3 and C_new at index 5.
   private var log: Log {
     Log([
       Entry(term: 1, .noop), Entry(term: 1, .command([1])), Entry(term: 1, .configuration(both)),
@@ -21,21 +21,23 @@ struct ConfigurationHistories {
   }
 
   private func expect(_ found: Configuration, _ expected: Configuration, _ story: String) throws {
-    try require(found == expected, .latestConfiguration, "\(story). Expected: \(expected). It is \(found).")
+    try require(
+      found == expected, .latestConfiguration, "\(story). Expected the configuration \(expected), but got \(found).")
   }
 
-  @Test("The latest configuration of the log is in force, committed or not", .graded("§6"))
+  @Test("The latest configuration in the log is current, even if it is uncommitted", .graded("§6"))
   func latest() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
-      try expect(history.current, new, "The log ends with C_new at 5 and a command")
+      try expect(history.current, new, "The log ends with C_new at index 5, followed by a command")
       try require(
-        history.index == 5, .latestConfiguration, "C_new is at index 5. Expected: that index. It is \(history.index).")
+        history.index == 5, .latestConfiguration,
+        "Expected the current configuration's index to be 5, but it is \(history.index).")
       try expect(ConfigurationHistory(old, Log()).current, old, "The log is empty")
     }
   }
 
-  @Test("A configuration is undone when its entry is truncated", .graded("§6"))
+  @Test("A configuration is rolled back when its entry is truncated", .graded("§6"))
   func truncated() {
     lab.inspect {
       for (kept, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new])) {
@@ -45,29 +47,30 @@ struct ConfigurationHistories {
         history.update(from: log, after: kept)
         try expect(
           history.current, expected,
-          "C_old,new was at 3 and C_new at 5. A no-op replaced the entries after \(kept)")
+          "The log had C_old,new at index 3 and C_new at index 5. A no-op replaced the entries after index \(kept)")
         log.append(Entry(term: 2, .configuration(both)))
         history.update(from: log, after: kept.next)
-        try expect(history.current, both, "Then C_old,new was appended")
+        try expect(history.current, both, "C_old,new was appended after a truncation")
         history.update(from: log, after: .zero)
-        try expect(history.current, both, "The log is read again from the beginning")
+        try expect(history.current, both, "The history was updated from the start of a log that ends with C_old,new")
       }
     }
   }
 
-  @Test("The configuration at an index is the latest up to there", .graded("§7: as of last included index"))
+  @Test(
+    "The configuration at an index is the latest one at or before that index", .graded("§7: as of last included index"))
   func atIndex() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
       for (index, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new, new])) {
         try expect(
           history.configuration(at: index), expected,
-          "C_old,new is at 3 and C_new at 5, and the log is looked at up to index \(index)")
+          "The log has C_old,new at index 3 and C_new at index 5. The test looked up index \(index)")
       }
     }
   }
 
-  @Test("A snapshot's configuration replaces those of the entries that it replaces", .graded("§6, §7"))
+  @Test("A snapshot's configuration replaces the configurations that it covers", .graded("§6, §7"))
   func snapshots() {
     lab.inspect {
       for (base, first) in noted(zip(Index(1)...6, [old, old, both, both, new, new])) {
@@ -77,35 +80,37 @@ struct ConfigurationHistories {
           let metadata = SnapshotMetadata(last: at(1, base), configuration: first)
           let shorter = Log(Array(log.entries.dropFirst(base.place)), after: at(1, base))
           history.begin(after: metadata, shorter)
-          let story = "A log that ends at \(log.last) was compacted through \(base)"
+          let story = "A log that ends at \(log.last) was compacted through index \(base)"
           try expect(history.current, new, story)
-          try expect(history.configuration(at: base), first, "\(story), and is looked at up to there")
+          try expect(history.configuration(at: base), first, "\(story), and the test looked up that index")
           try require(
             history == ConfigurationHistory(first, shorter), .latestConfiguration,
-            "\(story). Expected: the configurations are those that a restart finds. They are not.")
+            "\(story). Expected the history to equal one rebuilt from the snapshot and the log, but it differs.")
           history.begin(after: SnapshotMetadata(last: at(2, 9), configuration: old), Log(after: at(2, 9)))
-          try expect(history.current, old, "A leader's snapshot through 2.9 replaced the log")
+          try expect(history.current, old, "An installed snapshot through 2.9 replaced the log")
           var longer = Log(after: at(2, 9))
           longer.append(Entry(term: 3, .configuration(new)))
           history.update(from: longer, after: 9)
           try expect(
-            history.current, new, "A leader's snapshot through 2.9 replaced the log, and C_new was appended at 10")
+            history.current, new,
+            "An installed snapshot through 2.9 replaced the log, and C_new was appended at index 10")
         }
       }
     }
   }
 
-  @Test("A leader's snapshot undoes the configurations after it, which the log no longer holds", .graded("§6, §7"))
+  @Test("Installing a snapshot rolls back the configurations in the discarded log", .graded("§6, §7"))
   func replaced() {
     lab.inspect {
       var history = ConfigurationHistory(old, log)
       history.begin(after: SnapshotMetadata(last: at(2, 4), configuration: old), Log(after: at(2, 4)))
-      try expect(history.current, old, "C_new was at 5. A leader's snapshot through 2.4 replaced the log")
+      try expect(
+        history.current, old, "The log had C_new at index 5. An installed snapshot through 2.4 replaced the whole log")
     }
   }
 
   @Test(
-    "A server starts elections by the committed configuration and every later one", .graded("Thesis §4.2.2"))
+    "Voters in the last committed configuration or a later one may start elections", .graded("Thesis §4.2.2"))
   func elections() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
@@ -117,8 +122,9 @@ struct ConfigurationHistories {
         try require(
           found == may, .candidacy,
           """
-          \(old) was followed by C_old,new at 3 and \(new) at 5, and the log is committed up to \(committed). \
-          Expected: \(may) may start elections. \(found) may.
+          The initial configuration is \(old). The log has C_old,new at index 3 and \(new) at index 5, and is \
+          committed through index \(committed). Expected mayStartElection to be true for \(may), but it is true for \
+          \(found).
           """)
       }
       let removedBefore = ConfigurationHistory(
@@ -127,28 +133,31 @@ struct ConfigurationHistories {
       try require(
         found == [2, 3, 4], .candidacy,
         """
-        {S1, S2} was followed by {S2, S3}, which is committed, and by \(new), which is not. Expected: {S2, S3, S4} may \
-        start elections. \(found) may.
+        The initial configuration is {S1, S2}. The log has {S2, S3}, committed, and then \(new), uncommitted. Expected \
+        mayStartElection to be true for {S2, S3, S4}, but it is true for \(found).
         """)
       try require(
         !ConfigurationHistory(.none, Log()).mayStartElection(1, committed: 0), .candidacy,
-        "S1 belongs to no cluster. Expected: it may not start an election. It may.")
+        "Expected mayStartElection to be false for S1, which has no configuration, but it is true.")
       let learning = Configuration(voters: [1, 2], learners: [7])
       for log in noted([Log(), Log([Entry(term: 1, .configuration(learning))])]) {
         try require(
           !ConfigurationHistory(learning, log).mayStartElection(7, committed: 0), .candidacy,
-          "S7 receives the log, and does not vote. Expected: it may not start an election. It may.")
+          "Expected mayStartElection to be false for S7, which is a learner, but it is true.")
       }
     }
   }
 
-  @Test("Former members of a log's configurations are removed servers", .graded("§6"))
+  @Test("Members of earlier configurations that have left count as removed", .graded("§6"))
   func removed() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
       try require(
         history.removed == [1, 2], .changesComplete,
-        "\(old) was followed by C_old,new and \(new). Expected as removed: {S1, S2}. They are \(history.removed).")
+        """
+        The configuration changed from \(old) to \(new). Expected the removed servers to be {S1, S2}, but got \
+        \(history.removed).
+        """)
     }
   }
 }

@@ -6,19 +6,19 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of a part: what exists only while a server leads (§6).
-@Suite("The leader's part in a change")
+/// Component tests for `Leadership` (§6).
+@Suite("Leadership")
 struct Leaderships {
   private let old = Configuration(voters: [1, 2, 3], learners: [7])
   private let both = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
 
-  /// A leadership of S1 in term 2.
+  /// Returns S1's state as the leader of term 2.
   private func leadership(_ settings: Settings = Settings()) -> Leadership {
     let log = log(old, committed: 2)
     return Leadership(by: 1, in: 2, ConfigurationHistory(old, log), log, settings: settings)
   }
 
-  /// A log with this configuration at 2, of term 1, and a no-op of term 2 at 3.
+  /// Returns a log with `configuration` at index 2, from term 1, and a no-op at index 3, from term 2.
   private func log(_ configuration: Configuration, committed: Index) -> Log {
     Log(
       [Entry(term: 1, .noop), Entry(term: 1, .configuration(configuration)), Entry(term: 2, .noop)],
@@ -43,33 +43,35 @@ struct Leaderships {
       let history = ConfigurationHistory(old, log(Configuration(voters: [3, 4]), committed: 3))
       var leadership = leadership()
       let all: ServerSet = [2, 3, 4, 7]
-      try expect(leadership, history, all, "S1 leads, and \(old) was replaced by {S3, S4}")
+      try expect(leadership, history, all, "S1 is the leader, and {S3, S4} has replaced \(old)")
       heartbeats(50, committed: 1, &leadership)
-      try expect(leadership, history, all, "{S3, S4} is not committed for 50 heartbeats")
+      try expect(leadership, history, all, "{S3, S4} is still uncommitted after 50 heartbeats")
       heartbeats(19, committed: 3, &leadership)
-      try expect(leadership, history, all, "{S3, S4} has been committed for 19 heartbeats, and the patience is 20")
+      try expect(leadership, history, all, "{S3, S4} was committed 19 heartbeats ago, and `patience` is 20")
       heartbeats(1, committed: 3, &leadership)
-      try expect(leadership, history, [3, 4], "{S3, S4} has been committed for 20 heartbeats, and the patience is 20")
+      try expect(leadership, history, [3, 4], "{S3, S4} was committed 20 heartbeats ago, and `patience` is 20")
       leadership.appendedConfiguration()
-      try expect(leadership, history, all, "Another configuration was appended")
+      try expect(
+        leadership, history, all, "The leader appended another configuration after `removalPatience` reached zero")
     }
   }
 
-  @Test("A change is refused before an entry of this term is committed", .graded("Thesis §4.1, erratum of 2015"))
+  @Test(
+    "A change is refused until an entry from the leader's term is committed", .graded("Thesis §4.1, erratum of 2015"))
   func tooEarly() {
     lab.inspect {
       for change in noted([.add(4), .add(2), .remove(4), .replace(with: [])] as [MembershipChange]) {
         try expectAnswer(
           refusal(of: change, leadership(), self.log(old, committed: 2)), .refused(.tooEarly),
-          "S1 leads term 2 and has committed nothing of it. It is asked to \(change)")
+          "S1, the leader of term 2, has not committed an entry from that term. It was asked to \(change)")
       }
       try expectAnswer(
         refusal(of: .add(4), leadership(), self.log(old, committed: 3)), .accepted,
-        "S1 leads term 2 and has committed an entry of it. It is asked to add S4")
+        "S1, the leader of term 2, has committed an entry from that term. It was asked to add S4")
     }
   }
 
-  @Test("A change is refused while another one is under way", .graded("§6"))
+  @Test("A change is refused while another is in progress", .graded("§6"))
   func anotherChange() {
     lab.inspect {
       for change in noted([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
@@ -78,21 +80,21 @@ struct Leaderships {
         catchingUp.begin(.add(4), ConfigurationHistory(.none, log), log)
         try expectAnswer(
           refusal(of: change, catchingUp, log), .refused(.anotherChange),
-          "S4 catches up. S1 is asked to \(change)")
+          "While S4 was catching up, S1 was asked to \(change)")
         try expectAnswer(
           refusal(of: change, leadership(), self.log(both, committed: 3)), .refused(.anotherChange),
-          "C_old,new is in force and committed. S1 is asked to \(change)")
+          "The current configuration is C_old,new, which is committed. S1 was asked to \(change)")
         let uncommitted = Log(
           [Entry(term: 1, .configuration(both)), Entry(term: 2, .noop), Entry(term: 2, .configuration(old))],
           commitIndex: 2)
         try expectAnswer(
           refusal(of: change, leadership(), uncommitted), .refused(.anotherChange),
-          "C_old,new and an entry of term 2 are committed, and C_new is not. S1 is asked to \(change)")
+          "C_old,new and an entry from term 2 are committed, but C_new is not. S1 was asked to \(change)")
       }
     }
   }
 
-  @Test("A change that makes no sense is refused", .graded("§6"))
+  @Test("An invalid change is refused", .graded("§6"))
   func nonsense() {
     lab.inspect {
       let cases: [(MembershipChange, ChangeAnswer)] = [
@@ -103,16 +105,16 @@ struct Leaderships {
       for (change, expected) in noted(cases) {
         try expectAnswer(
           refusal(of: change, leadership(), self.log(old, committed: 3)), expected,
-          "\(old) is committed. S1 is asked to \(change)")
+          "\(old) is committed. S1 was asked to \(change)")
       }
       let alone = Configuration(voters: [1])
       try expectAnswer(
         refusal(of: .remove(1), leadership(), self.log(alone, committed: 3)), .refused(.noVoterLeft),
-        "S1 is the only voter. It is asked to remove S1")
+        "S1, the only voter, was asked to remove itself")
     }
   }
 
-  @Test("By the single-server method one server is added or removed at a time", .graded("Thesis §4.1"))
+  @Test("The single-server method allows only one addition or removal at a time", .graded("Thesis §4.1"))
   func single() {
     lab.inspect {
       let cases: [(MembershipChange, ChangeAnswer)] = [
@@ -122,7 +124,7 @@ struct Leaderships {
       for (change, expected) in noted(cases) {
         try expectAnswer(
           refusal(of: change, leadership(oneAtATime), self.log(old, committed: 3)), expected,
-          "\(old) is committed, one server at a time may be added or removed, and S1 is asked to \(change)")
+          "\(old) is committed, and the single-server method is selected. S1 was asked to \(change)")
       }
     }
   }
@@ -132,16 +134,17 @@ struct Leaderships {
     func text(_ step: ChangeStep?) -> String {
       switch step {
       case .append(let configuration): "append \(configuration)"
-      case .announce(let outcome): "announce \"\(outcome)\""
+      case .announce(let outcome): "announce \(outcome)"
       case .stepDown: "step down"
       case nil: "none"
       }
     }
     try require(
-      found == expected, .changesComplete, "\(story). Expected: \(text(expected)). The next step is: \(text(found)).")
+      found == expected, .changesComplete,
+      "\(story). Expected the next step to be \"\(text(expected))\", but got \"\(text(found))\".")
   }
 
-  @Test("A change begins with its new servers, which catch up with the leader's log", .graded("§6; thesis §4.2.1"))
+  @Test("A change starts with a catch-up to the end of the leader's log", .graded("§6; thesis §4.2.1"))
   func begins() {
     lab.inspect {
       let log = self.log(old, committed: 2)
@@ -152,9 +155,9 @@ struct Leaderships {
         leadership.catchUp?.learners == [4, 5] && leadership.catchUp?.target == [2, 4, 5] && leadership.isAwaited,
         .changesComplete,
         """
-        S1 leads \(old), and a change to {S2, S4, S5} begins. Expected: an administrator waits for its outcome, and \
-        {S4, S5} catch up. \(leadership.isAwaited ? "One waits" : "None waits"), and those that catch up are \
-        \(leadership.catchUp?.learners ?? []), for a change to \(leadership.catchUp?.target ?? []).
+        S1, the leader of \(old), started a change to {S2, S4, S5}. Expected isAwaited to be true and a catch-up of \
+        {S4, S5} with that target, but isAwaited is \(leadership.isAwaited) and the catch-up is of \
+        \(leadership.catchUp?.learners ?? []) with target \(leadership.catchUp?.target ?? []).
         """)
       for (end, expected) in noted([(2, .undecided), (3, .ready)] as [(Index, CatchUp.Verdict)]) {
         var catchUp = leadership.catchUp
@@ -164,14 +167,15 @@ struct Leaderships {
         try require(
           catchUp?.verdict == expected, .changesComplete,
           """
-          S1's log ends at 3 and is committed up to 2 when a change begins, and the new servers hold the entries up to \
-          \(end). Expected: they have \(end == 3 ? "" : "not ")caught up. It is not so.
+          When the change started, S1's log ended at index 3 and was committed through index 2. The new servers have \
+          reached index \(end). Expected the verdict \(expected), but got \
+          \(catchUp.map { "\($0.verdict)" } ?? "no catch-up").
           """)
       }
     }
   }
 
-  @Test("What is known of a server that is added again is forgotten", .graded("Thesis §11.7.2"))
+  @Test("The leader discards its progress for a server that is added again", .graded("Thesis §11.7.2"))
   func addedAgain() {
     lab.inspect {
       let former = Configuration(voters: [1, 2, 3, 4])
@@ -189,14 +193,14 @@ struct Leaderships {
       try require(
         match(4) == 0 && match(2) == 3, .progress,
         """
-        S2, and S4, which was removed, hold the log up to 3. S4 is added again. Expected: matchIndex 3 for S2, and 0 \
-        for S4, which may have lost its disk. They are \(match(2) ?? 0) and \
+        S2 and the removed server S4 had acknowledged index 3 when S4 was added again. Expected matchIndex 3 for S2 \
+        and 0 for S4, which may have lost its disk, but got \(match(2) ?? 0) and \
         \(match(4).map { "\($0)" } ?? "unknown").
         """)
     }
   }
 
-  /// A leadership in which S4, which is to be added, has caught up or failed.
+  /// Returns a leader's state and log after the new server S4 has caught up, or has failed to.
   private func catchUp(_ settings: Settings = Settings(), fails: Bool = false) -> (leadership: Leadership, log: Log) {
     var log = self.log(old, committed: 3)
     let history = ConfigurationHistory(old, log)
@@ -213,53 +217,53 @@ struct Leaderships {
     return (leadership, log)
   }
 
-  @Test("When the new servers have caught up, C_old,new is appended", .graded("§6; thesis §4.1, §4.2.1"))
+  @Test("The leader appends a configuration only when no server needs to catch up", .graded("§6; thesis §4.1, §4.2.1"))
   func caughtUp() {
     lab.inspect {
       let log = self.log(old, committed: 3)
       var unfinished = leadership()
       let history = ConfigurationHistory(old, log)
       unfinished.begin(.add(4), history, log)
-      try expect(unfinished, log, next: nil, "S4 is to be added, and has not caught up")
+      try expect(unfinished, log, next: nil, "S4 is being added and has not caught up")
       var removal = leadership()
       removal.begin(.remove(3), history, log)
       try expect(
         removal, log, next: .append(Configuration(groups: [[1, 2, 3], [1, 2]], learners: [7])),
-        "S3 is to be removed, and there are no new servers")
+        "S3 is being removed, and there are no new servers")
       var single = leadership(oneAtATime)
       single.begin(.remove(3), history, log)
       try expect(
         single, log, next: .append(Configuration(voters: [1, 2], learners: [7])),
-        "S3 is to be removed, and single servers are added and removed")
+        "S3 is being removed with the single-server method")
     }
   }
 
-  @Test("A reply of a new server tells the catch-up how far the server is", .graded("Thesis §4.2.1"))
+  @Test("A new server's reply advances the catch-up", .graded("Thesis §4.2.1"))
   func progress() {
     lab.inspect {
       let (ready, log) = catchUp()
       try expect(
         ready, log, next: .append(Configuration(groups: [[1, 2, 3], [1, 2, 3, 4]], learners: [7])),
-        "S4 is to be added, and has replied that its log matches up to 3, as far as S1's log goes")
+        "S4 is being added and has acknowledged index 3, the end of S1's log")
       let (single, other) = catchUp(oneAtATime)
       try expect(
         single, other, next: .append(Configuration(voters: [1, 2, 3, 4], learners: [7])),
-        "S4 is to be added and has caught up, and single servers are added and removed")
+        "S4 is being added with the single-server method and has caught up")
     }
   }
 
-  @Test("When a new server does not catch up, that is announced", .graded("Thesis §4.2.1"))
+  @Test("The leader announces a failed catch-up", .graded("Thesis §4.2.1"))
   func notCaughtUp() {
     lab.inspect {
       var (leadership, log) = catchUp(fails: true)
       try expect(
-        leadership, log, next: .announce(.notCaughtUp([4])), "S4 is to be added, and does not reply to 20 heartbeats")
+        leadership, log, next: .announce(.notCaughtUp([4])), "S4 is being added and has not replied to 20 heartbeats")
       leadership.announced()
-      try expect(leadership, log, next: nil, "The change was given up, and that was announced")
+      try expect(leadership, log, next: nil, "The leader has already announced that the change was aborted")
     }
   }
 
-  @Test("When C_new is committed, that is announced, before a removed leader steps down", .graded("§6, Figure 11"))
+  @Test("A removed leader announces the completed change before it steps down", .graded("§6, Figure 11"))
   func done() {
     lab.inspect {
       let outside = Configuration(voters: [2, 3], learners: [7])
@@ -271,20 +275,25 @@ struct Leaderships {
       let uncommitted = Log(
         [Entry(term: 1, .configuration(old)), Entry(term: 2, .noop), Entry(term: 2, .configuration(outside))],
         commitIndex: 2)
-      try expect(leadership, uncommitted, next: nil, "\(outside) is in force and not committed, and S1 leads")
+      try expect(
+        leadership, uncommitted, next: nil,
+        "S1 is the leader, and its current configuration, \(outside), is uncommitted")
       try expect(
         leadership, self.log(both, committed: 3),
-        next: .append(Configuration(voters: [3, 4], learners: [7])), "\(both) is committed, and S1 leads")
+        next: .append(Configuration(voters: [3, 4], learners: [7])), "S1 is the leader, and \(both) is committed")
       try expect(
         leadership, log, next: .announce(.done(outside)),
-        "\(outside) is committed, S1 leads, and an administrator waits for the outcome")
+        "S1 is the leader, \(outside) is committed, and an administrator is waiting for the outcome")
       leadership.announced()
-      try expect(leadership, log, next: .stepDown, "\(outside) is committed, S1 leads, and the outcome was announced")
+      try expect(
+        leadership, log, next: .stepDown,
+        "S1 is the leader, \(outside) is committed, and the outcome has been announced")
       try expect(
         self.leadership(), self.log(both, committed: 3), next: .append(Configuration(voters: [3, 4], learners: [7])),
-        "\(both), which another leader appended, is committed, and no administrator waits")
+        "An earlier leader appended \(both), which is committed, and no administrator is waiting")
       try expect(
-        self.leadership(), self.log(old, committed: 3), next: nil, "\(old) is committed, and no administrator waits")
+        self.leadership(), self.log(old, committed: 3), next: nil,
+        "\(old) is committed, and no administrator is waiting")
     }
   }
 
@@ -294,8 +303,8 @@ struct Leaderships {
     let found = leadership.recipients(history)
     try require(
       found == expected, .changesComplete,
-      "\(story). Expected recipients: \(expected). They are \(found).",
-      advice: "Which servers need the log besides the members, from when, and for how long?")
+      "\(story). Expected the recipients to be \(expected), but got \(found).",
+      advice: "Include the other members, the servers that are catching up and, for a while, the removed servers.")
   }
 
   @Test("Members and new servers receive the log", .graded("§6; thesis §4.2.1"))
@@ -304,13 +313,13 @@ struct Leaderships {
       let log = self.log(old, committed: 3)
       let history = ConfigurationHistory(.none, log)
       var leadership = leadership()
-      try expect(leadership, history, [2, 3, 7], "S1 leads \(old)")
+      try expect(leadership, history, [2, 3, 7], "S1 is the leader of \(old)")
       leadership.begin(.replace(with: [1, 2, 3, 4, 5]), history, log)
-      try expect(leadership, history, [2, 3, 4, 5, 7], "S1 leads \(old), and S4 and S5 catch up")
+      try expect(leadership, history, [2, 3, 4, 5, 7], "S1 is the leader of \(old), and S4 and S5 are catching up")
       leadership.announced()
-      try expect(leadership, history, [2, 3, 7], "S1 leads \(old), and the change was given up")
+      try expect(leadership, history, [2, 3, 7], "S1 is the leader of \(old) and has aborted a change")
       let joint = ConfigurationHistory(old, self.log(both, committed: 3))
-      try expect(leadership, joint, [2, 3, 4, 7], "S1 leads, and \(both) is in force")
+      try expect(leadership, joint, [2, 3, 4, 7], "S1 is the leader, and its current configuration is \(both)")
     }
   }
 

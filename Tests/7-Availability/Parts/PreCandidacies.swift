@@ -5,15 +5,15 @@ import LeaderElection
 import Testing
 import Vocabulary
 
-/// Tests of a part: the question before an election (thesis §9.6).
-@Suite("The question before an election")
+/// Component tests for `PreCandidacy` (thesis §9.6).
+@Suite("Pre-candidacy")
 struct PreCandidacies {
   private let three = Configuration(voters: [1, 2, 3])
 
-  /// S1 as a follower that knows no leader, in term 3.
+  /// S1 as a follower in term 3 with no known leader.
   private var follower: Election { Election(1, recovering: PersistentState(term: 3)) }
 
-  /// S1, which has just asked the other voters.
+  /// Returns S1's state right after it has started a PreVote round.
   private func preCandidate(_ election: Election, in configuration: Configuration) -> PreCandidacy {
     var (candidacy, effects) = (PreCandidacy(), Effects())
     candidacy.ask(election, last: at(3, 7), in: configuration, into: &effects)
@@ -31,10 +31,10 @@ struct PreCandidacies {
     let found = candidacy.hasSucceeded(election, in: configuration)
     try require(
       found == expected, .preVote,
-      "\(story). Expected: it is \(expected ? "" : "not ")time for an election. It is \(found ? "" : "not ")so.")
+      "\(story). Expected hasSucceeded to be \(expected), but it is \(found).")
   }
 
-  @Test("A server would vote in a newer term, for a log that is up-to-date", .graded("Thesis §9.6, §5.4.1"))
+  @Test("A PreVote is granted for a newer term and an up-to-date log", .graded("Thesis §9.6, §5.4.1"))
   func voter() {
     lab.inspect {
       let cases: [(Term, LogPosition, Bool)] = [
@@ -46,14 +46,15 @@ struct PreCandidacies {
         try require(
           PreCandidacy.grants(question, in: 3, last: at(2, 5)) == expected, .preVote,
           """
-          A server is in term 3, and its log ends at 2.5. It receives a PreVote for term \(term), of a server whose \
-          log ends at \(last). Expected: \(expected ? "granted" : "refused"). It is \(expected ? "refused" : "granted").
+          A server in term 3, whose log ends at 2.5, received a PreVote for term \(term) from a server whose log ends \
+          at \(last). Expected the request to be \(expected ? "granted" : "refused"), but it was \
+          \(expected ? "refused" : "granted").
           """)
       }
     }
   }
 
-  @Test("Every other voter is asked about the next term", .graded("Thesis §9.6"))
+  @Test("A PreVote for the next term is sent to every other voter", .graded("Thesis §9.6"))
   func question() {
     lab.inspect {
       var (candidacy, effects) = (PreCandidacy(), Effects())
@@ -68,13 +69,13 @@ struct PreCandidacies {
       try require(
         effects.list == expected, .preVote,
         """
-        S1 is in term 3, and asks twice. The voters are \(both). Expected: each time a PreVote for term 4 to S2, S3 \
-        and S4, with the numbers 1 and 2. The effects are \(effects.list).
+        S1 started two PreVote rounds in term 3 with the configuration \(both). Expected PreVotes for term 4 to S2, S3 \
+        and S4, numbered 1 and then 2, but got the effects \(effects.list).
         """)
     }
   }
 
-  @Test("The answers of a quorum decide, each once", .graded("Thesis §9.6"))
+  @Test("A round succeeds with grants from a quorum of distinct voters", .graded("Thesis §9.6"))
   func quorum() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5], learners: [6])
@@ -85,39 +86,44 @@ struct PreCandidacies {
       }
       try expect(
         candidacy, follower, in: five, succeeds: false,
-        "Of {S1, …, S5}, S2 would vote for S1 and has said so twice, S3 would not, and S6 is a learner")
+        "The voters are {S1, …, S5}. S2 granted S1's PreVote twice, the learner S6 granted it, and S3 refused")
       candidacy.receive(reply(), from: 5, follower)
-      try expect(candidacy, follower, in: five, succeeds: true, "Of {S1, …, S5}, S2 and S5 would vote for S1")
+      try expect(
+        candidacy, follower, in: five, succeeds: true, "The voters are {S1, …, S5}. S2 and S5 granted S1's PreVote")
       let both = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
       var changing = preCandidate(follower, in: both)
       for voter in noted([2, 3] as [ServerID]) { changing.receive(reply(), from: voter, follower) }
       try expect(
-        changing, follower, in: both, succeeds: false, "Of {S1, S2, S3} and {S3, S4, S5}, S2 and S3 would vote for S1")
+        changing, follower, in: both, succeeds: false,
+        "The voter groups are {S1, S2, S3} and {S3, S4, S5}. S2 and S3 granted S1's PreVote")
       try expect(
         preCandidate(follower, in: Configuration(voters: [1])), follower, in: Configuration(voters: [1]),
-        succeeds: true, "S1 is the only voter")
+        succeeds: true, "S1, the only voter, started a PreVote round")
     }
   }
 
-  @Test("A reply to an earlier question does not count", .graded("Thesis §9.6"))
+  @Test("A reply from an earlier round does not count", .graded("Thesis §9.6"))
   func number() {
     lab.inspect {
       var (candidacy, effects) = (preCandidate(follower, in: three), Effects())
       candidacy.receive(reply(), from: 2, follower)
       candidacy.ask(follower, last: at(3, 7), in: three, into: &effects)
-      try expect(candidacy, follower, in: three, succeeds: false, "S2 would vote for S1, and then S1 asks again")
+      try expect(
+        candidacy, follower, in: three, succeeds: false, "S2 granted S1's PreVote, and then S1 started a new round")
       candidacy.receive(reply(), from: 2, follower)
       try expect(
-        candidacy, follower, in: three, succeeds: false, "S1 has asked twice, and a reply to the first question arrives"
+        candidacy, follower, in: three, succeeds: false,
+        "In its second PreVote round, S1 received a grant from the first"
       )
       candidacy.receive(reply(number: 2), from: 2, follower)
       try expect(
-        candidacy, follower, in: three, succeeds: true, "S1 has asked twice, and a reply to the second question arrives"
+        candidacy, follower, in: three, succeeds: true,
+        "In its second PreVote round, S1 received a grant for that round"
       )
     }
   }
 
-  @Test("A new term, a vote, or a leader ends a pre-candidacy", .graded("Thesis §9.6"))
+  @Test("A newer term, a vote or a leader ends a pre-candidacy", .graded("Thesis §9.6"))
   func end() {
     lab.inspect {
       var (newer, voted, led) = (follower, follower, follower)
@@ -127,15 +133,16 @@ struct PreCandidacies {
       for (election, story) in noted([(newer, "adopted term 4"), (voted, "voted for S3"), (led, "followed S3")]) {
         var (early, late) = (preCandidate(follower, in: three), preCandidate(follower, in: three))
         early.receive(reply(), from: 2, follower)
-        try expect(early, election, in: three, succeeds: false, "S2 would vote for S1, which has \(story) since")
+        try expect(early, election, in: three, succeeds: false, "S2 granted S1's PreVote, and then S1 \(story)")
         late.receive(reply(), from: 2, election)
         try expect(
-          late, follower, in: three, succeeds: false, "S1 has \(story) since it asked, and then S2's reply arrives")
+          late, follower, in: three, succeeds: false,
+          "S1 started a PreVote round and \(story) before S2's grant arrived")
       }
     }
   }
 
-  @Test("A candidate that is behind makes the question needless, once", .graded("Mixed clusters"))
+  @Test("A candidate with an outdated log lets a server skip PreVote once", .graded("Mixed clusters"))
   func contested() {
     lab.inspect {
       let cases: [(Term, LogPosition, Bool)] = [
@@ -147,26 +154,22 @@ struct PreCandidacies {
         try require(
           candidacy.isContested(follower) == expected, .preVote,
           """
-          S1 is in term 3, and its log ends at 3.7. A candidate of term \(term) whose log ends at \(last) requests its \
-          vote. Expected: S1 \(expected ? "need not" : "has to") ask before its next election. `isContested` says the \
-          opposite.
+          S1 is in term 3 with a log that ends at 3.7. It received a RequestVote for term \(term) from a candidate \
+          whose log ends at \(last). Expected isContested to be \(expected), but it is \(!expected).
           """,
-          advice: "Which RequestVote makes the question needless: of which term, and with which log?")
+          advice: "Only a RequestVote for the current term with a less up-to-date log makes the term contested.")
         var next = follower
         next.start(in: three)
         try require(
           !candidacy.isContested(next), .preVote,
-          """
-          S1 has started an election since it received the RequestVote. Expected: it asks before the next one. \
-          `isContested` is true.
-          """,
-          advice: "For which term does a refused candidate make the question needless?")
+          "Expected isContested to be false after S1 started an election in the next term, but it is true.",
+          advice: "A refused candidate makes only its own term contested.")
         var effects = Effects()
         candidacy.ask(follower, last: at(3, 7), in: three, into: &effects)
         try require(
           !candidacy.isContested(follower), .preVote,
-          "S1 has asked since it received the RequestVote. Expected: it asks next time, too. `isContested` is true.",
-          advice: "The candidate may have won meanwhile. What does a question do with what was noted of it?")
+          "Expected isContested to be false after S1 started a PreVote round, but it is true.",
+          advice: "Starting a PreVote round must clear `contested`, because the refused candidate may have won since.")
       }
     }
   }

@@ -4,10 +4,10 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// Tests of a part: does a quorum reply? (thesis §6.2)
-@Suite("The leader's look at its followers")
+/// Component tests for `QuorumCheck` (thesis §6.2).
+@Suite("CheckQuorum periods")
 struct QuorumChecks {
-  /// A period in which these servers have replied to S1, which leads term 2.
+  /// Returns a period in which `active` have replied to the leader, S1.
   private func period(_ active: ServerSet) -> QuorumCheck {
     active.reduce(into: QuorumCheck()) { $0.receivedReply(from: $1) }
   }
@@ -17,12 +17,12 @@ struct QuorumChecks {
     try require(
       check.endPeriod(of: 1, in: configuration) == expected, .quorumCheck,
       """
-      S1 leads \(configuration). \(story). Expected: it \(expected ? "leads on" : "steps down"). It \
-      \(expected ? "steps down" : "leads on").
+      S1 is the leader of \(configuration). \(story). Expected endPeriod to return \(expected), but it returned \
+      \(!expected).
       """)
   }
 
-  @Test("A majority of every voter group has to reply, with the leader", .graded("Thesis §6.2"))
+  @Test("The leader and its active followers must form a majority of each group", .graded("Thesis §6.2"))
   func groups() {
     lab.inspect {
       let three = Configuration(voters: [1, 2, 3], learners: [4, 5])
@@ -35,12 +35,12 @@ struct QuorumChecks {
         (outside, [2], false), (outside, [2, 3], true), (Configuration(voters: [1]), [], true),
       ]
       for (configuration, active, expected) in noted(cases) {
-        try expect(period(active), configuration, expected, "It has replies of \(active)")
+        try expect(period(active), configuration, expected, "It received replies from \(active)")
       }
     }
   }
 
-  @Test("Every period begins anew", .graded("Thesis §6.2"))
+  @Test("Every period starts with no active followers", .graded("Thesis §6.2"))
   func periods() {
     lab.inspect {
       let three = Configuration(voters: [1, 2, 3])
@@ -49,22 +49,22 @@ struct QuorumChecks {
       try require(
         check.active.isEmpty && check.recentlyActive == [2], .quorumCheck,
         """
-        S2 replied in the last period. Expected: it is active recently, and not in this period. Active recently: \
-        \(check.recentlyActive); in this period: \(check.active).
+        S2 replied in the previous period. Expected recentlyActive to be {S2} and active to be empty, but they are \
+        \(check.recentlyActive) and \(check.active).
         """)
-      try expect(check, three, false, "S2 replied in the last period, and no server in this one")
+      try expect(check, three, false, "S2 replied in the previous period, but no server replied in the current one")
       check.receivedReply(from: 3)
       try require(
         check.recentlyActive == [2, 3], .quorumCheck,
         """
-        S2 replied in the last period, and S3 in this one. Expected as recently active: {S2, S3}. Got: \
+        S2 replied in the previous period and S3 in the current one. Expected recentlyActive to be {S2, S3}, but it is \
         \(check.recentlyActive).
         """)
       _ = check.endPeriod(of: 1, in: three)
       try require(
         check.recentlyActive == [3], .quorumCheck,
         """
-        S2 replied two periods ago, and S3 in the last one. Expected as recently active: {S3}. Got: \
+        S2 replied two periods ago and S3 in the previous period. Expected recentlyActive to be {S3}, but it is \
         \(check.recentlyActive).
         """)
     }

@@ -6,13 +6,13 @@ import Membership
 import Testing
 import Vocabulary
 
-/// Tests of a part: what a leader accepts, and what it does not.
-@Suite("What a leader accepts")
+/// Component tests for `Tenure`.
+@Suite("Tenure")
 struct Tenures {
   private let three = Configuration(voters: [1, 2, 3], learners: [7])
   private let both = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
 
-  /// A log with this configuration at 1, and a no-op of term 2, which S1 leads, at 2.
+  /// Returns a log with `configuration` at index 1 and a no-op at index 2, from S1's term 2.
   private func log(_ configuration: Configuration, committed: Index = 2) -> Log {
     Log([Entry(term: 1, .configuration(configuration)), Entry(term: 2, .noop)], commitIndex: committed)
   }
@@ -24,7 +24,7 @@ struct Tenures {
     return tenure
   }
 
-  @Test("A reply of the leader's own term shows that the follower is there", .graded("hashicorp/raft #666"))
+  @Test("Only a reply from the leader's own term marks a follower as active", .graded("hashicorp/raft #666"))
   func replies() {
     lab.inspect {
       let log = log(three)
@@ -35,14 +35,14 @@ struct Tenures {
         try require(
           tenure.quorumCheck.active == expected, .quorumCheck,
           """
-          S1 leads term 2, and S2 replies in term \(term). Expected: \(expected) have replied to this leader. It \
-          counts \(tenure.quorumCheck.active).
+          S1, the leader of term 2, received a reply from S2 in term \(term). Expected the active followers to be \
+          \(expected), but got \(tenure.quorumCheck.active).
           """)
       }
     }
   }
 
-  @Test("The target is asked to start its election when its reply completes its log", .graded("Thesis §3.10"))
+  @Test("The target is sent TimeoutNow when it replies and has the whole log", .graded("Thesis §3.10"))
   func target() {
     lab.inspect {
       var log = log(three)
@@ -62,15 +62,15 @@ struct Tenures {
         try require(
           requests.list == (expected ? [request] : []), .leadershipTransfer,
           """
-          S1 leads term 2 and hands over to S3. S2 and S3 hold its log, which ends at 2, up to \(end). \(follower) \
-          replies in term \(term). Expected: S3 is \(expected ? "" : "not ")asked to start its election. Sent: \
-          \(requests.list).
+          S1, the leader of term 2, is transferring leadership to S3. Its log ends at index 2, and S2 and S3 have \
+          acknowledged index \(end). After a reply from \(follower) in term \(term), expected S1 \
+          \(expected ? "" : "not ")to send TimeoutNow to S3, but got the effects \(requests.list).
           """)
       }
     }
   }
 
-  @Test("Commands wait for a transfer, and for what is not committed", .graded("Thesis §3.10, §10.2"))
+  @Test("Commands are postponed during a transfer or above the uncommitted limit", .graded("Thesis §3.10, §10.2"))
   func commands() {
     lab.inspect {
       let entry = Entry(term: 2, .command(command("12345678901234567890")))
@@ -84,9 +84,10 @@ struct Tenures {
         try require(
           found == expected, target == nil ? .flowControl : .leadershipTransfer,
           """
-          The log has two entries, and is committed up to \(committed). Of the limit of 40 bytes a command takes 37. \
-          \(target.map { "A transfer to \($0) is under way" } ?? "There is no transfer"). Expected: \
-          \(expected.map { "postponed, \($0)" } ?? "accepted"). It is \(found.map { "postponed, \($0)" } ?? "accepted").
+          The log has two entries and is committed through index \(committed). A command of 37 bytes is proposed under \
+          a limit of 40. \(target.map { "A transfer to \($0) is in progress" } ?? "There is no transfer"). Expected \
+          "\(expected.map { "postponed, \($0)" } ?? "accepted")", but got \
+          "\(found.map { "postponed, \($0)" } ?? "accepted")".
           """)
       }
     }
@@ -107,8 +108,8 @@ struct Tenures {
           tenure(log, transferTo: current).refusal(ofTransferTo: target, ConfigurationHistory(.none, log), log),
           expected,
           """
-          S1 leads \(configuration), committed up to \(committed), and is asked to hand over to \(target)\
-          \(current.map { " during a transfer to \($0)" } ?? "")
+          S1 is the leader of \(configuration) with commit index \(committed). It was asked to transfer leadership to \
+          \(target)\(current.map { " during a transfer to \($0)" } ?? "")
           """)
       }
       let log = log(three)
@@ -117,7 +118,7 @@ struct Tenures {
       adding.leadership.begin(.add(4), history, log)
       try expect(
         adding.refusal(ofTransferTo: 2, history, log), .membershipChange,
-        "S1 leads \(three), S4 catches up, and S1 is asked to hand over to S2")
+        "S1, the leader of \(three), was asked to transfer leadership to S2 while S4 was catching up")
     }
   }
 
@@ -126,11 +127,14 @@ struct Tenures {
   ) throws {
     try require(
       found == expected, .leadershipTransfer,
-      "\(story). Expected: \(expected?.description ?? "accepted"). The answer: \(found?.description ?? "accepted").",
-      advice: "Which reasons to refuse a transfer apply at this moment, and which of them comes first?")
+      """
+      \(story). Expected the answer \"\(expected?.description ?? "accepted")\", but got \
+      \"\(found?.description ?? "accepted")\".
+      """,
+      advice: "Check which reasons for refusing a transfer apply in this state, and which one takes precedence.")
   }
 
-  @Test("A change is refused during a transfer, and if its learners make no sense", .graded("Thesis §3.10, §4.2.1"))
+  @Test("A change is refused during a transfer or if its learners are invalid", .graded("Thesis §3.10, §4.2.1"))
   func changes() {
     lab.inspect {
       let cases: [(Index, ServerID?, MembershipChange, ChangeAnswer.Refusal?)] = [
@@ -146,16 +150,16 @@ struct Tenures {
         try require(
           found == expected, target == nil ? .learners : .leadershipTransfer,
           """
-          S1 leads \(three), committed up to \(committed)\(target.map { ", and hands over to \($0)" } ?? ""). It is \
-          asked to \(change). Expected: \(expected?.description ?? "accepted"). The answer: \
-          \(found?.description ?? "accepted").
+          S1 is the leader of \(three) with commit index \
+          \(committed)\(target.map { ", and is transferring leadership to \($0)" } ?? ""). It was asked to \(change). \
+          Expected the answer "\(expected?.description ?? "accepted")", but got "\(found?.description ?? "accepted")".
           """,
-          advice: "Which reasons to refuse a change apply at this moment, and which of them comes first?")
+          advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
       }
     }
   }
 
-  @Test("Learners come and go in one step, and a voter becomes one in two", .graded("§6, thesis §4.2.1"))
+  @Test("Changing learners takes one step, but demoting a voter takes two", .graded("§6, thesis §4.2.1"))
   func learners() {
     lab.inspect {
       let cases: [(ServerSet, Configuration)] = [
@@ -166,7 +170,7 @@ struct Tenures {
         let found = three.changingLearners(to: learners)
         try require(
           found == expected, .learners,
-          "\(three) is in force, and \(learners) are to be the learners. Expected next: \(expected). It is \(found).")
+          "Expected changingLearners(to: \(learners)) on \(three) to return \(expected), but got \(found).")
       }
     }
   }

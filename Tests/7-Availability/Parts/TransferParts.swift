@@ -5,12 +5,12 @@ import LogReplication
 import Testing
 import Vocabulary
 
-/// Tests of a part: when the target is asked, and which server is the best one (thesis §3.10).
-@Suite("The parts of a leadership transfer")
+/// Component tests for `LeadershipTransfer` (thesis §3.10).
+@Suite("Leadership transfer components")
 struct TransferParts {
   private let log = Log(entries([1, 1, 2, 2, 2]), commitIndex: 3)
 
-  /// What S1, which leads, knows of its followers: S2 holds 3 entries, S3 holds 5, S4 holds 5, and S5 none.
+  /// The progress of S1's followers: S2 has 3 entries, S3 and S4 have 5, and S5 has none.
   private var followers: [Progress] {
     [(2, 3), (3, 5), (4, 5), (5, 0)].map { id, match in
       var progress = Progress(of: ServerID(id), after: log.last, next: .zero)
@@ -20,22 +20,21 @@ struct TransferParts {
     }
   }
 
-  @Test("The target is asked when it holds the leader's whole log", .graded("Thesis §3.10"))
+  @Test("The target is ready when it has the leader's whole log", .graded("Thesis §3.10"))
   func readiness() {
     lab.inspect {
       for (target, expected) in noted([(2, false), (3, true), (4, true), (5, false), (6, false)]) {
         try require(
           LeadershipTransfer(to: ServerID(target)).isReady(followers, log) == expected, .leadershipTransfer,
           """
-          The leader's log ends at 5. S2 holds 3 entries, S3 and S4 hold 5, S5 holds none, and S6 is unknown. \
-          Expected: S\(target) may \(expected ? "" : "not ")be asked to start an election. `isReady` says the \
-          opposite.
+          The leader's log ends at index 5. S2 has 3 entries, S3 and S4 have 5, S5 has none, and S6 is not a follower. \
+          Expected isReady to be \(expected) for the target S\(target), but it is \(!expected).
           """)
       }
     }
   }
 
-  @Test("The best successor holds the most, and of several it is the first", .graded("Thesis §3.10"))
+  @Test("The successor is the first candidate with the highest match index", .graded("Thesis §3.10"))
   func successor() {
     lab.inspect {
       let cases: [(ServerSet, ServerID?)] = [
@@ -46,15 +45,15 @@ struct TransferParts {
         try require(
           found == expected, .leadershipTransfer,
           """
-          S2 holds 3 entries, S3 and S4 hold 5, S5 holds none, and S6 is unknown. Expected of \(candidates): \
-          \(expected.map { "\($0)" } ?? "none"). It is \(found.map { "\($0)" } ?? "none").
+          S2 has 3 entries, S3 and S4 have 5, S5 has none, and S6 is not a follower. Expected the successor among \
+          \(candidates) to be \(expected.map { "\($0)" } ?? "none"), but got \(found.map { "\($0)" } ?? "none").
           """,
-          advice: "Which servers can be the successor, and which of them holds the most of the log?")
+          advice: "Consider only the given candidates, and pick the first one with the highest match index.")
       }
     }
   }
 
-  @Test("The requests for votes say that the leader has asked for the election", .graded("Thesis §4.2.3"))
+  @Test("A transfer election sends requestVoteInTransfer instead of RequestVote", .graded("Thesis §4.2.3"))
   func consent() {
     lab.inspect {
       let request = RequestVote(term: 3, last: at(2, 5))
@@ -68,8 +67,8 @@ struct TransferParts {
       ]
       try require(
         effects.list == expected, .leadershipTransfer,
-        "An election starts because the leader asks for it. Expected effects: \(expected). They are \(effects.list).",
-        advice: "Which effects of the election change in a transfer, and which stay as they are?")
+        "Expected a transfer election to produce the effects \(expected), but got \(effects.list).",
+        advice: "Replace each RequestVote with `.requestVoteInTransfer`, and keep all other effects in order.")
     }
   }
 }

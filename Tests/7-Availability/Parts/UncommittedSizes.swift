@@ -7,25 +7,27 @@ import Snapshots
 import Testing
 import Vocabulary
 
-/// Tests of a part: how much of the log is not committed.
-@Suite("How much is not committed")
+/// Component tests for `UncommittedSize`.
+@Suite("Uncommitted size")
 struct UncommittedSizes {
   private func expect(_ size: UncommittedSize, _ log: Log, _ story: String) throws {
     let open = log.entries.suffix(log.commitIndex.distance(to: log.last.index))
     let expected = open.reduce(0) { $0 + $1.size }
     try require(
       size.bytes == expected, .flowControl,
-      "\(story). Expected: \(expected) bytes are not committed. Counted are \(size.bytes).")
+      "\(story). Expected \(expected) uncommitted bytes, but the count is \(size.bytes).")
   }
 
-  @Test("The count follows the log, whatever happens to it", .graded("etcd-io/raft, uncommittedSize"))
+  @Test(
+    "The count stays correct as entries are appended, committed and compacted", .graded("etcd-io/raft, uncommittedSize")
+  )
   func drift() {
     lab.inspect {
       for seed in noted(1...20 as ClosedRange<UInt64>) {
         var random = Random(seed: seed)
         var (log, effects) = (Log(entries([1, 1, 2, 2]), commitIndex: 1), Effects())
         var size = UncommittedSize(log)
-        try expect(size, log, "A log has 4 entries, of which 1 is committed, and its server is elected")
+        try expect(size, log, "A new leader's log has 4 entries, 1 of them committed")
         for _ in 1...60 {
           switch random.number(in: 0...3) {
           case 0: log.commit(through: log.commitIndex.advanced(by: Int(random.number(in: 0...3))), into: &effects)
@@ -41,7 +43,7 @@ struct UncommittedSizes {
   }
 
   @Test(
-    "A command is admitted up to the limit, and always if nothing is open",
+    "A command is admitted if it fits the limit or nothing is uncommitted",
     .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func admission() {
     lab.inspect {
@@ -51,10 +53,10 @@ struct UncommittedSizes {
         try require(
           UncommittedSize(log).admits(bytes, limit: 100) == expected, .flowControl,
           """
-          \(isOpen ? 9 : 0) bytes are not committed, the limit is 100, and a command has \(bytes). Expected: \
-          \(expected ? "admitted" : "postponed"). It is \(expected ? "postponed" : "admitted").
+          \(isOpen ? 9 : 0) bytes are uncommitted, and the limit is 100. Expected a command of \(bytes) bytes to be \
+          \(expected ? "admitted" : "postponed"), but it was \(expected ? "postponed" : "admitted").
           """,
-          advice: "Does the command itself count, and what if everything is committed?")
+          advice: "Count the command's own size, but admit any command if nothing is uncommitted.")
       }
     }
   }
