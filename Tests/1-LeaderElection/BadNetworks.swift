@@ -5,20 +5,22 @@ import Simulator
 import Testing
 import Vocabulary
 
-@Suite("Bad networks")
+@Suite("Unreliable networks")
 struct BadNetworks {
-  @Test("A leader whose messages are all lost is replaced", .graded("§5.1"), arguments: [3, 5])
+  @Test("A leader whose outgoing messages are dropped is replaced", .graded("§5.1"), arguments: [3, 5])
   func sendsNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition) { cluster in
       let old = try cluster.awaitLeader()
       cluster.world { $0.cut(from: [old], to: $0.servers) }
       try cluster.run(for: .seconds(1))
       let leader = try cluster.awaitLeader()
-      try require(leader != old, .liveness, "All messages of \(old) are lost, and yet all servers follow it.")
+      try require(
+        leader != old, .liveness,
+        "Expected a new leader after all messages from \(old) were dropped, but the servers still follow \(old).")
     }
   }
 
-  @Test("A leader that receives nothing, and whose heartbeats arrive, goes on leading", .graded("§5.2"))
+  @Test("A leader that can send but not receive remains the leader", .graded("§5.2"))
   func receivesNothing() {
     lab.examine(servers: 3, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
@@ -28,7 +30,7 @@ struct BadNetworks {
   }
 
   @Test(
-    "A follower that receives nothing starts elections; when it receives messages again, a leader stays",
+    "The cluster stabilizes once a follower that could not receive messages is reconnected",
     .graded("§5.2"), arguments: [3, 5])
   func followerReceivesNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition, .election) { cluster in
@@ -42,19 +44,24 @@ struct BadNetworks {
     }
   }
 
-  @Test("Two servers without a link between them follow a third", .graded("§5.2"))
+  @Test("A majority elects a leader when the link between two servers is down", .graded("§5.2"))
   func partial() {
     lab.examine(servers: 3, seeds: 10, covering: .partition) { cluster in
       cluster.partition([1], from: [3])
       let hasLeader = try cluster.run(
         until: { cluster in cluster.agree([1, 2]) || cluster.agree([2, 3]) }, within: .seconds(5))
-      try require(hasLeader, .liveness, "S2 has links to all servers, and no majority has a leader.")
+      try require(
+        hasLeader, .liveness,
+        """
+        Only the link between S1 and S3 is down. Expected S2 and one of them to agree on a leader within 5 seconds, \
+        but they did not.
+        """)
       try cluster.heal()
       try cluster.awaitLeader()
     }
   }
 
-  @Test("A leader that is paused does not lead beside its successor", .graded("§5.1"))
+  @Test("A paused leader is replaced, and steps down when it resumes", .graded("§5.1"))
   func pause() {
     lab.examine(servers: 3, seeds: 10, covering: .pause) { cluster in
       for _ in 1...3 {
@@ -68,7 +75,7 @@ struct BadNetworks {
     }
   }
 
-  @Test("A third of all messages is lost, and many are late or duplicate", .graded("§5.2"), arguments: [3, 5])
+  @Test("A leader is elected despite dropped, delayed and duplicated messages", .graded("§5.2"), arguments: [3, 5])
   func lossy(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .lostMessage, .duplicateMessage, .reorderedMessage) { cluster in
       cluster.world { world in
@@ -79,7 +86,9 @@ struct BadNetworks {
         }
       }
       let elected = try cluster.run(until: { $0.leader != nil }, within: .seconds(10))
-      try require(elected, .liveness, "In 10 seconds with a third of all messages lost, no leader was elected.")
+      try require(
+        elected, .liveness,
+        "Expected a leader within 10 seconds with a third of all messages dropped, but none was elected.")
       try cluster.run(for: .seconds(3))
       try cluster.heal()
       try cluster.run(for: .seconds(1))

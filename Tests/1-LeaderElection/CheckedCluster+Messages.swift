@@ -1,19 +1,19 @@
 import Checkers
 import Vocabulary
 
-/// Messages that a test hands to a server.
+/// Messages that tests inject into a server.
 extension CheckedCluster {
-  /// A heartbeat of the leader of this term.
+  /// A heartbeat from the leader of the given term.
   func heartbeat(of term: Term, number: RequestNumber = .zero) -> Message {
     .appendEntries(AppendEntries(term: term, number: number, previous: .origin, commitIndex: .zero))
   }
 
-  /// A RequestVote of a candidate of this term, whose log is empty.
+  /// A vote request from a candidate with an empty log in the given term.
   func request(of term: Term) -> Message {
     .requestVote(RequestVote(term: term, last: .origin))
   }
 
-  /// A reply to a RequestVote, of a voter that is in this term.
+  /// A RequestVote reply from a voter in the given term.
   func vote(_ granted: Bool, of term: Term) -> Message {
     .requestVoteReply(RequestVote.Reply(term: term, granted: granted))
   }

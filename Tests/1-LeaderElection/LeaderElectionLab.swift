@@ -2,7 +2,7 @@ import Checkers
 import LabSuite
 import LeaderElection
 
-/// The lab of this lesson.
+/// The test harness for this lesson's server.
 let lab = Lab<Submitted<ElectingServer>>(lesson: 1)
 
 /// A cluster of this lesson's servers.

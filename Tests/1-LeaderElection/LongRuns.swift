@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Long runs")
 struct LongRuns {
-  @Test("In half a minute without faults there is no second election", .graded("§5.2"), arguments: [3, 5])
+  @Test("A healthy cluster keeps its leader for 30 seconds", .graded("§5.2"), arguments: [3, 5])
   func healthy(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
       try cluster.awaitLeader()
@@ -15,7 +15,7 @@ struct LongRuns {
     }
   }
 
-  @Test("Many elections under a random mix of faults", .graded("§5.2, §5.6"), arguments: [2, 3, 4, 5, 7])
+  @Test("Elections stay safe under a random mix of faults", .graded("§5.2, §5.6"), arguments: [2, 3, 4, 5, 7])
   func faults(servers: Int) {
     lab.examine(
       servers: servers, seeds: 12,
@@ -25,14 +25,14 @@ struct LongRuns {
       let faults = cluster.simulation.world.drawFaults()
       try cluster.run(for: .seconds(8), under: faults)
       try cluster.heal()
-      // A delayed message arrives, and a paused server goes on, within a second.
+      // Within one second, all delayed messages arrive and all paused servers resume.
       try cluster.run(for: .seconds(1))
       try cluster.awaitLeader()
       try cluster.expectNoElection(for: .seconds(1))
     }
   }
 
-  @Test("The same seed gives the same run", .graded("§2"), arguments: [5])
+  @Test("The same seed produces the same run", .graded("§2"), arguments: [5])
   func repeatable(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .crash) { cluster in
       var copy = cluster
@@ -44,8 +44,8 @@ struct LongRuns {
         try require(
           cluster.simulation.server(id) == copy.simulation.server(id), .determinism,
           """
-          \(id) handled the same events twice, with different results: \(cluster.summary(of: [id])), and \
-          \(copy.summary(of: [id])).
+          Expected two runs with the same seed to leave \(id) in the same state, but the states differ. In the first \
+          run, \(cluster.summary(of: [id])). In the second, \(copy.summary(of: [id])).
           """)
       }
       try cluster.crash(1)

@@ -18,55 +18,60 @@ struct NewerTerms {
     }
   }
 
-  /// After its term is adopted, the message is handled like every other one.
+  /// Checks that the server also handles the message normally after adopting its term.
   private func expectReply(in step: Step, to kind: Message.Kind) throws {
     if kind == .requestVote {
       try require(
         step.vote?.granted == true, .voteRule,
-        "\(step.server) has not voted in the newer term. Expected: it grants S3 its vote. It \(step.verdict).")
+        "Expected \(step.server) to vote for S3, since it has not voted in the new term, but it \(step.verdict).")
     }
     if kind == .appendEntries {
       try require(
         step.after?.role == .follower(of: 3), .roles,
-        "\(step.server) receives a heartbeat of S3, which leads the newer term, and does not follow it.")
+        "Expected \(step.server) to follow S3 after a heartbeat from S3 with a higher term, but it did not.")
       try require(
         step.answer?.outcome == .matched(through: 0), .roles,
         """
-        \(step.server) follows S3: expected a reply that matches through 0, got \
+        Expected \(step.server) to answer its leader's heartbeat with "matched through 0", but got \
         \(step.answer?.outcome.description ?? "no reply").
         """,
-        advice: "What does a server reply to a heartbeat of its leader?")
+        advice: "Check how a server replies to a heartbeat from the current leader.")
     }
   }
 
   @Test(
-    "A leader that receives a newer term steps down, whatever the message is", .graded("§5.1"), arguments: kinds)
+    "A leader steps down on any message with a higher term", .graded("§5.1"), arguments: kinds)
   func leader(kind: Message.Kind) {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
       let step = try cluster.hand(message(kind, of: 5), from: 3, to: 1)
       try require(
         !cluster.leads(1) && cluster.term(1) == 5, .termRule,
-        "S1 led term 1 and received \(kind.withArticle) of term 5: \(cluster.summary(of: [1])).")
+        """
+        Expected S1, the leader of term 1, to step down and adopt term 5 from \(kind.withArticle), but \
+        \(cluster.summary(of: [1])).
+        """)
       try require(
         step.arms(.election), .liveness,
-        "S1 stepped down, and its election timer does not run.",
+        "Expected S1 to arm its election timer when it stepped down, but it did not.",
         advice: Property.electionTimer.advice)
       try expectReply(in: step, to: kind)
     }
   }
 
-  @Test("A candidate and a follower become followers in a newer term", .graded("§5.1"), arguments: kinds)
+  @Test("Candidates and followers adopt a higher term as followers", .graded("§5.1"), arguments: kinds)
   func others(kind: Message.Kind) {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(1)
       for (id, term): (ServerID, Term) in [(1, 5), (2, 6)] {
         let step = try cluster.hand(message(kind, of: term), from: 3, to: id)
         try expectReply(in: step, to: kind)
-        let received = "\(id) received \(kind.withArticle) of term \(term)"
-        try require(cluster.term(id) == term, .termRule, "\(received): it is in term \(cluster.term(id)).")
+        let received = "\(id) received \(kind.withArticle) from term \(term)"
+        try require(
+          cluster.term(id) == term, .termRule,
+          "\(received). Expected it to adopt that term, but it is in term \(cluster.term(id)).")
         if case .follower = cluster.role(id) { continue }
-        throw Violation(.termRule, "\(received): \(cluster.summary(of: [id])).")
+        throw Violation(.termRule, "\(received). Expected it to become a follower, but \(cluster.summary(of: [id])).")
       }
     }
   }
@@ -80,28 +85,35 @@ struct NewerTerms {
       let step = try cluster.deliver(.appendEntries, from: 1, to: 3)
       try require(
         cluster.role(3) == .follower(of: 1), .roles,
-        "S3 was a candidate of term 1 and received a heartbeat of its leader: \(cluster.summary(of: [3])).")
+        """
+        Expected S3, a candidate in term 1, to follow S1 after a heartbeat from that term, but \
+        \(cluster.summary(of: [3])).
+        """)
       try require(
-        step.arms(.election), .electionTimer, "S3's leader sent a heartbeat: S3's election timer should restart.")
+        step.arms(.election), .electionTimer,
+        "Expected S3 to restart its election timer on a heartbeat from the current leader, but it did not.")
       try cluster.expectNoElection(for: .seconds(2))
     }
   }
 
-  @Test("A candidate does not follow the leader of an older term", .graded("§5.2"))
+  @Test("A candidate does not follow a leader from an older term", .graded("§5.2"))
   func formerLeader() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for _ in 1...3 { try cluster.campaign(1) }
       let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
       try require(
         cluster.role(1) == .candidate(votes: [1]), .staleTerm,
-        "S1 was a candidate of term 3 and received a heartbeat of term 2: \(cluster.summary(of: [1])).")
+        "Expected S1 to remain a candidate in term 3 after a heartbeat from term 2, but \(cluster.summary(of: [1])).")
       try require(
         step.answer?.term == 3, step.answer == nil ? .staleTerm : .currentTerm,
-        "Expected a reply of term 3 to the former leader, got \(step.answer.map { "term \($0.term)" } ?? "no reply").")
+        """
+        Expected S1 to reply to the stale leader with term 3, but got \
+        \(step.answer.map { "term \($0.term)" } ?? "no reply").
+        """)
     }
   }
 
-  @Test("A leader refuses a late candidate of its own term, and goes on leading", .graded("§5.2"))
+  @Test("A leader refuses a delayed vote request from its own term and remains the leader", .graded("§5.2"))
   func lateCandidate() {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(2)
@@ -110,14 +122,19 @@ struct NewerTerms {
       try cluster.elect(1, with: [3])
       let step = try cluster.deliver(late)
       try require(
-        cluster.leads(1), .stability, "S1 led term 1, and stepped down for a late candidate of the same term.")
-      guard let reply = step.vote else { throw Violation(.voteRule, "S1 leads, and does not reply to a candidate.") }
-      try require(!reply.granted, .oneVote, "S1 voted for itself in term 1, and now grants S2 its vote.")
+        cluster.leads(1), .stability,
+        "Expected S1 to remain the leader after a delayed vote request from its own term, but it stepped down.")
+      guard let reply = step.vote else {
+        throw Violation(.voteRule, "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
+      }
+      try require(
+        !reply.granted, .oneVote,
+        "Expected S1 to refuse S2 because it voted for itself in term 1, but it granted the vote.")
     }
   }
 
   @Test(
-    "A follower ignores a heartbeat timer and timers of later lessons; of later lessons' messages only the term counts",
+    "A follower ignores unrelated timers, and reads only the term of messages from later lessons",
     .graded("§5.1"))
   func laterLessons() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
@@ -128,26 +145,29 @@ struct NewerTerms {
         let step = try cluster.hand(.installSnapshot(chunk), from: 2, to: 1)
         try require(
           step.sent.isEmpty, .roles,
-          "S1 receives an InstallSnapshot, which this lesson ignores: expected no message, got \(step.sent.count).")
+          """
+          Expected S1 to send no messages in response to InstallSnapshot, which this lesson ignores, but it sent \
+          \(step.sent.count).
+          """)
         try require(
           cluster.term(1) == max(2, term), term > 2 ? .termRule : .roles,
           """
-          S1 was in term 2 and receives an InstallSnapshot of term \(term): expected term \(max(2, term)), got \
-          \(cluster.term(1)).
+          S1 was in term 2 and received InstallSnapshot from term \(term). Expected it to be in term \(max(2, term)), \
+          but it is in term \(cluster.term(1)).
           """)
         try require(
           term > 2 || !step.arms(.election), .electionTimer,
-          "S1 receives an InstallSnapshot, which this lesson ignores. Expected: no timer restarts. One does.")
+          "Expected S1 to ignore InstallSnapshot in this lesson, but it restarted its election timer.")
       }
       var server = try #require(cluster.simulation.server(1))
       let before = server
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
-        let story = "S1 is a follower, and its \"\(timer)\" timer runs out"
-        try require(effects.isEmpty, .roles, "\(story): expected no effect, got \(effects.count).")
+        let story = "The \"\(timer)\" timer expired on follower S1"
+        try require(effects.isEmpty, .roles, "\(story). Expected no effects, but got \(effects.count).")
         try require(
           server.status == before.status && server.persistent == before.persistent, .roles,
-          "\(story). Expected: its state stays as it is. It changes.")
+          "\(story). Expected its state to stay the same, but it changed.")
       }
     }
   }
@@ -158,26 +178,26 @@ struct NewerTerms {
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
         let step = try cluster.hand(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
         try require(
-          step.answer != nil, .roles, "S1 receives an AppendEntries: expected a reply, got none.",
-          advice: "Every request has a reply. Does each way through the handler send one?")
+          step.answer != nil, .roles, "Expected S1 to reply to an AppendEntries request, but it sent no reply.",
+          advice: "Check that every path through the handler sends a reply.")
         try require(
           step.answer?.number == number, .requestNumbers,
           """
-          S1 replies to request number \(number): the reply should have that number, and has \
+          Expected S1's reply to echo request number \(number), but got \
           \(step.answer.map { "\($0.number)" } ?? "none").
           """)
       }
     }
   }
 
-  @Test("A former leader steps down one round trip after its links are repaired", .graded("§5.1"))
+  @Test("A stale leader steps down within one round trip of being reconnected", .graded("§5.1"))
   func partitionedLeader() {
     lab.examine(servers: 3, seeds: 5, covering: .partition) { cluster in
       let old = try cluster.awaitLeader()
       let others = cluster.servers.subtracting([old])
       cluster.isolate(old)
       let new = try cluster.awaitLeader(of: others)
-      // Nothing arrives from the new leader: the old one can learn the newer term from a reply only.
+      // The new leader's messages are still blocked, so the old leader can learn the new term only from a reply.
       let third = others.subtracting([new])
       cluster.world { world in
         world.mend(from: [old], to: others)
@@ -187,10 +207,10 @@ struct NewerTerms {
       try require(
         !cluster.leads(old), .termRule,
         """
-        \(old) leads an older term, and has had a link to a server of a newer term for 65 ms. Expected: it has stepped \
-        down. It still leads.
+        Expected the stale leader \(old) to step down within 65 ms of reconnecting to a server with a higher term, but \
+        it is still the leader.
         """,
-        advice: "Does its heartbeat receive a reply with the newer term, and is the term of a reply adopted?")
+        advice: "Check that servers reply to a stale heartbeat with their own term, and that the leader adopts it.")
     }
   }
 }

@@ -5,9 +5,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-@Suite("After the first leader")
+@Suite("Reelection")
 struct Reelection {
-  @Test("A crashed leader is replaced, and follows after its restart", .graded("§5.2"), arguments: [3, 4, 5, 7])
+  @Test("A crashed leader is replaced, and rejoins as a follower", .graded("§5.2"), arguments: [3, 4, 5, 7])
   func crash(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .restart) { cluster in
       let first = try cluster.awaitLeader()
@@ -17,11 +17,14 @@ struct Reelection {
       try cluster.run(for: .seconds(1))
       try require(
         cluster.role(first) == .follower(of: second), .stability,
-        "\(first) restarted in a healthy cluster that \(second) leads: \(cluster.summary(of: cluster.servers)).")
+        """
+        Expected \(first) to follow the new leader \(second) after restarting, but \
+        \(cluster.summary(of: cluster.servers)).
+        """)
     }
   }
 
-  @Test("Ten leaders crash one after another, and each is replaced", .graded("§5.2"))
+  @Test("The cluster replaces ten crashed leaders in a row", .graded("§5.2"))
   func again() {
     lab.examine(servers: 5, seeds: 5, covering: .crash) { cluster in
       for _ in 1...10 {
@@ -44,11 +47,14 @@ struct Reelection {
       try cluster.run(for: .milliseconds(500))
       try require(
         cluster.role(old) == .follower(of: new), .stability,
-        "500 ms after the partition healed, \(old) does not follow \(new): \(cluster.summary(of: cluster.servers)).")
+        """
+        Expected \(old) to follow \(new) 500 ms after the partition healed, but \
+        \(cluster.summary(of: cluster.servers)).
+        """)
     }
   }
 
-  @Test("Without a quorum there is no leader; with one there is", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
+  @Test("A leader is elected only when a quorum is running", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func quorum(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .election) { cluster in
       let leader = try cluster.awaitLeader()
@@ -60,7 +66,7 @@ struct Reelection {
     }
   }
 
-  @Test("Half of a cluster elects no leader", .graded("§5.2"), arguments: [2, 4, 6])
+  @Test("Exactly half of a cluster cannot elect a leader", .graded("§5.2"), arguments: [2, 4, 6])
   func half(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition, .election) { cluster in
       let half = ServerSet(first: servers / 2)
@@ -71,7 +77,7 @@ struct Reelection {
     }
   }
 
-  @Test("In a partition the majority has a leader", .graded("§5.2, §5.6"))
+  @Test("The majority side of a partition has a leader", .graded("§5.2, §5.6"))
   func partition() {
     lab.examine(servers: 5, seeds: 10, covering: .partition) { cluster in
       try cluster.awaitLeader()

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Restarts")
 struct Restarts {
-  @Test("A voter does not vote again in the same term after a restart", .graded("§5.2"))
+  @Test("A restarted server does not vote twice in the same term", .graded("§5.2"))
   func voter() {
     lab.examine(servers: 5, covering: .crash, .restart) { cluster in
       try cluster.campaign(1)
@@ -17,7 +17,10 @@ struct Restarts {
       let step = try cluster.deliver(.requestVote, from: 5, to: 3)
       try require(
         step.vote?.granted == false, .oneVote,
-        "S3 voted for S1 in term 1, restarted, and S5 requests its vote. Expected: it refuses. It \(step.verdict).")
+        """
+        S3 voted for S1 in term 1 and then restarted. Expected it to refuse S5 in the same term, but it \
+        \(step.verdict).
+        """)
     }
   }
 
@@ -30,29 +33,34 @@ struct Restarts {
       let step = try cluster.deliver(.requestVote, from: 2, to: 1)
       try require(
         step.vote?.granted == false, .oneVote,
-        "S1 voted for itself in term 1, restarted, and S2 requests its vote. Expected: it refuses. It \(step.verdict).")
+        """
+        S1 voted for itself in term 1 and then restarted. Expected it to refuse S2 in the same term, but it \
+        \(step.verdict).
+        """)
       try require(
         step.vote?.term == 1, .monotonicTerms,
-        "S1 was in term 1 before its restart, and replies in term \(step.vote?.term ?? 0) after it.")
+        "Expected S1 to still be in term 1 after its restart, but it replied with term \(step.vote?.term ?? 0).")
     }
   }
 
-  @Test("A restarted leader is a follower in its term", .graded("§5.2"))
+  @Test("A leader restarts as a follower in the same term", .graded("§5.2"))
   func leader() {
     lab.examine(servers: 3, seeds: 5, covering: .crash) { cluster in
       let leader = try cluster.awaitLeader()
       let term = cluster.term(leader)
       try cluster.restart(leader)
-      try require(!cluster.leads(leader), .roles, "\(leader) restarted, and leads without an election.")
+      try require(
+        !cluster.leads(leader), .roles,
+        "Expected \(leader) to restart as a follower, but it is the leader without a new election.")
       try require(
         cluster.term(leader) == term, .monotonicTerms,
-        "\(leader) led term \(term), restarted, and is in term \(cluster.term(leader)).")
+        "Expected \(leader) to restart in term \(term), but it is in term \(cluster.term(leader)).")
       try cluster.awaitLeader()
     }
   }
 
   @Test(
-    "After a crash of all servers the next leader is elected in a newer term", .graded("§5.2"), arguments: [1, 3, 5])
+    "After all servers crash, the next leader has a higher term", .graded("§5.2"), arguments: [1, 3, 5])
   func all(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       for _ in 1...3 {
@@ -64,12 +72,14 @@ struct Restarts {
         let next = cluster.term(successor)
         try require(
           next > term, .electionSafety,
-          "Term \(term) had a leader. After a crash of all servers there is a leader of term \(next).")
+          """
+          Expected the leader elected after all servers crashed to have a term above \(term), but its term is \(next).
+          """)
       }
     }
   }
 
-  @Test("A crash between any two effects breaks no rule", .graded("§5.2"), arguments: [3])
+  @Test("A crash between any two effects is safe", .graded("§5.2"), arguments: [3])
   func anyEffect(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .crash) { cluster in
       let victim = ServerID(Int(cluster.simulation.world.random.below(UInt64(servers))) + 1)

@@ -1,27 +1,27 @@
 import Vocabulary
 
-/// What a list of effects does to a timer.
+/// The net effect of a list of effects on one timer.
 enum TimerChange: Hashable {
-  /// The timer goes on as if nothing had happened.
+  /// The timer is neither armed nor canceled.
   case none
-  /// The timer is started, or restarted, with a duration from this range.
+  /// The timer is armed or restarted with a duration from this range.
   case restarted(ClosedRange<Duration>)
-  /// The timer is stopped.
+  /// The timer is canceled.
   case stopped
 }
 
 extension TimerChange: CustomStringConvertible {
   var description: String {
     switch self {
-    case .none: "not touched"
-    case .restarted(let range): "restarted with \(range.lowerBound) to \(range.upperBound)"
-    case .stopped: "stopped"
+    case .none: "left unchanged"
+    case .restarted(let range): "armed for \(range.lowerBound) to \(range.upperBound)"
+    case .stopped: "canceled"
     }
   }
 }
 
 extension Effects {
-  /// What these effects do to a timer.
+  /// Returns how these effects change the given timer.
   func change(of timer: Timer) -> TimerChange {
     var change = TimerChange.none
     for effect in list {
@@ -34,7 +34,7 @@ extension Effects {
     return change
   }
 
-  /// The messages that are sent, in order.
+  /// The messages that these effects send, in order.
   var sent: [(message: Message, receiver: ServerID)] {
     list.compactMap { if case .send(let message, let receiver) = $0 { (message, receiver) } else { nil } }
   }

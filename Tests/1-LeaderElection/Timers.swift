@@ -7,28 +7,29 @@ import Vocabulary
 
 @Suite("Timers")
 struct Timers {
-  @Test("A granted vote restarts the election timer, a refused one does not", .graded("§5.2, Figure 2"))
+  @Test("Granting a vote restarts the election timer, but refusing one does not", .graded("§5.2, Figure 2"))
   func votes() {
     lab.examine(servers: 5, absent: [2, 3, 4, 5], covering: .refusedVote) { cluster in
       let granted = try cluster.hand(cluster.request(of: 1), from: 2, to: 1)
       try require(
         granted.vote?.granted == true, .voteRule,
-        "S1 has not voted in term 1. Expected: it grants S2 its vote. It \(granted.verdict).")
+        "Expected S1 to vote for S2, since it has not voted in term 1, but it \(granted.verdict).")
       try require(
-        granted.arms(.election), .electionTimer, "S1 granted S2 its vote, and its election timer did not restart.")
+        granted.arms(.election), .electionTimer,
+        "Expected S1 to restart its election timer when it voted for S2, but it did not.")
       for (candidate, term): (ServerID, Term) in [(3, 1), (4, 1), (5, 0)] {
         let refused = try cluster.hand(cluster.request(of: term), from: candidate, to: 1)
         try require(
           !refused.arms(.election), .electionTimer,
           """
-          S1 voted for S2 in term 1, and \(candidate) requests its vote in term \(term). Expected: it refuses, and its \
-          election timer goes on. It \(refused.verdict), and the timer restarts.
+          S1 voted for S2 in term 1, and then \(candidate) requested a vote in term \(term). Expected S1 to refuse and \
+          leave its election timer unchanged, but it \(refused.verdict) and restarts the timer.
           """)
       }
     }
   }
 
-  @Test("Repeated requests of a candidate that is refused do not delay an election", .graded("§5.2"))
+  @Test("Repeated requests from a refused candidate do not delay an election", .graded("§5.2"))
   func refusedCandidate() {
     lab.examine(servers: 3, seeds: 5, absent: [2, 3], covering: .refusedVote, .election) { cluster in
       try cluster.hand(cluster.heartbeat(of: 9), from: 2, to: 1)
@@ -38,29 +39,32 @@ struct Timers {
       }
       try require(
         cluster.term(1) > 9, .liveness,
-        "For 600 ms S1 received nothing but requests that it refused, and did not start an election.")
+        "Expected S1 to start an election within 600 ms, since it received only stale vote requests, but it did not.")
     }
   }
 
-  @Test("The leader of the term restarts the election timer, a former leader does not", .graded("§5.2, Figure 2"))
+  @Test("Only heartbeats from the current leader restart the election timer", .graded("§5.2, Figure 2"))
   func heartbeats() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for number in 1...2 {
         let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
         try require(
           step.arms(.election), .electionTimer,
-          "S1 received heartbeat \(number) of the leader of term 2, and its election timer did not restart.")
+          "Expected S1 to restart its election timer on heartbeat \(number) from the current leader, but it did not.")
       }
       let old = try cluster.hand(cluster.heartbeat(of: 1), from: 3, to: 1)
       try require(
         !old.arms(.election), .electionTimer,
-        "S1 is in term 2, and a heartbeat of the leader of term 1 restarted its election timer.")
+        """
+        S1 is in term 2. Expected a heartbeat from term 1 to leave its election timer unchanged, but the timer \
+        restarted.
+        """)
       try require(
         old.answer?.outcome == .refused, .staleTerm,
-        "S1 is in term 2, and does not refuse the leader of term 1.")
+        "Expected S1, which is in term 2, to refuse a heartbeat from term 1, but it sent no refusal.")
       try require(
         old.answer?.term == 2, .currentTerm,
-        "The refusal's term should be the follower's, 2, and is \(old.answer?.term ?? 0).")
+        "Expected S1's refusal to carry its own term, 2, but got term \(old.answer?.term ?? 0).")
     }
   }
 
@@ -74,22 +78,24 @@ struct Timers {
       ]
       for message in late {
         let step = try cluster.hand(message, from: 3, to: 1)
-        try require(!step.arms(.election), .electionTimer, "A late \(message.kind) restarted S1's election timer.")
+        try require(
+          !step.arms(.election), .electionTimer,
+          "Expected a delayed \(message.kind) to leave S1's election timer unchanged, but the timer restarted.")
       }
       let newer = try cluster.hand(cluster.vote(false, of: 3), from: 3, to: 1)
       try require(
         !newer.arms(.election), .electionTimer,
         """
-        A reply of a newer term restarted S1's election timer. Its sender is neither the leader nor a granted \
-        candidate.
+        Expected a vote reply with a higher term to leave follower S1's election timer unchanged, but the timer \
+        restarted.
         """
       )
     }
   }
 
-  @Test("Every election timeout is drawn from the whole range of the settings", .graded("§5.2"))
+  @Test("The election timer is always armed with the full configured range", .graded("§5.2"))
   func range() {
-    // The checker compares the range of every election timeout with the settings.
+    // The checker compares the range with the settings every time the election timer is armed.
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(200) ... .milliseconds(350)))
     lab.examine(servers: 3, absent: [2, 3], settings: settings, covering: .electedLeader, .restart) { cluster in
       try cluster.hand(cluster.heartbeat(of: 1), from: 2, to: 1)
@@ -102,17 +108,18 @@ struct Timers {
     }
   }
 
-  @Test("A candidate's election timer runs, and a leader's does not", .graded("§5.2"))
+  @Test("The election timer runs on a candidate but not on a leader", .graded("§5.2"))
   func roles() {
     lab.examine(servers: 3, covering: .electedLeader) { cluster in
       let step = try cluster.campaign(1)
       try require(
         step.arms(.election), .liveness,
-        "S1 started an election, and its election timer does not run.",
+        "Expected S1 to restart its election timer when it started an election, but it did not.",
         advice: Property.electionTimer.advice)
       try cluster.exchange(.requestVote, from: 1, to: 2)
       cluster.dropAll()
-      try require(cluster.leads(1), .liveness, "S1 has a majority, and does not lead.")
+      try require(
+        cluster.leads(1), .liveness, "Expected S1 to become leader with a majority of the votes, but it did not.")
       try cluster.run(for: .milliseconds(49))
       let elections = cluster.coverage[.election]
       for id: ServerID in [2, 3] { try cluster.crash(id) }
@@ -120,14 +127,14 @@ struct Timers {
       try require(
         cluster.leads(1) && cluster.coverage[.election] == elections, .stability,
         """
-        S1 led term 1, and received nothing for 2 seconds. Expected: it leads on, without an election. Got: \
-        \(cluster.summary(of: [1])).
+        S1 won term 1 and then received no messages for 2 seconds. Expected it to remain the leader with no new \
+        election, but \(cluster.summary(of: [1])).
         """,
-        advice: "Which timers run while a server leads, and what does it do when they run out?")
+        advice: "Check which timers run on a leader, and what the leader does when they expire.")
     }
   }
 
-  @Test("No message restarts a candidate's election timer", .graded("§5.2, Figure 2"))
+  @Test("Vote requests and replies do not restart a candidate's election timer", .graded("§5.2, Figure 2"))
   func election() {
     lab.examine(servers: 5, covering: .refusedVote) { cluster in
       try cluster.campaign(1)
@@ -140,12 +147,15 @@ struct Timers {
       for step in steps {
         try require(
           !step.arms(.election), .electionTimer,
-          "S1 is a candidate, and restarted its election timer without starting another election.")
+          """
+          Expected candidate S1 to leave its election timer unchanged, but it restarted the timer without starting a \
+          new election.
+          """)
       }
     }
   }
 
-  @Test("A leader sends heartbeats once in every interval", .graded("§5.2"), arguments: [20, 50, 100])
+  @Test("A leader sends heartbeats once per interval", .graded("§5.2"), arguments: [20, 50, 100])
   func pace(milliseconds: Int) {
     let settings = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(milliseconds)))
     lab.examine(servers: 3, seeds: 3, settings: settings, covering: .electedLeader) { cluster in
@@ -158,30 +168,33 @@ struct Timers {
       try require(
         abs(sent - expected) <= 8, sent < expected ? .stability : .cost,
         """
-        A heartbeat every \(milliseconds) ms, two followers and their replies: 10 seconds take \(expected) messages, \
-        not \(sent).
+        With two followers and a heartbeat interval of \(milliseconds) ms, expected about \(expected) heartbeats and \
+        replies in 10 seconds, but got \(sent).
         """,
-        advice: "When are heartbeats sent and replied to, and with which duration does their timer restart?")
+        advice: "Check when heartbeats and replies are sent, and the duration of the heartbeat timer.")
     }
   }
 
-  @Test("A deposed leader sends no more heartbeats", .graded("§5.1"))
+  @Test("A deposed leader stops sending heartbeats", .graded("§5.1"))
   func deposed() {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
       cluster.dropAll()
       let step = try cluster.hand(cluster.heartbeat(of: 7), from: 2, to: 1)
-      try require(step.arms(.election), .electionTimer, "S1 was deposed, and its election timer does not run.")
+      try require(
+        step.arms(.election), .electionTimer,
+        "Expected S1 to arm its election timer when it was deposed, but it did not.")
       try require(
         cluster.simulation.world.deadline(of: .heartbeat, at: 1) == nil, .roles,
-        "S1 was deposed, and its heartbeat timer still runs.",
-        advice: "Every place that starts or stops the heartbeat timer.")
+        "Expected S1 to cancel its heartbeat timer when it was deposed, but the timer is still running.",
+        advice: "Check every place that arms or cancels the heartbeat timer.")
       cluster.isolate(1)
       let sent = cluster.coverage[.message]
       for id: ServerID in [2, 3] { try cluster.crash(id) }
       try cluster.run(for: .milliseconds(149))
       let after = cluster.coverage[.message] - sent
-      try require(after == 0, .roles, "S1 was deposed: expected no message for 149 ms, got \(after).")
+      try require(
+        after == 0, .roles, "Expected S1 to send no messages for 149 ms after it was deposed, but it sent \(after).")
     }
   }
 }

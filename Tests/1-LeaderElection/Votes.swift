@@ -7,20 +7,25 @@ import Vocabulary
 
 @Suite("Votes on an unreliable network")
 struct Votes {
-  @Test("A vote that arrives twice is one vote", .graded("§5.2"))
+  @Test("A duplicated vote counts once", .graded("§5.2"))
   func duplicated() {
     lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
       try cluster.campaign(1)
       try cluster.deliver(.requestVote, from: 1, to: 2)
       let reply = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
       for _ in 1...3 { try cluster.deliver(reply) }
-      try require(!cluster.leads(1), .electionSafety, "S1 leads five servers with the votes of S1 and S2.")
+      try require(
+        !cluster.leads(1), .electionSafety,
+        """
+        Expected S1 to remain a candidate with two of five votes (its own and a duplicated vote from S2), but it \
+        became leader.
+        """)
       try cluster.elect(3, with: [4, 5])
       try cluster.awaitLeader()
     }
   }
 
-  @Test("A request that arrives twice receives the same reply, and is one vote", .graded("§5.2"))
+  @Test("A duplicated request gets the same reply and yields one vote", .graded("§5.2"))
   func requestedTwice() {
     lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
       try cluster.campaign(1)
@@ -29,16 +34,22 @@ struct Votes {
         let reply = try cluster.deliver(request).vote
         try require(
           reply?.granted == true, .voteRule,
-          "S1 is the only candidate. Expected: S2 grants its request each time that it arrives. It does not.")
+          "Expected S2 to grant every copy of the request from S1, the only candidate, but it did not.")
         try cluster.deliver(.requestVoteReply, from: 2, to: 1)
       }
-      try require(!cluster.leads(1), .electionSafety, "S1 leads five servers with the votes of S1 and S2.")
+      try require(
+        !cluster.leads(1), .electionSafety,
+        """
+        Expected S1 to remain a candidate with two of five votes (its own and a repeated vote from S2), but it became \
+        leader.
+        """)
       try cluster.exchange(.requestVote, from: 1, to: 3)
-      try require(cluster.leads(1), .liveness, "S1 has the votes of S1, S2 and S3, and does not lead.")
+      try require(
+        cluster.leads(1), .liveness, "Expected S1 to become leader with votes from S1, S2 and S3, but it did not.")
     }
   }
 
-  @Test("A vote of an earlier election does not count in this one", .graded("§5.2"))
+  @Test("A vote from an earlier election does not count", .graded("§5.2"))
   func late() {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(1)
@@ -46,15 +57,19 @@ struct Votes {
       let late = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
       try cluster.campaign(1)
       try cluster.deliver(late)
-      try require(!cluster.leads(1), .electionSafety, "S1 leads term 2 with a vote of term 1.")
+      try require(
+        !cluster.leads(1), .electionSafety,
+        "Expected S1 to ignore a vote from term 1, but it counted the vote and became leader in term 2.")
       try cluster.campaign(2)
       cluster.drop(.requestVote, of: [1])
       try cluster.exchange(.requestVote, from: 2, to: 3)
-      try require(cluster.leads(2), .liveness, "S2 has the votes of S2 and S3 in term 2, and does not lead.")
+      try require(
+        cluster.leads(2), .liveness, "Expected S2 to become leader in term 2 with votes from S2 and S3, but it did not."
+      )
     }
   }
 
-  @Test("Votes may arrive in any order, and after the election", .graded("§5.2"))
+  @Test("Votes can arrive in any order, even after the election is won", .graded("§5.2"))
   func reordered() {
     lab.examine(servers: 5, covering: .reorderedMessage) { cluster in
       try cluster.campaign(1)
@@ -62,25 +77,31 @@ struct Votes {
       for request in requests.reversed() { try cluster.deliver(request) }
       let replies = try [2, 3, 4, 5].map { try cluster.intercept(.requestVoteReply, from: $0, to: 1) }
       for reply in replies.reversed() { try cluster.deliver(reply) }
-      try require(cluster.leads(1), .liveness, "S1 has all votes, and does not lead.")
+      try require(
+        cluster.leads(1), .liveness, "Expected S1 to become leader after receiving every vote, but it did not.")
       let sent = cluster.coverage[.message]
       for reply in replies + replies { try cluster.deliver(reply) }
-      try require(cluster.leads(1), .roles, "Votes arrive after the election. Expected: S1 leads on. It does not.")
+      try require(
+        cluster.leads(1), .roles,
+        "Expected S1 to remain the leader when more votes arrived after the election, but it did not.")
       try require(
         cluster.coverage[.message] == sent, .cost,
-        "Votes arrive after the election: expected no message, got \(cluster.coverage[.message] - sent).")
-      // A heartbeat overtakes the one before it.
+        """
+        Expected S1 to send no messages in response to votes that arrived after the election, but it sent \
+        \(cluster.coverage[.message] - sent).
+        """)
+      // Deliver two heartbeats out of order.
       let early = try cluster.intercept(.appendEntries, from: 1, to: 2)
       try cluster.fire(.heartbeat, of: 1)
       try cluster.deliver(.appendEntries, from: 1, to: 2)
       try cluster.deliver(early)
       try require(
         cluster.role(2) == .follower(of: 1), .roles,
-        "S2 receives heartbeats of S1 out of order: \(cluster.summary(of: [2])).")
+        "Expected S2 to follow S1 after receiving its heartbeats out of order, but \(cluster.summary(of: [2])).")
     }
   }
 
-  @Test("Two candidates of a term do not share a voter", .graded("§5.2"))
+  @Test("A server votes for only one of two candidates in a term", .graded("§5.2"))
   func contested() {
     lab.examine(servers: 3, covering: .refusedVote) { cluster in
       try cluster.campaign(1)
@@ -89,16 +110,17 @@ struct Votes {
       let second = try cluster.deliver(.requestVote, from: 2, to: 3)
       try require(
         second.vote?.granted == false, .oneVote,
-        "S3 voted for S1, and S2 requests its vote in the same term. Expected: it refuses. It \(second.verdict).")
+        "S3 has voted for S1. Expected it to refuse S2 in the same term, but it \(second.verdict).")
       let crossed = try cluster.deliver(.requestVote, from: 1, to: 2)
       try require(
         crossed.vote?.granted == false, .oneVote,
-        "S2 is a candidate, and S1 requests its vote in the same term. Expected: it refuses. It \(crossed.verdict).")
-      try require(cluster.leads(1), .liveness, "S1 has the votes of S1 and S3, and does not lead.")
+        "S2 has voted for itself. Expected it to refuse S1 in the same term, but it \(crossed.verdict).")
+      try require(
+        cluster.leads(1), .liveness, "Expected S1 to become leader with votes from S1 and S3, but it did not.")
     }
   }
 
-  @Test("A message of the leader does not clear the vote", .graded("§5.2"))
+  @Test("A message from the leader does not clear the vote", .graded("§5.2"))
   func remembered() {
     lab.examine(servers: 5) { cluster in
       try cluster.campaign(4)
@@ -111,34 +133,38 @@ struct Votes {
         try require(
           step.vote?.granted == false, .oneVote,
           """
-          \(request.receiver) voted for S1 in term 1, and received its heartbeat. S4 requests its vote in term 1. \
-          Expected: it refuses. It \(step.verdict).
+          \(request.receiver) voted for S1 in term 1 and then received a heartbeat from S1. Expected it to refuse S4 \
+          in the same term, but it \(step.verdict).
           """)
       }
     }
   }
 
-  @Test("A candidate of an older term is refused, and learns the newer term from the reply", .graded("§5.1"))
+  @Test("A stale candidate is refused, and the reply carries the newer term", .graded("§5.1"))
   func outdated() {
     lab.examine(servers: 3, absent: [2, 3], covering: .refusedVote) { cluster in
       try cluster.hand(cluster.heartbeat(of: 5), from: 2, to: 1)
       let reply = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
-      try require(reply?.granted == false, .staleTerm, "S1 is in term 5, and does not refuse a candidate of term 3.")
       try require(
-        reply?.term == 5, .currentTerm, "The refusal's term should be the voter's, 5, and is \(reply?.term ?? 0).")
+        reply?.granted == false, .staleTerm,
+        "Expected S1, which is in term 5, to refuse a candidate from term 3, but it sent no refusal.")
+      try require(
+        reply?.term == 5, .currentTerm,
+        "Expected S1's refusal to carry its own term, 5, but got term \(reply?.term ?? 0).")
       let next = try cluster.hand(cluster.request(of: 6), from: 3, to: 1).vote
-      try require(next?.granted == true, .voteRule, "S1 does not grant the only candidate of term 6 its vote.")
+      try require(
+        next?.granted == true, .voteRule, "Expected S1 to vote for S3, the only candidate in term 6, but it did not.")
       try require(
         next?.term == 6, .currentTerm,
-        "S1 votes in term 6: expected a reply of term 6, got \(next?.term ?? 0).")
+        "Expected S1's vote to carry term 6, but got term \(next?.term ?? 0).")
       let late = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
         late?.granted == false, .staleTerm,
-        "S1 has voted for S3 in term 6, and receives S3's old request of term 3 again. Expected: a refusal.")
+        "S1 voted for S3 in term 6. Expected it to refuse S3's stale request from term 3, but it sent no refusal.")
     }
   }
 
-  @Test("Another election makes up for lost requests", .graded("§5.2"), arguments: [2, 3, 5])
+  @Test("A candidate whose requests are dropped starts another election", .graded("§5.2"), arguments: [2, 3, 5])
   func lost(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .lostMessage) { cluster in
       for round: Term in [1, 2, 3] {
@@ -146,8 +172,11 @@ struct Votes {
         cluster.dropAll()
         try require(
           cluster.term(1) == round, .roles,
-          "S1 starts election number \(round): expected term \(round), got \(cluster.term(1)).",
-          advice: "By how much does an election raise the term?")
+          """
+          Expected S1 to be in term \(round) after starting election number \(round), but it is in term \
+          \(cluster.term(1)).
+          """,
+          advice: "Check that each election increments the term by exactly one.")
       }
       try cluster.awaitLeader()
     }

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Agreement")
 struct Agreement {
-  @Test("A new leader appends a no-op entry first, and commits it", .graded("§8"), arguments: 1...7)
+  @Test("A new leader appends and commits a no-op entry", .graded("§8"), arguments: 1...7)
   func beginsWithNoop(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -15,16 +15,16 @@ struct Agreement {
       try require(
         cluster.log(leader).map(\.content) == [.noop], .replication,
         """
-        \(leader) was elected with an empty log: expected one no-op entry, got \
+        Expected \(leader)'s log to contain one no-op entry after its election, but it contains \
         \(cluster.log(leader).map { "\($0.content)" }).
         """,
-        advice: "What does a server append when it becomes leader (§8)?")
+        advice: "Check what a server appends when it becomes leader (§8).")
       try cluster.awaitApplied(position, within: .seconds(1))
     }
   }
 
   @Test(
-    "A new leader sends its first entry at once, and no earlier one", .graded("§5.2, §8"),
+    "A new leader immediately sends its no-op, without older entries", .graded("§5.2, §8"),
     arguments: [3, 5])
   func firstEntryIsSent(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), link: inOrder) { cluster in
@@ -36,22 +36,25 @@ struct Agreement {
       let receivers = sent.reduce(into: ServerSet()) { $0.insert($1.receiver) }
       try require(
         receivers == others, receivers.contains(1) ? .cost : .stability,
-        "S1 was elected: expected a request to \(others), got one to \(receivers).",
-        advice: "Which servers are the followers of a new leader, and when does it first send to them?")
+        """
+        Expected S1 to send AppendEntries to \(others) as soon as it was elected, but it sent requests to \
+        \(receivers).
+        """,
+        advice: "Check which servers a new leader replicates to, and when it sends its first requests.")
       for envelope in sent {
         guard case .appendEntries(let request) = envelope.message else { continue }
         try require(
           request.entries.count == 1 && request.previous == at(1, 3), .progress,
           """
-          S1 was elected when its log ended at 1.3. Its first request to \(envelope.receiver) should carry one entry \
-          after 1.3, and is: \(envelope.message).
+          S1's log ended at 1.3 when it was elected. Expected its first request to \(envelope.receiver) to carry one \
+          entry after 1.3, but got "\(envelope.message)".
           """)
       }
     }
   }
 
   @Test(
-    "Proposed commands are committed and applied by all servers, in order", .graded("§5.3"), arguments: 1...7)
+    "All servers commit and apply proposed commands in order", .graded("§5.3"), arguments: 1...7)
   func basic(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       for number in 1...10 { try cluster.commit(command(number)) }
@@ -59,7 +62,7 @@ struct Agreement {
       try require(
         commands == (1...10).map { command($0) }, .stateMachineSafety,
         """
-        Ten commands were proposed, each after the one before was applied: expected them in this order, got \
+        Expected commands 1 to 10 to be committed in the order in which they were proposed, but got \
         \(commands.map { String(decoding: $0, as: UTF8.self) }).
         """
       )
@@ -79,7 +82,7 @@ struct Agreement {
   }
 
   @Test(
-    "Without a majority no entry is committed; with one all are", .graded("§5.3"),
+    "Entries are committed only when a majority is reachable", .graded("§5.3"),
     arguments: [2, 3, 4, 5])
   func noQuorum(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader, .partition) { cluster in
@@ -92,32 +95,37 @@ struct Agreement {
       try cluster.run(for: .seconds(2))
       try require(
         cluster.commitIndex(leader) == committed, .leaderCompleteness,
-        "\(minority) are no majority of \(servers) servers, and \(leader) commits up to \(cluster.commitIndex(leader))."
+        """
+        \(leader) can reach only \(minority) out of \(servers) servers. Expected its commit index to stay at \
+        \(committed), but it is \(cluster.commitIndex(leader)).
+        """
       )
       try cluster.recover()
     }
   }
 
-  @Test("The only voter leads again after a newer term, with a no-op of its new term", .graded("§5.2, §8"))
+  @Test("A deposed sole voter is reelected and appends a new no-op", .graded("§5.2, §8"))
   func leadsAgain() {
     lab.examine(servers: 2, voters: [1], absent: [2], covering: .electedLeader) { cluster in
       try cluster.accept(command("a"), by: 1)
       try cluster.hand(cluster.reply(.refused, of: 9), from: 2, to: 1)
-      try require(!cluster.leads(1), .termRule, "S1 led term 1 and received a reply of term 9: it should step down.")
+      try require(
+        !cluster.leads(1), .termRule,
+        "Expected S1, the leader of term 1, to step down on a reply from term 9, but it is still the leader.")
       try cluster.fire(.election, of: 1)
       try require(
         cluster.leads(1), .liveness,
-        "S1 is the only voter, and its election timer runs out. Expected: it leads. It does not.")
+        "Expected S1, the only voter, to become leader when its election timer expired, but it did not.")
       try require(
         cluster.terms(1) == [1, 1, 10] && cluster.commitIndex(1) == 3, .replication,
         """
-        S1 is the only voter and leads term 10: expected a log with the terms [1, 1, 10], all committed, got \
-        \(cluster.terms(1)) with commit index \(cluster.commitIndex(1)).
+        S1 is the only voter and won term 10. Expected a log with terms [1, 1, 10] and commit index 3, but got terms \
+        \(cluster.terms(1)) and commit index \(cluster.commitIndex(1)).
         """)
     }
   }
 
-  @Test("Without a leader a server refuses commands, and appends nothing", .graded("§8"))
+  @Test("A server with no known leader refuses commands and appends nothing", .graded("§8"))
   func refuses() {
     lab.examine(servers: 3) { cluster in
       for story in ["a follower", "a candidate"] {
@@ -125,20 +133,23 @@ struct Agreement {
         try require(
           answer == .refused(leader: nil), .proposals,
           """
-          S1 is \(story), and knows no leader: it should refuse a command without naming one, and answers \
-          "\(answer.map { "\($0)" } ?? "")".
+          S1 is \(story) with no known leader. Expected it to refuse the command without naming a leader, but it \
+          returned "\(answer.map { "\($0)" } ?? "")".
           """)
         try require(
           cluster.log(1).isEmpty, .proposals,
-          "S1 is \(story), and refuses a command: expected no entry in its log, got \(cluster.log(1).count).",
-          advice: "Is the role checked before the command is appended?")
+          """
+          S1 is \(story) and refused a command. Expected its log to stay empty, but its length is \
+          \(cluster.log(1).count).
+          """,
+          advice: "Check the role before appending the command.")
         try cluster.campaign(1)
       }
     }
   }
 
   @Test(
-    "Only the leader accepts commands; the other servers name the leader they know", .graded("§8"),
+    "Only the leader accepts commands, and followers redirect to it", .graded("§8"),
     arguments: [3, 5])
   func proposals(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
@@ -146,7 +157,7 @@ struct Agreement {
       try require(
         before == .refused(leader: nil), .proposals,
         """
-        There is no leader yet: S1 should refuse a command without naming one, and answers \
+        There is no leader yet. Expected S1 to refuse the command without naming a leader, but it returned \
         "\(before.map { "\($0)" } ?? "")".
         """
       )
@@ -155,7 +166,10 @@ struct Agreement {
         let answer = try cluster.propose(command("elsewhere"), to: id)
         try require(
           answer == .refused(leader: leader), .proposals,
-          "\(leader) leads: \(id) should refuse a command and name it, and answers \"\(answer.map { "\($0)" } ?? "")\"."
+          """
+          Expected follower \(id) to refuse the command and name \(leader) as the leader, but it returned \
+          "\(answer.map { "\($0)" } ?? "")".
+          """
         )
       }
       let last = cluster.status(leader)?.last.index ?? 0
@@ -164,8 +178,8 @@ struct Agreement {
         try require(
           position.index == last.advanced(by: number), .proposals,
           """
-          The log ended at \(last): command \(number) should be accepted at index \(last.advanced(by: number)), not \
-          \(position).
+          The leader's log ended at index \(last). Expected command \(number) to be accepted at index \
+          \(last.advanced(by: number)), but got index \(position.index).
           """
         )
       }
@@ -173,7 +187,7 @@ struct Agreement {
   }
 
   @Test(
-    "A hundred commands that are proposed at once are committed, each at its position", .graded("§5.3"),
+    "A hundred concurrent commands are committed at the positions where they were accepted", .graded("§5.3"),
     arguments: [3, 5])
   func concurrent(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
@@ -183,13 +197,16 @@ struct Agreement {
       for (number, position) in zip(1..., positions) {
         try require(
           cluster.committed[Int(position.index.number) - 1].content == .command(command(number)), .stateMachineSafety,
-          "Command \(number) was accepted at \(position), and another entry is committed there.")
+          """
+          Expected command \(number) to be committed at \(position), where it was accepted, but a different entry was \
+          committed there.
+          """)
       }
     }
   }
 
   @Test(
-    "A command is applied by all servers although no other command follows", .graded("§5.3"), arguments: [2, 3, 5])
+    "All servers apply the last command without waiting for another one", .graded("§5.3"), arguments: [2, 3, 5])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()

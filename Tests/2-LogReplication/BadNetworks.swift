@@ -5,9 +5,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-@Suite("Bad networks")
+@Suite("Unreliable networks")
 struct BadNetworks {
-  @Test("A third of all messages is lost, and many are late or duplicate", .graded("§5.3"), arguments: [3, 5])
+  @Test("Logs converge despite dropped, delayed and duplicated messages", .graded("§5.3"), arguments: [3, 5])
   func lossy(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .lostMessage, .duplicateMessage, .reorderedMessage) { cluster in
       cluster.world { world in
@@ -26,7 +26,7 @@ struct BadNetworks {
   }
 
   @Test(
-    "A follower that receives nothing for a while catches up afterwards", .graded("§5.3"),
+    "A follower catches up after a period of receiving no messages", .graded("§5.3"),
     arguments: [3, 5])
   func followerReceivesNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
@@ -54,13 +54,16 @@ struct BadNetworks {
       try cluster.run(for: .seconds(1))
       try require(
         cluster.commitIndex(leader) == committed || !cluster.leads(leader), .leaderCompleteness,
-        "\(leader) receives no replies, and commits up to \(cluster.commitIndex(leader)).")
+        """
+        \(leader) cannot receive replies. Expected its commit index to stay at \(committed), but it is \
+        \(cluster.commitIndex(leader)).
+        """)
       try cluster.recover()
     }
   }
 
   @Test(
-    "In a partition the majority commits, and after it all logs are the same", .graded("§5.3"), arguments: [3, 4, 5])
+    "The majority commits during a partition, and logs converge when it heals", .graded("§5.3"), arguments: [3, 4, 5])
   func partition(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       try cluster.commit(command("before"))

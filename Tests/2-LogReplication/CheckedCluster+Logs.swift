@@ -3,7 +3,7 @@ import LabSuite
 import Vocabulary
 
 extension CheckedCluster {
-  /// Starts a server whose log holds entries of these terms.
+  /// Starts a server whose disk contains a log with entries from the given terms.
   mutating func start(_ id: ServerID, holding terms: [Term], term: Term? = nil) throws {
     let kept = PersistentState(term: term ?? terms.last ?? .zero, entries: entries(terms))
     world { $0.setDisk(DiskImage(kept: kept), of: id) }
@@ -12,9 +12,6 @@ extension CheckedCluster {
     let found = status(id)?.last ?? .origin
     try require(
       found == last, .durability,
-      """
-      \(id) starts again with the log that it had, which ends at \(last). Expected: its log ends there. It ends at \
-      \(found).
-      """)
+      "Expected \(id) to recover its log from disk, ending at \(last), but its log ends at \(found).")
   }
 }

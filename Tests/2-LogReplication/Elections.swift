@@ -5,20 +5,21 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Only a server whose log is at least as up-to-date as a majority's is elected (§5.4.1).
+/// Tests the election restriction: a candidate wins only if its log is at least as up-to-date as a majority's (§5.4.1).
 @Suite("Elections")
 struct Elections {
-  /// The logs of a voter and of a candidate, and whether the voter grants its vote.
+  /// Each case lists the terms in the voter's and the candidate's logs, and whether the vote is granted.
   private static let cases: [(voter: [Term], candidate: [Term], grants: Bool, why: String)] = [
-    ([], [], true, "two empty logs"), ([1], [], false, "an empty log and one that is not"),
-    ([1, 1], [1, 1], true, "equal logs"), ([1, 1], [1, 1, 1], true, "a longer log of the same term"),
-    ([1, 1, 1], [1, 1], false, "a shorter log of the same term"),
-    ([1, 1, 1], [2], true, "a shorter log of a newer term"),
-    ([2], [1, 1, 1], false, "a longer log of an older term"), ([1, 2], [1, 1, 3], true, "a newer and longer log"),
+    ([], [], true, "both logs are empty"), ([1], [], false, "only the candidate's log is empty"),
+    ([1, 1], [1, 1], true, "the logs are identical"), ([1, 1], [1, 1, 1], true, "the candidate's log is longer"),
+    ([1, 1, 1], [1, 1], false, "the candidate's log is shorter"),
+    ([1, 1, 1], [2], true, "the candidate's log is shorter but ends in a higher term"),
+    ([2], [1, 1, 1], false, "the candidate's log is longer but ends in a lower term"),
+    ([1, 2], [1, 1, 3], true, "the candidate's log is longer and ends in a higher term"),
   ]
 
   @Test(
-    "A vote is granted to a candidate whose log is at least as up-to-date, and the voter's log becomes the same",
+    "A server votes only for an up-to-date candidate, and then adopts the winner's log",
     .graded("§5.4.1"), arguments: 0..<8)
   func upToDate(row: Int) {
     let (voter, candidate, grants, why) = Self.cases[row]
@@ -30,8 +31,8 @@ struct Elections {
       try require(
         step.vote?.granted == grants, .voteRule,
         """
-        \(why.prefix(1).uppercased() + why.dropFirst()). The voter's log has the terms \(voter), and the candidate's \
-        \(candidate). Expected: it \(grants ? "grants" : "refuses") its vote. It \(step.verdict).
+        \(why.prefix(1).uppercased() + why.dropFirst()) (voter's terms: \(voter), candidate's terms: \(candidate)). \
+        Expected the voter to \(grants ? "grant" : "refuse") the vote, but it \(step.verdict).
         """
       )
       guard grants else { return }
@@ -40,13 +41,13 @@ struct Elections {
       try require(
         cluster.terms(2) == candidate + [6], .replication,
         """
-        S1 was elected with a log of the terms \(candidate), and leads term 6: expected a log of the terms \
-        \(candidate + [6]) at S2 too, got \(cluster.terms(2)).
+        S1 won term 6 with log terms \(candidate). Expected S2's log to have terms \(candidate + [6]) after \
+        replication, but got \(cluster.terms(2)).
         """)
     }
   }
 
-  @Test("A vote depends on the ends of the logs, not on the commit index", .graded("§5.4.1"))
+  @Test("A vote depends on the last log position, not the commit index", .graded("§5.4.1"))
   func notCommitIndex() {
     lab.examine(servers: 3, link: inOrder, covering: .crash) { cluster in
       try cluster.elect(1, with: [2])
@@ -56,25 +57,28 @@ struct Elections {
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       try require(
         cluster.commitIndex(1) == 2, .replication,
-        "S1 and S2 hold two entries: expected commit index 2, got \(cluster.commitIndex(1)).")
-      // S2 does not know yet that the command is committed. S3 does not hold it, and must not be elected.
+        "Expected commit index 2 once S1 and S2 both stored two entries, but got \(cluster.commitIndex(1)).")
+      // S2 does not yet know that the command is committed. S3 is missing the command and must not be elected.
       cluster.dropAll()
       try cluster.crash(1)
       try cluster.campaign(3)
       let step = try cluster.deliver(.requestVote, from: 3, to: 2)
       try require(
         step.vote?.granted == false, .leaderCompleteness,
-        "S3 lacks a committed entry, and requests S2's vote. Expected: S2 refuses. It \(step.verdict).")
+        "Expected S2 to refuse S3, which is missing a committed entry, but it \(step.verdict).")
       try cluster.elect(2, with: [3])
       try cluster.run(for: .milliseconds(200))
       try require(
         cluster.log(3) == cluster.log(2), .replication,
-        "S2 leads, and S3's log differs from S2's: expected the terms \(cluster.terms(2)), got \(cluster.terms(3)).")
+        """
+        Expected S3's log to match the log of its leader S2, with terms \(cluster.terms(2)), but got \
+        \(cluster.terms(3)).
+        """)
     }
   }
 
   @Test(
-    "Entries that a partitioned leader could not commit are not committed later", .graded("§5.3, §5.4.1"),
+    "A partitioned leader's uncommitted entries are discarded", .graded("§5.3, §5.4.1"),
     arguments: [3, 5])
   func rejoin(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition, .electedLeader) { cluster in
@@ -95,15 +99,15 @@ struct Elections {
       try require(
         lost.isEmpty, .leaderCompleteness,
         """
-        \(old) appended a command while it was partitioned, and another leader was elected. Later the command is \
-        committed.
+        \(old) accepted a command while partitioned, and a new leader then committed other entries. Expected that \
+        command to be discarded, but it was committed.
         """
       )
     }
   }
 
   @Test(
-    "Leaders crash one after another, and no committed entry is lost", .graded("§5.4"), arguments: [3, 4, 5])
+    "Committed entries survive a series of leader crashes", .graded("§5.4"), arguments: [3, 4, 5])
   func successors(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       for round in 1...5 {
@@ -114,7 +118,9 @@ struct Elections {
         try cluster.awaitLeader()
         try require(
           cluster.committed[Int(position.index.number) - 1].content == .command(command(round)), .leaderCompleteness,
-          "Command \(round) was committed at \(position), and another entry is committed there now.")
+          """
+          Expected command \(round) to remain committed at \(position), but a different entry is now committed there.
+          """)
         try cluster.start(leader)
         try cluster.run(for: .milliseconds(300))
       }

@@ -8,7 +8,8 @@ import Vocabulary
 @Suite("Failures")
 struct Failures {
   @Test(
-    "Followers are partitioned one after another, until there is no majority", .graded("§5.3"), arguments: [3, 5])
+    "The leader keeps committing as followers are partitioned, until it loses its majority", .graded("§5.3"),
+    arguments: [3, 5])
   func followers(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
@@ -19,7 +20,7 @@ struct Failures {
         gone.insert(id)
         try cluster.commit(command("without \(id)"), by: cluster.servers.subtracting(gone))
       }
-      // Without one more there is no majority.
+      // Isolating one more follower leaves the leader without a majority.
       let last = cluster.servers.subtracting(gone).subtracting([leader]).first { _ in true } ?? leader
       cluster.isolate(last)
       let committed = cluster.commitIndex(leader)
@@ -27,11 +28,14 @@ struct Failures {
       try cluster.run(for: .seconds(1))
       try require(
         cluster.commitIndex(leader) == committed, .leaderCompleteness,
-        "\(leader) has no majority: expected commit index \(committed), got \(cluster.commitIndex(leader)).")
+        """
+        \(leader) cannot reach a majority. Expected its commit index to stay at \(committed), but it is \
+        \(cluster.commitIndex(leader)).
+        """)
     }
   }
 
-  @Test("A follower receives all entries that it missed during a partition", .graded("§5.3"), arguments: [3, 5])
+  @Test("A follower catches up on the entries it missed during a partition", .graded("§5.3"), arguments: [3, 5])
   func returning(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
@@ -45,7 +49,7 @@ struct Failures {
   }
 
   @Test(
-    "A restarted follower has its log, and receives the entries that it missed", .graded("§5.3"),
+    "A restarted follower keeps its log and catches up", .graded("§5.3"),
     arguments: [2, 3, 5])
   func restarts(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
@@ -63,7 +67,7 @@ struct Failures {
   }
 
   @Test(
-    "After a crash of all servers every committed entry is applied again", .graded("§5.3, §8"),
+    "After all servers crash, every committed entry is applied again", .graded("§5.3, §8"),
     arguments: [1, 2, 3, 5])
   func all(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
@@ -72,18 +76,18 @@ struct Failures {
         for id in cluster.servers { try cluster.crash(id) }
         try cluster.startAll()
       }
-      // No client proposes anything: the next leader commits the old entries with an entry of its own.
+      // Even without new commands, the next leader's no-op commits the old entries.
       let leader = try cluster.awaitLeader()
       let last = cluster.status(leader)?.last ?? .origin
       try cluster.awaitApplied(last, within: .seconds(1))
       let commands = cluster.committed.count { if case .command = $0.content { true } else { false } }
       try require(
         commands == 9, .durability,
-        "All servers crashed and restarted: expected 9 committed commands, got \(commands).")
+        "Expected 9 committed commands after all servers crashed and restarted, but got \(commands).")
     }
   }
 
-  @Test("A crash between any two effects loses no acknowledged entry", .graded("§5.3"), arguments: [3])
+  @Test("Acknowledged entries survive a crash between any two effects", .graded("§5.3"), arguments: [3])
   func anyEffect(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .crash, .restart) { cluster in
       try cluster.commit(command("first"))
@@ -101,7 +105,7 @@ struct Failures {
     }
   }
 
-  @Test("A slow state machine delays no replication", .graded("§5.3"), arguments: [1, 3])
+  @Test("A slow state machine does not delay replication", .graded("§5.3"), arguments: [1, 3])
   func slowApplier(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -113,8 +117,8 @@ struct Failures {
         try require(
           cluster.commitIndex(id) == last.index, .replication,
           """
-          50 commands were proposed 120 ms ago, and a commit index does not wait for the state machine: \(id)'s should \
-          be \(last.index), and is \(cluster.commitIndex(id)).
+          Expected \(id)'s commit index to reach \(last.index) within 120 ms of 50 proposals, but it is \
+          \(cluster.commitIndex(id)). Committing must not wait for the state machine.
           """
         )
       }

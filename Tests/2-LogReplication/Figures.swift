@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// The paper's Figures 7 and 8, played.
+/// Reproduces the scenarios in Figures 7 and 8 of the paper.
 @Suite("Figures 7 and 8")
 struct Figures {
-  /// Figure 7: the logs that a new leader may find, by their terms.
+  /// The follower logs from Figure 7, given as the term of each entry.
   private static let followers: [(name: String, terms: [Term])] = [
     ("a", [1, 1, 1, 4, 4, 5, 5, 6, 6]),
     ("b", [1, 1, 1, 4]),
@@ -20,7 +20,7 @@ struct Figures {
   private static let leader: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 
   @Test(
-    "Figure 7: each follower's log becomes the same as the leader's", .graded("§5.3, Figure 7"), arguments: 0..<6)
+    "Figure 7: the leader repairs each follower's log", .graded("§5.3, Figure 7"), arguments: 0..<6)
   func figure7(follower: Int) {
     let (name, terms) = Self.followers[follower]
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
@@ -33,20 +33,20 @@ struct Figures {
       try require(
         cluster.log(2) == cluster.log(1), .replication,
         """
-        No message is in flight any more: the log of follower (\(name)) should have the terms \(cluster.terms(1)), and \
-        has \(cluster.terms(2)).
+        Expected the log of follower (\(name)) to have terms \(cluster.terms(1)) after all messages were delivered, \
+        but got \(cluster.terms(2)).
         """)
       try require(
         conflicts <= 3, .cost,
         """
-        Follower (\(name)) has at most two terms that the leader has not: expected at most 3 conflicts, got \
-        \(conflicts).
+        Expected at most 3 conflicts while repairing follower (\(name)), whose log diverges in at most two terms, but \
+        got \(conflicts).
         """,
-        advice: "How far back does the hint of a conflict point, and how far does nextIndex move with it?")
+        advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
     }
   }
 
-  @Test("Figure 7: all six followers at once, on a network with latencies", .graded("§5.3, Figure 7"))
+  @Test("Figure 7: the leader repairs all six followers concurrently", .graded("§5.3, Figure 7"))
   func figure7Together() {
     lab.examine(servers: 7, seeds: 10, absent: ServerSet(first: 7)) { cluster in
       try cluster.start(1, holding: Self.leader, term: 7)
@@ -60,21 +60,21 @@ struct Figures {
     }
   }
 
-  /// Figure 8 up to (c): S1 leads term 4, and a majority holds an entry of term 2.
+  /// Runs Figure 8 through step (c): S1 is the leader of term 4, and a majority stores an entry from term 2.
   private func upToC(_ cluster: inout Cluster) throws {
     for id in cluster.servers { try cluster.start(id, holding: [1]) }
-    // (a) S1 leads term 2, and its entry reaches S2.
+    // (a) S1 wins term 2 and replicates its entry to S2.
     try cluster.elect(1, with: [2, 3])
     try cluster.exchange(.appendEntries, from: 1, to: 2)
     try cluster.crash(1)
     cluster.dropAll()
-    // (b) S5 leads term 3 with the votes of S3 and S4, and appends an entry of its own at the same index.
+    // (b) S5 wins term 3 with votes from S3 and S4, and appends a different entry at the same index.
     try cluster.campaign(5)
     for voter in [3, 4] as [ServerID] { try cluster.exchange(.requestVote, from: 5, to: voter) }
     if !cluster.leads(5) { try retry(5, with: [3, 4], &cluster) }
     try cluster.crash(5)
     cluster.dropAll()
-    // (c) S1 restarts, leads term 4, and replicates the entry of term 2 to S3.
+    // (c) S1 restarts, wins term 4, and replicates the entry from term 2 to S3.
     try cluster.start(1)
     try retry(1, with: [2, 3], &cluster)
     try cluster.deliver(.appendEntries, from: 1, to: 3)
@@ -85,10 +85,13 @@ struct Figures {
     }
     try require(
       cluster.terms(3) == [1, 2], .logMatching,
-      "S1 sends one entry at a time: S3's log should have the terms [1, 2], and has \(cluster.terms(3)).")
+      """
+      S1 sends one entry per request. Expected S3's log to have terms [1, 2] at this point, but got \
+      \(cluster.terms(3)).
+      """)
   }
 
-  /// A candidate starts elections until these servers may vote for it, and is elected.
+  /// Starts elections until the candidate's term catches up with the voters', then elects it with their votes.
   private func retry(_ candidate: ServerID, with voters: ServerSet, _ cluster: inout Cluster) throws {
     while voters.contains(where: { cluster.term($0) > cluster.term(candidate) }) { try cluster.campaign(candidate) }
     cluster.dropAll()
@@ -98,7 +101,7 @@ struct Figures {
   private let oneAtATime = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)))
 
   @Test(
-    "Figure 8 (c), (d): an entry of an earlier term that a majority holds is not committed, and may be overwritten",
+    "Figure 8 (c), (d): an entry from an earlier term can be overwritten even if a majority stores it",
     .graded("§5.4.2, Figure 8"))
   func figure8Lost() {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
@@ -106,10 +109,13 @@ struct Figures {
       try upToC(&cluster)
       try require(
         cluster.commitIndex(1) < 2, .leaderCompleteness,
-        "S1, S2 and S3 hold the entry of term 2, and S1, leader of term \(cluster.term(1)), commits it by counting.")
+        """
+        Expected S1, the leader of term \(cluster.term(1)), to leave the entry from term 2 uncommitted, but it \
+        committed the entry by counting the replicas on S1, S2 and S3.
+        """)
       try cluster.crash(1)
       cluster.dropAll()
-      // (d) S5 restarts, is elected by S2, S3 and S4, and its entry of term 3 replaces that of term 2.
+      // (d) S5 restarts and is elected by S2, S3 and S4. Its entry from term 3 replaces the entry from term 2.
       try cluster.start(5)
       try retry(5, with: [2, 3, 4], &cluster)
       cluster.dropAll()
@@ -119,7 +125,7 @@ struct Figures {
         try require(
           cluster.terms(id).prefix(2) == [1, 3], .logMatching,
           """
-          S5 was elected, and its entry replaces S1's: \(id)'s log should begin with the terms [1, 3]; got \
+          Expected \(id)'s log to start with terms [1, 3] after the new leader S5 overwrote S1's entry, but got \
           \(cluster.terms(id)).
           """
         )
@@ -128,7 +134,7 @@ struct Figures {
   }
 
   @Test(
-    "Figure 8 (e): a majority holds an entry of the leader's own term, so all entries before it are committed and stay",
+    "Figure 8 (e): committing an entry from the leader's term also commits all earlier entries",
     .graded("§5.4.2, Figure 8"))
   func figure8Kept() {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
@@ -138,7 +144,10 @@ struct Figures {
       _ = try cluster.converse(1, with: 3)
       try require(
         cluster.commitIndex(1) == 3, .replication,
-        "S1, S2 and S3 hold the entry of S1's own term: expected commit index 3, got \(cluster.commitIndex(1)).")
+        """
+        Expected commit index 3 once S1, S2 and S3 stored the entry from S1's current term, but got \
+        \(cluster.commitIndex(1)).
+        """)
       try cluster.crash(1)
       cluster.dropAll()
       try cluster.start(5)
@@ -146,7 +155,9 @@ struct Figures {
       cluster.dropAll()
       try cluster.campaign(5)
       for voter in [2, 3, 4] as [ServerID] { try cluster.exchange(.requestVote, from: 5, to: voter) }
-      try require(!cluster.leads(5), .leaderCompleteness, "S5 was elected without a committed entry.")
+      try require(
+        !cluster.leads(5), .leaderCompleteness,
+        "Expected S5 to lose the election because it is missing a committed entry, but it became leader.")
     }
   }
 }

@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Requests and replies that are late, duplicate, reordered, or of another leadership.
+/// Tests requests and replies that are delayed, duplicated, reordered, or left over from an earlier term.
 @Suite("Late replies")
 struct LateReplies {
-  @Test("A reply acknowledges the entries of its request, not those that the leader appended since", .graded("§5.3"))
+  @Test("A reply acknowledges only the entries in its request", .graded("§5.3"))
   func appendedSince() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -20,17 +20,17 @@ struct LateReplies {
       try require(
         cluster.progress(of: 2, at: 1)?.matchIndex == 2, .progress,
         """
-        S2 acknowledged index 2, and S1 has appended a third entry since: expected matchIndex 2, got \
+        S2 acknowledged index 2, and S1 has since appended a third entry. Expected matchIndex 2, but got \
         \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
         """
       )
       try require(
         cluster.commitIndex(1) == 2, cluster.commitIndex(1) > 2 ? .leaderCompleteness : .replication,
-        "S2 acknowledged index 2: expected commit index 2, got \(cluster.commitIndex(1)).")
+        "Expected commit index 2 after S2 acknowledged index 2, but got \(cluster.commitIndex(1)).")
     }
   }
 
-  @Test("Replies arrive in reverse order, and twice", .graded("§5.3"))
+  @Test("The leader tolerates reordered and duplicated replies", .graded("§5.3"))
   func reversed() {
     lab.examine(servers: 3, link: inOrder, covering: .reorderedMessage) { cluster in
       try cluster.elect(1, with: [2])
@@ -43,14 +43,17 @@ struct LateReplies {
       for reply in replies.reversed() + replies { try cluster.deliver(reply) }
       try require(
         cluster.progress(of: 2, at: 1)?.matchIndex == 4, .progress,
-        "S2 acknowledged 4 entries: expected matchIndex 4, got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).")
+        """
+        Expected matchIndex 4 after S2 acknowledged 4 entries, but got \
+        \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
+        """)
       try require(
         cluster.commitIndex(1) == 4, .replication,
-        "S2 acknowledged 4 entries: expected commit index 4, got \(cluster.commitIndex(1)).")
+        "Expected commit index 4 after S2 acknowledged 4 entries, but got \(cluster.commitIndex(1)).")
     }
   }
 
-  @Test("Requests arrive in reverse order, and twice", .graded("§5.3"))
+  @Test("A follower tolerates reordered and duplicated requests", .graded("§5.3"))
   func reversedRequests() {
     lab.examine(servers: 3, link: inOrder, covering: .reorderedMessage, .duplicateMessage) { cluster in
       try cluster.elect(1, with: [2])
@@ -66,14 +69,14 @@ struct LateReplies {
       try require(
         cluster.log(2) == cluster.log(1), .replication,
         """
-        S2 received all requests twice, and its log differs from S1's: expected the terms \(cluster.terms(1)), got \
-        \(cluster.terms(2)).
+        S2 received every request twice and out of order. Expected its log to match S1's, with terms \
+        \(cluster.terms(1)), but got \(cluster.terms(2)).
         """
       )
     }
   }
 
-  @Test("A late conflict about an acknowledged entry changes nothing", .graded("§5.3"))
+  @Test("A delayed conflict at an acknowledged index is ignored", .graded("§5.3"))
   func lateConflict() {
     lab.examine(servers: 3, link: inOrder, covering: .duplicateMessage) { cluster in
       try cluster.elect(1, with: [2])
@@ -88,19 +91,19 @@ struct LateReplies {
       let before = cluster.progress(of: 2, at: 1)
       try require(
         before?.matchIndex == 4, .replication,
-        "S2 holds 4 entries: expected matchIndex 4, got \(before?.matchIndex ?? 0).")
+        "Expected matchIndex 4 once S2 had stored 4 entries, but got \(before?.matchIndex ?? 0).")
       try cluster.deliver(conflict)
       try require(
         cluster.progress(of: 2, at: 1) == before, .progress,
         """
-        An old conflict of S2 arrives: expected matchIndex \(before?.matchIndex ?? 0) and nextIndex \
-        \(before?.nextIndex ?? 0) as before, got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
+        Expected a stale conflict from S2 to leave matchIndex at \(before?.matchIndex ?? 0) and nextIndex at \
+        \(before?.nextIndex ?? 0), but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
         \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
         """)
     }
   }
 
-  @Test("After repeated conflicts with an empty log nextIndex is 1, and not less", .graded("§5.3"))
+  @Test("Repeated conflicts never move nextIndex below 1", .graded("§5.3"))
   func emptyLog() {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       try cluster.start(1, holding: [1, 1, 1])
@@ -116,11 +119,11 @@ struct LateReplies {
         }
       }
       let next = cluster.progress(of: 2, at: 1)?.nextIndex
-      try require(next == 1, .progress, "S2's log is empty: expected nextIndex 1, got \(next ?? 0).")
+      try require(next == 1, .progress, "Expected nextIndex 1 for S2, whose log is empty, but got \(next ?? 0).")
     }
   }
 
-  @Test("A refusal of a newer term ends the leadership, and nothing more is sent", .graded("§5.1, §5.3"))
+  @Test("A refusal with a higher term deposes the leader and stops replication", .graded("§5.1, §5.3"))
   func newerTerm() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -128,14 +131,14 @@ struct LateReplies {
       let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
         cluster.role(1) == .follower(of: nil) && cluster.term(1) == 9, .termRule,
-        "S1 receives a refusal of term 9: \(cluster.summary(of: [1])).")
+        "Expected S1 to become a follower in term 9 after a refusal from that term, but \(cluster.summary(of: [1])).")
       try require(
         step.receivers(of: .appendEntries).isEmpty, .roles,
-        "S1 does not lead any more, and sends an AppendEntries.")
+        "Expected S1 to stop replicating after it stepped down, but it sent an AppendEntries request.")
     }
   }
 
-  @Test("A refusal of the leader's own term changes nothing", .graded("§5.3"))
+  @Test("A refusal from the leader's own term is ignored", .graded("§5.3"))
   func refused() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -144,18 +147,21 @@ struct LateReplies {
       try require(
         cluster.progress(of: 2, at: 1) == before, .progress,
         """
-        S2 refuses a request in S1's own term: expected matchIndex \(before?.matchIndex ?? 0) and nextIndex \
-        \(before?.nextIndex ?? 0) as before, got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
+        Expected a refusal from S1's own term to leave S2's matchIndex at \(before?.matchIndex ?? 0) and nextIndex at \
+        \(before?.nextIndex ?? 0), but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
         \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
         """)
       try require(
         step.receivers(of: .appendEntries).isEmpty, .progress,
-        "S2 refuses a request in S1's own term: expected no request, got one to \(step.receivers(of: .appendEntries)).",
-        advice: "A refusal says nothing about the follower's log. Does it move nextIndex back all the same?")
+        """
+        Expected S1 to send nothing in response to a refusal from its own term, but it sent requests to \
+        \(step.receivers(of: .appendEntries)).
+        """,
+        advice: "A refusal carries no information about the follower's log. Check that it does not move nextIndex.")
     }
   }
 
-  @Test("A new leadership starts with matchIndex 0 for every follower", .graded("§5.3, Figure 2"))
+  @Test("A reelected leader resets matchIndex to 0 for every follower", .graded("§5.3, Figure 2"))
   func newLeadership() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -163,29 +169,30 @@ struct LateReplies {
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
       _ = try cluster.converse(1, with: 2)
       cluster.dropAll()
-      // A newer term ends S1's leadership, and S1 is elected again.
+      // A higher term deposes S1, which then wins another election.
       try cluster.hand(cluster.reply(.refused, of: 5), from: 3, to: 1)
       try cluster.elect(1, with: [2])
       let known = cluster.progress(of: 2, at: 1)
       try require(
         known?.matchIndex == 0, .progress,
         """
-        S1 was elected a second time, and no follower has replied yet: expected matchIndex 0 for S2, got \
+        S1 was reelected, and no follower has replied yet. Expected matchIndex 0 for S2, but got \
         \(known?.matchIndex ?? 0).
         """
       )
       let followers = try #require(cluster.status(1)?.followers)
       try require(
-        followers.map(\.id) == [2, 3], .progress, "S1 replicates to S2 and S3, not to \(followers.map(\.id)).")
+        followers.map(\.id) == [2, 3], .progress,
+        "Expected S1's status to list the followers [S2, S3], but got \(followers.map(\.id)).")
     }
   }
 
-  @Test("Replies to an earlier leadership of the same server do not count", .graded("§5.3"))
+  @Test("A reelected leader ignores replies from its earlier term", .graded("§5.3"))
   func earlierLeadership() {
     lab.examine(servers: 5, link: inOrder) { cluster in
       try cluster.elect(1, with: [2, 3])
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
-      // S2 acknowledges three entries of term 1, and the replies are late.
+      // S2 acknowledges three entries from term 1, but the replies are delayed.
       var late: [Envelope] = []
       while !cluster.inFlight(.appendEntries).filter({ $0.receiver == 2 }).isEmpty {
         try cluster.deliver(.appendEntries, from: 1, to: 2)
@@ -198,14 +205,14 @@ struct LateReplies {
       try require(
         cluster.progress(of: 2, at: 1)?.matchIndex == 0, .progress,
         """
-        S1 leads term \(cluster.term(1)) and receives replies to requests of term 1: expected matchIndex 0, got \
-        \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
+        S1 is the leader of term \(cluster.term(1)) and received delayed replies from term 1. Expected S2's matchIndex \
+        to stay at 0, but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
         """
       )
     }
   }
 
-  @Test("A request in flight keeps the entries that it was sent with", .graded("§5.3"))
+  @Test("Delayed requests from a deposed leader do not corrupt a follower's log", .graded("§5.3"))
   func messagesStay() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [3])
@@ -215,14 +222,16 @@ struct LateReplies {
         old.append(try cluster.intercept(.appendEntries, from: 1, to: 2))
       }
       cluster.dropAll()
-      // S3 leads the next term, and its entries replace S1's.
+      // S3 wins the next term, and its entries replace S1's.
       try cluster.elect(3, with: [2])
       _ = try cluster.converse(3, with: 1)
       for message in old { try cluster.deliver(message) }
       _ = try cluster.converse(3, with: 2)
       try require(
         cluster.log(2) == cluster.log(3), .logMatching,
-        "Old requests of S1 arrived, and S2's log differs from that of its leader, S3.")
+        """
+        Expected S2's log to match the log of its leader S3 after stale requests from S1 arrived, but the logs differ.
+        """)
     }
   }
 }

@@ -2,7 +2,7 @@ import Checkers
 import LabSuite
 import LogReplication
 
-/// The lab of this lesson.
+/// The test harness for this lesson's server.
 let lab = Lab<Submitted<ReplicatingServer>>(lesson: 2)
 
 /// A cluster of this lesson's servers.

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Long runs")
 struct LongRuns {
-  /// Proposes a command to the leader and to some server.
+  /// Proposes a command to the leader and to a randomly chosen server.
   private func propose(_ number: Int, _ cluster: inout Cluster) throws(Violation) {
     var random = cluster.simulation.world.random
     let someServer = ServerID(1 + Int(random.below(UInt64(cluster.servers.count))))
@@ -15,7 +15,7 @@ struct LongRuns {
     for id in [cluster.leader ?? someServer, someServer] { _ = try cluster.propose(command(number), to: id) }
   }
 
-  @Test("Commands under a random mix of faults", .graded("§5.3, §5.4"), arguments: 1...7)
+  @Test("Replication stays safe under a random mix of faults", .graded("§5.3, §5.4"), arguments: 1...7)
   func faults(servers: Int) {
     lab.examine(servers: servers, seeds: 15, covering: .election, .electedLeader, .crash, .restart, .pause) { cluster in
       let faults = cluster.simulation.world.drawFaults()
@@ -28,7 +28,7 @@ struct LongRuns {
     }
   }
 
-  @Test("Leaders crash or are partitioned, one after another", .graded("§5.4.2, Figure 8"), arguments: [5])
+  @Test("Logs converge after repeated leader crashes and partitions", .graded("§5.4.2, Figure 8"), arguments: [5])
   func churn(servers: Int) {
     lab.examine(servers: servers, seeds: 15, covering: .crash, .partition) { cluster in
       cluster.world { $0.network.changeAll { $0.delay = 0.1 } }
@@ -45,7 +45,7 @@ struct LongRuns {
     }
   }
 
-  @Test("The same seed gives the same run", .graded("§2"), arguments: [5])
+  @Test("The same seed produces the same run", .graded("§2"), arguments: [5])
   func repeatable(servers: Int) {
     lab.examine(servers: servers, seeds: 3) { cluster in
       var copy = cluster
@@ -54,14 +54,14 @@ struct LongRuns {
         try propose(number, &copy)
         try require(
           cluster.simulation.world.inFlight == copy.simulation.world.inFlight, .determinism,
-          "The same events were handled twice. Expected: the same messages, in the same order. They differ.")
+          "Expected two runs with the same seed to send the same messages in the same order, but they differ.")
         try cluster.run(for: .milliseconds(50))
         try copy.run(for: .milliseconds(50))
       }
       for id in cluster.servers {
         try require(
           cluster.simulation.server(id) == copy.simulation.server(id), .determinism,
-          "\(id) handled the same events twice, with different results.")
+          "Expected two runs with the same seed to leave \(id) in the same state, but the states differ.")
       }
     }
   }

@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-@Suite("Pipelines and batches")
+@Suite("Pipelining and batching")
 struct Pipelines {
   private func sizes(_ envelopes: [Envelope], to id: ServerID) -> [Int] {
     envelopes.compactMap { envelope in
@@ -15,7 +15,7 @@ struct Pipelines {
   }
 
   @Test(
-    "The next request is sent before the last one is acknowledged, up to the window", .graded("§5.3"),
+    "The leader pipelines requests until the window is full", .graded("§5.3"),
     arguments: [1, 2, 4])
   func window(width: Int) {
     lab.examine(servers: 3, settings: Settings(replication: ReplicationSettings(window: width)), link: inOrder) {
@@ -27,21 +27,21 @@ struct Pipelines {
       try require(
         sent.count == width, sent.count < width ? .replication : .cost,
         """
-        Ten commands are proposed: expected as many requests in flight as the window allows, \(width), got \
-        \(sent.count).
+        After ten proposals, expected the number of requests in flight to S2 to equal the window size, \(width), but \
+        got \(sent.count).
         """)
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       let then = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
         then.count == width && then.reduce(0, +) == 9, .replication,
         """
-        The reply to the first request has arrived: expected 9 entries in flight, in \
-        \(width == 1 ? "1 request" : "\(width) requests"), got requests of \(then) entries.
+        After the first reply, expected the remaining 9 entries to be in flight in \
+        \(width == 1 ? "1 request" : "\(width) requests"), but got requests with entry counts \(then).
         """)
     }
   }
 
-  @Test("A request carries no more than the settings allow", .graded("§5.3"), arguments: [1, 3, 100])
+  @Test("Requests respect the configured batch limits", .graded("§5.3"), arguments: [1, 3, 100])
   func batches(entries: Int) {
     let settings = Settings(
       replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: entries, bytes: 2000), window: 2))
@@ -54,19 +54,19 @@ struct Pipelines {
         let bytes = request.entries.reduce(0) { $0 + $1.size }
         try require(
           request.entries.count <= entries, .cost,
-          "Entries in a request: expected at most \(entries), got \(request.entries.count).")
+          "Expected the number of entries in a request to be at most \(entries), but got \(request.entries.count).")
         try require(
           bytes <= 2000 || request.entries.count == 1, .cost,
-          "A request carries several entries: expected at most 2000 bytes, got \(bytes).")
+          "Expected a request with several entries to carry at most 2000 bytes, but it carries \(bytes).")
         try cluster.exchange(.appendEntries, from: 1, to: 2)
       }
       try require(
         cluster.log(2) == cluster.log(1), .replication,
-        "No message is in flight any more, and S2's log differs from S1's."
+        "Expected S2's log to match S1's after all messages were delivered, but the logs differ."
       )
       try require(
         cluster.commitIndex(1) == 41, .replication,
-        "S1 appended 41 entries, and S2's log equals S1's: expected commit index 41, got \(cluster.commitIndex(1))."
+        "Expected commit index 41 once S1 and S2 both stored 41 entries, but got \(cluster.commitIndex(1))."
       )
     }
   }
@@ -85,15 +85,15 @@ struct Pipelines {
         try require(
           bytes < 20 * size * 13 / 10, .cost,
           """
-          20 commands of \(size) bytes were committed: \(leader) should send \(id) little more than that, and sent \
-          \(bytes) bytes.
+          Expected \(leader) to send \(id) fewer than \(20 * size * 13 / 10) bytes for 20 commands of \(size) bytes \
+          each, but it sent \(bytes).
           """
         )
       }
     }
   }
 
-  @Test("Every request of a leader has a number of its own", .graded("Figure 2, AppendEntries RPC"))
+  @Test("Every request from a leader has a unique number", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
@@ -105,11 +105,11 @@ struct Pipelines {
       }
       try require(
         numbers.count > 2 && Set(numbers).count == numbers.count, numbers.count > 2 ? .requestNumbers : .replication,
-        "Expected: several requests in flight, each with a number of its own. Their numbers are \(numbers).")
+        "Expected at least three requests in flight, each with a unique number, but got the numbers \(numbers).")
     }
   }
 
-  @Test("A burst of commands takes few requests", .graded("§5.3"))
+  @Test("A burst of commands is batched into a few requests", .graded("§5.3"))
   func burst() {
     lab.examine(servers: 3, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -117,12 +117,13 @@ struct Pipelines {
       for number in 1...1000 { try cluster.accept(command(number), by: leader) }
       try cluster.commit(command("end"))
       let messages = cluster.coverage[.message] - before
-      try require(messages < 120, .cost, "1001 commands should take less than 120 messages, and took \(messages).")
+      try require(
+        messages < 120, .cost, "Expected 1001 commands to take fewer than 120 messages, but they took \(messages).")
     }
   }
 
   @Test(
-    "A single command costs a request and a reply for each follower", .graded("§5.3"), arguments: [2, 3, 5, 7])
+    "A single command takes one request and one reply per follower", .graded("§5.3"), arguments: [2, 3, 5, 7])
   func single(servers: Int) {
     lab.examine(servers: servers, link: inOrder) { cluster in
       let others = cluster.servers.subtracting([1])
@@ -134,17 +135,20 @@ struct Pipelines {
       try require(
         cluster.commitIndex(1) == 2, .replication,
         """
-        S1 appended two entries, and no message is in flight any more: expected commit index 2, got \
+        Expected commit index 2 after S1 appended two entries and all messages were delivered, but got \
         \(cluster.commitIndex(1)).
         """)
       let messages = cluster.coverage[.message] - before
       try require(
         messages == 2 * (servers - 1), messages > 2 * (servers - 1) ? .cost : .replication,
-        "A command to \(servers) servers should take \(2 * (servers - 1)) messages, and took \(messages).")
+        """
+        Expected one command in a cluster of \(servers) servers to take \(2 * (servers - 1)) messages, but it took \
+        \(messages).
+        """)
     }
   }
 
-  @Test("An idle leader sends heartbeats only", .graded("§5.2"), arguments: [3, 5])
+  @Test("An idle leader sends only heartbeats", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
@@ -155,13 +159,16 @@ struct Pipelines {
       let expected = 2 * (servers - 1) * 40
       try require(
         sent <= expected + 2 * servers, .cost,
-        "Two idle seconds take \(expected) messages, 40 heartbeats to each follower and the replies; sent were \(sent)."
+        """
+        Expected about \(expected) messages in two idle seconds (40 heartbeats and 40 replies per follower), but got \
+        \(sent).
+        """
       )
       try require(
         size < sent * 60, sent == 0 ? .stability : .cost,
         """
-        Two idle seconds: expected heartbeats and replies of less than 60 bytes on average, got \(size) bytes for \
-        \(sent) of them.
+        Expected an idle cluster to send heartbeats and replies averaging under 60 bytes, but it sent \(size) bytes in \
+        \(sent) messages.
         """)
     }
   }

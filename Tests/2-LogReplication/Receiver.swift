@@ -5,10 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// A follower's handling of requests, old ones too. The test plays the leader, S1.
-@Suite("Receiver")
+/// Tests how a follower handles requests, including stale ones. The test itself acts as the leader, S1.
+@Suite("Receiving entries")
 struct Receiver {
-  /// A follower S2 with entries of these terms, in this term.
+  /// Runs a scenario against follower S2, which starts in `term` with entries from the given terms.
   private func examine(_ terms: [Term], term: Term? = nil, _ story: @escaping (inout Cluster) throws -> Void) {
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       try cluster.start(2, holding: terms, term: term)
@@ -19,11 +19,11 @@ struct Receiver {
   private func expect(_ terms: [Term], _ cluster: Cluster, _ story: String) throws {
     try require(
       cluster.terms(2) == terms, .logMatching,
-      "\(story): S2's log should have the terms \(terms), and has \(cluster.terms(2)).")
+      "\(story). Expected S2's log to have terms \(terms), but got \(cluster.terms(2)).")
   }
 
   @Test(
-    "A request whose previous position the log does not contain conflicts, and changes nothing",
+    "A follower reports a conflict and changes nothing if it lacks the previous position",
     .graded("§5.3, Figure 2"))
   func gap() {
     examine([1, 1]) { cluster in
@@ -32,14 +32,18 @@ struct Receiver {
           cluster.append(entries([2], after: previous.index), after: previous, of: 2), from: 1, to: 2)
         guard case .conflict(at: previous, _)? = step.answer?.outcome else {
           throw Violation(
-            .logMatching, "S2 holds 1.1 and 1.2, receives an entry after \(previous), and does not report a conflict.")
+            .logMatching,
+            """
+            S2's log contains only 1.1 and 1.2. Expected it to report a conflict at \(previous) for an entry after \
+            that position, but it did not.
+            """)
         }
-        try expect([1, 1], cluster, "An entry after \(previous) is received")
+        try expect([1, 1], cluster, "S2 received an entry after \(previous), which it does not have")
       }
     }
   }
 
-  @Test("The hint of a conflict rules out a whole term", .graded("§5.3, end"))
+  @Test("A conflict hint skips a whole term", .graded("§5.3, end"))
   func hint() {
     examine([1, 1, 2, 2, 3, 3]) { cluster in
       let cases: [(previous: LogPosition, hint: LogPosition)] = [
@@ -48,30 +52,32 @@ struct Receiver {
       for (previous, expected) in cases {
         let step = try cluster.hand(cluster.append([], after: previous, of: 4), from: 1, to: 2)
         guard case .conflict(_, let hint)? = step.answer?.outcome else {
-          throw Violation(.logMatching, "S2 does not hold \(previous), and does not report a conflict.")
+          throw Violation(
+            .logMatching,
+            "Expected S2 to report a conflict because its log does not contain \(previous), but it did not.")
         }
         try require(
           hint == expected, .cost,
           """
-          S2's log has the terms 1, 1, 2, 2, 3, 3, and its leader holds \(previous): expected the hint \(expected), \
-          got \(hint).
+          S2's log has terms [1, 1, 2, 2, 3, 3]. Expected the hint \(expected) for a conflict at \(previous), but got \
+          \(hint).
           """,
-          advice: "Which terms can the leader's log hold up to its position, and where does S2's log have them?")
+          advice: "The hint must be the last entry whose index and term do not exceed those of the rejected position.")
       }
     }
   }
 
-  @Test("A conflicting entry is removed, with all that follow it", .graded("§5.3, Figure 2"))
+  @Test("A conflicting entry is removed along with all later entries", .graded("§5.3, Figure 2"))
   func conflict() {
     examine([1, 1, 1, 1]) { cluster in
       try cluster.hand(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 1, to: 2)
-      try expect([1, 1, 2], cluster, "An entry of term 2 after 1.2 is received")
+      try expect([1, 1, 2], cluster, "S2 received an entry from term 2 after position 1.2")
       try cluster.hand(cluster.append(entries([1, 3], after: 1), after: at(1, 1), of: 3), from: 1, to: 2)
-      try expect([1, 1, 3], cluster, "An entry that S2 holds, and one that conflicts, are received")
+      try expect([1, 1, 3], cluster, "S2 received a matching entry followed by a conflicting one")
     }
   }
 
-  @Test("A late request changes nothing, however short it is", .graded("§5.3, Figure 2"))
+  @Test("A delayed request does not truncate the log", .graded("§5.3, Figure 2"))
   func old() {
     examine([1]) { cluster in
       let first = cluster.append(entries([2], after: 1), after: at(1, 1), of: 2)
@@ -79,12 +85,12 @@ struct Receiver {
       try cluster.hand(both, from: 1, to: 2)
       for old in [first, both, cluster.append([], after: at(1, 1), of: 2), cluster.append([], after: .origin, of: 2)] {
         try cluster.hand(old, from: 1, to: 2)
-        try expect([1, 2, 2], cluster, "\"\(old)\" arrives late")
+        try expect([1, 2, 2], cluster, "S2 received the delayed request \"\(old)\"")
       }
     }
   }
 
-  @Test("A leader of an older term is refused, and its entries are not stored", .graded("§5.1, Figure 2"))
+  @Test("A follower refuses a stale leader and does not store its entries", .graded("§5.1, Figure 2"))
   func deposed() {
     examine([1, 1], term: 3) { cluster in
       let step = try cluster.hand(
@@ -92,17 +98,22 @@ struct Receiver {
       try require(
         step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .staleTerm,
         """
-        S2 is in term 3 and receives a request of term 2: expected refused in term 3, got \
+        Expected S2 to refuse a request from term 2 and reply with term 3, but got \
         \(step.answer.map { "\($0.outcome) in term \($0.term)" } ?? "no reply").
         """
       )
-      try expect([1, 1], cluster, "S2 is in term 3 and receives an entry of a leader of term 2")
-      try require(cluster.commitIndex(2) == 0, .staleTerm, "S2 is in term 3, and commits what a leader of term 2 says.")
+      try expect([1, 1], cluster, "S2 is in term 3 and received an entry from the leader of term 2")
+      try require(
+        cluster.commitIndex(2) == 0, .staleTerm,
+        """
+        Expected S2, which is in term 3, to ignore the commit index in a request from term 2, but it committed \
+        entries.
+        """)
     }
   }
 
   @Test(
-    "The commit index follows the leader's, but not beyond the last entry of the request", .graded("§5.3, Figure 2"))
+    "A follower commits no further than the last entry of the request", .graded("§5.3, Figure 2"))
   func commitIndex() {
     examine([1, 1, 1, 1]) { cluster in
       let stages: [(message: Message, committed: Index)] = [
@@ -118,12 +129,15 @@ struct Receiver {
         try cluster.hand(message, from: 1, to: 2)
         try require(
           cluster.commitIndex(2) == committed, cluster.commitIndex(2) > committed ? .stateMachineSafety : .replication,
-          "S2 receives \"\(message)\": its commit index should be \(committed), and is \(cluster.commitIndex(2)).")
+          """
+          Expected commit index \(committed) after S2 received "\(message)" from its leader, but got \
+          \(cluster.commitIndex(2)).
+          """)
       }
     }
   }
 
-  @Test("A reply echoes the number of its request, whatever the outcome is", .graded("Figure 2, AppendEntries RPC"))
+  @Test("Every reply echoes the number of its request", .graded("Figure 2, AppendEntries RPC"))
   func echoesNumber() {
     examine([1, 1], term: 2) { cluster in
       let requests: [(previous: LogPosition, term: Term)] = [(at(1, 2), 2), (at(1, 9), 2), (at(1, 2), 1)]
@@ -132,20 +146,20 @@ struct Receiver {
           term: term, number: RequestNumber(number), previous: previous, entries: [], commitIndex: 0)
         let reply = try cluster.hand(.appendEntries(request), from: 1, to: 2).answer
         try require(
-          reply != nil, .roles, "S2 receives an AppendEntries: expected a reply, got none.",
-          advice: "Every request has a reply. Does each way through the handler send one?")
+          reply != nil, .roles, "Expected S2 to reply to an AppendEntries request, but it sent no reply.",
+          advice: "Check that every path through the handler sends a reply.")
         try require(
           reply?.number == request.number, .requestNumbers,
           """
-          S2 replies to request number \(number) with "\(reply.map { "\($0.outcome)" } ?? "")": expected that number, \
-          got \(reply.map { "\($0.number)" } ?? "none").
+          Expected S2's reply "\(reply.map { "\($0.outcome)" } ?? "")" to echo request number \(number), but got \
+          \(reply.map { "\($0.number)" } ?? "none").
           """)
       }
     }
   }
 
   @Test(
-    "Messages with impossible contents change nothing, and neither do timers that are not a follower's",
+    "A follower ignores invalid messages and unrelated timers",
     .graded("§5.3"))
   func impossible() {
     examine([1, 1]) { cluster in
@@ -158,17 +172,17 @@ struct Receiver {
         .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: true)),
       ] {
         try cluster.hand(message, from: 1, to: 2)
-        try expect([1, 1], cluster, "\"\(message)\" is received")
+        try expect([1, 1], cluster, "S2 received \"\(message)\"")
       }
       var server = try #require(cluster.simulation.server(2))
       let before = server
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
-        let story = "S2 is a follower, and its \"\(timer)\" timer runs out"
-        try require(effects.isEmpty, .roles, "\(story): expected no effect, got \(effects.count).")
+        let story = "The \"\(timer)\" timer expired on follower S2"
+        try require(effects.isEmpty, .roles, "\(story). Expected no effects, but got \(effects.count).")
         try require(
           server.status == before.status && server.persistent == before.persistent, .roles,
-          "\(story). Expected: its state stays as it is. It changes.")
+          "\(story). Expected its state to stay the same, but it changed.")
       }
     }
   }

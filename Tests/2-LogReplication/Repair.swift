@@ -5,14 +5,14 @@ import Simulator
 import Testing
 import Vocabulary
 
-@Suite("Repair")
+@Suite("Log repair")
 struct Repair {
   @Test(
-    "A log is repaired with one conflict per term that differs, not per entry", .graded("§5.3, end"),
+    "Repairing a log takes one conflict per divergent term, not per entry", .graded("§5.3, end"),
     arguments: [1, 4, 10])
   func perTerm(terms: Int) {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
-      // The leader has 50 entries of each even term, the follower of each odd one.
+      // The leader has 50 entries from each even term, and the follower has 50 from each odd term.
       let common = Array(repeating: Term(1), count: 20)
       let last = UInt64(2 * terms)
       func log(_ numbers: some Sequence<UInt64>) -> [Term] {
@@ -21,27 +21,27 @@ struct Repair {
       try cluster.start(1, holding: log(stride(from: 2, through: last, by: 2)), term: Term(last + 2))
       try cluster.start(2, holding: log(stride(from: 3, through: last + 1, by: 2)), term: Term(last + 2))
       try cluster.start(3, holding: common, term: Term(last + 2))
-      // S1's log ends in an older term than S2's, and S3 votes for it.
+      // S1's log ends in an older term than S2's, so S1 needs S3's vote.
       try cluster.elect(1, with: [3])
       cluster.drop(.requestVote)
       let conflicts = try cluster.converse(1, with: 2)
       try require(
         cluster.log(2) == cluster.log(1), .replication,
         """
-        No message is in flight any more. Expected: S2's log equals S1's, which ends at \
-        \(cluster.status(1)?.last ?? .origin). It differs, and ends at \(cluster.status(2)?.last ?? .origin).
+        Expected S2's log to match S1's, which ends at \(cluster.status(1)?.last ?? .origin), after all messages were \
+        delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
         conflicts <= 2 * terms + 1, .cost,
         """
-        Of the terms in each log, the other log lacks \(terms): expected at most \(2 * terms + 1) conflicts, got \
-        \(conflicts).
+        Expected at most \(2 * terms + 1) conflicts, but got \(conflicts). The number of divergent terms in each log \
+        is only \(terms).
         """,
-        advice: "How far back does the hint of a conflict point, and how far does nextIndex move with it?")
+        advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
     }
   }
 
-  @Test("A follower that lacks a thousand entries receives them in few requests", .graded("§5.3"))
+  @Test("A follower that is a thousand entries behind catches up in a few requests", .graded("§5.3"))
   func farBehind() {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       try cluster.start(1, holding: Array(repeating: 1, count: 1000))
@@ -52,19 +52,20 @@ struct Repair {
       try require(
         cluster.log(2) == cluster.log(1), .replication,
         """
-        No message is in flight any more. Expected: S2's log equals S1's, which ends at \
-        \(cluster.status(1)?.last ?? .origin). It differs, and ends at \(cluster.status(2)?.last ?? .origin).
+        Expected S2's log to match S1's, which ends at \(cluster.status(1)?.last ?? .origin), after all messages were \
+        delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
         conflicts <= 1, .cost,
-        "S2 lacks the end of S1's log, and its hint says so: expected one conflict, got \(conflicts).",
-        advice: "How far back does the hint of a conflict point, and how far does nextIndex move with it?")
+        "Expected at most one conflict, since S2's log is a prefix of S1's, but got \(conflicts).",
+        advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
       let messages = cluster.simulation.world.traffic(from: 1, to: 2).messages
-      try require(messages <= 10, .cost, "998 entries should take at most 10 messages, and took \(messages).")
+      try require(
+        messages <= 10, .cost, "Expected S1 to send 998 entries in at most 10 messages, but it used \(messages).")
     }
   }
 
-  @Test("Heartbeats repair lost requests, also when no command follows", .graded("§5.3"), arguments: [2, 3, 5])
+  @Test("Heartbeats trigger the retransmission of dropped entries", .graded("§5.3"), arguments: [2, 3, 5])
   func idleRepair(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader, .lostMessage) { cluster in
       let leader = try cluster.awaitLeader()
@@ -77,8 +78,9 @@ struct Repair {
         try require(
           cluster.log(id) == cluster.log(leader), .replication,
           """
-          200 ms ago requests with entries to \(id) were lost. Its log should end at \
-          \(cluster.status(leader)?.last ?? .origin), and ends at \(cluster.status(id)?.last ?? .origin).
+          Requests with entries for \(id) were dropped. Expected its log to catch up to \
+          \(cluster.status(leader)?.last ?? .origin) within 200 ms, but it ends at \
+          \(cluster.status(id)?.last ?? .origin).
           """
         )
       }
@@ -86,7 +88,7 @@ struct Repair {
     }
   }
 
-  @Test("Lost replies do not stop the replication", .graded("§5.3"))
+  @Test("Dropped replies do not stall replication", .graded("§5.3"))
   func lostReplies() {
     lab.examine(servers: 2, seeds: 5, link: inOrder, covering: .electedLeader, .lostMessage) { cluster in
       let leader = try cluster.awaitLeader()
@@ -101,7 +103,7 @@ struct Repair {
     }
   }
 
-  @Test("Long conflicting logs are repaired fast, on a network", .graded("§5.3, end"))
+  @Test("Long divergent logs are repaired quickly after a partition heals", .graded("§5.3, end"))
   func longConflicts() {
     lab.examine(servers: 5, seeds: 5, covering: .partition, .electedLeader) { cluster in
       for round in 1...3 {

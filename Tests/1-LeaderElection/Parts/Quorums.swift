@@ -4,11 +4,11 @@ import LeaderElection
 import Testing
 import Vocabulary
 
-/// `Configuration.hasQuorum` alone.
+/// Component tests for `Configuration.hasQuorum`.
 @Suite("Quorums")
 struct Quorums {
   @Test(
-    "§5.2: a majority is more than half, also of an even number", .graded("§5.2"))
+    "§5.2: a majority is more than half of the voters", .graded("§5.2"))
   func majority() {
     lab.inspect {
       let cases: [(Int, Int)] = [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)]
@@ -18,26 +18,35 @@ struct Quorums {
           let decides = configuration.hasQuorum(ServerSet(first: count))
           try require(
             decides == (count >= needed), .majority,
-            "hasQuorum for \(count) of a group of \(servers): expected \(!decides), got \(decides).")
+            """
+            Expected hasQuorum(\(ServerSet(first: count))) with voters \(ServerSet(first: servers)) to return \
+            \(!decides), but it returned \(decides).
+            """)
         }
       }
     }
   }
 
-  @Test("§5.2: only voters count", .graded("§5.2"))
+  @Test("§5.2: only voters count toward a quorum", .graded("§5.2"))
   func votersOnly() {
     lab.inspect {
       let configuration = Configuration(voters: [1, 2, 3])
       try require(
         !configuration.hasQuorum([1, 4, 5]), .majority,
-        "S4 and S5 are no voters of {S1, S2, S3}, and S1 alone is no majority: expected false, got true.")
+        """
+        Expected hasQuorum({S1, S4, S5}) with voters {S1, S2, S3} to return false, but it returned true. S4 and S5 are \
+        not voters, so they must not count.
+        """)
       try require(
         configuration.hasQuorum([1, 2, 4, 5]), .majority,
-        "S1 and S2 are a majority of {S1, S2, S3}, whatever other servers there are: expected true, got false.")
+        """
+        Expected hasQuorum({S1, S2, S4, S5}) with voters {S1, S2, S3} to return true, but it returned false. S1 and S2 \
+        are a majority, regardless of any nonvoters.
+        """)
     }
   }
 
-  /// A configuration, servers, and whether these are a quorum.
+  /// Each case lists the voter groups, a set of servers, and whether that set is a quorum.
   private static let groupCases: [(groups: [ServerSet], servers: ServerSet, isQuorum: Bool)] = [
     ([[1, 2, 3], [3, 4, 5]], [2, 3, 4], true),
     ([[1, 2, 3], [3, 4, 5]], [1, 2, 3], false),
@@ -49,14 +58,17 @@ struct Quorums {
     ([], [], false),
   ]
 
-  @Test("§6: every voter group must agree, and without a group there is no quorum", .graded("§6"))
+  @Test("§6: a quorum requires at least one voter group and a majority of each", .graded("§6"))
   func groups() {
     lab.inspect {
       for (groups, servers, isQuorum) in noted(Self.groupCases) {
         let configuration = Configuration(groups: groups)
         try require(
           configuration.hasQuorum(servers) == isQuorum, .majority,
-          "\(servers) in the configuration \(configuration): expected \(isQuorum), got \(!isQuorum).")
+          """
+          Expected hasQuorum(\(servers)) with voter groups \(groups) to return \(isQuorum), but it returned \
+          \(!isQuorum).
+          """)
       }
     }
   }

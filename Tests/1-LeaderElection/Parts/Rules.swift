@@ -4,8 +4,8 @@ import LeaderElection
 import Testing
 import Vocabulary
 
-/// `Election` alone: terms, votes and roles, without timers and messages.
-@Suite("The rules of terms and votes")
+/// Component tests for `Election`: terms, votes and roles, without timers or messages.
+@Suite("Terms, votes and roles")
 struct Rules {
   private let cluster = Configuration(voters: [1, 2, 3, 4, 5])
 
@@ -28,7 +28,7 @@ struct Rules {
   }
 
   @Test(
-    "Figure 2, All Servers: a newer term is adopted, without a vote; an older one changes nothing", .graded("§5.1"))
+    "Figure 2, All Servers: only a higher term is adopted, and it clears the vote", .graded("§5.1"))
   func newerTerm() {
     lab.inspect {
       var election = server(1, term: 3, vote: 2)
@@ -37,21 +37,22 @@ struct Rules {
         try require(
           election.term == 3 && election.vote == 2, election.term == 3 ? .oneVote : .monotonicTerms,
           """
-          A server in term 3 that voted for S2 observes term \(older): expected no change, got term \(election.term) \
-          and \(election.vote.map { "a vote for \($0)" } ?? "no vote").
+          S1 voted for S2 in term 3 and then observed term \(older). Expected no change, but it is in term \
+          \(election.term) with \(election.vote.map { "a vote for \($0)" } ?? "no vote").
           """)
       }
       election.observe(7)
       try require(
-        election.term == 7, .termRule, "A server in term 3 observes term 7: expected term 7, got \(election.term).")
+        election.term == 7, .termRule,
+        "Expected S1 to move from term 3 to term 7 after observing term 7, but it is in term \(election.term).")
       try require(
         election.vote == nil, .oneVote,
-        "The server voted in term 3, and observes term 7. Expected: it has no vote. It has one.",
-        advice: "What becomes of the vote when the term changes?")
+        "Expected S1 to have no vote after adopting term 7, but it still has one.",
+        advice: "Check that the vote is cleared when the term changes.")
     }
   }
 
-  @Test("Figure 2, Candidates: an election starts in a new term, with the candidate's own vote", .graded("§5.2"))
+  @Test("Figure 2, Candidates: a candidate increments its term and votes for itself", .graded("§5.2"))
   func starts() {
     lab.inspect {
       var election = server(3, term: 4, vote: 2)
@@ -59,26 +60,27 @@ struct Rules {
         election.start(in: cluster)
         try require(
           election.term == term, .roles,
-          "S3 starts an election: expected term \(term), got \(election.term).",
-          advice: "By how much does an election raise the term?")
-        try require(election.vote == 3, .oneVote, "A candidate votes for itself, and S3 has not.")
+          "Expected S3 to be in term \(term) after starting an election, but it is in term \(election.term).",
+          advice: "Check that each election increments the term by exactly one.")
+        try require(
+          election.vote == 3, .oneVote, "Expected S3 to vote for itself when it started an election, but it did not.")
         try require(
           election.role == .candidate(votes: [3]), .roles,
-          "S3 has one vote, its own: expected a candidate with votes of {S3}, got \(election.role).")
+          "Expected S3 to be a candidate with only its own vote, but it is \(election.role).")
       }
       var alone = server(1)
       alone.start(in: Configuration(voters: [1]))
       try require(
         alone.isLeader && alone.term == 1, .liveness,
         """
-        S1 is the only voter, so its own vote is a quorum: expected the leader of term 1, got \(alone.role) in term \
+        Expected S1, the only voter, to become leader in term 1 with its own vote, but it is \(alone.role) in term \
         \(alone.term).
         """,
-        advice: "Is the candidate's own vote counted when the election starts?")
+        advice: "Check that the candidate counts its own vote when the election starts.")
     }
   }
 
-  @Test("Figure 2, All Servers: in a newer term every server is a follower without a leader", .graded("§5.1"))
+  @Test("Figure 2, All Servers: a higher term makes any server a follower with no known leader", .graded("§5.1"))
   func stepsDown() {
     lab.inspect {
       var candidate = server(1)
@@ -92,62 +94,75 @@ struct Rules {
           try require(
             election == server, .roles,
             """
-            A \(name) of term 1 observes term \(unchanged): expected no change, got \(election.role) in term \
+            A \(name) in term 1 observed term \(unchanged). Expected no change, but it is \(election.role) in term \
             \(election.term) with \(election.vote.map { "a vote for \($0)" } ?? "no vote").
             """)
         }
         election.observe(2)
         try require(
           election.role == .follower(of: nil), .termRule,
-          "A \(name) of term 1 observes term 2: expected a follower that knows no leader, got \(election.role).")
+          """
+          A \(name) in term 1 observed term 2. Expected it to become a follower with no known leader, but it is \
+          \(election.role).
+          """)
       }
     }
   }
 
   @Test(
-    "Figure 2, RequestVote 2: a vote goes to the first candidate that requests it, and to no other", .graded("§5.2"))
+    "Figure 2, RequestVote 2: a server votes only for the first candidate in a term", .graded("§5.2"))
   func oneVote() {
     lab.inspect {
       var election = server(1)
       try require(
-        request(&election, from: 2, term: 1).granted, .voteRule, "S1 has not voted in term 1, and refuses S2.")
-      try require(election.vote == 2, .oneVote, "S1 granted S2 its vote, and does not remember it.")
+        request(&election, from: 2, term: 1).granted, .voteRule,
+        "Expected S1 to vote for S2, since it has not voted in term 1, but it refused.")
+      try require(election.vote == 2, .oneVote, "Expected S1 to record its vote for S2, but it did not.")
       try require(
         election.role == .follower(of: nil), .roles,
-        "S1 granted S2 its vote: expected a follower that knows no leader, got \(election.role).",
-        advice: "A candidate may lose. By which message does a follower learn of a leader?")
+        "Expected S1 to be a follower with no known leader after voting for S2, but it is \(election.role).",
+        advice: "The candidate may still lose. A follower learns who the leader is only from AppendEntries.")
       try require(
         !request(&election, from: 3, term: 1).granted, .oneVote,
-        "S1 voted for S2 in term 1, and grants S3 its vote too.")
+        "S1 voted for S2 in term 1. Expected it to refuse S3 in the same term, but it granted the vote.")
       try require(
         request(&election, from: 2, term: 1).granted, .voteRule,
-        "S2 requests the vote again, since the reply was lost, and S1, which voted for S2, refuses.")
+        "S1 voted for S2 in term 1. Expected it to grant S2's repeated request, but it refused.")
       try require(
         request(&election, from: 3, term: 2).granted, .voteRule,
-        "S1 has not voted in term 2, and refuses S3.",
-        advice: "What becomes of the vote when the term changes?")
+        "Expected S1 to vote for S3, since it has not voted in term 2, but it refused.",
+        advice: "Check that the vote is cleared when the term changes.")
     }
   }
 
   @Test(
-    "Figure 2, RequestVote 1: a candidate of an older term is refused; the reply has the voter's term",
+    "Figure 2, RequestVote 1: a stale candidate is refused, and replies carry the voter's term",
     .graded("§5.1"))
   func repliesWithTerm() {
     lab.inspect {
       var election = server(1, term: 5)
       let late = request(&election, from: 2, term: 3)
-      try require(!late.granted, .staleTerm, "A server in term 5 grants a candidate of term 3 its vote.")
-      try require(election.vote == nil, .oneVote, "A refused candidate of term 3 has taken S1's vote in term 5.")
-      try require(late.term == 5, .currentTerm, "The refusal's term: expected the voter's, 5, got \(late.term).")
+      try require(
+        !late.granted, .staleTerm,
+        "Expected S1, which is in term 5, to refuse a candidate from term 3, but it granted the vote.")
+      try require(
+        election.vote == nil, .oneVote,
+        "Expected S1 to have no vote in term 5 after refusing a candidate from term 3, but it recorded one.")
+      try require(
+        late.term == 5, .currentTerm, "Expected S1's refusal to carry its own term, 5, but got term \(late.term).")
       let granted = request(&election, from: 2, term: 8)
-      try require(granted.term == 8, .currentTerm, "A vote in term 8: the reply's term is \(granted.term).")
+      try require(
+        granted.term == 8, .currentTerm,
+        "Expected S1's reply in term 8 to carry that term, but got term \(granted.term).")
       let old = request(&election, from: 2, term: 7)
-      try require(!old.granted, .staleTerm, "S1 voted for S2 in term 8, and grants a late request of S2, of term 7.")
+      try require(
+        !old.granted, .staleTerm,
+        "S1 voted for S2 in term 8. Expected it to refuse S2's stale request from term 7, but it granted the vote.")
     }
   }
 
   @Test(
-    "§5.4.1: a vote is only for a log that is at least as up-to-date", .graded("§5.4.1"))
+    "§5.4.1: a candidate's log must be at least as up-to-date as the voter's", .graded("§5.4.1"))
   func upToDate() {
     lab.inspect {
       let cases: [(LogPosition, Bool)] = [
@@ -162,21 +177,25 @@ struct Rules {
         try require(
           reply.granted == isGranted, .voteRule,
           """
-          The voter's log ends at \(own), the candidate's at \(log): expected \
-          \(isGranted ? "a vote, got a refusal" : "a refusal, got a vote").
+          The voter's log ends at \(own) and the candidate's at \(log) (term.index). Expected the voter to \
+          \(isGranted ? "grant the vote, but it refused" : "refuse, but it granted the vote").
           """)
         try require(
-          isGranted || election.vote == nil, .oneVote, "A refused candidate has taken the vote from other candidates.")
+          isGranted || election.vote == nil, .oneVote,
+          "Expected the voter to have no vote after refusing the candidate, but it recorded one.")
         let longer = LogPosition(term: 4, index: 9)
         let late = request(&election, from: 2, term: 4, log: log, own: longer)
         try require(
           !late.granted, .voteRule,
-          "The candidate's request arrives again. The voter's log now ends at \(longer), and the vote is granted.")
+          """
+          The candidate repeated its request after the voter's log had grown to \(longer). Expected the voter to \
+          refuse, but it granted the vote.
+          """)
       }
     }
   }
 
-  @Test("§5.2: the votes of a majority of different voters make a leader", .graded("§5.2"))
+  @Test("§5.2: a candidate needs votes from a majority of distinct voters", .graded("§5.2"))
   func counts() {
     lab.inspect {
       var election = server(1)
@@ -184,96 +203,124 @@ struct Rules {
       vote(&election, of: [2, 2, 2, 1], term: 1)
       try require(
         !election.isLeader, .electionSafety,
-        "S1 leads five servers with two votes: its own, and S2's, received 3 times.")
+        """
+        Expected S1 to remain a candidate with two of five votes (its own and three copies of S2's), but it became \
+        leader.
+        """)
       vote(&election, of: [9], term: 1)
       try require(
-        !election.isLeader, .electionSafety, "S1 leads five servers with two votes of members; S9 is no member.")
+        !election.isLeader, .electionSafety,
+        "Expected S1 to ignore a vote from S9, which is not in the cluster, but it became leader.")
       vote(&election, of: [3], term: 1, granted: false)
-      try require(!election.isLeader, .electionSafety, "S1 counts a refusal of S3 as a vote.")
       try require(
-        election.role != .follower(of: nil), .roles, "S3 refuses its vote, and S1 is no candidate any more.")
+        !election.isLeader, .electionSafety,
+        "Expected S1 to remain a candidate after a refusal from S3, but it became leader.")
+      try require(
+        election.role != .follower(of: nil), .roles,
+        "Expected S1 to remain a candidate after a refusal from S3, but it became a follower.")
       vote(&election, of: [4], term: 1)
-      try require(election.isLeader, .liveness, "S1 has the votes of S1, S2 and S4, and does not lead five servers.")
+      try require(
+        election.isLeader, .liveness,
+        "Expected S1 to become leader with three of five votes (S1, S2 and S4), but it did not.")
       vote(&election, of: [5], term: 1)
-      try require(election.isLeader, .roles, "S1 led when another vote arrived, and does not lead any more.")
+      try require(
+        election.isLeader, .roles, "Expected S1 to remain the leader when a late vote arrived, but it did not.")
       vote(&election, of: [3], term: 1, granted: false)
-      try require(election.isLeader, .roles, "S1 led when a refusal of its term arrived, and does not lead any more.")
+      try require(
+        election.isLeader, .roles, "Expected S1 to remain the leader when a late refusal arrived, but it did not.")
 
       var refused = server(1)
       refused.start(in: cluster)
       vote(&refused, of: [2, 3, 4], term: 1, granted: false)
       try require(
         refused.role == .candidate(votes: [1]), .roles,
-        "A majority refuses S1: expected a candidate that waits for a leader or its timer, got \(refused.role).")
+        """
+        A majority refused to vote for S1. Expected it to remain a candidate until it hears from a leader or times \
+        out, but it is \(refused.role).
+        """)
     }
   }
 
-  @Test("§5.2: only a candidate counts votes, and only those of its own term", .graded("§5.2"))
+  @Test("§5.2: only a candidate counts votes, and only from its own term", .graded("§5.2"))
   func countsNoOthers() {
     lab.inspect {
       var election = server(1)
       election.start(in: cluster)
       election.start(in: cluster)
       vote(&election, of: [2, 3, 4, 5], term: 1)
-      try require(!election.isLeader, .electionSafety, "S1 leads term 2 with votes of term 1.")
+      try require(
+        !election.isLeader, .electionSafety,
+        "Expected S1 to ignore votes from term 1, but it counted them and became leader in term 2.")
 
       election.observe(3)
       vote(&election, of: [2, 3, 4, 5], term: 3)
       try require(
         election.role == .follower(of: nil), .roles,
-        "A follower receives votes of its own term: expected a follower, got \(election.role).")
+        "Expected a follower to ignore votes from its own term, but it is now \(election.role).")
     }
   }
 
-  @Test("Figure 2, Candidates: the leader of the own term is followed, a former leader is not", .graded("§5.2"))
+  @Test("Figure 2, Candidates: a candidate follows the current leader but not a stale one", .graded("§5.2"))
   func follows() {
     lab.inspect {
       var election = server(1, term: 2)
       election.start(in: cluster)
-      try require(!election.follow(4, in: 2), .staleTerm, "A candidate of term 3 follows the leader of term 2.")
+      try require(
+        !election.follow(4, in: 2), .staleTerm,
+        "S1 is a candidate in term 3. Expected follow to return false for a leader from term 2, but it returned true.")
       try require(
         election.role == .candidate(votes: [1]), .staleTerm,
-        "A message of the leader of term 2 made a candidate of term 3 \(election.role).")
-      try require(election.follow(4, in: 3), .roles, "A candidate of term 3 does not follow the leader of term 3.")
+        """
+        Expected S1 to remain a candidate in term 3 after a message from the leader of term 2, but it is \
+        \(election.role).
+        """)
       try require(
-        election.role == .follower(of: 4), .roles, "Expected a follower of S4, got \(election.role).")
+        election.follow(4, in: 3), .roles,
+        "S1 is a candidate in term 3. Expected follow to return true for the leader of term 3, but it returned false.")
       try require(
-        election.vote == 1, .oneVote, "S1 voted for itself in term 3. After it followed S4 in term 3, the vote is gone."
+        election.role == .follower(of: 4), .roles, "Expected S1 to be a follower of S4, but it is \(election.role).")
+      try require(
+        election.vote == 1, .oneVote,
+        "Expected S1 to keep its vote for itself after following S4 in the same term, but the vote changed."
       )
       election.observe(4)
       try require(
         election.role == .follower(of: nil), .termRule,
-        "S1 followed the leader of term 3. In term 4 it knows no leader yet: expected so, got \(election.role).")
+        "Expected S1 to forget the leader of term 3 when it adopted term 4, but it is \(election.role).")
     }
   }
 
-  @Test("§5.2: a leader follows no server in its own term", .graded("§5.2"))
+  @Test("§5.2: a leader does not follow another server in its own term", .graded("§5.2"))
   func leads() {
     lab.inspect {
       var election = server(1)
       election.start(in: Configuration(voters: [1]))
       try require(
         !election.follow(2, in: 1), .roles,
-        "S1 leads term 1, and is asked to follow S2 in term 1: expected false, got true.")
+        "S1 is the leader of term 1. Expected follow to return false for S2 in the same term, but it returned true.")
       try require(
         election.isLeader, .roles,
-        "S1 refuses to follow S2 in term 1: expected a leader, got \(election.role).")
+        "Expected S1 to remain the leader after refusing to follow S2, but it is \(election.role).")
     }
   }
 
   @Test(
-    "Figure 2, Persistent state: a restarted server has its term and its vote, and is a follower", .graded("§5.2"))
+    "Figure 2, Persistent state: a server restarts as a follower with its term and vote", .graded("§5.2"))
   func recovers() {
     lab.inspect {
       var election = server(1, term: 6, vote: 4)
       try require(
         election.term == 6, .monotonicTerms,
-        "The server was in term 6. After its restart it is in term \(election.term).")
+        "Expected S1 to restart in term 6, but it is in term \(election.term).")
       try require(
-        election.role == .follower(of: nil), .roles, "A restarted server is a follower, not \(election.role).")
+        election.role == .follower(of: nil), .roles,
+        "Expected S1 to restart as a follower with no known leader, but it is \(election.role).")
       try require(
         !request(&election, from: 2, term: 6).granted, .oneVote,
-        "S1 voted for S4 in term 6. After a restart it votes for S2 in term 6.")
+        """
+        S1 voted for S4 in term 6 and then restarted. Expected it to refuse S2 in the same term, but it granted the \
+        vote.
+        """)
     }
   }
 }

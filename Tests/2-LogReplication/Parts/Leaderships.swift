@@ -4,12 +4,12 @@ import LogReplication
 import Testing
 import Vocabulary
 
-/// `Replication` alone: one leadership, with all its followers. S1 leads term 2.
-@Suite("Leaderships")
+/// Component tests for `Replication`, the leader's state for all of its followers. S1 is the leader of term 2.
+@Suite("Replicating to all followers")
 struct Leaderships {
   private let five = Configuration(voters: [1, 2, 3, 4, 5])
 
-  /// A leadership of S1 whose log has the terms 1, 2, 2, 2, of which the last three were appended after its election.
+  /// Returns S1's replication state and a log with terms [1, 2, 2, 2]. The last three entries have not been sent yet.
   private func leadership(of configuration: Configuration) -> (Replication, Log) {
     let others = configuration.voters.subtracting([1])
     let replication = Replication(by: 1, in: 2, to: others, after: at(1, 1), settings: ReplicationSettings())
@@ -34,7 +34,7 @@ struct Leaderships {
     return effects
   }
 
-  @Test("Figure 2, Leaders: what can be sent is sent to every follower", .graded("§5.3"))
+  @Test("Figure 2, Leaders: the leader sends new entries to every follower", .graded("§5.3"))
   func replicates() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -44,7 +44,7 @@ struct Leaderships {
       try require(
         sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 }, .replication,
         """
-        Three entries should be sent to S2, S3, S4 and S5; sent are \
+        Expected S1 to send three entries to each of S2, S3, S4 and S5, but it sent \
         \(sent.map { "\($0.request.entries.count) to \($0.receiver)" }).
         """
       )
@@ -52,15 +52,15 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &again)
       try require(
         again.list.isEmpty, .cost,
-        "Everything was sent: expected no further effect, got \(again.list.count).")
+        "Expected no effects from calling replicate again after all entries were sent, but got \(again.list.count).")
       try require(
         log.commitIndex == 0, .leaderCompleteness,
-        "No follower has acknowledged anything, and \(log.commitIndex) is committed.")
+        "Expected commit index 0 before any follower has replied, but got \(log.commitIndex).")
     }
   }
 
   @Test(
-    "Thesis §10.2.2: each follower is sent as many requests as the window allows, and more for every acknowledgement",
+    "Thesis §10.2.2: the leader fills each follower's window and refills it after an acknowledgment",
     .graded("§5.3"))
   func fillsWindow() {
     lab.inspect {
@@ -72,22 +72,22 @@ struct Leaderships {
       let numbers = requests(effects).filter { $0.receiver == 2 }.map(\.request.number)
       try require(
         Set(numbers).count == numbers.count, .requestNumbers,
-        "Expected a number of its own for each request to S2, got \(numbers).")
-      // S2's requests are the numbers 0 and 1. One acknowledgement of five commits nothing.
+        "Expected each request to S2 to have a unique number, but got \(numbers).")
+      // The requests to S2 are numbered 0 and 1. A single acknowledgment commits nothing in a five-server cluster.
       let answer = match(2, by: 2, to: 1, &replication, &log)
       for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
         let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
         try require(
           toS2 == indexes, toS2.count > indexes.count ? .cost : .replication,
           """
-          A request carries one entry, and two may be unacknowledged: expected requests to S2 that end at \(indexes), \
-          got \(toS2).
+          With one entry per request and a window of two, expected the requests to S2 to end at indexes \(indexes), \
+          but got \(toS2).
           """)
       }
     }
   }
 
-  @Test("§5.3: a leader that is a quorum by itself commits at once", .graded("§5.3"))
+  @Test("§5.3: a leader that is a quorum by itself commits immediately", .graded("§5.3"))
   func commitsAlone() {
     lab.inspect {
       let alone = Configuration(voters: [1])
@@ -96,15 +96,15 @@ struct Leaderships {
       replication.replicate(&log, in: alone, into: &effects)
       try require(
         log.commitIndex == 4, .replication,
-        "S1 is alone with four entries: expected commit index 4, got \(log.commitIndex).")
+        "Expected S1, the only voter, to commit all four entries, but its commit index is \(log.commitIndex).")
       try require(
         effects.applied == [1, 2, 3, 4], .replication,
-        "S1 is alone with four entries: expected to apply all of them, got \(effects.applied).")
+        "Expected S1, the only voter, to apply indexes [1, 2, 3, 4], but it applied \(effects.applied).")
     }
   }
 
   @Test(
-    "Every request of a leadership has a number of its own, heartbeats too", .graded("Figure 2, AppendEntries RPC"))
+    "Every request in a term has a unique number, including heartbeats", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -119,16 +119,18 @@ struct Leaderships {
         numbers == (0..<16).map { RequestNumber($0) },
         numbers.count == 16 ? .requestNumbers : numbers.count > 16 ? .cost : .replication,
         """
-        Entries and heartbeats are sent to four followers, twice: expected 16 requests with the numbers 0 to 15, in \
-        this order, got \(numbers).
+        S1 sent two rounds of entries and heartbeats to four followers. Expected 16 requests numbered 0 to 15 in \
+        order, but got \(numbers).
         """)
       let receivers = requests(effects).suffix(4).map(\.receiver)
-      try require(receivers == [2, 3, 4, 5], .stability, "A heartbeat goes to S2, S3, S4 and S5, not to \(receivers).")
+      try require(
+        receivers == [2, 3, 4, 5], .stability,
+        "Expected heartbeats to [S2, S3, S4, S5], but got heartbeats to \(receivers).")
     }
   }
 
   @Test(
-    "Figure 2, Leaders: a reply commits what a quorum holds, and then more is sent to its sender", .graded("§5.3"))
+    "Figure 2, Leaders: a reply advances the commit index before more entries are sent", .graded("§5.3"))
   func receives() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -137,25 +139,34 @@ struct Leaderships {
       let first = match(4, by: 2, to: 0, &replication, &log)
       try require(
         first.list.isEmpty, first.applied.isEmpty ? .cost : .leaderCompleteness,
-        "S1 and S2 of five servers hold four entries: expected no effect, got \(first.list.count).")
-      // An entry that was not sent yet goes with the effects of the reply.
+        """
+        Only two of five servers have the entries. Expected S2's reply to cause no effects, but got \
+        \(first.list.count).
+        """)
+      // The leader should send this new entry when it handles the next reply.
       _ = log.append(Entry(term: 2, .noop))
       let second = match(4, by: 3, to: 1, &replication, &log)
       try require(
         second.applied == [1, 2, 3, 4], second.applied.count > 4 ? .leaderCompleteness : .replication,
-        "S1, S2 and S3 of five servers hold four entries: expected to apply them, got \(second.applied).")
+        """
+        Three of five servers have four entries. Expected S1 to apply indexes [1, 2, 3, 4], but it applied \
+        \(second.applied).
+        """)
       let sent = requests(second)
       try require(
         sent.count == 1 && sent.first?.receiver == 3 && sent.first?.request.entries.count == 1,
         sent.count > 1 ? .cost : .replication,
-        "Entry 5 should be sent to S3, which replied; sent are \(sent.map { "\($0.request) to \($0.receiver)" }).")
+        """
+        Expected S3's reply to trigger one request, with entry 5, to S3, but S1 sent \
+        \(sent.map { "\($0.request) to \($0.receiver)" }).
+        """)
       try require(
         sent.first?.request.commitIndex == 4, .replication,
-        "The request should say that index 4 is committed, and says \(sent.first?.request.commitIndex ?? 0).")
+        "Expected the request to carry the new commit index, 4, but got \(sent.first?.request.commitIndex ?? 0).")
     }
   }
 
-  @Test("A reply of another term, or of a server that is no follower, is ignored", .graded("§5.3"))
+  @Test("Replies from other terms or unknown servers are ignored", .graded("§5.3"))
   func ignores() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -164,16 +175,16 @@ struct Leaderships {
       let before = replication
       for (follower, term) in noted([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
         let ignored = match(4, by: follower, to: 0, term: term, &replication, &log)
-        let story = "S1 leads S2 to S5 in term 2, and receives a reply of \(follower) in term \(term)"
+        let story = "S1, the leader of S2 to S5 in term 2, received a reply from \(follower) with term \(term)"
         try require(
           replication == before, .progress,
-          "\(story). Expected: nothing changes. The state of the leadership does.")
-        try require(ignored.list.isEmpty, .progress, "\(story): expected no effect, got \(ignored.list.count).")
+          "\(story). Expected it to ignore the reply, but its replication state changed.")
+        try require(ignored.list.isEmpty, .progress, "\(story). Expected no effects, but got \(ignored.list.count).")
       }
     }
   }
 
-  @Test("What a follower acknowledged before it lost its disk does not count", .graded("§5.3, §5.4"))
+  @Test("Entries lost with a follower's disk do not count toward a quorum", .graded("§5.3, §5.4"))
   func lostDisk() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -181,7 +192,7 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &effects)
       _ = match(4, by: 2, to: 0, &replication, &log)
       replication.sendHeartbeats(from: log, into: &effects)
-      // S2 replies to the heartbeat, number 4, with an empty log.
+      // S2, whose log is now empty, rejects the heartbeat (request 4).
       replication.receive(
         AppendEntries.Reply(term: 2, number: 4, outcome: .conflict(at: at(2, 4), hint: .origin)), from: 2, &log,
         in: five,
@@ -189,12 +200,15 @@ struct Leaderships {
       _ = match(4, by: 3, to: 1, &replication, &log)
       try require(
         log.commitIndex == 0, .leaderCompleteness,
-        "S1 and S3 of five servers hold four entries, S2 lost them, and \(log.commitIndex) is committed.")
+        """
+        S2 lost its disk, so only S1 and S3 out of five servers have the entries. Expected commit index 0, but got \
+        \(log.commitIndex).
+        """)
     }
   }
 
   @Test(
-    "What is known of a follower that stays is kept; a new follower starts after the end of the log", .graded("§6"))
+    "Existing followers keep their progress, and new ones start at the end of the log", .graded("§6"))
   func setsFollowers() {
     lab.inspect {
       var (replication, log) = leadership(of: five)
@@ -208,16 +222,17 @@ struct Leaderships {
           Status.Follower(id: 3, matchIndex: 4, nextIndex: 5), Status.Follower(id: 6, matchIndex: 0, nextIndex: 5),
         ], .progress,
         """
-        S3 stays and S6 is added: expected matchIndex 4 for S3, 0 for S6, and nextIndex 5 for both, got \
-        \(status.map { "\($0.id): matchIndex \($0.matchIndex), nextIndex \($0.nextIndex)" }).
+        S3 remained a follower, and S6 was added. Expected matchIndex 4 for S3 and 0 for S6, with nextIndex 5 for \
+        both, but got \(status.map { "\($0.id): matchIndex \($0.matchIndex), nextIndex \($0.nextIndex)" }).
         """)
       try require(
         replication.servers == [3, 6], .progress,
-        "Expected the servers S3 and S6, got \(replication.servers).")
-      // A reply that S6 gave before it was a follower does not count.
+        "Expected the followers to be {S3, S6}, but got \(replication.servers).")
+      // A reply to a request from before S6 became a follower must be ignored.
       _ = match(4, by: 6, to: 2, &replication, &log)
       try require(
-        replication.status.last?.matchIndex == 0, .progress, "S6 was sent nothing yet, and its reply counts.")
+        replication.status.last?.matchIndex == 0, .progress,
+        "Expected S1 to ignore a reply from S6, which has not been sent any request yet, but S6's matchIndex changed.")
     }
   }
 }

@@ -4,36 +4,43 @@ import LogReplication
 import Testing
 import Vocabulary
 
-/// `Log` alone, without a leader or a network.
+/// Component tests for `Log`, without a leader or a network.
 @Suite("Logs")
 struct Logs {
-  @Test("§5.3, Log Matching: a log contains the positions of its entries, and no others", .graded("§5.3"))
+  @Test("§5.3, Log Matching: a log contains exactly the positions of its base and entries", .graded("§5.3"))
   func contains() {
-    let advice = "Which term does the log have at this index, if it has one, and is that the position's term?"
+    let advice = "Compare the log's term at the position's index, if it has one, with the position's term."
     lab.inspect {
       let log = Log(entries([1, 1, 2]))
       for position in noted([LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)]) {
         try require(
-          log.contains(position), .logMatching, "A log of the terms 1, 1, 2 contains \(position): got false.",
+          log.contains(position), .logMatching,
+          "Expected contains(\(position)) to return true for a log with terms [1, 1, 2], but it returned false.",
           advice: advice)
       }
       for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
         try require(
-          !log.contains(position), .logMatching, "A log of the terms 1, 1, 2 does not contain \(position): got true.",
+          !log.contains(position), .logMatching,
+          "Expected contains(\(position)) to return false for a log with terms [1, 1, 2], but it returned true.",
           advice: advice)
       }
-      try require(Log().contains(.origin), .logMatching, "An empty log contains the origin: got false.", advice: advice)
+      try require(
+        Log().contains(.origin), .logMatching,
+        "Expected contains(.origin) to return true for an empty log, but it returned false.", advice: advice)
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
       for (position, isHeld) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
           compacted.contains(position) == isHeld, .logMatching,
-          "Does a log of the terms 2, 3 after 2.4 contain \(position)? Expected \(isHeld), got \(!isHeld).",
+          """
+          Expected contains(\(position)) to return \(isHeld) for a log with base 2.4 and terms [2, 3], but it returned \
+          \(!isHeld).
+          """,
           advice: advice)
       }
     }
   }
 
-  /// A log, a position that another log holds, and up to which index this log may be the same.
+  /// Each case lists a log's terms, a position in another log, and the highest index that the two logs could share.
   private static let hints: [(log: [Term], other: LogPosition, shared: Index)] = [
     ([], at(3, 7), 0),
     ([1, 1, 1], at(1, 7), 3),
@@ -48,9 +55,9 @@ struct Logs {
     ([1, 2, 3], at(9, Index(.max)), 3),
   ]
 
-  private let sharing = "Which terms can the other log hold up to its position, and where does this log have them?"
+  private let sharing = "The result must be the last entry whose index and term do not exceed the position's."
 
-  @Test("§5.3, end: what is of a newer term, or beyond, is not shared with another log", .graded("§5.3, end"))
+  @Test("§5.3, end: highestShared excludes entries with a higher term or index", .graded("§5.3, end"))
   func hints() {
     lab.inspect {
       for (terms, other, shared) in noted(Self.hints) {
@@ -59,8 +66,8 @@ struct Logs {
         try require(
           hint == expected, .progress,
           """
-          A log of the terms \(terms), and another one that holds \(other): the highest shared position should be \
-          \(expected), and is \(hint).
+          Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with terms \(terms), but \
+          it returned \(hint).
           """, advice: sharing)
       }
       let compacted = Log(entries([4, 5], after: 4), after: at(2, 4))
@@ -70,28 +77,28 @@ struct Logs {
         try require(
           hint == expected, .progress,
           """
-          A log with entries of the terms 4, 5 after 2.4, and another one that holds \(other): the highest shared \
-          position should be \(expected), and is \(hint).
+          Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with base 2.4 and terms \
+          [4, 5], but it returned \(hint).
           """, advice: sharing)
       }
     }
   }
 
-  /// What is stored after which entry of a log, and the log afterwards.
+  /// Each case lists a log's terms, the terms of the new entries, the index that they follow, and the resulting log.
   private static let storing: [(log: [Term], new: [Term], after: Index, result: [Term], why: String)] = [
-    ([], [1, 1], 0, [1, 1], "the first entries"),
-    ([1, 1], [2], 2, [1, 1, 2], "an entry after the last"),
-    ([1, 1, 1], [1, 1], 0, [1, 1, 1], "an old request that arrives late"),
-    ([1, 1, 1], [], 1, [1, 1, 1], "an old heartbeat that arrives late"),
-    ([1, 1, 1], [1, 1, 1], 1, [1, 1, 1, 1], "a request of which the log holds a part"),
-    ([1, 1, 1], [2], 1, [1, 2], "an entry that conflicts"),
-    ([1, 1, 1, 1], [1, 2], 1, [1, 1, 2], "a conflict in the middle of a request"),
-    ([1, 2, 2], [3], 0, [3], "a conflict at the first entry"),
-    ([1, 1, 2], [1, 2, 2], 0, [1, 2, 2], "a conflict before an entry of the same term at another index"),
+    ([], [1, 1], 0, [1, 1], "the log is empty"),
+    ([1, 1], [2], 2, [1, 1, 2], "the new entry follows the last entry"),
+    ([1, 1, 1], [1, 1], 0, [1, 1, 1], "a request arrives late"),
+    ([1, 1, 1], [], 1, [1, 1, 1], "a heartbeat arrives late"),
+    ([1, 1, 1], [1, 1, 1], 1, [1, 1, 1, 1], "the log already has some of the entries"),
+    ([1, 1, 1], [2], 1, [1, 2], "the new entry conflicts"),
+    ([1, 1, 1, 1], [1, 2], 1, [1, 1, 2], "the conflict is in the middle of the request"),
+    ([1, 2, 2], [3], 0, [3], "the first entry of the log conflicts"),
+    ([1, 1, 2], [1, 2, 2], 0, [1, 2, 2], "the log has an entry from the new term, but at a later index"),
   ]
 
   @Test(
-    "Figure 2, AppendEntries 3, 4: matching entries stay, conflicting ones are removed, missing ones are appended",
+    "Figure 2, AppendEntries 3, 4: store keeps matching entries, replaces conflicts, and appends the rest",
     .graded("Figure 2, AppendEntries 3, 4"))
   func stores() {
     lab.inspect {
@@ -104,20 +111,23 @@ struct Logs {
         try require(
           log.entries == entries(result), isLoss ? .durability : .logMatching,
           """
-          \(why.prefix(1).uppercased() + why.dropFirst()): a log of the terms \(terms) stores \(new) after index \
-          \(index): expected \(result), got \(log.entries.map(\.term)).
+          \(why.prefix(1).uppercased() + why.dropFirst()). Expected storing terms \(new) after index \(index) in a log \
+          with terms \(terms) to produce \(result), but got \(log.entries.map(\.term)).
           """)
       }
       var log = Log([Entry(term: 1, .command(command("x")))])
       log.store([Entry(term: 2, .command(command("x")))], after: .origin)
       try require(
         log.entries.map(\.term) == [2], .logMatching,
-        "A log holds a command in term 1, and stores the same in term 2: expected [2], got \(log.entries.map(\.term)).",
-        advice: "Two leaders can append equal commands. What tells their entries apart?")
+        """
+        Expected an entry from term 2 to replace an entry from term 1 with the same command, but the log has terms \
+        \(log.entries.map(\.term)).
+        """,
+        advice: "Two leaders can append identical commands, so compare terms instead of contents.")
     }
   }
 
-  @Test("Thesis §10.2.2: a request carries as many entries as its limits allow, and at least one", .graded("§5.3"))
+  @Test("Thesis §10.2.2: a batch is as large as its limits allow, with at least one entry", .graded("§5.3"))
   func batches() {
     lab.inspect {
       let sizes = [100, 10, 10, 500, 10]
@@ -140,16 +150,16 @@ struct Logs {
         try require(
           batch == expected, batch.count > count ? .cost : .replication,
           """
-          A log has entries of \(log.entries.map(\.size)) bytes, and the limits are entries: \(limit.entries), bytes: \
-          \(limit.bytes). After index \(index) expected a batch of \(count), got \
-          \(batch.count == count ? "other entries" : "one of \(batch.count)").
+          The log's entries have sizes \(log.entries.map(\.size)), the entry limit is \(limit.entries), and the byte \
+          limit is \(limit.bytes). Expected a batch of length \(count) starting after index \(index), but got \
+          \(batch.count == count ? "different entries" : "length \(batch.count)").
           """,
-          advice: "Add up the sizes: which is the last entry within both limits? The first one is always taken.")
+          advice: "Take entries while both limits are respected, and always take the first entry.")
       }
     }
   }
 
-  @Test("Figure 2, All Servers: a committed entry is applied once, in order, and stays committed", .graded("§5.3"))
+  @Test("Figure 2, All Servers: committed entries are applied once, in order", .graded("§5.3"))
   func commits() {
     lab.inspect {
       var log = Log(entries([1, 1, 2, 2]))
@@ -164,21 +174,21 @@ struct Logs {
         try require(
           log.commitIndex == commitIndex, log.commitIndex < before || log.commitIndex > 4 ? .commitIndex : fault,
           """
-          A log of four entries commits through \(index): the commit index should be \(commitIndex), and is \
+          Expected commit index \(commitIndex) after commit(through: \(index)) on a log with four entries, but got \
           \(log.commitIndex).
           """,
           advice: Property.commitIndex.advice)
         try require(
           effects.list == indexes.map { Effect.apply(log[$0], at: $0) }, .stateMachineSafety,
           """
-          A log of four entries commits through \(index): expected to apply \(indexes), got \
-          \(effects.applied)\(effects.applied == indexes ? " with other entries or further effects" : "").
+          Expected commit(through: \(index)) on a log with four entries to apply indexes \(indexes), but it applied \
+          \(effects.applied)\(effects.applied == indexes ? " with the wrong entries or extra effects" : "").
           """)
       }
     }
   }
 
-  @Test("§7: everything up to the base of a log is committed, and is not applied again", .graded("§7"))
+  @Test("§7: entries up to a log's base count as committed and are not applied again", .graded("§7"))
   func base() {
     lab.inspect {
       let cases: [(known: Index, commitIndex: Index, applied: [Index])] = [
@@ -186,50 +196,52 @@ struct Logs {
       ]
       for (known, commitIndex, applied) in noted(cases) {
         var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: known)
-        let story = "A log with entries of the terms 2, 3 after 2.4, of which index \(known) is known to be committed"
+        let story = "A log was created with base 2.4, terms [2, 3] and commitIndex \(known)"
         try require(
           log.commitIndex == commitIndex, .commitIndex,
-          "\(story): expected commit index \(commitIndex), got \(log.commitIndex).",
-          advice: "What is known to be committed when a log is created?")
+          "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).",
+          advice: "Check the initial commit index: everything up to the base is committed.")
         try require(
           log.last == at(3, 6), .logMatching,
-          "\(story): expected the end 3.6, got \(log.last).",
-          advice: "At which index is the first entry of a log that begins after a base?")
+          "\(story). Expected its last position to be 3.6, but got \(log.last).",
+          advice: "Check the index arithmetic: the first entry comes right after the base.")
         try require(
           log.term(at: 5) == 2 && log.term(at: 3) == nil, .logMatching,
           """
-          \(story): expected term 2 at index 5 and none at 3, got \(log.term(at: 5).map { "\($0)" } ?? "none") and \
-          \(log.term(at: 3).map { "\($0)" } ?? "none").
+          \(story). Expected term 2 at index 5 and nil at index 3, but got \(log.term(at: 5).map { "\($0)" } ?? "nil") \
+          and \(log.term(at: 3).map { "\($0)" } ?? "nil").
           """,
-          advice: "At which index is the first entry of a log that begins after a base?")
+          advice: "Check the index arithmetic: the first entry comes right after the base.")
         var effects = Effects()
         log.commit(through: 6, into: &effects)
         try require(
           effects.applied == applied, .stateMachineSafety,
-          "\(story), commits through 6: expected to apply \(applied), got \(effects.applied).")
+          "\(story). Expected commit(through: 6) to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }
   }
 
-  /// A request, and what the receiver's log, its commit index and the outcome should be afterwards. Each request meets
-  /// a log of the terms 1, 1, 2, 2 of which one entry is committed.
+  /// Each case lists a request and the expected outcome, log terms and commit index. The receiver always starts with
+  /// log terms [1, 1, 2, 2] and commit index 1.
   private static let requests:
     [(
       previous: LogPosition, new: [Term], committed: Index, outcome: AppendEntries.Reply.Outcome, terms: [Term],
       commitIndex: Index, why: String
     )] = [
-      (at(2, 4), [3], 0, .matched(through: 5), [1, 1, 2, 2, 3], 1, "an entry after the last"),
-      (at(1, 2), [], 9, .matched(through: 2), [1, 1, 2, 2], 2, "a heartbeat for a position in the middle"),
-      (at(1, 2), [2], 9, .matched(through: 3), [1, 1, 2, 2], 3, "an entry that the log holds"),
-      (at(1, 2), [3], 9, .matched(through: 3), [1, 1, 3], 3, "an entry that conflicts"),
-      (at(1, 2), [2], 2, .matched(through: 3), [1, 1, 2, 2], 2, "a leader that committed less than it sends"),
-      (.origin, [], 9, .matched(through: 0), [1, 1, 2, 2], 1, "a heartbeat for the origin"),
-      (at(2, 6), [3], 9, .conflict(at: at(2, 6), hint: at(2, 4)), [1, 1, 2, 2], 1, "a gap"),
-      (at(1, 4), [3], 9, .conflict(at: at(1, 4), hint: at(1, 2)), [1, 1, 2, 2], 1, "another term at the position"),
-      (at(3, 3), [3], 9, .conflict(at: at(3, 3), hint: at(2, 3)), [1, 1, 2, 2], 1, "a newer term at the position"),
+      (at(2, 4), [3], 0, .matched(through: 5), [1, 1, 2, 2, 3], 1, "the entry follows the last entry"),
+      (at(1, 2), [], 9, .matched(through: 2), [1, 1, 2, 2], 2, "a heartbeat checks an earlier position"),
+      (at(1, 2), [2], 9, .matched(through: 3), [1, 1, 2, 2], 3, "the log already has the entry"),
+      (at(1, 2), [3], 9, .matched(through: 3), [1, 1, 3], 3, "the entry conflicts"),
+      (at(1, 2), [2], 2, .matched(through: 3), [1, 1, 2, 2], 2, "the leader sends an uncommitted entry"),
+      (.origin, [], 9, .matched(through: 0), [1, 1, 2, 2], 1, "a heartbeat checks the origin"),
+      (at(2, 6), [3], 9, .conflict(at: at(2, 6), hint: at(2, 4)), [1, 1, 2, 2], 1, "the request leaves a gap"),
+      (at(1, 4), [3], 9, .conflict(at: at(1, 4), hint: at(1, 2)), [1, 1, 2, 2], 1, "the previous term is too low"),
+      (at(3, 3), [3], 9, .conflict(at: at(3, 3), hint: at(2, 3)), [1, 1, 2, 2], 1, "the previous term is too high"),
     ]
 
-  @Test("Figure 2, AppendEntries 2 to 5: the receiver's rule", .graded("Figure 2, AppendEntries 2 to 5"))
+  @Test(
+    "Figure 2, AppendEntries 2 to 5: a log checks, stores and commits a request's entries",
+    .graded("Figure 2, AppendEntries 2 to 5"))
   func receives() {
     lab.inspect {
       for (previous, new, committed, outcome, terms, commitIndex, why) in noted(Self.requests) {
@@ -240,28 +252,29 @@ struct Logs {
         let request = AppendEntries(
           term: 3, previous: previous, entries: entries(new, after: previous.index), commitIndex: committed)
         let received = log.receive(request, into: &effects)
-        let story = "\(why.prefix(1).uppercased() + why.dropFirst()): a log of the terms 1, 1, 2, 2 receives \(request)"
+        let story =
+          "\(why.prefix(1).uppercased() + why.dropFirst()). A log with terms [1, 1, 2, 2] received \"\(request)\""
         try require(
           log.entries.map(\.term) == terms, .logMatching,
-          "\(story): the log's terms should be \(terms), and are \(log.entries.map(\.term)).")
+          "\(story). Expected log terms \(terms), but got \(log.entries.map(\.term)).")
         try require(
           log.commitIndex == commitIndex, log.commitIndex > commitIndex ? .stateMachineSafety : .replication,
-          "\(story): the commit index should be \(commitIndex), and is \(log.commitIndex).")
+          "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).")
         try require(
           received == outcome, .progress,
-          "\(story): expected \"\(outcome)\", got \"\(received)\".",
-          advice: "Up to which index does the request prove a match? Which position and hint does a conflict name?")
+          "\(story). Expected the outcome \"\(outcome)\", but got \"\(received)\".",
+          advice: "A match ends at the request's last index. A conflict reports the previous position and a hint.")
         let applied = commitIndex > 1 ? Array(Index(2)...commitIndex) : []
         try require(
           effects.applied == applied, .stateMachineSafety,
-          "\(story): expected to apply \(applied), got \(effects.applied).")
+          "\(story). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }
   }
 }
 
 extension Effects {
-  /// The indexes that are applied, in order.
+  /// The indexes of the applied entries, in order.
   var applied: [Index] {
     list.compactMap { if case .apply(_, let index) = $0 { index } else { nil } }
   }
