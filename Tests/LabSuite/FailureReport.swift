@@ -1,37 +1,37 @@
 import Checkers
 import SuiteProtocol
 
-/// What a failing run has left, for those who look for the mistake.
+/// Debugging information from a failed run.
 struct Evidence {
-  /// The end of the run, drawn for a terminal. Nil where a test plays no run.
+  /// A chart of the last events, or nil for a test without a simulation.
   var chart: String?
-  /// The servers' logs at the end, if they show what is wrong.
+  /// The servers' final logs, if they are relevant to the failure.
   var logs = ""
-  /// The end of what the code under test printed.
+  /// The last lines that the code under test printed.
   var printed = ""
-  /// The file with the whole run as data, if it was recorded.
+  /// The path of the recorded run, if there is one.
   var recording: String?
-  /// How many events the run had.
+  /// The number of events in the run.
   var events = 0
 }
 
-/// The failure of a test: which property does not hold, what happened, and how to replay it.
+/// The report of a failed test: the violated rule, what happened, and how to replay it.
 struct FailureReport {
   let lesson: Int
   let test: String
   let run: Run
   let violation: Violation
   let evidence: Evidence
-  /// The seeds on which the test fails, of how many that were played.
+  /// The seeds on which the test failed.
   let failingSeeds: [UInt64]
   let seedsPlayed: Int
   /// The open holes that the runs reached.
   let holes: [String]
 
-  /// On how many seeds the test fails. Missing coverage is missing on every seed.
+  /// The number of failing seeds. A coverage failure counts for every seed.
   private var seedsFailing: Int { failingSeeds.isEmpty ? seedsPlayed : failingSeeds.count }
 
-  /// The failure as it is written to the ledger.
+  /// The failure as it is written to the event stream.
   var failure: Failure {
     Failure(
       run: run.isSimulated ? run : nil, failing: seedsFailing, played: seedsPlayed, property: violation.property.name,
@@ -45,25 +45,24 @@ struct FailureReport {
       return (["\(violation.explanation.wrapped)\n\(violation.property.meaning.wrapped)"] + printed)
         .joined(separator: "\n\n")
     }
-    var parts = [
-      "\(violation.property.name) (\(violation.property.section))\n" + violation.property.meaning.wrapped,
-      violation.explanation.wrapped,
-    ]
+    let rule = violation.property
+    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, rule.classification.wrapped]
+    var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
     if let drawing = violation.drawing { parts.append(drawing) }
     if let chart = evidence.chart { parts.append("The last events, with \(circumstances):\n\n\(chart)") }
     if !evidence.logs.isEmpty {
-      let heading = "The logs then, by the terms of their entries, with a bar after the committed ones:"
+      let heading = "The logs at that point, one term per entry, with committed entries to the left of the bar:"
       parts.append("\(heading.wrapped)\n\n\(evidence.logs.indented)")
     }
     parts += printed
     parts.append("Where to look: \(violation.advice)".wrapped)
     if !holes.isEmpty {
-      parts.append("This run also reached \(holes.count == 1 ? "an open hole" : "open holes"): \(holes.holes).")
+      parts.append("This run also reached unfilled \(holes.holes).")
     }
     if evidence.chart != nil {
-      parts.append("Replay the run, with all events; with --play, stop it and take over:\n  \(replayCommand)")
+      parts.append("Replay the run with every event (add --play to step through it):\n  \(replayCommand)")
       if violation.moment == nil, SuiteOptions.current.hasSolution {
-        parts.append("See the first event that the solution handles in another way:\n  \(comparison)")
+        parts.append("Find the first event that the reference solution handles differently:\n  \(comparison)")
       }
     }
     return parts.joined(separator: "\n\n")
@@ -72,7 +71,7 @@ struct FailureReport {
   private var circumstances: String {
     let servers = run.servers == 1 ? "1 server" : "\(run.servers) servers"
     guard seedsPlayed > 1 else { return servers }
-    return "\(servers) and seed \(run.seed) (it fails on \(seedsFailing) of \(seedsPlayed) seeds played)"
+    return "\(servers) and seed \(run.seed) (\(seedsFailing) of \(seedsPlayed) seeds fail)"
   }
 
   private var comparison: String { replayCommand + " --compare" }
@@ -88,20 +87,20 @@ extension Property {
   /// A test that finds no violation, but reaches an open hole, has neither passed nor failed.
   static let unjudged = Property(
     Failure.unjudged, "no vacuous pass",
-    meaning: "The test found no violation. It passes when all holes that it needs are filled.",
+    meaning: "The test found no violation, but it cannot pass until the holes that it reaches are filled.",
     advice: "Fill the hole.")
 }
 
 extension [String] {
-  /// The numbers of holes, in words: `hole 1.3`, or `holes 1.3, 1.4`.
+  /// Formats hole numbers: `hole 1.3`, or `holes 1.3, 1.4`.
   var holes: String { (count == 1 ? "hole " : "holes ") + joined(separator: ", ") }
 }
 
 extension String {
-  /// The text with two spaces before each line.
+  /// The text indented by two spaces.
   fileprivate var indented: String { split(separator: "\n").map { "  \($0)" }.joined(separator: "\n") }
 
-  /// The text in lines as wide as the terminal, broken between words.
+  /// The text wrapped to the terminal's width.
   var wrapped: String {
     var lines: [String] = []
     for word in split(separator: " ") {

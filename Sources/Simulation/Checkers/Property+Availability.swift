@@ -1,44 +1,53 @@
-/// Leaders that stay, and go at the right time.
+/// Availability.
 extension Property {
-  /// The question before an election.
+  /// A server checks that it can win before it starts an election.
   public static let preVote = Property(
-    "PreVote", "Thesis §9.6",
+    "PreVote", "Thesis §9.6", kind: .courseChoice,
     meaning: """
-      A server starts an election only when a quorum would vote for it. The question changes nothing: no term, no \
-      vote, no timer of the receiver, and not the sender's term.
+      A server starts an election only if a quorum would vote for it. A PreVote request changes neither server's \
+      term, nor the receiver's vote or timers.
       """,
-    advice: "Which servers would vote for this one, at this moment, and in which term? What may the question change?")
+    advice: """
+      Which servers would vote for this server right now, and in which term? Does the PreVote request change any \
+      state?
+      """)
 
   /// A leader without a quorum steps down.
   public static let quorumCheck = Property(
-    "CheckQuorum", "Thesis §6.2",
+    "CheckQuorum", "Thesis §6.2", kind: .courseChoice,
     meaning: """
-      A leader to which no quorum has replied for a whole period becomes a follower in its own term. Each period \
-      begins with no reply, and a majority of every voter group is needed.
+      A leader that receives no replies from a quorum for a whole period becomes a follower in the same term. Only \
+      replies from the current period count, and they must cover a majority of every voter group.
       """,
-    advice: "Which replies count, of which servers, and since when?")
+    advice: "Which replies count, from which servers, and since when?")
 
-  /// Moving the leadership.
+  /// A leader hands over to another server.
   public static let leadershipTransfer = Property(
-    "Leadership transfer", "Thesis §3.10",
+    "Leadership transfer", "Thesis §3.10", kind: .courseChoice,
     meaning: """
-      The leader accepts no commands, brings the target's log up to its own, and asks the target to start an election \
-      at once. If the target does not take over within an election timeout, the leader leads on.
+      During a transfer, the leader accepts no commands, brings the target's log up to date, and tells the target to \
+      start an election immediately. If the target has not taken over within an election timeout, the leader resumes \
+      normal operation.
       """,
-    advice: "When may the target be asked, what may the leader accept meanwhile, and when is the transfer over?")
+    advice: """
+      When may the leader send TimeoutNow, what may it accept during the transfer, and when does the transfer end?
+      """)
 
-  /// Servers that do not vote.
+  /// Learners do not count toward a quorum.
   public static let learners = Property(
-    "Learners", "Thesis §4.2.1",
-    meaning: "A learner receives the log, and never counts towards a majority. Through a change it can become a voter.",
-    advice: "In which configuration is the server a learner, and which servers decide about the change?")
-
-  /// What a leader accepts is bounded.
-  public static let flowControl = Property(
-    "Flow control", "Thesis §10.2",
+    "Learners", "Thesis §4.2.1", kind: .safety,
     meaning: """
-      A leader postpones commands while too many bytes of its log are not committed, and sends a follower only so much \
-      before the follower replies. When entries are committed, it accepts commands again.
+      A learner receives the log but never counts toward a majority. A membership change can promote it to a voter.
       """,
-    advice: "What is added to the count, what is subtracted, and when? Which reply opens the window again?")
+    advice: "In which configuration is the server a learner, and which servers must agree to the change?",
+    remark: "Having learners at all is a choice of this course.")
+
+  /// A leader limits uncommitted and unacknowledged data.
+  public static let flowControl = Property(
+    "Flow control", "Thesis §10.2", kind: .courseChoice,
+    meaning: """
+      A leader defers commands while its uncommitted entries exceed a size limit, and accepts them again as entries \
+      are committed. It also limits how much it sends to a follower before the follower replies.
+      """,
+    advice: "When does the byte count increase, and when does it decrease? Which reply frees space in the window?")
 }

@@ -1,100 +1,116 @@
 /// Logs.
 extension Property {
-  /// The same position holds the same entry in every log.
+  /// Logs that agree on an entry agree on all earlier ones.
   public static let logMatching = Property(
-    "Log Matching", "§5.3, Figure 3",
+    "Log Matching", "§5.3, Figure 3", kind: .safety,
     meaning: """
-      If two logs contain an entry with the same index and term, the logs are identical in all entries up through it. \
-      This follows from two rules: a leader creates one entry for an index in its term, and a follower stores entries \
+      If two logs contain an entry with the same index and term, they are identical up to and including that entry. \
+      This holds because a leader creates at most one entry per index in its term, and a follower appends entries \
       only after one that it shares with the leader.
       """,
     advice: """
-      Compare the logs entry by entry, by index and term. Where do they first differ, and which code put that entry \
-      there, or removed it?
+      Compare the logs by index and term. Where do they first differ, and which code added or removed that entry?
+      """,
+    remark: """
+      This course also requires Figure 2's exact messages. etcd's heartbeats have no previous position, and its \
+      followers answer a request that starts below their commit index without storing it.
       """)
 
-  /// A leader does not change its log.
+  /// A leader only appends to its log.
   public static let leaderAppendOnly = Property(
-    "Leader Append-Only", "§5.3, Figure 3",
-    meaning: "A leader never overwrites or deletes entries in its log; it only appends new entries, of its own term.",
-    advice: "Which code changes the log while the server leads?")
+    "Leader Append-Only", "§5.3, Figure 3", kind: .safety,
+    meaning: "A leader never overwrites or deletes entries in its log. It only appends entries with its own term.",
+    advice: "Which code changes the log while the server is the leader?")
 
-  /// Committed entries are in the log of every later leader.
+  /// Every later leader has all committed entries.
   public static let leaderCompleteness = Property(
-    "Leader Completeness", "§5.4, Figure 3",
+    "Leader Completeness", "§5.4, Figure 3", kind: .safety,
     meaning: """
-      An entry that is committed in a term is in the logs of the leaders of all later terms. So an entry is committed \
-      only when a majority holds it, and it is of the leader's own term or precedes one that is (§5.4.2).
+      An entry that is committed in one term is in the log of every leader of a later term. A leader therefore \
+      commits an entry only if a majority stores it and it is from the current term, or if it precedes such an entry \
+      (§5.4.2).
       """,
-    advice: "Which servers hold the entry, and of which term is it? Could a server without it be elected?")
+    advice: "Which servers store the entry, and which term is it from? Could a server without it be elected?")
 
-  /// No two state machines apply different entries at an index.
+  /// All state machines apply the same entry at each index.
   public static let stateMachineSafety = Property(
-    "State Machine Safety", "§5.4.3, Figure 3",
+    "State Machine Safety", "§5.4.3, Figure 3", kind: .safety,
     meaning: """
-      If a server has applied an entry at an index, no other server will ever apply a different entry there. Each \
-      server applies the committed entries, in order, each once.
+      If a server has applied an entry at an index, no server ever applies a different entry at that index. Each \
+      server applies committed entries in order, once each.
       """,
     advice: """
-      Which entries does the server know to be committed, are they its leader's, and which of them has it applied \
-      already?
+      Which entries does the server consider committed, do they match the leader's, and which has it already applied?
       """)
 
-  /// Committed entries stay committed.
+  /// The commit index is monotonic and within the log.
   public static let commitIndex = Property(
-    "The commit index increases monotonically", "Figure 2, volatile state on all servers",
-    meaning: "The commit index never decreases while a server runs, and is never beyond the end of its log.",
-    advice: "Every place that sets the commit index. What if the message is old, or the log ends earlier?")
+    "The commit index increases monotonically", "Figure 2, volatile state on all servers", kind: .safety,
+    meaning: """
+      The commit index never decreases while a server is running, and never exceeds the index of its last log entry.
+      """,
+    advice: """
+      Check every assignment to the commit index. What if the message is stale, or the log is shorter than the \
+      leader's?
+      """)
 
-  /// What a leader knows of its followers is true.
+  /// The leader's view of each follower is accurate.
   public static let progress = Property(
-    "matchIndex and nextIndex", "§5.3, Figure 2 (volatile state on leaders)",
+    "matchIndex and nextIndex", "§5.3, Figure 2 (volatile state on leaders)", kind: .safety,
     meaning: """
-      A follower's log matches the leader's at least up to matchIndex. matchIndex is zero in a new leadership, and \
-      does not decrease in it, unless the follower lost what it acknowledged. nextIndex is greater than matchIndex, \
-      and at most one greater than the leader's last index.
+      A follower's log matches the leader's at least up to matchIndex. A new leader starts matchIndex at zero, and \
+      lowers it only if the follower has lost acknowledged entries. nextIndex is greater than matchIndex, and at most \
+      one past the leader's last index.
       """,
-    advice: "What is known about the follower's log: by which reply, in which leadership, and could that reply be old?")
+    advice: """
+      Which reply told the leader this about the follower's log? Could that reply be stale, or from an earlier term?
+      """,
+    remark: "Only matchIndex affects safety; a wrong nextIndex costs time.")
 
-  /// Replies are matched to requests.
+  /// Replies can be matched to requests.
   public static let requestNumbers = Property(
-    "Request numbers", "§5.1 (RPCs)",
+    "Request numbers", "§5.1 (RPCs)", kind: .courseChoice,
     meaning: """
-      A leader numbers its AppendEntries and InstallSnapshot, each to a server with a higher number than the one \
-      before. A reply echoes the number of its request.
+      A leader gives each AppendEntries and InstallSnapshot request a higher number than its previous request to the \
+      same server. A reply carries the number of its request.
       """,
-    advice: "Every place that creates a request or a reply. Which number does it take?")
+    advice: "Check every place that creates a request or a reply. Which number does it use?",
+    remark: "etcd has no request numbers; it compares log indexes.")
 
-  /// Acknowledged entries are held.
+  /// Acknowledged entries are not lost.
   public static let durability = Property(
-    "Acknowledged entries stay", "§5.3, Figure 2 (AppendEntries RPC)",
+    "Acknowledged entries stay", "§5.3, Figure 2 (AppendEntries RPC)", kind: .safety,
     meaning: """
-      A follower holds the entries that it has acknowledged, across crashes, until the leader of a newer term replaces \
-      them.
+      A follower keeps the entries that it has acknowledged, even across crashes, until a leader of a later term \
+      replaces them.
       """,
     advice: """
-      What did the log hold when the server last replied, and what has changed it since: a message, a crash, or a \
-      restart?
+      What did the log contain when the server last replied? Did a message, a crash or a restart change it since \
+      then?
       """)
 
-  /// Entries are replicated, and committed.
+  /// Entries are replicated, committed and applied.
   public static let replication = Property(
-    "Replication", "§5.3",
+    "Replication", "§5.3", kind: .courseChoice,
     meaning: """
-      The leader sends the entries of its log to all followers. An entry that a majority holds, and that is of the \
-      leader's term, is committed. All servers receive the commit index, and apply the entries.
+      The leader sends its entries to all followers, and commits an entry from its own term once a majority stores \
+      it. Every server then learns the commit index and applies the entry.
       """,
     advice: """
-      Follow one entry: from the leader's log into the other logs, by a reply into the commit index, and from there \
-      to all state machines. Which step is missing?
+      Trace one entry from the leader's log to the followers' logs, then to the commit index, then to every state \
+      machine. Which step is missing?
+      """,
+    remark: """
+      It concerns progress. etcd also differs in one detail: its heartbeats cap the commit index for each follower.
       """)
 
-  /// Clients' commands.
+  /// How servers respond to commands.
   public static let proposals = Property(
-    "Proposals", "§5.3, §8",
+    "Proposals", "§5.3, §8", kind: .courseChoice,
     meaning: """
-      A leader appends a client's command to its log and answers with the position. Every other server answers with \
-      the leader that it knows.
+      A leader appends a client's command to its log and returns the entry's position. Any other server refuses the \
+      command and names the leader, if it knows one.
       """,
-    advice: "What does the server answer if it leads, follows, or knows no leader?")
+    advice: "What does the server return as a leader, as a follower, and when it knows no leader?",
+    remark: "etcd's followers forward commands to the leader instead.")
 }

@@ -1,66 +1,78 @@
 /// Membership changes.
 extension Property {
-  /// The latest configuration in the log is in force.
+  /// A server uses the latest configuration in its log.
   public static let latestConfiguration = Property(
-    "The latest configuration in the log", "§6",
+    "The latest configuration in the log", "§6", kind: .safety,
     meaning: """
-      A server uses the latest configuration in its log, committed or not. When that is truncated, the one before it \
-      is in force; without one in the log, that of the snapshot; without a snapshot, the one that it was started with.
+      A server uses the latest configuration in its log, whether or not it is committed. If that entry is truncated, \
+      the previous configuration applies again. If the log has none, the server uses the snapshot's, or else the one \
+      that it was started with.
       """,
-    advice: "When does an entry take effect, when is it undone, and what is in force after a snapshot or a restart?")
+    advice: """
+      When does a configuration entry take effect, and when is it undone? Which configuration applies after a \
+      snapshot or a restart?
+      """,
+    remark: """
+      This is the paper's design. etcd switches when the entry is applied, and needs further rules to stay safe.
+      """)
 
-  /// One change after another.
+  /// Membership changes do not overlap.
   public static let oneChange = Property(
-    "One change at a time", "§6, thesis §4.1 (and its erratum of 2015)",
+    "One change at a time", "§6, thesis §4.1 (and its erratum of 2015)", kind: .safety,
     meaning: """
-      A leader appends a configuration only when the one before it is committed, and after it has committed an entry \
-      of its own term.
+      A leader appends a configuration only after the previous one is committed, and after it has committed an entry \
+      from its own term.
       """,
-    advice: "What does the leader know to be committed at this moment, and of which term is it?")
+    advice: "Which entries does the leader know to be committed at this point, and which terms are they from?",
+    remark: "Joint consensus would be safe without the second condition; this course requires it for both methods.")
 
-  /// C_old, C_old,new, C_new.
+  /// The order of configurations in a change.
   public static let succession = Property(
-    "C_old, C_old,new, C_new", "§6, Figure 11",
+    "C_old, C_old,new, C_new", "§6, Figure 11", kind: .safety,
     meaning: """
-      C_old is followed by C_old,new, which needs a majority of both, and C_old,new by C_new, once. Only where a \
-      single server is added or removed may C_new follow C_old at once (thesis §4.1).
+      C_old is followed by C_old,new, which needs a majority of both groups, and then by C_new, exactly once. C_new \
+      may directly follow C_old only if a single server is added or removed (thesis §4.1).
       """,
-    advice: "Which configuration is in force, and which one may follow it?")
+    advice: "Which configuration is in effect, and which may follow it?")
 
   /// Which servers may start elections.
   public static let candidacy = Property(
-    "Which servers start elections", "§6, thesis §4.2.2",
+    "Which servers start elections", "§6, thesis §4.2.2", kind: .courseChoice,
     meaning: """
-      A server starts an election only if it votes in the configuration that it knows to be committed, or in a later \
-      one of its log.
+      A server starts an election only if it is a voter in the last configuration that it knows to be committed, or \
+      in a later one in its log.
       """,
-    advice: "Is the server yet to be added, is its removal committed, or not yet?")
+    advice: "Is the server still waiting to be added? If it was removed, is the removal committed?")
 
   /// A removed leader steps down.
   public static let removedLeader = Property(
-    "A removed leader steps down", "§6, thesis §4.2.2",
+    "A removed leader steps down", "§6, thesis §4.2.2", kind: .courseChoice,
     meaning: """
-      A leader that is not in C_new leads, without counting itself, until C_new is committed. Then it becomes a \
-      follower in its term.
+      A leader that is not in C_new remains leader until C_new is committed, without counting itself in majorities. \
+      It then becomes a follower in the same term.
       """,
-    advice: "When does it step down, and which servers can be elected then?")
+    advice: "When does the leader step down, and which servers can be elected at that point?",
+    remark: "Not counting itself is required for safety; the time of stepping down is not.")
 
-  /// Leader stickiness.
+  /// Servers with a live leader ignore candidates.
   public static let stickiness = Property(
-    "Leader stickiness", "§6, thesis §4.2.3",
+    "Leader stickiness", "§6, thesis §4.2.3", kind: .courseChoice,
     meaning: """
-      A server that leads, or received a message of its leader within the minimum election timeout, ignores \
-      RequestVote: it does not vote, and does not adopt the term. So does a server without a configuration and without \
-      an entry. If it knows PreVote, it ignores that too, but not the candidate of a leadership transfer.
+      A leader ignores RequestVote: it neither votes nor adopts the term. So does a server that has heard from its \
+      leader within the minimum election timeout, and a server with no configuration and no entries. From lesson 7 \
+      on, this also applies to PreVote, but not to the target of a leadership transfer.
       """,
-    advice: "When does stickiness begin, and when does it end? Which messages may change the state meanwhile?")
+    advice: """
+      When does stickiness start, and when does it end? Which messages may change the server's state in between?
+      """,
+    remark: "Lesson 8's leases are safe only with this rule.")
 
-  /// A change that is accepted is made, or given up.
+  /// An accepted change finishes or is aborted.
   public static let changesComplete = Property(
-    "Every membership change completes", "§6, thesis §4.2",
+    "Every membership change completes", "§6, thesis §4.2", kind: .courseChoice,
     meaning: """
-      A change that a leader accepts is made, or is given up and announced so. New servers catch up before they vote. \
-      The cluster goes on meanwhile.
+      A leader either completes a change that it has accepted, or aborts it and reports that. New servers catch up \
+      before they vote, and the cluster keeps committing commands meanwhile.
       """,
-    advice: "Which step of the change is next, what does it wait for, and what if that never comes?")
+    advice: "What is the next step of the change, what is it waiting for, and what if that never happens?")
 }

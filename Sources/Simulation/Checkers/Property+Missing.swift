@@ -1,9 +1,9 @@
 import Vocabulary
 
-/// The rule that a server breaks by not doing something: the one for which the thing is there. A student who reads
-/// that a PreVote is missing should read about PreVote, and not about servers in general.
+/// Maps a missing message or timer to the most specific rule, so that a report about a missing PreVote request explains
+/// PreVote instead of the general rules for servers.
 extension Property {
-  /// What is broken if a message of this kind is not sent.
+  /// The rule that is violated if a message of this kind is not sent.
   static func sending(_ kind: Message.Kind) -> Property {
     switch kind {
     case .requestVote, .requestVoteReply, .appendEntries, .appendEntriesReply: .roles
@@ -15,7 +15,7 @@ extension Property {
     }
   }
 
-  /// What is broken if this timer does not run.
+  /// The rule that is violated if this timer is not running.
   static func running(_ timer: Timer) -> Property {
     switch timer {
     case .stickiness: .stickiness

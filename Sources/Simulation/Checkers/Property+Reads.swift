@@ -1,33 +1,36 @@
-/// Reads that need no entry in the log.
+/// Reads that bypass the log.
 extension Property {
-  /// A leader makes sure that it still leads.
+  /// A leader confirms its leadership before it serves a read.
   public static let readIndex = Property(
-    "ReadIndex", "Thesis §6.4",
+    "ReadIndex", "Thesis §6.4", kind: .safety,
     meaning: """
-      A leader answers a read when an entry of its own term is committed, and when a quorum has replied to a question \
-      that it asked after the read had arrived. A read takes no entry in the log.
+      A leader serves a read only after it has committed an entry from its own term, and after a quorum has answered \
+      a confirmation round that started after the read arrived. A read adds no log entry.
       """,
     advice: """
-      Does the leader know what is committed? When did the round begin, when did the read arrive, and which replies \
-      belong to that round?
-      """)
+      Does the leader know the latest commit index? Did the round start before or after the read arrived, and which \
+      replies belong to that round?
+      """,
+    remark: "Bypassing the log is a choice of this course.")
 
-  /// A leader relies on its clock.
+  /// A lease ends before another leader can be elected.
   public static let lease = Property(
-    "Leader lease", "Thesis §6.4.1",
+    "Leader lease", "Thesis §6.4.1", kind: .safety,
     meaning: """
-      A lease lasts for the minimum election timeout, less the difference of the clocks, from the moment before the \
-      heartbeats leave to which a quorum replies. A leadership transfer ends it for the rest of the term, and a server \
-      that restarts keeps what it promised.
+      A lease lasts for the minimum election timeout minus the allowed clock drift, measured from just before the \
+      leader sent the heartbeats that a quorum acknowledged. A leadership transfer cancels leases for the rest of the \
+      term. A server that restarts still honors its promise not to vote.
       """,
-    advice: "From which moment is the time counted, and which server could be elected before it is over?")
+    advice: "From which moment is the lease measured, and could another server be elected before it ends?",
+    remark: "It applies only if reads use leases.")
 
-  /// Other servers answer too.
+  /// Followers and learners serve reads.
   public static let followerReads = Property(
-    "Reads at any server", "Thesis §6.4",
+    "Reads at any server", "Thesis §6.4", kind: .safety,
     meaning: """
-      A follower or learner asks its leader for an index, waits until it has applied the log up to there, and answers \
-      from its own state.
+      A follower or learner asks the leader for a read index, waits until it has applied the log up to that index, \
+      and then answers from its own state.
       """,
-    advice: "What does the server wait for before it answers, and what if that does not come, or is not needed?")
+    advice: "What does the server wait for before it responds? What if that never arrives, or is not needed?",
+    remark: "Serving reads at followers is a choice of this course.")
 }

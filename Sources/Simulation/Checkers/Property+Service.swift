@@ -1,114 +1,117 @@
-/// What must hold of a service and its clients.
+/// The service and its clients.
 extension Property {
   /// The service behaves like a single server that executes one command at a time.
   public static let linearizability = Property(
-    "Linearizability", "§8; Herlihy and Wing 1990",
+    "Linearizability", "§8; Herlihy and Wing 1990", kind: .safety,
     meaning: """
-      Each call takes effect at one moment between its invocation and its response: there is an order of all calls \
-      that explains every result.
+      Each call appears to take effect at one instant between its invocation and its response, so that one sequential \
+      order of all calls explains every result.
       """,
     advice: """
-      Which server gave this result? Was the command committed by then, was it executed once, and how could the server \
-      know that its state was the latest?
+      Which server returned this result? Was the command committed by then, and executed only once? How did the \
+      server know that its state was current?
       """)
 
-  /// A command is executed once.
+  /// Retries are deduplicated.
   public static let exactlyOnce = Property(
-    "Exactly-once execution", "§8, thesis §6.3",
-    meaning: """
-      However often a request arrives, and however often it is in the log, its command is executed once.
-      """,
-    advice: "Follow the session and the number: where are they looked up, and when is the result stored with them?")
+    "Exactly-once execution", "§8, thesis §6.3", kind: .safety,
+    meaning: "A command is executed once, no matter how often its request arrives or appears in the log.",
+    advice: "Trace the session and the sequence number. Where are they looked up, and when is the result stored?")
 
-  /// The sessions that the service keeps.
+  /// All servers agree on which sessions exist.
   public static let sessions = Property(
-    "Sessions", "thesis §6.3",
+    "Sessions", "thesis §6.3", kind: .safety,
     meaning: """
-      A session begins with an entry of the log, and expires by the time in the log or when there are too many, on all \
-      servers alike. A command of a session that does not exist is refused.
+      A log entry opens a session. The session expires based on the time recorded in the log, or when there are too \
+      many sessions, identically on every server. A command for an unknown session is refused.
       """,
     advice: """
-      Only the entries decide which sessions exist: by their time, their limits, and their order. What else does \
-      your code use?
-      """)
+      Only log entries may determine which sessions exist, through their timestamps, limits and order. Does your code \
+      use anything else?
+      """,
+    remark: "The expiry policy is a choice of this course.")
 
-  /// A client's requests.
+  /// A retry repeats the original request.
   public static let clientRequests = Property(
-    "A retry is the same request", "§8, thesis §6.3",
+    "A retry is the same request", "§8, thesis §6.3", kind: .safety,
     meaning: """
-      A client without a response sends the same session, number and command again. It reports an outcome only if it \
-      is known.
+      A client that gets no response retries with the same session, sequence number and command. It reports success \
+      or failure only if it knows the outcome.
       """,
     advice: """
-      What changes from one attempt to the next, and from one call to the next? What does the client know when it \
-      reports an outcome?
+      What changes between retries, and what changes between calls? What does the client know when it reports an \
+      outcome?
       """)
 
-  /// Clients do not overload the service.
+  /// Clients back off.
   public static let exponentialBackoff = Property(
-    "Exponential backoff", "lesson 6",
+    "Exponential backoff", "lesson 6", kind: .courseChoice,
     meaning: """
-      With each attempt a client doubles its timeout, up to a limit. The timeout is always drawn from a range: clients \
-      that waited for the same time must not retry at the same moment.
+      A client doubles its timeout with each attempt, up to a limit. The timeout is always a range, so that clients \
+      do not retry in lockstep.
       """,
-    advice: "Follow both ends of the range: from attempt to attempt, at the limit, and with the next call.")
+    advice: "Check both ends of the range: after each attempt, at the limit, and at the start of the next call.")
 
-  /// Calls end.
+  /// Calls finish in bounded time.
   public static let callsComplete = Property(
-    "Every call completes", "§8",
-    meaning: "When a majority can communicate, also with the client, a call completes within seconds.",
-    advice: "Follow the request: which server received it last, and which event should have made that server respond?")
+    "Every call completes", "§8", kind: .courseChoice,
+    meaning: """
+      When a majority of the servers can communicate with each other and with the client, a call completes within \
+      seconds.
+      """,
+    advice: "Trace the request. Which server received it last, and which event should have made that server respond?")
 
   /// Clients find the leader.
   public static let routes = Property(
-    "Clients find the leader", "§8, thesis §6.2",
+    "Clients find the leader", "§8, thesis §6.2", kind: .courseChoice,
     meaning: """
-      A client sends its requests to the leader, and to the members of the newest configuration that it knows. A wrong \
-      hint delays it only for a while.
+      A client sends its requests to the leader, or else to the members of the newest configuration that it knows. A \
+      wrong leader hint delays it only temporarily.
+      """,
+    advice: "What does the response say about the leader and the members, and how does the client use that?")
+
+  /// A client gets the result of its own entry.
+  public static let ownEntry = Property(
+    "A response belongs to its entry", "§8", kind: .safety,
+    meaning: """
+      A client receives the result of a log entry only if that entry has the same index and term as the one created \
+      for its request.
       """,
     advice: """
-      What does the server know of the leader and the members when it responds, and what does the client remember of \
-      it?
+      What happens to a pending request when the leader is deposed and another leader's entry is committed at its \
+      index?
       """)
 
-  /// The entry that a response is about.
-  public static let ownEntry = Property(
-    "A response belongs to its entry", "§8",
-    meaning: """
-      A client receives the result of the entry at an index only if this entry is its own, with the same index and term.
-      """,
-    advice:
-      "What happens to pending requests when the leader is deposed, and another leader's entry is committed there?")
-
-  /// Snapshots of a service.
+  /// Snapshots contain the sessions.
   public static let serviceSnapshot = Property(
-    "Snapshots include the sessions", "§7, §8",
+    "Snapshots include the sessions", "§7, §8", kind: .safety,
     meaning: """
-      A server that restores a snapshot behaves as one that applied every entry: it detects duplicate requests as well.
+      A server that restores a snapshot behaves as if it had applied every entry, which includes detecting duplicate \
+      requests.
       """,
-    advice: "What belongs to the state machine, what to the sessions, and is all of it in the serialized state?")
+    advice: "Does the snapshot contain all of the state machine's state, and all of the sessions' state?")
 
-  /// The store.
+  /// The key-value store's commands.
   public static let store = Property(
-    "The store", "lesson 6",
-    meaning: "Get, put, append, delete and compare-and-swap do what their documentation says.",
-    advice: "Compare with the documentation of `StoreCommand` and `StoreResult`.")
+    "The store", "lesson 6", kind: .courseChoice,
+    meaning: "Get, put, append, delete and compare-and-swap behave as documented.",
+    advice: "Compare your code with the documentation of `StoreCommand` and `StoreResult`.")
 
-  /// Limits of requests.
+  /// Limits on requests.
   public static let limits = Property(
-    "Limits", "lesson 6",
+    "Limits", "lesson 6", kind: .courseChoice,
     meaning: """
-      A request that is too large is refused with a reason, and is not executed. A server with too many pending \
+      A server refuses an oversized request with a reason, and does not execute it. A server with too many pending \
       requests responds that it is busy.
       """,
-    advice: "When is a request refused, when is the server only busy, and what does the client do then?")
+    advice: "When is a request refused, when is the server only busy, and what does the client do in each case?")
 
-  /// What a state machine is notified of.
+  /// The events that a state machine is notified of.
   public static let notifications = Property(
-    "State machine notifications", "lesson 6",
+    "State machine notifications", "lesson 6", kind: .courseChoice,
     meaning: """
-      The state machine is notified of leaders that come and go, of each committed configuration, and of snapshots \
-      that are saved, loaded, or cannot be read.
+      The state machine is notified of leader changes, of each committed configuration, and of snapshots that are \
+      saved, loaded or unreadable.
       """,
-    advice: "Compare the server's state before an event with its state after the event.")
+    advice: "Compare the server's state before and after the event.")
 }

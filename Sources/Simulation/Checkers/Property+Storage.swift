@@ -1,74 +1,79 @@
 /// Persistence.
 extension Property {
-  /// Writes and syncs come before the messages that rely on them.
+  /// State is synced before any message depends on it.
   public static let persistBeforeReply = Property(
-    "Persistent before responding", "Figure 2 (persistent state)",
-    meaning: """
-      The term, the vote and the entries are written and synced before a message is sent that depends on them.
-      """,
-    advice: "Read the effects from the first to the last. What would be true if the server crashed after each of them?")
+    "Persistent before responding", "Figure 2 (persistent state)", kind: .safety,
+    meaning: "A server writes and syncs its term, vote and entries before it sends a message that depends on them.",
+    advice: """
+      Read the effects in order. What would be on disk, and what would other servers believe, if the server crashed \
+      after each one?
+      """)
 
-  /// The journal is read back.
+  /// The journal is read back completely.
   public static let recovery = Property(
-    "Recovery", "Figure 2 (persistent state), Notes/reference/journal-format.md",
+    "Recovery", "Figure 2 (persistent state), Notes/reference/journal-format.md", kind: .safety,
     meaning: """
-      A server reads from its journal what it has written. A write that is incomplete at the end is cut off. \
-      Everything else that does not fit is an error, and nothing is lost without one.
+      Recovery reads back exactly what the server wrote to its journal. It truncates an incomplete write at the end, \
+      and reports any other damage as an error instead of dropping data.
       """,
     advice: """
-      Notes/reference/journal-format.md says what each byte means, which record may follow which, and what an \
-      incomplete file is.
-      """)
+      Notes/reference/journal-format.md defines the bytes, the valid order of records, and what counts as an \
+      incomplete write.
+      """,
+    remark: "The journal format is a choice of this course.")
 }
 
 /// Snapshots.
 extension Property {
-  /// A snapshot replaces the entries that it was made of, and no others.
+  /// A snapshot replaces exactly the entries that it covers.
   public static let compaction = Property(
-    "Log compaction", "§7, Figure 12",
+    "Log compaction", "§7, Figure 12", kind: .safety,
     meaning: """
-      A snapshot replaces the committed entries that the state machine had applied when it took the snapshot. The \
-      entries after them stay, and so does the configuration. The base of a log never goes back. A snapshot is due \
-      when the log has grown as much as the settings say.
+      A snapshot replaces the committed entries that the state machine had applied when it took the snapshot. Later \
+      entries and the configuration are kept, and the log's base never moves backward. A snapshot is due when the log \
+      has grown by the configured amount.
       """,
     advice: """
-      Up to which entry had the state machine applied the log, which entries does the snapshot replace, and what has \
-      grown since?
-      """)
+      How far had the state machine applied the log, which entries does the snapshot replace, and how much has the \
+      log grown since?
+      """,
+    remark: "When to take a snapshot is a choice of this course.")
 
-  /// A snapshot is installed as it was sent.
+  /// A snapshot is installed exactly as it was sent.
   public static let installation = Property(
-    "InstallSnapshot", "§7, Figure 13",
+    "InstallSnapshot", "§7, Figure 13", kind: .safety,
     meaning: """
-      A leader sends its snapshot from the first byte to the last. A follower assembles the chunks of one snapshot of \
-      one leader, in order and each once. The complete snapshot replaces its log, unless the log holds the snapshot's \
-      last entry.
+      A leader sends its snapshot from the first byte to the last. A follower assembles chunks from one snapshot and \
+      one leader, in order and without duplicates. The complete snapshot replaces the follower's log, unless that log \
+      already contains the snapshot's last entry.
       """,
     advice: """
-      Which chunk is this, and of which snapshot? Figure 13 says what a leader puts into a chunk, and lists the \
-      receiver's eight steps.
-      """)
+      Which chunk is this, and from which snapshot? Figure 13 lists the fields of a chunk and the receiver's eight \
+      steps.
+      """,
+    remark: "Sending chunks is a choice of this course: etcd's raft sends a snapshot as one message.")
 
   /// When a leader sends its snapshot.
   public static let snapshotSending = Property(
-    "When a snapshot is sent", "§7",
+    "When a snapshot is sent", "§7", kind: .courseChoice,
     meaning: """
-      A leader sends its snapshot to a follower if, and only if, its log no longer holds the follower's next entry. \
-      Heartbeats and other transfers go on meanwhile. After the snapshot it sends entries again. It keeps the entries \
-      that the follower needs then, for a while.
+      A leader sends its snapshot to a follower if and only if it has compacted the next entry that the follower \
+      needs. Heartbeats and other transfers continue meanwhile. The leader temporarily keeps the entries that follow \
+      the snapshot, and sends them afterward.
       """,
     advice: """
-      Which followers lag, by nextIndex and by the base of the leader's log? To which is a snapshot being sent, and \
-      what happened to its last chunk?
+      Compare each follower's nextIndex with the base of the leader's log. Which followers are receiving a snapshot, \
+      and what happened to the last chunk?
       """)
 
   /// A snapshot is sent at the follower's pace.
   public static let chunkPacing = Property(
-    "One chunk at a time", "§7, Figure 13",
+    "One chunk at a time", "§7, Figure 13", kind: .courseChoice,
     meaning: """
-      One chunk of a snapshot is in flight. The leader sends the next one when the follower reports how much it holds, \
-      and the same one again when there is no reply, after longer and longer times. A late or duplicate reply changes \
-      nothing.
+      At most one chunk of a snapshot is in flight. The leader sends the next chunk when the follower reports how \
+      many bytes it has, and retries with backoff if there is no reply. A late or duplicate reply has no effect.
       """,
-    advice: "After this reply or heartbeat, where does the next chunk begin, and how long does the leader wait?")
+    advice: """
+      After this reply or heartbeat, at which offset does the next chunk start, and how long does the leader wait?
+      """)
 }

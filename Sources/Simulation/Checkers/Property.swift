@@ -1,146 +1,183 @@
-/// Something that must hold in every run: its name, the section of the paper, and what to ask when it does not hold.
+/// A rule that must hold in every run. Failure reports name the rule that was violated.
 public struct Property: Hashable, Sendable {
-  /// The paper's name, if it has one.
+  /// Why the course checks a rule.
+  public enum Kind: Hashable, Sendable {
+    /// Without it, committed data can be lost or a client can see a wrong result.
+    case safety
+    /// It concerns liveness, cost or this course's interfaces. A safe implementation may do otherwise.
+    case courseChoice
+  }
+
+  /// The rule's name. It is the paper's name if the paper has one.
   public let name: String
-  /// The paper's section, figure, or both.
+  /// The section or figure of the paper that states the rule.
   public let section: String
+  /// Whether Raft's safety requires the rule, or nil if its author has not classified it.
+  public let kind: Kind?
   /// What must hold, in a sentence or two.
   public let meaning: String
-  /// What to ask when it does not hold. It is true in every lesson, and for everything that can break the property.
+  /// How to look for the bug. It has to fit every lesson and every way to violate the rule.
   public let advice: String
+  /// A qualification of `kind`, such as where this course is stricter than safety requires.
+  public let remark: String?
 
-  /// A property that must hold.
+  /// Creates an unclassified rule.
   public init(_ name: String, _ section: String, meaning: String, advice: String) {
+    self.init(name, section, kind: nil, meaning: meaning, advice: advice)
+  }
+
+  /// Creates a rule.
+  public init(_ name: String, _ section: String, kind: Kind?, meaning: String, advice: String, remark: String? = nil) {
     self.name = name
     self.section = section
+    self.kind = kind
     self.meaning = meaning
     self.advice = advice
+    self.remark = remark
+  }
+
+  /// The kind as a sentence, followed by the remark. It is empty for an unclassified rule without a remark.
+  public var classification: String {
+    let sentence: String? =
+      switch kind {
+      case .safety: "Required for Raft's safety."
+      case .courseChoice: "A choice of this course, not required for Raft's safety."
+      case nil: nil
+      }
+    return [sentence, remark].compactMap { $0 }.joined(separator: " ")
   }
 }
 
 /// Elections.
 extension Property {
-  /// What a decision takes.
+  /// Decisions need a majority of every voter group.
   public static let majority = Property(
-    "Majorities", "§5.2, §6",
+    "Majorities", "§5.2, §6", kind: .safety,
     meaning: """
-      A decision takes more than half of the servers of each voter group, so that any two decisions share a server.
+      A decision needs more than half of the servers in each voter group, so that any two decisions have a server in \
+      common.
       """,
-    advice: "Count the members of each group that agree, and no other servers. What is more than half of four?")
+    advice: "Count only the members of each group. What is more than half of four?")
 
   /// At most one leader per term.
   public static let electionSafety = Property(
-    "Election Safety", "§5.2, Figure 3",
+    "Election Safety", "§5.2, Figure 3", kind: .safety,
     meaning: "At most one leader can be elected in a given term.",
     advice: """
-      Follow the votes of that term: was one counted twice, was one of another term counted, did a server vote twice, \
-      or were there too few?
+      Trace the votes in that term. Was a vote counted twice or carried over from another term, did a server vote \
+      twice, or was the quorum too small?
       """)
 
   /// One vote per server and term.
   public static let oneVote = Property(
-    "One vote per term", "§5.2, Figure 2",
+    "One vote per term", "§5.2, Figure 2", kind: .safety,
     meaning: """
-      A server votes for at most one candidate in a term, itself included, and does not forget its vote in a crash.
+      A server votes for at most one candidate in a term, including itself, and remembers that vote after a crash.
       """,
     advice: """
-      Every place that sets the vote: only a new term clears it, only an election or a grant sets it, and \
-      only a restart brings it back.
+      Check every assignment to the vote. Only a new term clears it, only starting an election or granting a vote \
+      sets it, and a restart must restore it.
       """)
 
-  /// Terms only increase.
+  /// Terms never decrease.
   public static let monotonicTerms = Property(
-    "Terms increase monotonically", "§5.1",
-    meaning: "A server's term never decreases, also across crashes.",
+    "Terms increase monotonically", "§5.1", kind: .safety,
+    meaning: "A server's term never decreases, even across crashes.",
     advice: """
-      Every place that sets the term: it is set to a newer one, to the next, or, at a start, to the one that \
-      was kept.
+      Check every assignment to the term. It can only become a higher term from a message, the next term in an \
+      election, or the saved term at startup.
       """)
 
-  /// A newer term makes any server a follower in it.
+  /// A higher term makes any server a follower.
   public static let termRule = Property(
-    "Newer terms are adopted", "§5.1, Figure 2 (All Servers)",
+    "Newer terms are adopted", "§5.1, Figure 2 (All Servers)", kind: .safety,
+    meaning: "A server that receives a request or reply with a higher term becomes a follower in that term.",
+    advice: "Trace this message through your code. Where is its term compared with the server's own?")
+
+  /// Requests from older terms are refused.
+  public static let staleTerm = Property(
+    "Older terms are refused", "§5.1, Figure 2 (Receiver implementation, 1)", kind: .safety,
+    meaning: "A server refuses a request from an older term, and replies with its own term.",
+    advice: "Is the request's term compared with the server's term before the request has any other effect?",
+    remark: "Replying is a choice of this course: etcd ignores a vote request from an older term.")
+
+  /// Messages carry the sender's current term.
+  public static let currentTerm = Property(
+    "Messages carry the current term", "§5.1, Figure 2", kind: .safety,
+    meaning: "Every message carries its sender's term as it is after handling the event that caused the message.",
+    advice: "Is the message created before or after the server adopts a higher term?")
+
+  /// The conditions for granting a vote.
+  public static let voteRule = Property(
+    "Votes", "§5.2, §5.4.1, Figure 2 (RequestVote RPC)", kind: .safety,
     meaning: """
-      A server that handles a request or a reply of a newer term becomes a follower in this term.
+      In its current term, a server grants its vote to the first candidate whose log is at least as up-to-date as its \
+      own.
       """,
     advice: """
-      Which way does this message take through the code, and where on it is its term compared with the server's own?
+      Compare your code with the RequestVote RPC in Figure 2. Check the term, the existing vote and the last log \
+      entries.
+      """,
+    remark: "Refusing a vote is always safe. This course also requires a server to grant it when the conditions hold.")
+
+  /// The transitions between follower, candidate and leader.
+  public static let roles = Property(
+    "Rules for Servers", "§5.2, Figure 2 and Figure 4", kind: .safety,
+    meaning: """
+      Only candidates send RequestVote, only leaders send heartbeats, and a server changes its role only as shown in \
+      Figure 4.
+      """,
+    advice: "What was the server's role before this event, what is it now, and which events may change it?",
+    remark: """
+      This course is stricter about stepping down: in etcd and raft-rs, a candidate that a majority has rejected \
+      becomes a follower in the same term.
       """)
 
-  /// Requests of older terms are refused.
-  public static let staleTerm = Property(
-    "Older terms are refused", "§5.1, Figure 2 (Receiver implementation, 1)",
-    meaning: "A server refuses a request of an older term than its own, and replies with its own term.",
-    advice: "Is the request's term compared with the server's own before anything else is done with the request?")
-
-  /// Messages carry their sender's current term.
-  public static let currentTerm = Property(
-    "Messages carry the current term", "§5.1, Figure 2",
-    meaning: "Every message carries the term that its sender is in after the event that the message responds to.",
-    advice: "Is the message created before or after the server adopts a newer term?")
-
-  /// Granting votes.
-  public static let voteRule = Property(
-    "Votes", "§5.2, §5.4.1, Figure 2 (RequestVote RPC)",
-    meaning: """
-      A server grants its vote in its own term, to the first candidate that requests it, if the candidate's log is at \
-      least as up-to-date as its own.
-      """,
-    advice: "Compare Figure 2, RequestVote RPC, with your code: which terms, which vote, and which last entries count?")
-
-  /// Followers, candidates and leaders.
-  public static let roles = Property(
-    "Rules for Servers", "§5.2, Figure 2 and Figure 4",
-    meaning: """
-      Only candidates send RequestVote, only leaders send heartbeats, and a server becomes leader, candidate or \
-      follower only as Figure 4 says.
-      """,
-    advice: "What was the server before this event, what is it now, and which events may change that?")
-
-  /// A leader is elected in a bounded time.
+  /// A leader is elected in bounded time.
   public static let liveness = Property(
-    "Liveness", "§5.2, §5.6",
-    meaning: "When a majority can communicate, it has a leader within a few election timeouts.",
-    advice: "Which timer should have run out, which vote should have been granted, or which one counted?")
+    "Liveness", "§5.2, §5.6", kind: .courseChoice,
+    meaning: "When a majority of the servers can communicate, they elect a leader within a few election timeouts.",
+    advice: "Which timer should have expired, or which vote should have been granted or counted?",
+    remark: "Any useful implementation must make progress; the time limit is this course's.")
 
-  /// A healthy leader stays.
+  /// A healthy leader is not replaced.
   public static let stability = Property(
-    "Stability", "§5.2",
-    meaning: "As long as a leader's heartbeats arrive, no server starts an election.",
-    advice: "Which server received no heartbeat in time, and why? Or why did the leader step down?")
+    "Stability", "§5.2", kind: .courseChoice,
+    meaning: "As long as the leader's heartbeats arrive, no server starts an election.",
+    advice: "Which server missed a heartbeat, and why? Or why did the leader step down?")
 
   /// When the election timer restarts.
   public static let electionTimer = Property(
-    "Election timer", "§5.2, Figure 2 (Followers, Candidates)",
+    "Election timer", "§5.2, Figure 2 (Followers, Candidates)", kind: .courseChoice,
     meaning: """
-      A running election timer restarts when the server receives a message of its leader, grants a vote, or starts an \
-      election, and on no other occasion. Its duration is drawn anew each time.
+      A running election timer restarts only when the server hears from the current leader, grants a vote, or starts \
+      an election. Each restart picks a new random timeout.
       """,
-    advice: "Every place that starts or stops the election timer.")
+    advice: "Check every place that arms or cancels the election timer.",
+    remark: "These are the paper's rules, and they serve liveness. etcd counts ticks instead of using timers.")
 
-  /// Elections and idle leaders cost little.
+  /// Servers avoid unnecessary messages and writes.
   public static let cost = Property(
-    "Bounded cost", "§5.2",
+    "Bounded cost", "§5.2", kind: .courseChoice,
     meaning: """
-      A server sends and writes no more than is needed: a request and a reply for each other server in an election, \
-      for a heartbeat, and for the commands that are sent together.
+      A server sends and writes no more than necessary: one request and one reply per peer for each election, \
+      heartbeat, or batch of commands.
       """,
-    advice: "What is sent, written or repeated although it is not needed, and which event causes it?")
+    advice: "Which message or write is unnecessary, and which event causes it?")
 }
 
-/// The tests themselves.
+/// Requirements of the test harness.
 extension Property {
-  /// A run can be repeated.
+  /// Runs are reproducible.
   public static let determinism = Property(
-    "Determinism", "§2, Figure 1",
-    meaning: "A server in the same state that handles the same event has the same effects.",
-    advice: "Look for a clock, for random numbers, and for the order of a Set or a Dictionary.")
+    "Determinism", "§2, Figure 1", kind: .courseChoice,
+    meaning: "Given the same state and the same event, a server returns the same effects.",
+    advice: "Look for clocks, random numbers, and iteration over a Set or Dictionary.",
+    remark: "Replay, search and grading depend on it.")
 
-  /// A test covers what it is about.
+  /// A test does not pass vacuously.
   public static let coverage = Property(
-    "Coverage", "no vacuous pass",
-    meaning: "A scenario passes only if the events that it tests have occurred.",
-    advice: """
-      Which rule of the lesson leads to such an event, and what keeps your servers from following it?
-      """)
+    "Coverage", "no vacuous pass", kind: .courseChoice,
+    meaning: "A test passes only if the events that it is meant to exercise have occurred.",
+    advice: "Which rule of this lesson should cause such an event, and what prevents it in your servers?")
 }

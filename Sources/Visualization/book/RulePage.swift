@@ -35,6 +35,7 @@ struct RulePage {
     return """
       <h3 id="\(rule.anchor)">\(rule.property.name)</h3>
       <p>\(markdown.words(rule.property.meaning)) <span class="upholds">\(rule.property.section)</span></p>
+      <p><em>\(markdown.words(rule.property.classification))</em></p>
       <p class="upholds">If it does not hold: \(markdown.words(rule.property.advice))</p>
       \(broken)
       \(code)

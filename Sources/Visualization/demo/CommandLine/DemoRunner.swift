@@ -115,6 +115,7 @@ struct DemoRunner {
 
       \(violation.property.name) (\(violation.property.section)) is broken.
       \(violation.property.meaning.wrapped(to: terminal.reportColumns))
+      \(violation.property.classification.wrapped(to: terminal.reportColumns))
 
       \(violation.explanation.wrapped(to: terminal.reportColumns))
 

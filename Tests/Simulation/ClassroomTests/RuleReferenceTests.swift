@@ -1,0 +1,47 @@
+import Checkers
+import Foundation
+import SuiteProtocol
+import Testing
+
+@testable import LabSuite
+
+/// `RAFTLABS_TELL=1` regenerates the tables in `Notes/reference/rules.md`.
+@Suite("The rule reference")
+struct RuleReferenceTests {
+  private static let page = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    .appending(path: "../../../Notes/reference/rules.md").standardizedFileURL
+
+  private func section(_ heading: String, of kind: Property.Kind) -> String {
+    let rows = Property.all.filter { $0.kind == kind }.map { rule in
+      "| \(rule.name) | \(rule.meaning) | \(rule.section) | \(rule.remark ?? "") |\n"
+    }
+    return "## \(heading)\n\n| Rule | What must hold | Source | Remarks |\n| --- | --- | --- | --- |\n" + rows.joined()
+  }
+
+  @Test("every rule is classified, and is listed under its kind")
+  func listsRules() throws {
+    #expect(Property.all.filter { $0.kind == nil }.map(\.name) == [])
+    let text = try String(contentsOf: Self.page, encoding: .utf8).replacing("\r\n", with: "\n")
+    let introduction = try #require(text.components(separatedBy: "## ").first)
+    let tables = [section("Required for safety", of: .safety), section("Choices of this course", of: .courseChoice)]
+    let expected = introduction + tables.joined(separator: "\n")
+    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
+      try expected.write(to: Self.page, atomically: true, encoding: .utf8)
+    } else {
+      #expect(text == expected, "regenerate the page with RAFTLABS_TELL=1")
+    }
+  }
+
+  @Test(
+    "a failure report states the kind of the violated rule",
+    arguments: [
+      (Property.electionSafety, "Required for Raft's safety."), (.requestNumbers, "A choice of this course"),
+      (.roles, "etcd"),
+    ])
+  func reportsKind(rule: Property, text: String) {
+    let report = FailureReport(
+      lesson: 1, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(rule, "It failed."),
+      evidence: Evidence(), failingSeeds: [1], seedsPlayed: 1, holes: [])
+    #expect(report.failure.report.contains(text))
+  }
+}
