@@ -5,10 +5,10 @@ import Reads
 import Vocabulary
 
 extension Benchmark {
-  /// Gets that three servers of a key-value service answer for 64 clients, all of which ask the leader.
+  /// Measures the gets that a three-server key-value service answers for 64 clients, all of which contact the leader.
   static func reads(by way: ReadSettings.Way) -> Benchmark {
     let count = 100_000
-    return Benchmark(name: "reads \(way.words), 64 clients", unit: "answers") {
+    return Benchmark(name: "reads \(way.words), 64 clients", unit: "responses") {
       Trio.reading(by: way)
     } work: { trio in
       trio.serve(count) { client, number in .get("k\((client + number) % 1000)") }
@@ -17,22 +17,22 @@ extension Benchmark {
   }
 }
 
-/// What a read costs in messages between servers, and in entries of the log.
+/// Describes the cost of a read in messages between servers and in log entries.
 func costOfReads(by way: ReadSettings.Way) -> String {
   var trio = Trio.reading(by: way)
   let (count, messages, last) = (10_000, trio.messages, trio.servers[0].status.last.index)
   trio.serve(count) { client, _ in .get("k\(client)") }
   let entries = last.distance(to: trio.servers[0].status.last.index)
   let perRead = { (number: Int) in Double(number * 100 / count) / 100 }
-  return "A read \(way.words): \(perRead(trio.messages - messages)) messages, \(perRead(entries)) entries in the log."
+  return "Cost per read \(way.words): \(perRead(trio.messages - messages)) messages, \(perRead(entries)) log entries."
 }
 
 extension Trio where Server == Durable<ReadingServer<Store, AvailableServer>> {
-  /// Servers that answer reads in this way, and 64 clients with a session each.
+  /// Creates servers that use this read strategy, and 64 clients with one session each.
   fileprivate static func reading(by way: ReadSettings.Way) -> Trio {
     var trio = Trio(Server.self, settings: Settings(reads: ReadSettings(way: way)))
     trio.openSessions(64)
-    // A lease begins with them. No time passes here, so it does not end.
+    // The heartbeats establish a lease, which never expires because no time passes.
     trio.sendHeartbeats()
     return trio
   }

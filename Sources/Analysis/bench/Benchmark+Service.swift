@@ -3,10 +3,10 @@ import Persistence
 import Vocabulary
 
 extension Benchmark {
-  /// Puts that three servers of a key-value service execute for this many clients. They write to disks in memory.
+  /// Measures the puts that a three-server key-value service executes for this many clients, using in-memory disks.
   static func service(clients: Int) -> Benchmark {
     let count = 100_000
-    return Benchmark(name: "key-value service, \(clients) clients", unit: "answers") {
+    return Benchmark(name: "key-value service, \(clients) clients", unit: "responses") {
       var trio = Trio(KeyValueServer.self)
       trio.openSessions(clients)
       return trio
@@ -20,16 +20,16 @@ extension Benchmark {
   }
 }
 
-/// Clients of a service, all of which send their requests to the leader.
+/// Drives a service's clients, which all send their requests to the leader.
 extension Trio where Server: Service {
-  /// This many clients open a session each.
+  /// Opens a session for each of `count` clients.
   mutating func openSessions(_ count: Int) {
     clients = Array(repeating: TrioClient(), count: count)
     for place in clients.indices { send(.open, from: place) }
     deliverAll()
   }
 
-  /// Has the clients call until this many calls have completed, each again when its last call has.
+  /// Runs the clients in a closed loop until this many calls have completed.
   mutating func serve(_ count: Int, _ command: (_ client: Int, _ number: Int) -> StoreCommand) {
     let goal = answered + count
     idle = Array(clients.indices.reversed())

@@ -5,7 +5,7 @@ import Simulator
 import Vocabulary
 
 extension Benchmark {
-  /// The baseline first.
+  /// All benchmarks, starting with the baseline.
   static let all: [Benchmark] =
     [
       .randomNumbers,
@@ -27,15 +27,15 @@ extension Benchmark {
     + [service(clients: 1), service(clients: 60)] + ReadSettings.Way.allCases.map { reads(by: $0) }
     + [.historyInParts, .historyAsWhole]
 
-  /// The baseline, and the benchmarks whose names contain this text: all of them, if it is nil.
+  /// The baseline and the benchmarks whose names contain the text, or all benchmarks if it is nil.
   static func all(named text: String?) throws -> [Benchmark] {
     guard let text else { return all }
     let chosen = all.dropFirst().filter { $0.name.contains(text) }
-    guard !chosen.isEmpty else { throw CommandError.usage("no benchmark has \"\(text)\" in its name") }
+    guard !chosen.isEmpty else { throw CommandError.usage("no benchmark name contains \"\(text)\"") }
     return all.prefix(1) + chosen
   }
 
-  /// The baseline: arithmetic that no change of ours makes faster or slower.
+  /// The baseline: arithmetic whose speed does not depend on the Raft code.
   private static let randomNumbers = Benchmark(name: "baseline: random numbers", unit: "draws") {
     var random = Random(seed: 1)
     var sum: UInt64 = 0
@@ -43,7 +43,7 @@ extension Benchmark {
     return sum == 0 ? 0 : 20_000_000
   }
 
-  /// A cluster with a leader, its heartbeats and their replies, in a simulation without checks.
+  /// Simulates a stable cluster that only exchanges heartbeats, without checking rules.
   private static func simulation(servers: Int) -> Benchmark {
     Benchmark(name: "simulation, \(servers) servers", unit: "events") {
       var simulation = Simulation<ElectingServer>(servers: servers, seed: 1)
@@ -53,7 +53,7 @@ extension Benchmark {
     }
   }
 
-  /// The same, with all rules checked.
+  /// Simulates the same cluster, and checks all rules.
   private static func checkedCluster(servers: Int) -> Benchmark {
     Benchmark(name: "checked cluster, \(servers) servers", unit: "events") {
       var cluster = CheckedCluster<ElectingServer>(of: servers, seed: 1)
@@ -65,7 +65,7 @@ extension Benchmark {
     }
   }
 
-  /// Elections, one after another, because every leader crashes.
+  /// Simulates repeated elections by crashing each new leader.
   private static func elections(servers: Int) -> Benchmark {
     Benchmark(name: "elections, \(servers) servers", unit: "leaders") {
       var cluster = CheckedCluster<ElectingServer>(of: servers, seed: 1)

@@ -1,6 +1,6 @@
 import Console
 
-/// Measurements for a person.
+/// Formats measurements as a text table.
 struct Table {
   private let measurements: [Measurement]
 
@@ -8,9 +8,9 @@ struct Table {
     self.measurements = measurements
   }
 
-  /// A line per measurement: the median, the lowest, the highest, and the ratio to the first line, in thousandths.
+  /// One line per measurement: the median, minimum and maximum rate, and the ratio to the baseline in thousandths.
   var text: String {
-    let heading = row("", "median", "lowest", "highest", "‰ of base")
+    let heading = row("", "median", "min", "max", "‰ of base")
     let rows = measurements.map { measurement in
       row(
         "\(measurement.name), \(measurement.unit)/s", millions(measurement.median),

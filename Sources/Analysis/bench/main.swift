@@ -1,7 +1,7 @@
 import Console
 import Vocabulary
 
-// `lab bench`: measures how many simulated events a second the simulator plays, and how fast servers commit.
+// `lab bench`: measures the throughput of the simulator, the servers and the linearizability checker.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
@@ -19,9 +19,9 @@ Program(name: "lab", help: help).run { words, terminal in
     guard name == nil else { break }
     try terminal.say("")
     for way in ReadSettings.Way.allCases { try terminal.say(costOfReads(by: way)) }
-    try terminal.say("A log takes \(bytesPerEntry) bytes of memory for an entry with a command of 16 bytes.")
+    try terminal.say("Memory per log entry with a 16-byte command: \(bytesPerEntry) bytes.")
     let sizes = Benchmark.memoryOfLongRun(millions: 4).map { "\($0 >> 20)" }.joined(separator: ", ")
-    try terminal.say("Three servers that compact their logs: \(sizes) MiB, after 1 to 5 million entries.")
+    try terminal.say("Memory of three servers with log compaction, after 1 to 5 million entries: \(sizes) MiB.")
   case .json: try terminal.say(measurements.json())
   }
   return ExitCode(isGood: true)

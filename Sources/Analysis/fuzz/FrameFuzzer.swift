@@ -3,10 +3,9 @@ import Simulator
 import Vocabulary
 import Wire
 
-/// Generates frames as servers and clients send them to a server's port, valid and invalid ones, and commands of Redis
-/// clients, and checks what their readers return.
+/// Generates valid and invalid peer frames and Redis commands, and checks what their parsers return.
 ///
-/// The checksums are right: otherwise nothing behind them would be tried.
+/// The checksums are always correct, because otherwise the code behind the checksum test would never run.
 struct FrameFuzzer {
   private var random: Random
   private var counts = (read: 0, refused: 0)
@@ -36,13 +35,13 @@ struct FrameFuzzer {
 
   init(seed: UInt64) { random = Random(seed: seed) }
 
-  var summary: String { "\(counts.read) frames were read, \(counts.refused) were refused" }
+  var summary: String { "frames: \(counts.read) accepted, \(counts.refused) rejected" }
 
-  /// Tries another input, and says what is wrong with what came of it, if anything is.
+  /// Tests the next input, and returns a description of the failure, if there is one.
   mutating func tryNext() -> String? {
     let command = mutated(Array(random.element(of: Self.commands)?.utf8 ?? "".utf8))
     if let (_, count) = try? RedisRequest.first(in: command[...]), !(1...command.count).contains(count) {
-      return "a command of \(count) bytes was read from \(command.count)"
+      return "the Redis parser consumed \(count) bytes of a \(command.count)-byte input"
     }
     let contents = mutated(random.element(of: Self.frames)?.encoded ?? [])
     let bytes = PeerFrame.framed(contents)
@@ -51,10 +50,11 @@ struct FrameFuzzer {
       return nil
     }
     counts.read += 1
-    return count == bytes.count && frame.bytes == bytes ? nil : "\(frame) was read from other bytes than it has"
+    return count == bytes.count && frame.bytes == bytes
+      ? nil : "\(frame) does not encode to the bytes that it was decoded from"
   }
 
-  /// The bytes with some of them changed, left out or added.
+  /// Returns the bytes with some of them changed, removed or inserted.
   private mutating func mutated(_ bytes: [UInt8]) -> [UInt8] {
     var bytes = bytes
     for _ in 0..<random.below(4) where !bytes.isEmpty {

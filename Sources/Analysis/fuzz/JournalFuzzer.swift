@@ -2,10 +2,10 @@ import Persistence
 import Simulator
 import Vocabulary
 
-/// Generates journals, valid and invalid ones, and checks what their reader returns.
+/// Generates valid and invalid journals, and checks the result of recovering them.
 struct JournalFuzzer {
   private var random: Random
-  /// Valid journals, to begin with.
+  /// The valid journals that are mutated.
   private var seeds: [[UInt8]] = []
   private var counts = (read: 0, torn: 0, refused: 0)
 
@@ -15,10 +15,10 @@ struct JournalFuzzer {
   }
 
   var summary: String {
-    "\(counts.read) journals were read, \(counts.torn) were torn and repaired, \(counts.refused) were refused"
+    "Journals: \(counts.read) accepted, \(counts.torn) torn and repaired, \(counts.refused) rejected"
   }
 
-  /// Tries another input, and says what is wrong with what came of it, if anything is.
+  /// Tests the next input, and returns a description of the failure, if there is one.
   mutating func tryNext() -> String? {
     let bytes = drawInput()
     if let complaint = tryRecord(bytes) { return complaint }
@@ -27,35 +27,39 @@ struct JournalFuzzer {
       recovery = try Recovery(of: bytes)
     } catch {
       counts.refused += 1
-      return (0...bytes.count).contains(error.offset) ? nil : "the error names byte \(error.offset)"
+      return (0...bytes.count).contains(error.offset)
+        ? nil : "the error's offset, \(error.offset), is outside the input"
     }
     if recovery.repair.isEmpty { counts.read += 1 } else { counts.torn += 1 }
     return complaint(about: recovery, of: bytes)
   }
 
-  /// A piece of the input as a record by itself, whose bytes no checksum protects.
+  /// Decodes a slice of the input as a bare record, which bypasses the checksum.
   private mutating func tryRecord(_ bytes: [UInt8]) -> String? {
     let start = Int(random.below(UInt64(bytes.count) + 1))
     var piece = bytes[start...].prefix(Int(random.below(80)))
     if random.chance(0.5), !piece.isEmpty { piece[start] = UInt8(random.below(6)) }
     guard case .append(let entries, _) = try? Record(decoding: piece) else { return nil }
-    return entries.count <= piece.count / 9 ? nil : "\(entries.count) entries were read from \(piece.count) bytes"
+    return entries.count <= piece.count / 9
+      ? nil : "\(entries.count) entries were decoded from only \(piece.count) bytes"
   }
 
-  /// What was read is no larger than the input, and can be read again after the repair and further writes.
+  /// Checks that the recovered state is no larger than the input, and survives the repair and a further write.
   private func complaint(about recovery: Recovery, of bytes: [UInt8]) -> String? {
     guard recovery.state.entries.count <= bytes.count / 9 else {
-      return "\(recovery.state.entries.count) entries were read from \(bytes.count) bytes"
+      return "\(recovery.state.entries.count) entries were decoded from only \(bytes.count) bytes"
     }
     var disk = MemoryDisk(DiskImage(files: [Journal.file: bytes]))
     var journal = recovery.journal
     let next = Record.term(recovery.state.term.next, vote: 1)
     for write in recovery.repair + [journal.append([next])].compactMap(\.self) {
-      guard (try? disk.perform(write)) != nil else { return "the disk in memory refuses \(write)" }
+      guard (try? disk.perform(write)) != nil else { return "the in-memory disk rejected \(write)" }
     }
-    guard let again = try? Recovery(of: disk.files()[Journal.file]) else { return "after the repair it cannot be read" }
+    guard let again = try? Recovery(of: disk.files()[Journal.file]) else {
+      return "the repaired journal cannot be read"
+    }
     return again.state.entries == recovery.state.entries && again.state.vote == 1
-      ? nil : "after the repair its content is different"
+      ? nil : "the repaired journal has different contents"
   }
 
   // MARK: Inputs
@@ -63,7 +67,8 @@ struct JournalFuzzer {
   private mutating func drawInput() -> [UInt8] {
     guard !random.chance(0.05) else { return drawBytes(below: 64) }
     var bytes = seeds[Int(random.below(UInt64(seeds.count)))]
-    // No checksum covers the signature, so the reader of another format gets valid frames with surprising records.
+    // No checksum covers the signature, so changing it passes valid frames with unexpected records to another format's
+    // reader.
     if !bytes.isEmpty, random.chance(0.3) { bytes[7] = UInt8(ascii: random.chance(0.9) ? "1" : "3") }
     for _ in 0..<random.below(4) { mutate(&bytes) }
     return bytes
@@ -89,8 +94,8 @@ struct JournalFuzzer {
     (0..<random.below(count)).map { _ in UInt8(random.below(256)) }
   }
 
-  /// A journal with a few records. Some of them contradict those before: their frames are right nevertheless, and lead
-  /// deep into the reader.
+  /// Generates a journal with a few records. Some contradict earlier records but have valid frames, so they reach the
+  /// reader's deeper checks.
   private mutating func drawJournal() -> [UInt8] {
     guard var journal = try? Recovery(of: nil).journal else { return [] }
     var disk = MemoryDisk()

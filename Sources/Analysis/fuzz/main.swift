@@ -1,7 +1,7 @@
 import Console
 
-// Feeds inputs that a seed decides to the readers of untrusted bytes, and reports the first input that they do not
-// handle as they should. An input that ends the process is named by its number: the same command finds it again.
+// Feeds seeded random inputs to the parsers of untrusted bytes, and reports the first input that one of them
+// mishandles. The inputs are deterministic, so the same command reproduces a crash.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "fuzz", help: help).run { words, terminal in
@@ -14,9 +14,9 @@ Program(name: "fuzz", help: help).run { words, terminal in
   for number in 0..<inputs {
     if number % 1_000_000 == 0, number > 0 { try terminal.say("\(number) inputs …") }
     if let complaint = number % 2 == 0 ? journals.tryNext() : frames.tryNext() {
-      throw CommandError.failed("input \(number) of seed \(seed): \(complaint)")
+      throw CommandError.failed("input \(number) with seed \(seed): \(complaint)")
     }
   }
-  try terminal.say("\(journals.summary); \(frames.summary); in \(ContinuousClock.now - start)")
+  try terminal.say("\(journals.summary); \(frames.summary); elapsed: \(ContinuousClock.now - start)")
   return ExitCode(isGood: true)
 }

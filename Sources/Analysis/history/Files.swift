@@ -1,9 +1,9 @@
 import Console
 import Foundation
 
-/// The files that a command line names.
+/// Finds, reads and writes the files named on the command line.
 enum Files {
-  /// All files, those of a folder in alphabetical order. The folder of a Jepsen run stands for its history.
+  /// Expands folders into their files, in alphabetical order. The folder of a Jepsen run expands to its history.
   static func named(by paths: [String]) throws(CommandError) -> [String] {
     var files: [String] = []
     for path in paths {
@@ -31,8 +31,10 @@ enum Files {
       return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && !isFolder.boolValue
     }
     guard !files.isEmpty else {
-      let advice = names.contains("latest") ? "pass one run, such as its subfolder latest" : "name one that does"
-      throw .environment("the folder \(folder) holds no files; \(advice)")
+      let advice =
+        names.contains("latest")
+        ? "pass one run, such as its subfolder latest" : "pass a history file, or a folder that contains one"
+      throw .environment("the folder \(folder) contains no files; \(advice)")
     }
     return files
   }
@@ -43,7 +45,7 @@ enum Files {
     return ["history.edn", "history.txt", "jepsen.log"].first(where: names.contains)
   }
 
-  /// The history in a file.
+  /// Reads the history in a file.
   static func history(in file: String) throws(CommandError) -> RecordedHistory {
     let data: Data
     do {
@@ -58,7 +60,7 @@ enum Files {
     }
   }
 
-  /// Writes a page, and returns where it is.
+  /// Writes a web page, and returns its path.
   static func write(_ page: String, named name: String, in folder: String) throws(CommandError) -> String {
     let place = URL(fileURLWithPath: folder, isDirectory: true).appending(path: name)
     do {

@@ -28,7 +28,7 @@ struct RecordedHistory {
       ? .keyValue(try KeyValueWorkload.history(of: schedule)) : .register(try RegisterWorkload(schedule))
   }
 
-  /// How many operations clients have invoked.
+  /// The number of operations that clients have invoked.
   var count: Int {
     switch workload {
     case .register(let workload): workload.count

@@ -1,11 +1,11 @@
 import Console
 
-/// How many histories had which verdict.
+/// Counts the histories with each verdict.
 struct Tally: Equatable {
   var linearizable = 0
   var notLinearizable = 0
   var unknown = 0
-  /// How many files have no verdict, or one that could not be shown.
+  /// The number of files that could not be read, or whose web page could not be written.
   var problems = 0
   var operations = 0
   var time = Duration.zero
@@ -27,9 +27,9 @@ struct Tally: Equatable {
   }
 }
 
-/// Verdicts in words.
+/// Formats verdicts as text.
 enum Report {
-  /// The line about a history: its name, padded to a width, the verdict, how many operations, how long it took.
+  /// One history's line: its padded name, the verdict, the number of operations and the time taken.
   static func line(about file: String, _ judgement: Judgement, width: Int) -> String {
     let columns = [
       file.padded(to: width), judgement.verdict.rawValue.padded(to: Judgement.Verdict.notLinearizable.rawValue.count),
@@ -38,17 +38,17 @@ enum Report {
     return columns.joined(separator: "  ") + (judgement.reason.map { "  \($0)" } ?? "")
   }
 
-  /// The line about all of them.
+  /// The summary line for all histories.
   static func summary(of tally: Tally) -> String {
     let histories = counted(tally.linearizable + tally.notLinearizable + tally.unknown, "history", "histories")
-    let problems = tally.problems > 0 ? "; \(counted(tally.problems, "problem")), see above" : ""
+    let problems = tally.problems > 0 ? "; \(counted(tally.problems, "error")) (see above)" : ""
     return """
-      \(histories): \(tally.linearizable) linearizable, \(tally.notLinearizable) not, \(tally.unknown) unknown; \
-      \(counted(tally.operations, "operation")) in \(words(tally.time))\(problems)
+      \(histories): \(tally.linearizable) linearizable, \(tally.notLinearizable) not linearizable, \
+      \(tally.unknown) unknown; \(counted(tally.operations, "operation")) in \(words(tally.time))\(problems)
       """
   }
 
-  /// A name for the page about each file: that of the file, with a number where the name is taken.
+  /// Names each file's web page after the file, adding a number if the name is already in use.
   static func pageNames(for files: [String]) -> [String] {
     var taken: Set<String> = []
     return files.map { file in

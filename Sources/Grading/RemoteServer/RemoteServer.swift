@@ -3,14 +3,14 @@ import ServerHost
 import Vocabulary
 import Wire
 
-/// A kind of server whose code runs in another process.
+/// Marks a server type whose code runs in another process.
 package protocol RemoteKind {}
 
-/// Stands for a server whose code runs in another process.
+/// A proxy for a server whose code runs in another process.
 ///
-/// It is a value like any server. A copy costs nothing until one of the copies handles an event: then the process
-/// copies its server. What the server shows of itself comes with each answer. Of the type `Server` nothing but its name
-/// and its kind is used.
+/// The proxy is a value, like any other server. Copies are made on write: the remote process copies its server only
+/// when one of the proxies handles an event. Each response includes the server's observable state. Only the name and
+/// the capabilities of the `Server` type are used, never its code.
 package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
   package typealias Client = RemoteClient<Server.Client>
 
@@ -38,7 +38,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     }
   }
 
-  /// A server that has not started, and does nothing: so it stays if its process fails.
+  /// Creates an inert placeholder, which remains in use if the process fails before the server starts.
   private init(_ held: HeldValue) {
     self.held = held
     status = Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
@@ -64,7 +64,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
   }
 
   private mutating func handle(_ event: ServerCall.Event) -> (reply: Outcome.Reply, effects: [Effect]) {
-    // The process may change its server in place if no other copy needs it as it is.
+    // The process may mutate its server in place unless another copy still needs the current state.
     let isShared = !isKnownUniquelyReferenced(&held)
     let (process, origin) = (held.process, held)
     let isRehearsed = process.isDueForRehearsal
@@ -75,10 +75,10 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     return (outcome.reply, adopt(outcome))
   }
 
-  /// Shows what the server shows after an event, and returns its effects.
+  /// Records the server's observable state after an event, and returns the event's effects.
   private mutating func adopt(_ outcome: Outcome) -> [Effect] {
     do throws(Undecodable) {
-      guard outcome.isCountable else { throw Undecodable("a number in it is too large") }
+      guard outcome.isCountable else { throw Undecodable("it contains a number that is too large") }
       try persistent.make(outcome.change)
     } catch {
       held.process.fail(.nonsense(error))
@@ -89,7 +89,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
   }
 }
 
-// MARK: What later lessons add
+// MARK: Capabilities of later lessons
 
 extension RemoteServer {
   package static var writesToDisk: Bool { Server.writesToDisk }
@@ -140,13 +140,13 @@ extension RemoteServer: Service where Server: Service {}
 // MARK: Comparing
 
 extension RemoteServer {
-  /// Whether the servers in the process are equal.
+  /// Asks the remote process whether the two servers are equal.
   package static func == (one: RemoteServer, other: RemoteServer) -> Bool {
     one.held === other.held
       || one.held.process.ask(ServerCall.compare(one.held.number, with: other.held.number)) ?? false
   }
 
-  /// Equal servers show the same.
+  /// Hashes only the observable state, which equal servers have in common.
   package func hash(into hasher: inout Hasher) {
     hasher.combine(status)
     hasher.combine(persistent)

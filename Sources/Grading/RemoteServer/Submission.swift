@@ -4,30 +4,30 @@ import ServerHost
 import SuiteProtocol
 import Synchronization
 
-/// The code that the tests of this process are played with. It runs in processes of its own, one for each kind of
-/// server.
+/// The submitted code that this process tests. It runs in separate processes, one for each server type.
 package enum Submission {
-  /// What a process is for.
+  /// Identifies the purpose of a process.
   private struct Role: Hashable {
     let kind: String
-    /// Whether runs are repeated with it. Then it is another process, in which hash tables have another order.
+    /// Whether the process repeats runs. Repetitions use a second process, whose hash tables have a different iteration
+    /// order.
     let isRepetition: Bool
   }
 
   private struct State {
-    /// The program that holds the servers, and its arguments.
+    /// The program that hosts the servers, and its arguments.
     var command = SuiteOptions.current.serverCommand ?? []
     var processes: [Role: ServerProcess] = [:]
     var limits = ServerProcess.Limits()
-    /// Whether the present run is a repetition.
+    /// Whether the current run is a repetition.
     var isRepetition = false
-    /// How many runs used up all their time or memory. No test plays more than one of them.
+    /// The number of runs that hit the time or memory limit. A test stops after its first such run.
     var costlyRuns = 0
   }
 
   private static let state = Mutex(State())
 
-  /// The submission itself: the program that holds its servers, by its path, and its arguments.
+  /// The path and arguments of the program that hosts the submission's servers.
   static var command: [String] {
     get { state.withLock(\.command) }
     set {
@@ -38,13 +38,13 @@ package enum Submission {
     }
   }
 
-  /// After so many runs that used up their time or their memory no further one is played.
+  /// No more runs are started after this many have hit the time or memory limit.
   private static let enoughCostlyRuns = 3
 
-  /// Whether no further run is to be played.
+  /// Whether the remaining runs should be skipped.
   package static var isGivenUp: Bool { state.withLock { $0.costlyRuns >= enoughCostlyRuns } }
 
-  /// The process that holds servers of a kind. It is started when it is first needed.
+  /// Returns the process that hosts a server type, and starts it on first use.
   static func process(holding kind: String) -> ServerProcess {
     state.withLock { state in
       let role = Role(kind: kind, isRepetition: state.isRepetition)
@@ -55,12 +55,12 @@ package enum Submission {
         state.processes[role] = process
         return process
       } catch {
-        fatalError("the submission cannot be started with \(state.command): \(error)")
+        fatalError("cannot start the submission with \(state.command): \(error)")
       }
     }
   }
 
-  /// A run begins: a process that has failed is replaced by a new one.
+  /// Begins a run, and discards failed processes so that they are restarted.
   package static func beginRun(within limits: ServerProcess.Limits, isRepetition: Bool) {
     state.withLock { state in
       state.isRepetition = isRepetition
@@ -70,9 +70,9 @@ package enum Submission {
     }
   }
 
-  /// A run ends. The holes that it reached are noted as if it had reached them here.
+  /// Ends a run, and records the holes that it reached as if they had been reached in this process.
   ///
-  /// - Returns: what is wrong with the servers, if their rules were not even asked for.
+  /// - Returns: the failure of a server process, which takes precedence over any rule violation.
   package static func endRun() -> SubmissionFailure? {
     let processes = state.withLock { $0.processes }
     for process in processes.values {

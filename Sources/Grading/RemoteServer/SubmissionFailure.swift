@@ -1,24 +1,24 @@
 import Bytes
 import Foundation
 
-/// Why servers in another process are not asked any more.
+/// The reason why a process that hosts submitted servers receives no more calls.
 package enum SubmissionFailure: Error, Hashable, Sendable {
-  /// The process has ended: by a signal, or in order. What it printed last may say why.
+  /// The process exited or was killed by a signal. Its last output may explain why.
   case ended(signal: Int32?, lastWords: String)
-  /// It did not answer in time.
+  /// The process did not respond in time.
   case endless
-  /// It closed its pipes.
+  /// The process closed its pipes.
   case silent
-  /// It held more memory than allowed, in MiB.
+  /// The process exceeded this memory limit, in MiB.
   case memory(Int)
-  /// Its answer cannot be decoded.
+  /// A response could not be decoded.
   case nonsense(Undecodable)
-  /// The same call in the same state gave two different answers: this one, and then that one.
+  /// The same call in the same state produced two different responses.
   case changeable(call: String, first: String, second: String)
 }
 
 extension SubmissionFailure {
-  /// Whether it has taken all the time or the memory that there was.
+  /// Whether the process hit the time or memory limit.
   package var isCostly: Bool {
     switch self {
     case .endless, .memory: true
@@ -26,24 +26,24 @@ extension SubmissionFailure {
     }
   }
 
-  /// What the server did, to follow "the run": `trapped: index out of range`.
+  /// The failure as a predicate that completes a sentence, such as `trapped: index out of range`.
   package var words: String {
     switch self {
     case .ended(let signal?, let lastWords): "trapped: \(Self.fatalError(in: lastWords) ?? Self.words(for: signal))"
-    case .ended(nil, let output): "called exit" + (Self.lastLine(of: output).map { ", after it printed: \($0)" } ?? "")
-    case .endless: "did not come to an end in time"
-    case .silent: "closed the pipe through which the server answers"
+    case .ended(nil, let output): "called exit" + (Self.lastLine(of: output).map { " after printing: \($0)" } ?? "")
+    case .endless: "did not finish within the time limit"
+    case .silent: "failed because the server process closed its pipe"
     case .memory(let mebibytes): "used more than \(mebibytes) MiB of memory"
-    case .nonsense(let reason): "gave an answer that makes no sense: \(reason)"
+    case .nonsense(let reason): "received a malformed response from a server: \(reason)"
     case .changeable(let call, let first, let second):
       """
-      is not deterministic: twice in the same state a server \(call). First it answered \(first), then \(second). Does \
-      it use a random number, a clock, or the order of a Set or Dictionary, or keep state outside of itself?
+      is not deterministic: \(call) twice from the same state gave different results (first: \(first); second: \
+      \(second)). Check for random numbers, clocks, iteration over a Set or Dictionary, and global state.
       """
     }
   }
 
-  /// What Swift says before it traps. A place in its own library says nothing to a student.
+  /// Extracts Swift's trap message. A location in the standard library is removed, because it would not help a student.
   private static func fatalError(in output: String) -> String? {
     let lastWords = ["Fatal error", "Precondition failed", "Assertion failed"]
     guard let line = output.split(separator: "\n").last(where: { line in lastWords.contains { line.contains($0) } })
@@ -57,10 +57,10 @@ extension SubmissionFailure {
 
   private static func words(for signal: Int32) -> String {
     switch signal {
-    case SIGSEGV, SIGBUS: "memory that is not there was used (a recursion without end does that)"
-    case SIGKILL: "the system ended it (too much memory?)"
-    case SIGXFSZ: "it printed too much"
-    default: "signal \(signal) (an index out of range, an overflow, a nil, a failed precondition)"
+    case SIGSEGV, SIGBUS: "invalid memory access (possibly infinite recursion)"
+    case SIGKILL: "killed by the system (possibly out of memory)"
+    case SIGXFSZ: "the output limit was exceeded"
+    default: "signal \(signal) (such as an out-of-range index, an overflow, unwrapping nil or a failed precondition)"
     }
   }
 }

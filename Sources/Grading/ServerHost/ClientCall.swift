@@ -2,16 +2,16 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// What is asked of a process that holds clients of a service. Like servers, they are values under numbers.
+/// A call to a process that hosts a service's clients. Like servers, clients are values that are identified by number.
 package enum ClientCall: Hashable, Sendable {
-  /// Make a client that knows these servers. The answer is a `ClientEffects` without any.
+  /// Creates a client that knows these servers. The response is an empty `ClientEffects`.
   case make(knowing: ServerSet, ServiceSettings, as: Int)
-  /// Let a client handle an event. The answer is a `ClientEffects`.
+  /// Delivers an event to a client. The response is a `ClientEffects`.
   case handle(Event, by: Int, as: Int)
-  /// Compare two clients. The answer is a `Bool`.
+  /// Compares two clients. The response is a `Bool`.
   case compare(Int, with: Int)
 
-  /// What a client handles.
+  /// An input to a client.
   package enum Event: Hashable, Sendable {
     case call([UInt8])
     case response(Response, from: ServerID)
@@ -19,7 +19,7 @@ package enum ClientCall: Hashable, Sendable {
   }
 }
 
-/// The effects of an event of a client.
+/// The effects that a client returns for one event.
 package struct ClientEffects: Hashable, Sendable {
   package var list: [ClientEffect] = []
 }
@@ -35,17 +35,17 @@ extension ClientCall: HostCall {
 
   package static func summary(of answer: [UInt8]) -> String {
     let count = (try? ClientEffects(decoding: answer))?.list.count ?? 0
-    return "with \(count) effect\(count == 1 ? "" : "s")"
+    return "\(count) effect\(count == 1 ? "" : "s")"
   }
 
-  /// What the client does for it, in a few words, to follow "the server …".
+  /// The call as a gerund phrase, for failure messages.
   package var description: String {
     switch self {
-    case .make: "makes a client"
-    case .handle(.call, _, _): "has a client make a call"
-    case .handle(.response(let response, let server), _, _): "has a client handle \(server)'s response \(response)"
-    case .handle(.retryTimer, _, _): "has a client's retry timer run out"
-    case .compare: "compares two clients"
+    case .make: "creating a client"
+    case .handle(.call, _, _): "starting a client's call"
+    case .handle(.response(let response, let server), _, _): "handling \(server)'s response \(response) in a client"
+    case .handle(.retryTimer, _, _): "handling a client's retry timeout"
+    case .compare: "comparing two clients"
     }
   }
 }
@@ -100,7 +100,7 @@ extension ClientCall.Event: WireValue {
       let server: ServerID = try reader.value()
       self = .response(try reader.value(), from: server)
     case 2: self = .retryTimer
-    case let byte: throw reader.noCase(byte, of: "event of a client")
+    case let byte: throw reader.noCase(byte, of: "client event")
     }
   }
 }

@@ -8,22 +8,22 @@ import Bytes
   import Darwin
 #endif
 
-/// Two pipes between two processes, over which one asks and the other answers. What is sent is a row of bytes after its
-/// length, in four bytes.
+/// A pair of pipes that carries requests and responses between two processes. Each frame is a four-byte length followed
+/// by that many bytes.
 package struct FramePipe {
-  /// No more bytes than this are received at a time: what claims to be longer makes no sense.
+  /// The maximum length of a frame. Longer frames are rejected as malformed.
   package static let longest = 256 << 20
 
   private let input: Int32
   private let output: Int32
   private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
-  /// Pipes to read from and to write to, by their file descriptors.
+  /// Creates a connection from the file descriptors to read from and write to.
   package init(input: Int32, output: Int32) {
     (self.input, self.output) = (input, output)
   }
 
-  /// Sends a row of bytes, which `fill` writes. False if the other process is gone.
+  /// Sends the frame that `fill` writes. Returns false if the other process has exited.
   package mutating func send(_ fill: (inout [UInt8]) -> Void) -> Bool {
     var frame: [UInt8] = [0, 0, 0, 0]
     frame.reserveCapacity(512)
@@ -42,20 +42,19 @@ package struct FramePipe {
     }
   }
 
-  /// Receives a row of bytes. Nil if the other process is gone.
+  /// Receives a frame. Returns nil if the other process has exited.
   ///
-  /// - Parameter waits: is called before each read, and returns whether there is something to read. A read that comes
-  ///   too early waits.
+  /// - Parameter waits: called before each read; returns whether data is available. A read blocks until data arrives.
   /// - Throws: `Undecodable`, if the other process sends too many bytes.
   package mutating func receive(after waits: () -> Bool = { true }) throws(Undecodable) -> ArraySlice<UInt8>? {
     var received = 0
     while true {
       if received >= 4 {
         let length = (0..<4).reduce(0) { $0 | Int(buffer[$1]) << (8 * $1) }
-        guard length <= Self.longest else { throw Undecodable("it claims to be \(length) bytes long") }
-        guard received <= 4 + length else { throw Undecodable("more bytes follow its end") }
+        guard length <= Self.longest else { throw Undecodable("its length, \(length) bytes, exceeds the limit") }
+        guard received <= 4 + length else { throw Undecodable("it has trailing bytes") }
         if received == 4 + length { return buffer[4..<4 + length] }
-        // There is room for what has come, and once more as much.
+        // Grow the buffer only as data arrives, so that a false length cannot exhaust memory.
         if received == buffer.count { buffer += [UInt8](repeating: 0, count: received) }
       }
       guard waits() else { return nil }

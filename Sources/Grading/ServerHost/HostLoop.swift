@@ -10,11 +10,11 @@ import Wire
   import Darwin
 #endif
 
-/// Answers calls until there are no more, if the last word of the command line is the name of this kind of value. Then
-/// the process ends.
+/// Serves calls until the input is closed, and then exits. Returns immediately unless the last command-line argument is
+/// `kind`.
 ///
-/// The calls come through the standard input, and the answers go to the standard output. What the values print goes to
-/// the standard error.
+/// Calls arrive on standard input, and responses go to standard output. Anything that the hosted code prints is
+/// redirected to standard error.
 func answerCalls(
   toKind kind: String, _ answer: (ArraySlice<UInt8>, inout [UInt8]) throws(Undecodable) -> Void
 ) {
@@ -28,7 +28,7 @@ func answerCalls(
       do throws(Undecodable) {
         try answer(call, &bytes)
       } catch {
-        fatalError("a call makes no sense: \(error)")
+        fatalError("received a malformed call: \(error)")
       }
     }
     guard isSent else { break }

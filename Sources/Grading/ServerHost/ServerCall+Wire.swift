@@ -40,10 +40,10 @@ extension ServerCall: WireValue {
 }
 
 extension ByteReader {
-  /// Reads the number of a value that a process holds.
+  /// Reads the number that identifies a hosted value.
   mutating func held() throws(Undecodable) -> Int {
     let number = try size()
-    guard number < ServerCall.most else { throw Undecodable("there are not so many values") }
+    guard number < ServerCall.most else { throw Undecodable("the number of a hosted value is out of range") }
     return number
   }
 }

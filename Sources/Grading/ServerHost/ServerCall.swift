@@ -2,30 +2,30 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// A call to a process that holds values, each under a number.
+/// A call to a process that hosts values, each of which is identified by a number.
 package protocol HostCall: WireValue, Sendable, CustomStringConvertible {
-  /// The same call, by which the process puts the changed value under another number.
+  /// Returns the same call, but storing the resulting value under a different number.
   func answered(as number: Int) -> Self
 
-  /// What was answered to such a call, in a few words.
+  /// Summarizes the response to such a call.
   static func summary(of answer: [UInt8]) -> String
 }
 
-/// What is asked of a process that holds servers.
+/// A call to a process that hosts servers.
 ///
-/// A server is a value, and the process keeps each under a number. An event can leave its server as it was, and put the
-/// changed one under another number: so a copy of a server is a copy in that process.
+/// Servers are values, and the process stores each under a number. An event can store the updated server under a new
+/// number and leave the original unchanged, which is how a server is copied.
 package enum ServerCall: Hashable, Sendable {
-  /// Start a server. The answer is a `Start`.
+  /// Starts a server. The response is a `Start`.
   case boot(ServerID, in: Configuration, settings: Settings, from: DiskImage, as: Int)
-  /// Let a server handle an event. The answer is an `Outcome`.
+  /// Delivers an event to a server. The response is an `Outcome`.
   case handle(Event, by: Int, as: Int)
-  /// Compare two servers. The answer is a `Bool`.
+  /// Compares two servers. The response is a `Bool`.
   case compare(Int, with: Int)
-  /// Take a snapshot of the state machine that is part of a server. The answer is a `StateMachineSnapshot`, or nil.
+  /// Takes a snapshot of a server's built-in state machine. The response is a `StateMachineSnapshot`, or nil.
   case snapshot(of: Int)
 
-  /// What a server handles.
+  /// An input to a server.
   package enum Event: Hashable, Sendable {
     case message(Message, from: ServerID)
     case timer(Timer)
@@ -37,22 +37,22 @@ package enum ServerCall: Hashable, Sendable {
     case transfer(to: ServerID?)
   }
 
-  /// How many values a process can hold.
+  /// The maximum number of values that a process can host.
   static let most = 1 << 20
 }
 
-// MARK: Answers
+// MARK: Responses
 
-/// What becomes of a server that is to start.
+/// The result of starting a server.
 package enum Start: Hashable, Sendable {
   case started(Outcome)
-  /// It cannot read its disk.
+  /// The server cannot read its disk.
   case failed(BootFailure)
 }
 
-/// What a server answers to an event: its effects, and what it shows of itself afterwards.
+/// A server's response to an event: its effects, and its observable state afterwards.
 package struct Outcome: Hashable, Sendable {
-  /// The answer to those who are not servers.
+  /// The value returned to a caller that is not another server.
   package enum Reply: Hashable, Sendable {
     case none
     case proposal(Proposal)
@@ -70,23 +70,23 @@ package struct Outcome: Hashable, Sendable {
   package let change: StateChange
 }
 
-/// How a server's persistent state differs from the one before.
+/// The difference between two successive persistent states of a server.
 package struct StateChange: Hashable, Sendable {
   /// The term and the vote.
   package var term: Term
   package var vote: ServerID?
-  /// The snapshot, or nil if it is the same as before. It may be that there is none any more.
+  /// The new snapshot, which may be absent. The outer nil means that the snapshot is unchanged.
   package var snapshot: Snapshot??
-  /// How many entries stay, from the first on.
+  /// The number of leading entries that are unchanged.
   package var kept: Int
-  /// The entries after those.
+  /// The entries that follow them.
   package var added: [Entry]
 
   /// The difference between two states.
   package init(from old: PersistentState, to new: PersistentState) {
     (term, vote) = (new.term, new.vote)
     snapshot = old.snapshot == new.snapshot ? nil : .some(new.snapshot)
-    // Arrays that share their storage are equal at once.
+    // Comparing arrays that share their storage takes constant time.
     kept =
       old.entries == new.entries ? new.entries.count : zip(old.entries, new.entries).prefix { $0 == $1 }.count
     added = Array(new.entries[kept...])
@@ -94,11 +94,11 @@ package struct StateChange: Hashable, Sendable {
 }
 
 extension PersistentState {
-  /// Makes a change.
+  /// Applies a change.
   ///
-  /// - Throws: if more entries are to be kept than there are.
+  /// - Throws: `Undecodable` if the change keeps more entries than the log has.
   package mutating func make(_ change: StateChange) throws(Undecodable) {
-    guard change.kept <= entries.count else { throw Undecodable("it keeps entries that it does not have") }
+    guard change.kept <= entries.count else { throw Undecodable("it keeps more entries than the log has") }
     (term, vote) = (change.term, change.vote)
     if let snapshot = change.snapshot { self.snapshot = snapshot }
     if change.kept < entries.count { entries.removeSubrange(change.kept...) }
@@ -106,13 +106,13 @@ extension PersistentState {
   }
 }
 
-/// The state of a state machine after an entry.
+/// The state of a state machine after it has applied the entry at `last`.
 package struct StateMachineSnapshot: Hashable, Sendable {
   package let last: Index
   package let data: [UInt8]
 }
 
-/// The names of the holes that a process has reached since it was last asked for them, by a call without a single byte.
+/// The holes that a process has reached since the previous query. The query is an empty frame.
 package struct HoleList: Hashable, Sendable {
   package let names: [String]
 }
@@ -129,35 +129,35 @@ extension ServerCall: HostCall {
 
   package static func summary(of answer: [UInt8]) -> String {
     let start = try? Start(decoding: answer)
-    if case .failed(let failure)? = start { return "that it cannot start: \(failure)" }
+    if case .failed(let failure)? = start { return "failed to start: \(failure)" }
     guard case .started(let outcome) = start ?? (try? Outcome(decoding: answer)).map(Start.started) else { return "?" }
     let (status, effects) = (outcome.status, outcome.effects.count)
-    return "as \(status.role) in term \(status.term), with \(effects) effect\(effects == 1 ? "" : "s")"
+    return "\(status.role) in term \(status.term) with \(effects) effect\(effects == 1 ? "" : "s")"
   }
 
-  /// What the server does for it, in a few words, to follow "the server …".
+  /// The call as a gerund phrase, for failure messages.
   package var description: String {
     switch self {
-    case .boot(let id, _, _, _, _): "starts as \(id)"
-    case .handle(let event, _, _): "handles \(event)"
-    case .compare: "is compared with another one"
-    case .snapshot: "takes a snapshot of its state machine"
+    case .boot(let id, _, _, _, _): "starting \(id)"
+    case .handle(let event, _, _): "handling \(event)"
+    case .compare: "comparing two servers"
+    case .snapshot: "taking a snapshot of the state machine"
     }
   }
 }
 
 extension ServerCall.Event: CustomStringConvertible {
-  /// The event in a few words.
+  /// The event as a noun phrase.
   package var description: String {
     switch self {
-    case .message(let message, let sender): "\(message.kind.withArticle) of \(sender) in term \(message.term)"
-    case .timer(let timer): "the timeout of its \(timer) timer"
+    case .message(let message, let sender): "\(message.kind.withArticle) from \(sender) in term \(message.term)"
+    case .timer(let timer): "the \(timer) timeout"
     case .request(let request, let client): "\(client)'s request \(request)"
     case .proposal: "a command"
     case .snapshot(let index, _): "a snapshot through \(index)"
-    case .change(let change): "the request to \(change)"
-    case .reset(let voters): "the declaration that \(voters) are the cluster"
-    case .transfer: "the request to transfer its leadership"
+    case .change(let change): "a request to \(change)"
+    case .reset(let voters): "a request to reset the voters to \(voters)"
+    case .transfer: "a leadership transfer request"
     }
   }
 }

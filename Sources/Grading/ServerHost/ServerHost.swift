@@ -2,7 +2,7 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// The servers of a process, of one kind, each under its number. Another process decides what they handle.
+/// Hosts the servers of one type, each under a number, and executes the calls that another process sends.
 package struct ServerHost<Server: RaftServer> {
   private var servers: [HeldServer<Server>?] = []
   private let abilities: Abilities<Server>
@@ -11,16 +11,16 @@ package struct ServerHost<Server: RaftServer> {
     self.abilities = abilities
   }
 
-  /// Answers a call, and writes the answer's bytes.
+  /// Executes a call, and appends the encoded response to `bytes`.
   ///
-  /// - Throws: if the call cannot be read, or if a server does not exist.
+  /// - Throws: `Undecodable` if the server does not exist or does not support the call.
   mutating func answer(_ call: ServerCall, into bytes: inout [UInt8]) throws(Undecodable) {
     switch call {
     case .boot(let id, let configuration, let settings, let disk, let number):
       start(id, in: configuration, settings, from: disk, as: number).encode(into: &bytes)
     case .handle(let event, let origin, let number):
       var held = try server(origin)
-      // The only reference to the server's storage is the one that changes it.
+      // Drop the stored reference, so that the server is mutated in place instead of being copied.
       if origin == number { servers[number] = nil }
       let (reply, effects) = try handle(event, by: &held.server)
       keep(held, as: number, reply, effects).encode(into: &bytes)
@@ -58,12 +58,14 @@ package struct ServerHost<Server: RaftServer> {
       let (answer, effects) = server.compact(through: index, data)
       return (.compaction(answer), effects)
     case .proposal, .change, .reset, .transfer:
-      guard let answer = abilities.handle(event, &server) else { throw Undecodable("such a server cannot do that") }
+      guard let answer = abilities.handle(event, &server) else {
+        throw Undecodable("this server type does not support the event")
+      }
       return answer
     }
   }
 
-  /// Keeps a server under its number, and returns what it answers and shows.
+  /// Stores a server under its number, and returns its reply, effects and observable state.
   private mutating func keep(
     _ held: HeldServer<Server>, as number: Int, _ reply: Outcome.Reply, _ effects: [Effect]
   ) -> Outcome {
@@ -76,36 +78,36 @@ package struct ServerHost<Server: RaftServer> {
   }
 }
 
-/// A server, and the persistent state that it has shown last.
+/// A server, and the persistent state that was last reported for it.
 private struct HeldServer<Server: RaftServer> {
   var server: Server
   var shown: PersistentState
 }
 
-/// What only servers of later lessons can handle.
+/// Handles the events that only the servers of later lessons support.
 private struct Abilities<Server: RaftServer> {
-  /// Nil for an event that the server knows nothing about.
+  /// Returns nil for an event that the server does not support.
   let handle: (ServerCall.Event, inout Server) -> (Outcome.Reply, [Effect])?
 }
 
 // MARK: The process
 
-/// Holds servers of this kind until the other process ends, if the command line asks for this kind.
+/// Hosts servers of this type until the other process exits, if the command line names the type.
 package func hold<Server: RaftServer>(_ kind: Server.Type) {
   ServerHost<Server>(Abilities { _, _ in nil }).run()
 }
 
-/// Holds servers that replicate commands.
+/// Hosts servers that replicate commands.
 package func hold<Server: ReplicatedLog>(_ kind: Server.Type) {
   ServerHost<Server>(Abilities { event, server in propose(event, to: &server) }).run()
 }
 
-/// Holds servers whose cluster can be changed.
+/// Hosts servers that support membership changes.
 package func hold<Server: Reconfigurable>(_ kind: Server.Type) {
   ServerHost<Server>(Abilities { event, server in change(event, of: &server) }).run()
 }
 
-/// Holds servers whose leader can transfer its leadership.
+/// Hosts servers that support leadership transfer.
 package func hold<Server: LeadershipTransferring>(_ kind: Server.Type) {
   ServerHost<Server>(
     Abilities { event, server in

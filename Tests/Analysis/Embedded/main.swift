@@ -9,9 +9,11 @@ import Simulator
   import Glibc
 #endif
 
-// Plays seeded runs natively, and prints a line for each: its seed, the digest, and how much there was to it.
+// Runs seeds natively, and prints the seed, the digest and some statistics for each run.
+//
 //   embedded SERVERS MILLISECONDS SEED…
-// The same runs in a WebAssembly module must have the same digests (`Tests/Analysis/Embedded/check`).
+//
+// A WebAssembly module must produce the same digests (see `Tests/Analysis/Embedded/check`).
 
 let numbers = CommandLine.arguments.dropFirst().map { UInt64($0) ?? 0 }
 guard numbers.count > 2, (1...64).contains(numbers[0]), (1...1_000_000).contains(numbers[1]) else {
@@ -28,7 +30,7 @@ for seed in numbers.dropFirst(2) {
   halves.run(for: .milliseconds(milliseconds / 2))
   halves.run(for: .milliseconds(milliseconds - milliseconds / 2))
   guard halves.digest == run.digest else {
-    print("seed \(seed): played in two halves, it is another run: \(halves.digest) instead of \(run.digest)")
+    print("seed \(seed): expected digest \(run.digest) when run in two halves, but got \(halves.digest)")
     exit(1)
   }
   print(

@@ -76,7 +76,7 @@ struct CommandTests {
   func missesFiles() throws {
     try withFolder(of: [:]) { folder in
       let empty = try #require(throws: CommandError.self) { try Files.named(by: [folder]) }
-      #expect(empty.kind == .environment && empty.message.contains("holds no files"))
+      #expect(empty.kind == .environment && empty.message.contains("contains no files"))
       let missing = try #require(throws: CommandError.self) { try Files.named(by: [folder + "/no.log"]) }
       #expect(missing.kind == .environment && missing.message.contains("no file or folder \(folder)/no.log"))
       let unreadable = try #require(throws: CommandError.self) { try Files.history(in: folder) }
@@ -139,7 +139,7 @@ struct CommandTests {
       #expect(one.count > 3 && one.contains { $0.contains("├") })
       let both = run([folder]).said
       #expect(both.count == 5 && !both.contains { $0.contains("├") })
-      #expect(both[4].hasPrefix("2 histories: 1 linearizable, 1 not, 0 unknown; 2 operations in "))
+      #expect(both[4].hasPrefix("2 histories: 1 linearizable, 1 not linearizable, 0 unknown; 2 operations in "))
       #expect(run([folder, "--timeline"]).said.contains { $0.contains("├") })
     }
   }
@@ -171,7 +171,7 @@ struct CommandTests {
     #expect(line.hasSuffix("s"))
     #expect(
       judgement.violation?.sentence.contains(
-        "C0's read → 1 is no possible first operation: the register holds nothing.") == true)
+        "C0's read → 1 is impossible as the first operation: the register holds nothing.") == true)
   }
 
   @Test("a verdict that is not known comes with the reason")
@@ -189,12 +189,13 @@ struct CommandTests {
     let log = (calls + gets + writers.map { line($0, "ok", "put", "\"\($0)\"") }).joined()
     let judgement = Judgement(try RecordedHistory(Array(log.utf8)), options)
     #expect(judgement.verdict == .unknown)
-    #expect(judgement.reason == "the search has reached its limit of 1 MiB of memory")
+    #expect(judgement.reason == "the search reached its memory limit of 1 MiB")
     #expect(
-      Report.line(about: "a", judgement, width: 1).hasSuffix("  the search has reached its limit of 1 MiB of memory"))
+      Report.line(about: "a", judgement, width: 1).hasSuffix("  the search reached its memory limit of 1 MiB"))
     var tally = Tally()
     tally.add(judgement)
     #expect(tally.exitCode == ExitCode(1))
-    #expect(Report.summary(of: tally).hasPrefix("1 history: 0 linearizable, 0 not, 1 unknown; 23 operations in"))
+    #expect(
+      Report.summary(of: tally).hasPrefix("1 history: 0 linearizable, 0 not linearizable, 1 unknown; 23 operations in"))
   }
 }

@@ -12,9 +12,9 @@ struct RefusalTests {
     (["0 :invoke :txn [[:r 1 nil]]"], "the function :txn is not supported"),
     (operation("read", "#{}") + ["0 :invoke :add 1"], "the function :add is not supported"),
     (["0 :invoke :enqueue 1"], "the function :enqueue is not supported"),
-    (operation("read", "[1 2 3]"), "a register can't hold [1 2 3]"),
+    (operation("read", "[1 2 3]"), "a register cannot store [1 2 3]"),
     (operation("read", "[1 2]"), "or a [key value] tuple in the invocation too"),
-    (["0 :invoke :write four"], "a register can't hold four"),
+    (["0 :invoke :write four"], "a register cannot store four"),
     (["0 :invoke :cas [1 2 3]"], ":cas needs a pair"),
     (["0 :ok :read 1"], "a completion without an invocation"),
     (["0 :info :write 1"], "a completion without an invocation"),
@@ -24,7 +24,7 @@ struct RefusalTests {
     (["0 :invoke :cas [1 2]", "0 :fail :cas 2"], "completes with 2 but invoked with [1 2]"),
     (["0 :invoke :read [1 nil]", "0 :ok :read [2 5]"], "completes with [2 5] but invoked with [1 nil]"),
     (operation("write", "[1 2]") + ["0 :invoke :cas [1 2]"], "has no key, but line 1 has a [key value] tuple"),
-    (operation("write", "1") + ["0 :invoke :get nil"], "can't be checked together with the :write"),
+    (operation("write", "1") + ["0 :invoke :get nil"], "cannot be checked together with the :write"),
   ]
 
   @Test("an invalid event is reported with its line", arguments: events, [Format.maps, .vector, .columns, .fileLog])

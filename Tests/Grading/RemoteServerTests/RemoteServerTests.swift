@@ -65,15 +65,15 @@ struct RemoteServerTests {
       play(ElectingServer.self, of: strange).failure, play(Durable<ReplicatingServer>.self, of: strange).failure,
     ] {
       let words = failure?.words ?? "nothing"
-      #expect(words.contains("keep state outside of itself"), "it says: \(words)")
+      #expect(words.contains("and global state"), "it says: \(words)")
     }
   }
 
   @Test(
     "a process that ends, loops or babbles fails, and no other",
     arguments: [
-      ("traps", "I give up"), ("exits", "called exit"), ("loops", "did not come to an end"),
-      ("babbles", "makes no sense"), ("prints", "makes no sense"),
+      ("traps", "I give up"), ("exits", "called exit"), ("loops", "did not finish within"),
+      ("babbles", "malformed response"), ("prints", "malformed response"),
     ])
   func failures(manner: String, words: String) throws {
     let process = try ServerProcess([Self.program("strange-submission"), manner], holding: "ElectingServer")

@@ -97,7 +97,7 @@ struct EDNReader {
   }
 
   private mutating func operand(of prefix: String, depth: Int) throws(LineError) -> EDN {
-    guard depth < 2 * Self.maxDepth else { throw LineError("too many tags are nested in each other") }
+    guard depth < 2 * Self.maxDepth else { throw LineError("tags are nested too deeply") }
     guard try peek(depth: depth + 1) != nil else { throw LineError("expected a value after \(EDN.opaque(prefix))") }
     return try value(depth: depth + 1)
   }

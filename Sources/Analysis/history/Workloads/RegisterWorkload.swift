@@ -180,7 +180,7 @@ struct RegisterWorkload {
   private mutating func number(of value: EDN) throws(LineError) -> Int {
     guard value.isScalar else {
       throw LineError(
-        "a register can't hold \(value); expected a number, string, keyword, Boolean or nil"
+        "a register cannot store \(value); expected a number, string, keyword, Boolean or nil"
           + (value.pair == nil || isKeyed ? "" : ", or a [key value] tuple in the invocation too"))
     }
     return values.number(of: value)

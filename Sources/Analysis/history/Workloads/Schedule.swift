@@ -89,7 +89,7 @@ struct Schedule {
     }
     if let first = operations.first?.invocation, first.function.isForRegister != event.function.isForRegister {
       throw LineError(
-        ":\(event.function) can't be checked together with the :\(first.function) on line \(first.line); "
+        ":\(event.function) cannot be checked together with the :\(first.function) on line \(first.line); "
           + "use either :read, :write and :cas, or :get, :put and :append")
     }
     order.append(operations.count)

@@ -1,29 +1,28 @@
 import Foundation
 
-/// What a submission comes in, an archive or a folder: a list of what is in it. Nothing about it is to be trusted: no
-/// name, no size, no link. So nothing is unpacked to a disk, and a file's bytes are read only when they are wanted.
+/// The list of entries in a submitted archive or folder. Names, sizes and links are all untrusted, so nothing is
+/// unpacked to disk, and a file's contents are read only on demand.
 struct Archive {
-  /// A thing in an archive, under the path that stands there.
+  /// An entry, with the path that the archive gives it.
   struct Entry {
     enum Kind: Equatable {
       case file, folder
       /// A symbolic or a hard link.
       case link
-      /// A device, a pipe, a socket, or something that this kind of archive knows and others do not.
+      /// A device, pipe or socket, or an entry type that is specific to the archive format.
       case other
     }
 
     let path: String
     let kind: Kind
-    /// Reads the bytes of a file, as far as the limits allow.
+    /// Reads the file's contents, within the limits.
     let contents: () throws(Unreadable) -> [UInt8]
   }
 
-  /// All that is in it, in the archive's own order; in a folder, in alphabetical order. What is out of sight is left
-  /// out.
+  /// The entries in archive order, or in alphabetical order for a folder. Hidden files are omitted.
   let entries: [Entry]
 
-  /// Opens an archive or a folder, or takes Swift files that were uploaded one by one for one.
+  /// Opens an archive or a folder, or treats individually uploaded Swift files as one archive.
   init(at url: URL, and others: [URL] = [], limits: ArchiveLimits) throws(Unreadable) {
     entries =
       switch FileStatus(of: url)?.kind {
@@ -31,13 +30,13 @@ struct Archive {
       case .file where !others.isEmpty || url.pathExtension == "swift":
         Self.entries(uploadedAt: [url] + others, limits: limits)
       case .file: try Self.entries(of: try readFile(at: url, limit: limits.archiveBytes), limits: limits)
-      case .link: throw Unreadable("a symbolic link, which is never followed")
-      case .other: throw Unreadable("neither a folder nor a file")
-      case nil: throw Unreadable("not there")
+      case .link: throw Unreadable("it is a symbolic link, and links are never followed")
+      case .other: throw Unreadable("it is neither a folder nor a regular file")
+      case nil: throw Unreadable("it does not exist")
       }
   }
 
-  /// Files under the names that the student gave them. Canvas numbers a file that was uploaded again: `Log-1.swift`.
+  /// Lists uploaded files under their original names. Canvas numbers a file that is uploaded again: `Log-1.swift`.
   private static func entries(uploadedAt urls: [URL], limits: ArchiveLimits) -> [Entry] {
     let names = urls.map { UploadName($0.lastPathComponent)?.file ?? $0.lastPathComponent }
     let usual = names.map { $0.replacing(/-\d+\.swift$/, with: ".swift") }
@@ -49,24 +48,24 @@ struct Archive {
     }
   }
 
-  /// What is in a zip, tar or gzipped tar file. Its bytes decide which of these it is, not its name.
+  /// Lists a zip, tar or gzipped tar file. The format is detected from the contents, not from the name.
   static func entries(of bytes: [UInt8], limits: ArchiveLimits) throws(Unreadable) -> [Entry] {
     if ZipReader.recognizes(bytes) { return try ZipReader(bytes: bytes, limits: limits).entries() }
     if TarReader.recognizes(bytes) { return try TarReader(bytes: bytes, limits: limits).entries() }
     guard Gzip.recognizes(bytes) else {
-      // Other bytes may stand before a zip archive.
+      // A zip archive may be preceded by other data.
       if ZipDirectory.endRecord(in: bytes) != nil { return try ZipReader(bytes: bytes, limits: limits).entries() }
-      throw Unreadable("neither a folder nor a .zip, .tar, .tar.gz or .tgz archive")
+      throw Unreadable("it is neither a folder nor a .zip, .tar, .tar.gz or .tgz archive")
     }
     let inside = try Gzip.unpack(bytes, limit: limits.allBytes)
-    guard TarReader.recognizes(inside) else { throw Unreadable("gzipped, but what is in it is no tar archive") }
+    guard TarReader.recognizes(inside) else { throw Unreadable("it is gzipped, but does not contain a tar archive") }
     return try TarReader(bytes: inside, limits: limits).entries()
   }
 }
 
 extension Archive {
-  /// Whether a thing is one that systems and tools keep beside the files: `.git`, `.build`, `__MACOSX/._Log.swift`. It
-  /// is passed over before anything is counted, however much of it there is.
+  /// Whether a path belongs to the system or to a tool, such as `.git`, `.build` or `__MACOSX/._Log.swift`. Such
+  /// entries are skipped, and do not count toward the limits.
   static func isOutOfSight(_ path: String) -> Bool {
     path.split { $0 == "/" || $0 == "\\" }.contains { name in
       name.hasPrefix(".") && name != "." && name != ".." || ["__MACOSX", "DerivedData"].contains(name)

@@ -1,22 +1,22 @@
 import Console
 
-/// The largest archive or folder that is accepted. The defaults are far above the needs of the labs, and far below what
+/// Size limits for a submitted archive or folder. The defaults are far above what the labs need, and far below what
 /// would harm the machine.
 struct ArchiveLimits: Equatable {
-  /// The size of the archive's file, in bytes. It has room for build products, which no other limit counts.
+  /// The size of the archive file, in bytes. It leaves room for build products, which no other limit counts.
   var archiveBytes = 512 << 20
-  /// The number of files, folders and links in it.
+  /// The number of files, folders and links.
   var entries = 20_000
   /// The size of a file that is graded, in bytes.
   var fileBytes = 1 << 20
-  /// The size of all that is unpacked, in bytes.
+  /// The total unpacked size, in bytes.
   var allBytes = 64 << 20
   /// The length of a path, in bytes of UTF-8.
   var pathBytes = 512
 }
 
 extension ArchiveLimits {
-  /// Limits under which this much can be unpacked. Above the usual size all other limits grow with it.
+  /// Creates limits with this total unpacked size. Above the default size, the other limits grow in proportion.
   init(mebibytes: Int) {
     let factor = max(1, (mebibytes << 20) / allBytes)
     allBytes = mebibytes << 20
@@ -29,17 +29,17 @@ extension ArchiveLimits {
   /// Refuses a path that is too long.
   func accept(path: String) throws(Unreadable) {
     guard path.utf8.count <= pathBytes else {
-      throw Unreadable("a path in it is longer than \(counted(pathBytes, "byte"))")
+      throw Unreadable("it contains a path longer than \(counted(pathBytes, "byte"))")
     }
   }
 
-  /// Refuses an archive with so many entries that even to pass over them takes long.
+  /// Refuses an archive with so many entries that even skipping them would be slow.
   func accept(listed count: Int) throws(Unreadable) {
     if count > 200_000 { try accept(entries: count) }
   }
 
   /// Refuses an archive with too many entries.
   func accept(entries count: Int) throws(Unreadable) {
-    guard count <= entries else { throw Unreadable("more than \(entries) files and folders are in it") }
+    guard count <= entries else { throw Unreadable("it contains more than \(entries) files and folders") }
   }
 }

@@ -1,10 +1,10 @@
-/// Reads bits in the order in which deflated data is packed: from the lowest bit of a byte to the highest (RFC 1951,
-/// section 3.1.1).
+/// Reads bits in DEFLATE order, from the least significant bit of each byte to the most significant (RFC 1951, section
+/// 3.1.1).
 struct BitReader {
   private let bytes: ArraySlice<UInt8>
-  /// The first byte of which no bit has been read yet.
+  /// The index of the first unread byte.
   private(set) var place: Int
-  /// The bits of the byte before that are still to be read, the next one lowest.
+  /// The unread bits of the previous byte, with the next one in the lowest position.
   private var rest = 0
   private var restCount = 0
 
@@ -13,7 +13,7 @@ struct BitReader {
     place = bytes.startIndex
   }
 
-  /// The next bits as a number, the first one lowest; 16 of them at most.
+  /// Reads up to 16 bits as a number, least significant bit first.
   mutating func bits(_ count: Int) throws(Unreadable) -> Int {
     while restCount < count {
       rest |= Int(try byte()) << restCount
@@ -26,16 +26,16 @@ struct BitReader {
     return rest & (1 << count - 1)
   }
 
-  /// Whole bytes; the bits that are left of the last one are passed over.
+  /// Skips to the next byte boundary, and reads whole bytes.
   mutating func wholeBytes(_ count: Int) throws(Unreadable) -> ArraySlice<UInt8> {
     (rest, restCount) = (0, 0)
-    guard count <= bytes.endIndex - place else { throw .damaged("it ends too early") }
+    guard count <= bytes.endIndex - place else { throw .damaged("unexpected end of data") }
     defer { place += count }
     return bytes[place..<place + count]
   }
 
   private mutating func byte() throws(Unreadable) -> UInt8 {
-    guard place < bytes.endIndex else { throw .damaged("it ends too early") }
+    guard place < bytes.endIndex else { throw .damaged("unexpected end of data") }
     defer { place += 1 }
     return bytes[place]
   }

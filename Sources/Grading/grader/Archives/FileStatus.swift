@@ -1,6 +1,6 @@
 import Foundation
 
-/// What kind of thing is at a place on the disk; a link is a link, whatever it leads to.
+/// The type of a file system entry. Symbolic links are not followed.
 struct FileStatus {
   let kind: Archive.Entry.Kind
 
@@ -27,14 +27,13 @@ struct FileStatus {
   }
 }
 
-/// Reads a file, and only an ordinary one: no link is followed, and no pipe is waited for, even if it took the file's
-/// place a moment ago.
+/// Reads a regular file. This never follows a link or blocks on a pipe, even if one has just replaced the file.
 func readFile(at url: URL, limit: Int) throws(Unreadable) -> [UInt8] {
   let descriptor = open(url.path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
-  guard descriptor >= 0 else { throw Unreadable("not to be opened (\(String(cString: strerror(errno))))") }
+  guard descriptor >= 0 else { throw Unreadable("it cannot be opened (\(String(cString: strerror(errno))))") }
   let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
-  guard FileStatus(ofOpen: descriptor)?.kind == .file else { throw Unreadable("no ordinary file any more") }
-  guard let data = try? file.read(upToCount: limit + 1) ?? Data() else { throw Unreadable("not to be read") }
+  guard FileStatus(ofOpen: descriptor)?.kind == .file else { throw Unreadable("it is no longer a regular file") }
+  guard let data = try? file.read(upToCount: limit + 1) ?? Data() else { throw Unreadable("reading it failed") }
   guard data.count <= limit else { throw .tooLarge(limit: limit) }
   return [UInt8](data)
 }

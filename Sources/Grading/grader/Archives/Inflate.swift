@@ -1,19 +1,19 @@
-/// Unpacks what is packed with "deflate" (RFC 1951). Whatever the input is, there is an error or an output within the
-/// limit, and an amount of work in proportion to the two.
+/// Decompresses DEFLATE data (RFC 1951). For any input, it either throws or produces output within the limit, in time
+/// proportional to the size of the input and the output.
 struct Inflate {
-  /// What has come out.
+  /// The decompressed data.
   private(set) var output: [UInt8] = []
-  /// The first byte after the packed data, as a place in what was read.
+  /// The index of the first input byte after the compressed data.
   var end: Int { input.place }
 
   private var input: BitReader
   private let limit: Int
 
-  /// Unpacks the data that a slice begins with; an output of more bytes than the limit is an error.
+  /// Decompresses the data at the start of a slice, and throws if the output would exceed the limit.
   init(_ packed: ArraySlice<UInt8>, limit: Int) throws(Unreadable) {
     input = BitReader(packed)
     self.limit = limit
-    // Each block begins with a bit that says whether it is the last one (section 3.2.3).
+    // The first bit of each block marks the final block (section 3.2.3).
     while try input.bits(1) == 0 { try unpackBlock() }
     try unpackBlock()
   }
@@ -23,22 +23,22 @@ struct Inflate {
     case 0: try unpackStored()
     case 1: try unpack(literals: .fixedLiterals, distances: .fixedDistances)
     case 2: try unpackDynamic()
-    default: throw .damaged("it contains a block of an unknown type")
+    default: throw .damaged("unknown block type")
     }
   }
 
-  /// A block that is not packed: its length, the length with all bits turned over, and the bytes (section 3.2.4).
+  /// Reads a stored block: its length, the one's complement of the length, and the data (section 3.2.4).
   private mutating func unpackStored() throws(Unreadable) {
     let header = try input.wholeBytes(4)
     let length = header.number(at: 0, bytes: 2)
-    guard length ^ 0xFFFF == header.number(at: 2, bytes: 2) else { throw .damaged("a length in it is wrong") }
+    guard length ^ 0xFFFF == header.number(at: 2, bytes: 2) else { throw .damaged("invalid block length") }
     let bytes = try input.wholeBytes(length)
     try makeRoom(for: length)
     output += bytes
   }
 
-  /// Symbols until the one that ends the block (section 3.2.3). Those up to 255 are bytes, those above are lengths of
-  /// what is to be repeated.
+  /// Decodes symbols until the end of the block (section 3.2.3). Symbols up to 255 are literal bytes, and higher ones
+  /// are the lengths of back-references.
   private mutating func unpack(literals: HuffmanCode, distances: HuffmanCode) throws(Unreadable) {
     while true {
       let symbol = try literals.next(from: &input)
@@ -54,9 +54,9 @@ struct Inflate {
     }
   }
 
-  /// Repeats bytes of the output. The copy may run into what it has just made, and so repeat that over and over.
+  /// Expands a back-reference. The source may overlap the bytes that are being written, which repeats them.
   private mutating func copy(_ length: Int, from distance: Int) throws(Unreadable) {
-    guard distance <= output.count else { throw .damaged("it refers to data before its beginning") }
+    guard distance <= output.count else { throw .damaged("back-reference before the start of the data") }
     try makeRoom(for: length)
     let start = output.count - distance
     for place in start..<start + length { output.append(output[place]) }
@@ -70,13 +70,13 @@ struct Inflate {
 extension Inflate {
   private static let endOfBlock = 256
 
-  /// A range of numbers that one symbol stands for: the first of them, and how many bits say which it is.
+  /// The range of values that a symbol encodes: a base value, and the number of extra bits that give the offset.
   private struct Range {
     let first: Int
     let bits: Int
   }
 
-  /// The ranges one after the other, this many bits each.
+  /// Builds consecutive ranges with these numbers of extra bits.
   private static func ranges(from first: Int, bits: [Int]) -> [Range] {
     var next = first
     return bits.map { bits in
@@ -91,17 +91,17 @@ extension Inflate {
   private static let distances = ranges(from: 1, bits: (0..<30).map { max(0, $0 / 2 - 1) })
 
   private mutating func value(of symbol: Int, in table: [Range]) throws(Unreadable) -> Int {
-    guard symbol < table.count else { throw .damaged("it contains an invalid code") }
+    guard symbol < table.count else { throw .damaged("invalid code") }
     return table[symbol].first + (try input.bits(table[symbol].bits))
   }
 }
 
 extension Inflate {
-  /// The order in which the lengths of the codes for lengths are given: those first that are used most (section 3.2.7).
+  /// The order in which the lengths of the code length alphabet are stored, most common first (section 3.2.7).
   private static let orderOfLengths = [16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15]
 
-  /// A block that brings its codes (section 3.2.7). All that a code needs is the lengths of its codes, and these are
-  /// packed with a code of their own.
+  /// Reads a block with dynamic Huffman codes (section 3.2.7). The codes are stored as code lengths, which are
+  /// themselves Huffman-coded.
   private mutating func unpackDynamic() throws(Unreadable) {
     let literalCount = try input.bits(5) + 257
     let distanceCount = try input.bits(5) + 1
@@ -109,31 +109,31 @@ extension Inflate {
     var lengths = [Int](repeating: 0, count: Self.orderOfLengths.count)
     for symbol in Self.orderOfLengths.prefix(lengthCount) { lengths[symbol] = try input.bits(3) }
     let all = try codeLengths(literalCount + distanceCount, in: try usableCode(lengths[...]))
-    guard all[Self.endOfBlock] > 0 else { throw .damaged("it contains a block without an end") }
+    guard all[Self.endOfBlock] > 0 else { throw .damaged("missing end-of-block code") }
     try unpack(
       literals: try usableCode(all[..<literalCount]), distances: try usableCode(all[literalCount...]))
   }
 
   private func usableCode(_ lengths: ArraySlice<Int>) throws(Unreadable) -> HuffmanCode {
     let code = HuffmanCode(lengths: lengths)
-    guard code.isUsable else { throw .damaged("it contains an invalid Huffman code") }
+    guard code.isUsable else { throw .damaged("invalid Huffman code") }
     return code
   }
 
-  /// The lengths of codes: a symbol up to 15 is a length, the others repeat the one before, or zero.
+  /// Reads code lengths. A symbol up to 15 is a length, and the others repeat the previous length or zero.
   private mutating func codeLengths(_ count: Int, in code: HuffmanCode) throws(Unreadable) -> [Int] {
     var lengths: [Int] = []
     while lengths.count < count {
       switch try code.next(from: &input) {
       case 16:
-        guard let last = lengths.last else { throw .damaged("it refers to data before its beginning") }
+        guard let last = lengths.last else { throw .damaged("back-reference before the start of the data") }
         lengths += [Int](repeating: last, count: try input.bits(2) + 3)
       case 17: lengths += [Int](repeating: 0, count: try input.bits(3) + 3)
       case 18: lengths += [Int](repeating: 0, count: try input.bits(7) + 11)
       case let length: lengths.append(length)
       }
     }
-    guard lengths.count == count else { throw .damaged("it contains an invalid Huffman code") }
+    guard lengths.count == count else { throw .damaged("invalid Huffman code") }
     return lengths
   }
 }

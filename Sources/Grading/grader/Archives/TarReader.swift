@@ -1,5 +1,5 @@
-/// Reads tar archives: headers of one block, each followed by a file's bytes, filled up to whole blocks (POSIX.1, "pax
-/// Interchange Format" and "ustar Interchange Format").
+/// Reads tar archives: a sequence of one-block headers, each followed by a file's data, padded to whole blocks
+/// (POSIX.1, "pax Interchange Format" and "ustar Interchange Format").
 struct TarReader {
   let bytes: [UInt8]
   let limits: ArchiveLimits
@@ -18,7 +18,7 @@ struct TarReader {
       switch header.type {
       case "x": try announced.take(pax: data)
       case "L": announced.path = data.textBeforeZero
-      // What is said about all files, and the long name that a link leads to, are of no use here.
+      // Global headers and long link targets are not needed.
       case "g", "K": break
       default:
         let entry = entry(header, announced, data)
@@ -46,22 +46,22 @@ struct TarReader {
   }
 }
 
-/// What is said ahead about the next file, because a header has no room for it.
+/// Metadata for the next entry that does not fit into its header.
 struct TarAnnouncement {
   var path: String?
   private(set) var size: Int?
-  /// Whether only a part of the file's bytes is there, in an order of GNU's own.
+  /// Whether the entry is a GNU sparse file, of which only some ranges are stored.
   private(set) var isSparse = false
 
-  /// Takes in the records of a pax header, such as `21 path=Labs/a.swift`, a line feed at the end. The number is the
-  /// length of the record, in bytes.
+  /// Parses the records of a pax header, such as `21 path=Labs/a.swift` and a line feed. The number is the length of
+  /// the record, in bytes.
   mutating func take(pax data: ArraySlice<UInt8>) throws(Unreadable) {
     var rest = data
     while !rest.isEmpty {
       guard let blank = rest.prefix(20).firstIndex(of: UInt8(ascii: " ")),
         let length = Int(String(decoding: rest[..<blank], as: UTF8.self)),
         length > blank - rest.startIndex + 1, length <= rest.count
-      else { throw .damaged("it contains an invalid pax header") }
+      else { throw .damaged("invalid pax header") }
       try take(record: rest[(blank + 1)..<(rest.startIndex + length - 1)])
       rest = rest.dropFirst(length)
     }
@@ -73,7 +73,7 @@ struct TarAnnouncement {
     switch String(decoding: record[..<sign], as: UTF8.self) {
     case "path": path = value
     case "size":
-      guard let size = Int(value), size >= 0 else { throw .damaged("it contains an invalid pax header") }
+      guard let size = Int(value), size >= 0 else { throw .damaged("invalid pax header") }
       self.size = size
     case let key: isSparse = isSparse || key.hasPrefix("GNU.sparse.")
     }

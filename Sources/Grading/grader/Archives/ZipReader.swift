@@ -1,7 +1,7 @@
 import Course
 
-/// Reads zip archives (PKWARE's APPNOTE.TXT, whose sections are cited). Only the central directory at the end is
-/// believed: what the headers before the files' data say besides could contradict it.
+/// Reads zip archives (section numbers refer to PKWARE's APPNOTE.TXT). Only the central directory is trusted, because
+/// the local headers could contradict it.
 struct ZipReader {
   let bytes: [UInt8]
   let limits: ArchiveLimits
@@ -23,27 +23,27 @@ struct ZipReader {
       files.append(file)
       try limits.accept(entries: files.count)
     }
-    // Entries that share their data are how a small archive unpacks to a huge one.
+    // Zip bombs use overlapping entries to expand a small archive into a huge one.
     var packed = 0
     for file in files {
       packed += file.packedSize
-      guard packed <= bytes.count else { throw .damaged("its files overlap") }
+      guard packed <= bytes.count else { throw .damaged("overlapping entries") }
     }
     return files.map { file in
       Archive.Entry(path: file.path, kind: file.kind) { () throws(Unreadable) in try contents(of: file) }
     }
   }
 
-  /// The bytes of a file, which stand behind a header of their own (4.3.7).
+  /// Reads a file's data, which follows its local header (4.3.7).
   private func contents(of file: File) throws(Unreadable) -> [UInt8] {
-    guard !file.isEncrypted else { throw Unreadable("encrypted") }
+    guard !file.isEncrypted else { throw Unreadable("it is encrypted") }
     guard file.size <= limits.fileBytes else { throw .tooLarge(limit: limits.fileBytes) }
     let header = try bytes.part(at: file.headerPlace, count: 30)
-    guard header.number(at: 0, bytes: 4) == 0x0403_4B50 else { throw .damaged("it is not where it should be") }
+    guard header.number(at: 0, bytes: 4) == 0x0403_4B50 else { throw .damaged("missing local header") }
     let place = file.headerPlace + 30 + header.number(at: 26, bytes: 2) + header.number(at: 28, bytes: 2)
     let contents = try unpack(try bytes.part(at: place, count: file.packedSize), of: file)
     guard contents.count == file.size, CRC32.of(contents) == file.checksum else {
-      throw .damaged("its checksum is wrong")
+      throw .damaged("checksum mismatch")
     }
     return contents
   }
@@ -51,34 +51,34 @@ struct ZipReader {
   private func unpack(_ packed: ArraySlice<UInt8>, of file: File) throws(Unreadable) -> [UInt8] {
     switch file.method {
     case 0:
-      guard packed.count == file.size else { throw .damaged("its size is wrong") }
+      guard packed.count == file.size else { throw .damaged("size mismatch") }
       return Array(packed)
     case 8: return try Inflate(packed, limit: limits.fileBytes).output
-    default: throw Unreadable("packed by a method that is not read here (number \(file.method))")
+    default: throw Unreadable("it uses the unsupported compression method \(file.method)")
     }
   }
 }
 
 extension ZipReader {
-  /// What the central directory says about one file (4.3.12).
+  /// A file's entry in the central directory (4.3.12).
   private struct File {
     let path: String
     let kind: Archive.Entry.Kind
     let isEncrypted: Bool
-    /// How it is packed: 0 is not at all, 8 is deflated (4.4.5).
+    /// The compression method: 0 is stored, and 8 is DEFLATE (4.4.5).
     let method: Int
     let checksum: UInt32
     let packedSize: Int
     let size: Int
-    /// Where its own header begins.
+    /// The offset of the local header.
     let headerPlace: Int
-    /// Where the next file's entry begins.
+    /// The offset of the next directory entry.
     let end: Int
 
-    /// Reads the entry at a place of an archive that begins after `lead` bytes.
+    /// Reads the entry at an offset, in an archive that starts after `lead` bytes.
     init(in bytes: [UInt8], at place: Int, after lead: Int) throws(Unreadable) {
       let fixed = try bytes.part(at: place, count: 46)
-      guard fixed.number(at: 0, bytes: 4) == 0x0201_4B50 else { throw .damaged("its directory is broken") }
+      guard fixed.number(at: 0, bytes: 4) == 0x0201_4B50 else { throw .damaged("invalid central directory") }
       isEncrypted = fixed.number(at: 8, bytes: 2) & 1 == 1
       method = fixed.number(at: 10, bytes: 2)
       checksum = UInt32(fixed.number(at: 16, bytes: 4))
@@ -93,7 +93,7 @@ extension ZipReader {
       end = place + 46 + nameLength + extraLength + fixed.number(at: 32, bytes: 2)
     }
 
-    /// The upper half of the external attributes is the mode of Unix, or zero (4.4.15).
+    /// The upper half of the external attributes is the Unix file mode, or zero (4.4.15).
     private static func kind(mode: Int, path: String) -> Archive.Entry.Kind {
       switch mode & 0o170000 {
       case 0o120000: .link
@@ -105,8 +105,8 @@ extension ZipReader {
   }
 }
 
-/// The numbers of a file's entry that do not fit into its fields: they stand behind the name, in the order of the
-/// fields (4.5.3).
+/// The zip64 extra field, which follows the name and contains the values that overflow an entry's fields, in field
+/// order (4.5.3).
 private struct WideNumbers {
   private var rest: ArraySlice<UInt8> = []
 
@@ -119,7 +119,7 @@ private struct WideNumbers {
     }
   }
 
-  /// The number that a field stands for: the field's own, or the next one here.
+  /// Returns the field's own value, or the next zip64 value if the field has overflowed.
   mutating func number(for field: Int) -> Int {
     guard field == 0xFFFF_FFFF, rest.count >= 8 else { return field }
     defer { rest = rest.dropFirst(8) }

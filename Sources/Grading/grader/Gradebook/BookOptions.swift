@@ -24,7 +24,7 @@ struct BookOptions: Codable, Equatable, Sendable {
     missing = try arguments.choice("--missing", of: MissingWork.allCases.map(\.rawValue)).flatMap(MissingWork.init)
     points = try arguments.text("--points").map { text in
       guard let points = Double(text), (0.01...1e6).contains(points) else {
-        throw CommandError.usage("--points takes a positive number, such as 20 or 7.5, not \"\(text)\"")
+        throw CommandError.usage("--points requires a positive number, such as 20 or 7.5, not \"\(text)\"")
       }
       return points
     }
@@ -44,7 +44,7 @@ struct BookOptions: Codable, Equatable, Sendable {
         let values = stored.compactMap { $0[keyPath: option] }
         guard all[keyPath: option] == nil else { return }
         guard Set(values.map(identity)).count <= 1 else {
-          throw CommandError.usage("the folders were graded with different \(name); give \(name) to say which applies")
+          throw CommandError.usage("the folders were graded with different \(name) values; pass \(name) to choose one")
         }
         all[keyPath: option] = values.first
       }

@@ -20,7 +20,7 @@ struct GradeSettings: Equatable {
   /// The headings of the identity columns. If there are any, no other column identifies students.
   var idColumns: [String] = []
   var nameColumns: [String] = []
-  /// The heading of a column. The inner nil says that the roster has none, and the outer nil that it is detected.
+  /// The heading of a column. The inner nil means that the roster has none, and the outer nil that it is detected.
   var groupColumn: String??
   var lateColumn: String??
   /// The student or group that a submission belongs to, by the submission's name; nil leaves it out.
@@ -52,7 +52,7 @@ struct GradeSettings: Equatable {
     (rules.weights, rules.late) = (weights, late)
     guard self == rules else {
       throw CommandError.usage(
-        "all settings except \"weights\" and \"late\" describe the roster, but there is no --roster")
+        "all settings except \"weights\" and \"late\" describe the roster, but no --roster was given")
     }
   }
 }
@@ -60,7 +60,7 @@ struct GradeSettings: Equatable {
 extension GradeSettings {
   init(reading file: URL) throws {
     guard let data = try? Data(contentsOf: file) else {
-      throw CommandError.usage("cannot read the settings \(file.path)")
+      throw CommandError.usage("cannot read the settings file \(file.path)")
     }
     try self.init(Array(data), named: file.lastPathComponent)
   }
@@ -77,7 +77,9 @@ extension GradeSettings {
   private mutating func read(_ settings: SettingsValue) throws(Unreadable) {
     try settings.accept(["weights", "late", "column", "columns", "submissions", "sheet", "encoding"])
     for (lab, weight) in try settings["weights"]?.fields() ?? [] {
-      guard let number = Int(lab) else { throw Unreadable("weights are by lab number, as in { \"1\": 40 }") }
+      guard let number = Int(lab) else {
+        throw Unreadable("the keys of \"weights\" must be lab numbers, as in { \"1\": 40 }")
+      }
       guard weights[number] == nil else { throw Unreadable("lab \(number) has two weights") }
       weights[number] = try weight.number()
     }
@@ -92,7 +94,8 @@ extension GradeSettings {
     encoding = try settings["encoding"]?.text().lowercased()
     let encodings = DecodedText.legacyEncodings.map(\.key)
     guard encoding.map(encodings.contains) != false else {
-      throw Unreadable("Unicode is detected automatically; \"encoding\" is one of \(encodings.joined(separator: ", "))")
+      throw Unreadable(
+        "Unicode is detected automatically; \"encoding\" must be one of \(encodings.joined(separator: ", "))")
     }
   }
 

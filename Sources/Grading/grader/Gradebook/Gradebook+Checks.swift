@@ -2,10 +2,10 @@ import Console
 
 /// The reasons for which a gradebook must not be written.
 extension Gradebook {
-  /// The largest group that is taken for a team without being told. Larger ones are usually tutorials or sections.
+  /// The largest group that is assumed to be a team. Larger ones are usually tutorials or sections.
   private static let maxTeamSize = 6
 
-  /// Refuses a gradebook whose marks would rest on a guess.
+  /// Refuses a gradebook whose marks would depend on a guess.
   func check(missing: MissingWork) throws {
     guard let roster else {
       try settings.checkWithoutRoster()
@@ -56,8 +56,8 @@ extension Gradebook {
     }
   }
 
-  /// Canvas's file names say whether a submission is late, but an unmarked name only proves that if they are all there
-  /// is to read.
+  /// Refuses a late rule without lateness data. Canvas marks late submissions in its file names, but the absence of a
+  /// marker is evidence only if the class was downloaded from Canvas.
   private func checkLatenessSource() throws {
     guard settings.late != nil, roster?.columns.lateness.isEmpty != false, !entries.isEmpty else { return }
     let counted = entries.filter { roster == nil || !$0.students.isEmpty }
@@ -66,7 +66,7 @@ extension Gradebook {
     guard !isCanvasClass, !fromCanvas.contains(where: \.author.isLate) else { return }
     let remedy =
       roster.map { "add a column \"days late\" to \($0.file.name), name one with \"columns\": { \"late\": … }," }
-      ?? "give a --roster with a column \"days late\","
+      ?? "pass a --roster with a column \"days late\","
     throw CommandError.usage(
       "the settings have a late rule, but there is no lateness data; \(remedy) or remove the rule")
   }
@@ -84,8 +84,8 @@ extension Gradebook {
     if let first = unmatched.first {
       throw CommandError.usage(
         "--missing zero needs every submission to be matched, but \(shortList(unmatched)) may belong to a student who"
-          + " would get 0. Assign each in the settings, as in \"submissions\": { \(first.quoted): \"ID\" }, or write"
-          + " null there to leave it out")
+          + " would get 0. Assign each in the settings, as in \"submissions\": { \(first.quoted): \"ID\" }, or"
+          + " assign null to exclude it")
     }
     guard let first = teamsWithoutMembers.first else { return }
     throw CommandError.usage(
@@ -94,7 +94,8 @@ extension Gradebook {
     )
   }
 
-  /// Canvas names a team's submission after the team, with the ID of one member. These reached only that member.
+  /// The submissions that look like a team's, but matched only one student. Canvas names a team's submission after the
+  /// team, with the ID of one member.
   var teamsWithoutMembers: [Entry] {
     guard let roster, let matcher else { return [] }
     return entries.filter { entry in

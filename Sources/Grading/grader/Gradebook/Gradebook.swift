@@ -40,7 +40,7 @@ struct Gradebook {
   private(set) var rows: [Row] = []
   /// One for each student on the roster.
   private(set) var outcomes: [Outcome] = []
-  /// The students who are penalized for one day because Canvas does not say how late they are.
+  /// The students who are penalized for one day because Canvas does not record how late they were.
   private(set) var assumedOneDayLate: [String] = []
 
   /// The submissions that count.
@@ -107,7 +107,7 @@ struct Gradebook {
       let first = rows.count
       _ = add(own, of: own[0].author.student, lateness: .blank)
       guard roster != nil else { continue }
-      for index in first..<rows.count { rows[index].remarks.append(own[0].mismatch ?? "left out by the settings") }
+      for index in first..<rows.count { rows[index].remarks.append(own[0].mismatch ?? "excluded by the settings") }
     }
   }
 
@@ -159,6 +159,6 @@ extension Gradebook.Entry {
   /// The students that the submission's name refers to, without their teammates.
   var students: Set<Int> { if case .students(let students) = match { students } else { [] } }
 
-  /// Why the submission matches nobody; nil if it matches, or the settings leave it out.
+  /// Why the submission matches nobody; nil if it matches, or the settings exclude it.
   var mismatch: String? { if case .unmatched(let reason, _) = match { reason } else { nil } }
 }

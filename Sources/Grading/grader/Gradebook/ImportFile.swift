@@ -18,7 +18,7 @@ struct ImportFile {
   private(set) var missing: [String] = []
   /// The students who may have submitted, but got no mark, each with the reason.
   private(set) var toReview: [String] = []
-  /// The cells that already held a different mark.
+  /// The cells that already contained a different mark.
   private(set) var replaced: [String] = []
 
   private let roster: Roster
@@ -44,13 +44,13 @@ struct ImportFile {
     case .mark(let percent):
       let mark = (percent * roster.result.maxPoints / 100).twoDecimals
       if let existing, ["ex", "excused", "exempt"].contains(existing.key) {
-        return toReview.append("\(name): stays \(existing.quoted), although the submission earned \(mark)")
+        return toReview.append("\(name): kept \(existing.quoted), although the submission earned \(mark)")
       }
       if let existing, existing.number != mark.number { replaced.append("\(name): \(existing.quoted) is now \(mark)") }
       write(mark, for: student)
       markCount += 1
     case .missing:
-      if let reason = existing.map({ "keeps \($0.quoted)" }) ?? roster.excuse(of: student) {
+      if let reason = existing.map({ "kept \($0.quoted)" }) ?? roster.excuse(of: student) {
         missing.append("\(name): \(reason)")
       } else if policy == .zero {
         write(0.twoDecimals, for: student)
@@ -77,7 +77,7 @@ struct ImportFile {
     }
   }
 
-  /// Canvas reads only commas and semicolons, and takes every column that it does not know for a new assignment.
+  /// Canvas accepts only commas and semicolons as separators, and treats every unknown column as a new assignment.
   private mutating func adaptToCanvas() {
     if table.separator != ";" { table.separator = "," }
     let headings = roster.file.headings

@@ -1,5 +1,5 @@
-/// A submission that a grading was given. The grade folder lists them before any is graded, so that a submission whose
-/// grading failed, was interrupted or belongs to another shard is not mistaken for missing work.
+/// A submission that was passed to `lab grade`. The grade folder lists all of them before grading starts, so that one
+/// whose grading failed, was interrupted or belongs to another shard is not mistaken for missing work.
 struct ReceivedSubmission: Codable, Equatable {
   let submission: String
   let attempt: Attempt
@@ -32,7 +32,7 @@ extension [ReceivedSubmission] {
 }
 
 extension SubmissionGrade {
-  /// Why the points must not become a mark before the instructor has looked at them; nil if they may.
+  /// The reason why the instructor must review the points before they become a mark; nil if no review is needed.
   var reviewReason: String? {
     let labs = labs.filter(\.counts)
     if let lab = labs.first(where: \.isInconclusive) { return "\(lab.name): \(lab.outcome)" }
@@ -45,10 +45,14 @@ extension SubmissionGrade {
 }
 
 extension LabGrade {
-  /// The end of the reason for stopping after several tests hung, which only the submitted code can cause.
-  static let afterHangs = "had to be ended; the others were not run"
+  /// The suffix of the reason for stopping after several tests hung, which only the submitted code can cause.
+  static let afterHangs = "timed out, so the remaining tests were not run"
+
+  /// The same suffix in grades that were stored by earlier releases.
+  private static let legacyAfterHangs = "had to be ended; the others were not run"
 
   fileprivate var isInconclusive: Bool {
-    if case .stopped(let why) = state { !why.hasSuffix(Self.afterHangs) } else { isWithheld }
+    guard case .stopped(let why) = state else { return isWithheld }
+    return ![Self.afterHangs, Self.legacyAfterHangs].contains(where: why.hasSuffix)
   }
 }

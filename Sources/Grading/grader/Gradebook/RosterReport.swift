@@ -28,9 +28,9 @@ struct RosterReport {
     let teams = book.teamsWithoutMembers.map(\.name)
     return paragraphs(
       [
-        reading(of: roster), list("Submissions that were not matched, and give nobody a mark", unmatched),
-        list("Possibly team submissions, matched to one student only; a column \"group\" names the others", teams),
-        list("Marked on a teammate's submission", sharedMarks(in: roster)), assumed,
+        reading(of: roster), list("Unmatched submissions, for which no mark was written", unmatched),
+        list("Possibly team submissions, matched to one student only; add a \"group\" column for the others", teams),
+        list("Marks that come from a teammate's submission", sharedMarks(in: roster)), assumed,
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
 
@@ -49,8 +49,8 @@ struct RosterReport {
     let repeated = roster.students.count { $0.rows.count > 1 }
     let maximum = result.maxPoints.compact + (result.isMaximumAssumed ? " (the default; --points changes it)" : "")
     let facts = [
-      ("Format", "\(file.format); header in line \(file.table.lines[0])"),
-      ("Students", "\(roster.students.count)\(repeated > 0 ? ", of whom \(repeated) in several rows" : "")"),
+      ("Format", "\(file.format); header on line \(file.table.lines[0])"),
+      ("Students", "\(roster.students.count)\(repeated > 0 ? " (\(repeated) listed in several rows)" : "")"),
       ("Identity", headings(columns.identities.map(\.column)) + prefix),
       ("Groups", columns.group.map { "\(headings([$0])); \(sharing)" } ?? "no column"),
       ("Lateness", source + (rule ?? "; no late rule")),
@@ -60,7 +60,7 @@ struct RosterReport {
     return list("Read \(file.name) as a \(columns.layout.rawValue)", facts.map { "\($0):".padded(to: 10) + $1 })
   }
 
-  /// The students who are marked on work that a teammate handed in.
+  /// The students whose mark comes from a teammate's submission.
   private func sharedMarks(in roster: Roster) -> [String] {
     guard roster.columns.group != nil else { return [] }
     return roster.students.enumerated().compactMap { index, student in

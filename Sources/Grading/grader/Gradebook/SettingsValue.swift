@@ -35,7 +35,7 @@ struct SettingsValue: Decodable {
       guard !text.contains(where: "“”„‘’\u{A0}".contains) else {
         throw Unreadable("not valid JSON; replace its typographic quotes and no-break spaces with plain ones")
       }
-      throw Unreadable(expected + (Self.errorLine(in: text).map { "; the syntax error is in line \($0)" } ?? ""))
+      throw Unreadable(expected + (Self.errorLine(in: text).map { "; the syntax error is on line \($0)" } ?? ""))
     }
     guard case .object = content else { throw Unreadable(expected) }
     try Self.refuseRepeatedKeys(in: text)
@@ -85,7 +85,7 @@ struct SettingsValue: Decodable {
 
   func number() throws(Unreadable) -> Double {
     guard case .number(let number) = content, (0...1e9).contains(number) else {
-      throw Unreadable("\(path) must be a number that is not negative, without quotes or a % sign")
+      throw Unreadable("\(path) must be a non-negative number, without quotes or a % sign")
     }
     return number
   }

@@ -3,7 +3,7 @@ import Course
 import Foundation
 import Synchronization
 
-/// Grades submissions one after the other, several at a time, and writes each grade as soon as it is done.
+/// Grades a list of submissions in parallel, and writes each grade as soon as it is complete.
 final class Batch: Sendable {
   private struct State {
     var next = 0
@@ -35,10 +35,10 @@ final class Batch: Sendable {
     state.withLock { state in places.indices.compactMap { state.grades[$0] } }
   }
 
-  /// Grades all that are not graded yet. After a problem of the grader itself, every job finishes its submission, and
-  /// no other begins.
+  /// Grades the submissions that have no grade yet. If the grader itself fails, each job finishes its current
+  /// submission, and no new one starts.
   ///
-  /// - Throws: the problem, or `Interrupted`.
+  /// - Throws: the grader's error, or `Interrupted`.
   func grade(at checkouts: [GradingCheckout], _ examiner: Examiner) throws {
     state.withLock { $0.begin = .now }
     defer { terminal.endProgress() }
@@ -51,8 +51,8 @@ final class Batch: Sendable {
           } catch let interrupt as Interrupted {
             throw interrupt
           } catch {
-            // No submission may stop the class. The problem is the grader's own if others have it too, or if the course
-            // cannot be built any more.
+            // One submission must not block the class. The error is attributed to the grader only if several
+            // submissions fail, or if the course no longer builds.
             guard self.state.withLock({ $0.skipped.count }) < Self.maxSkipped else { throw error }
             try checkout.restore()
             self.skip(place, because: error)
@@ -67,11 +67,11 @@ final class Batch: Sendable {
 
   private static let maxSkipped = 3
 
-  /// Throws a problem that names the submissions that could not be graded, if there are any.
+  /// Throws an error that lists the submissions that could not be graded, if there are any.
   func expectAllGraded() throws {
     let skipped = state.withLock(\.skipped)
     guard skipped.isEmpty else {
-      throw CommandError.failed("not graded, see above: \(shortList(skipped)); the same command tries again")
+      throw CommandError.failed("could not grade \(shortList(skipped)) (see above); rerun the command to retry")
     }
   }
 
@@ -94,14 +94,14 @@ final class Batch: Sendable {
       (kept.attempt, kept.visibility, kept.assignmentPoints) = (place.attempt, options.visibility, options.book.points)
       return note(kept, number, isNew: false)
     }
-    // Several submissions report their progress with one line each.
+    // With several submissions, progress is reported as one line per submission.
     var grade = try examiner.grade(submission, at: place, in: checkout, on: places.count == 1 ? terminal : .silent)
     (grade.visibility, grade.assignmentPoints) = (options.visibility, options.book.points)
     try reports.write(grade)
     note(grade, number, isNew: true)
     if let former = earlier[place.name], former.digest != digest {
       terminal.endProgress()
-      terminal.note("  It replaces an earlier submission of that name, with \(former.total).")
+      terminal.note("  This replaces an earlier submission with the same name (\(former.total)).")
     }
   }
 
@@ -113,7 +113,7 @@ final class Batch: Sendable {
     }
   }
 
-  /// Writes a line about a submission, and how long the others will take.
+  /// Prints a submission's result, and an estimate of the remaining time.
   private func note(_ grade: SubmissionGrade, _ number: Int, isNew: Bool) {
     let (done, new) = state.withLock { state in
       state.grades[number] = grade
@@ -122,15 +122,15 @@ final class Batch: Sendable {
     }
     terminal.endProgress()
     let line = GradeSummary(terminal: terminal).line(grade, number: done, of: places.count)
-    terminal.note(isNew ? line : "\(line) (graded before)")
+    terminal.note(isNew ? line : "\(line) (already graded)")
     guard new > 0, done < places.count else { return }
     let begin = state.withLock(\.begin)
     let left = (ContinuousClock.now - begin) / .seconds(1) / Double(new) * Double(places.count - done)
-    terminal.progress("\(places.count - done) to go, about \(left.inMinutes)")
+    terminal.progress("\(places.count - done) remaining, about \(left.inMinutes)")
   }
 }
 
 extension Double {
-  /// This many seconds, in words: `40 s`, or `3 min`.
+  /// Formats a number of seconds, as in `40 s` or `3 min`.
   fileprivate var inMinutes: String { self < 90 ? "\(Int(rounded())) s" : "\(Int((self / 60).rounded())) min" }
 }

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// `lab grade compare`: what another grading of the same submissions has changed.
+/// `lab grade compare`: lists the differences between two grade folders for the same submissions.
 struct CompareCommand {
   static let name = "compare"
 
@@ -14,7 +14,7 @@ struct CompareCommand {
     let arguments = try Arguments(
       words, of: "grade compare", values: ["--format"], help: "swift run lab help grade")
     guard arguments.operands.count == 2 else {
-      throw CommandError.usage("grade compare needs two folders of grades, as in `lab grade compare before after`")
+      throw CommandError.usage("grade compare needs two grade folders, as in `lab grade compare before after`")
     }
     (former, new) = (arguments.operands[0], arguments.operands[1])
     format = try arguments.format()
@@ -27,7 +27,7 @@ struct CompareCommand {
         "\(former) was graded with course version \(before.plan.testsVersion), and \(new) with version"
           + " \(after.plan.testsVersion). This is version \(CourseVersion.current).")
     } else if before.plan.course != after.plan.course {
-      context.terminal.note("The course changed between the two gradings, so their tests may differ.")
+      context.terminal.note("The course changed between the two grading runs, so their tests may differ.")
     }
     let changes = GradeChange.changes(from: before.grades, to: after.grades)
     let lines = changes.map(\.description)
@@ -42,7 +42,7 @@ struct CompareCommand {
   }
 }
 
-/// What has changed for one submission.
+/// The change in one submission's grade.
 struct GradeChange: Equatable, Encodable {
   let submission: String
   /// The points before and after; nil where it was not graded.
@@ -51,17 +51,17 @@ struct GradeChange: Equatable, Encodable {
   /// The maximum points before and after.
   let beforeOf: Int?
   let afterOf: Int?
-  /// The version whose tests gave the points before and after.
+  /// The course versions of the tests that awarded the points before and after.
   let beforeTestsVersion: CourseVersion?
   let afterTestsVersion: CourseVersion?
-  /// False if a lab was graded with the tests of two versions. Its tests are not compared then.
+  /// False if a lab was graded with the tests of two different versions, in which case its tests are not compared.
   var isComparable = true
-  /// The tests that pass now, and did not.
+  /// The tests that failed before, and pass now.
   var passing: [String] = []
-  /// The tests that passed, and do not any more.
+  /// The tests that passed before, and fail now.
   var failing: [String] = []
 
-  /// The changes of all submissions, those of most points first.
+  /// The changes of all submissions, largest first.
   static func changes(from former: [SubmissionGrade], to new: [SubmissionGrade]) -> [GradeChange] {
     let pairs = Dictionary(grouping: former.map { ($0, isNew: false) } + new.map { ($0, isNew: true) }) {
       $0.0.submission
@@ -89,7 +89,7 @@ struct GradeChange: Equatable, Encodable {
     before != after || beforeOf != afterOf || !passing.isEmpty || !failing.isEmpty || !isComparable
   }
 
-  /// By how many points it has changed.
+  /// The absolute change in points.
   private var size: Int { abs((after ?? 0) - (before ?? 0)) }
 
   var description: String {
@@ -105,14 +105,14 @@ struct GradeChange: Equatable, Encodable {
       case (let before?, nil): "\(before) points before, not graded again"
       case (nil, let after): "\(after ?? "0") points, not graded before"
       }
-    let tests = [("pass", passing), ("fail", failing)].filter { !$0.1.isEmpty }.map { "now \($0) \(listed($1))" }
+    let tests = [("passing", passing), ("failing", failing)].filter { !$0.1.isEmpty }.map { "now \($0): \(listed($1))" }
     let caveat = isComparable ? [] : ["different tests, not comparable"]
     return "\(submission.inOneLine)  \(([points] + caveat + tests).joined(separator: "; "))"
   }
 }
 
 extension SubmissionGrade {
-  /// The tests that it passes, with the labs that they belong to.
+  /// The tests that the submission passes, each labeled with its lab.
   fileprivate func passedTests(outside excluded: [LabGrade]) -> Set<String> {
     let labs = labs.filter { !excluded.map(\.name).contains($0.name) }
     return Set(labs.flatMap { lab in lab.tests.filter(\.passed).map { "\($0.test) (\(lab.name))" } })

@@ -1,10 +1,10 @@
 import Console
 import Course
 
-/// Grades one submission in a checkout for gradings.
+/// Grades one submission at a time in a `GradingCheckout`.
 struct Examiner: Sendable {
   let plan: GradingPlan
-  /// The tests of each lesson, as the course's own solution passes them.
+  /// The reference solution's results for each lesson.
   let references: [Lesson: ReferenceResults]
   let firstRelease: FirstRelease
 
@@ -37,18 +37,18 @@ struct Examiner: Sendable {
       seconds: (ContinuousClock.now - begin) / .seconds(1))
   }
 
-  /// Files that are missing in the submission, or that should not be there.
+  /// Remarks about missing files, unchanged files and unexpected imports.
   private func remarks(on files: [String: String], _ exam: Exam, _ course: CourseCopy) -> [String] {
     let untouched = exam.own.reduce(into: [:]) { $0.merge(course.untouched($1, beside: files)) { $1 } }
     let absent = untouched.keys.filter { files[$0] == nil }.sorted()
-    let left = absent.map { "\($0) was not submitted; the untouched file was taken" }
+    let left = absent.map { "\($0) was not submitted; the starter file was used instead" }
     let isUntouched = !files.isEmpty && files.allSatisfy { untouched[$0.key] == $0.value }
     return left + needlessImports(in: files)
-      + (isUntouched ? ["nothing is written yet: the files are as they were handed out"] : [])
+      + (isUntouched ? ["all submitted files are identical to the starter files"] : [])
   }
 }
 
-/// Modules of the system that files import: a student may not know that no lesson needs them.
+/// Remarks about imports of system modules. A student may not know that no lesson needs them.
 private func needlessImports(in files: [String: String]) -> [String] {
   let course = Set(Lesson.all.map(\.name) + ["Vocabulary", "Bytes", "Holes"])
   return files.sorted { $0.key < $1.key }.compactMap { path, text in

@@ -3,7 +3,7 @@ import Course
 import Foundation
 import Synchronization
 
-/// `lab grade`: from submissions to grades.
+/// `lab grade`: builds and tests submissions, and writes their grades.
 struct GradeCommand {
   let options: GradeOptions
   let context: Context
@@ -11,14 +11,14 @@ struct GradeCommand {
   private var terminal: Terminal { context.terminal }
 
   func run() throws -> Bool {
-    // An interrupt ends the children of all jobs first, and then the command.
+    // On an interrupt, terminate the child processes of all jobs before the command exits.
     let interrupts = Interrupts.hold()
     defer { interrupts.release() }
     do {
       try grade()
       return true
     } catch is Interrupted {
-      terminal.note("lab: interrupted; the same command continues")
+      terminal.note("lab: interrupted; rerun the command to resume")
       return false
     }
   }
@@ -39,7 +39,7 @@ struct GradeCommand {
     let received =
       try reports.readUngraded(counting: options.book.rule).filter { !names.contains($0.submission) }
       + all.map { ReceivedSubmission($0, isInThisShard: places.contains($0)) }
-    // A roster that does not fit is refused now, not after hours of grading.
+    // Refuse an unusable roster now, not after hours of grading.
     try keeper.book(reports.readGrades(), received: received, isShard: options.shard != nil, on: terminal)
 
     try lock(reports.makeFolder())
@@ -76,7 +76,8 @@ struct GradeCommand {
     let isolation = Isolation.current
     if let weakness = isolation.weakness { terminal.note("\(weakness); see Notes/guides/grading.md.") }
     if !isolation.controlGroups {
-      terminal.note("This system has no control groups for the grader, so memory and processes are limited by polling.")
+      terminal.note(
+        "This system has no cgroups available to the grader, so memory and process limits are enforced by polling.")
     }
   }
 
@@ -100,21 +101,22 @@ struct GradeCommand {
   private func requireSolutions() throws {
     for lesson in options.labs where !context.checkout.exists(lesson.sourceFolder) {
       throw CommandError.environment(
-        "the solution of lesson \(lesson.number) is not in this checkout (\(lesson.sourceFolder) is missing)")
+        "the reference solution for lesson \(lesson.number) is not in this checkout (\(lesson.sourceFolder) is missing)"
+      )
     }
   }
 
   /// Locks a folder until this process ends.
   private func lock(_ folder: URL) throws {
     guard try FolderLock(folder) != nil else {
-      throw CommandError.environment("another grading is under way in \(folder.path); wait for it, or end it")
+      throw CommandError.environment("another `lab grade` is using \(folder.path); wait for it to finish, or stop it")
     }
   }
 
   private func checkouts(
     for submissions: Int, _ course: CourseCopy, _ judge: Judge, _ plan: GradingPlan
   ) throws -> [GradingCheckout] {
-    // The judge and the servers of a submission take turns: together they use one processor.
+    // The judge and a submission's servers alternate, so each job uses one CPU.
     let machine = ProcessInfo.processInfo
     let room = max(1, Int(machine.physicalMemory >> 20) / Limits.enoughMebibytes)
     var count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
@@ -128,7 +130,7 @@ struct GradeCommand {
     }
   }
 
-  /// Builds what all submissions share, and finds out which tests there are.
+  /// Builds the code that all submissions share, and runs the reference solution to discover the tests.
   private func prepare(_ checkouts: [GradingCheckout]) throws -> [Lesson: ReferenceResults] {
     let plan = checkouts[0].plan
     terminal.note("Building the tests …")
@@ -137,7 +139,7 @@ struct GradeCommand {
     try Parallel.forEach(checkouts) { [terminal] checkout in
       let terminal = checkout.isFirst ? terminal : .silent
       for exam in plan.exams {
-        terminal.note("Preparing \(exam.title) with the course's solution …")
+        terminal.note("Preparing \(exam.title) with the reference solution …")
         try checkout.prepare(exam, on: terminal)
         guard checkout.isFirst, exam.stack == .reference else { continue }
         let reference = try checkout.playReference(exam.lesson)
@@ -148,10 +150,10 @@ struct GradeCommand {
   }
 
   private func conclude(_ grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws {
-    // Written again: without a sandbox, a submission can change the grades of those before it.
+    // Write the grades again: without a sandbox, a submission can alter the grades of earlier ones.
     for grade in grades { try reports.write(grade) }
     let earlier = reports.readGrades(with: grades).count - grades.count
-    if earlier > 0 { terminal.note("\(options.output) also holds \(counted(earlier, "earlier grade")).") }
+    if earlier > 0 { terminal.note("\(options.output) also contains \(counted(earlier, "earlier grade")).") }
     try keeper.publish(book(with: grades, keeper, reports), options.format, in: context)
   }
 

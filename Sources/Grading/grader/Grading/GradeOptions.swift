@@ -1,27 +1,27 @@
 import Console
 import Course
 
-/// What `lab grade` is asked for.
+/// The options of `lab grade`.
 struct GradeOptions: Equatable, Sendable {
-  /// Archives and folders, each of which is a submission or holds many.
+  /// Archives and folders, each of which is one submission or contains many.
   let submissions: [String]
   var labs = Lesson.all
   var seeds: Int?
   var seedBase: UInt64?
-  /// How many submissions are graded at a time; nil for as many as the machine has room for.
+  /// The number of submissions to grade in parallel; nil for as many as the machine's CPUs and memory allow.
   var jobs: Int?
   var limits = Limits()
-  /// Whether tests count that run in the submission's own process.
+  /// Whether the component tests count, which run in the submission's own process.
   var countsParts = false
-  /// Whether each lab is also tested on the submission's own labs before it.
+  /// Whether each lab is also tested on top of the submission's own earlier labs.
   var isCumulative = false
-  /// Whether each student's submission is tested on seeds of its own.
+  /// Whether each student is tested with different seeds.
   var hasOwnSeeds = false
-  /// The part of the submissions that is graded; nil for all.
+  /// The subset of the submissions to grade; nil for all.
   var shard: Shard?
-  /// The largest archives that are read.
+  /// The size limits for archives.
   var archives = ArchiveLimits()
-  /// When students see the tests at Gradescope.
+  /// When Gradescope shows the test results to students.
   var visibility = GradescopeResults.Visibility.visible
   var book = BookOptions()
   /// The folder for the grades.
@@ -51,7 +51,7 @@ extension GradeOptions {
     seeds = try arguments.number("--seeds", atLeast: 1, atMost: SuiteOptions.maxSeeds)
     seedBase = try arguments.number("--seed-base", atLeast: 0)
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 256)
-    // A day, and a tebibyte.
+    // The upper bounds are one day and one tebibyte.
     limits.seconds = try arguments.number("--time-limit", atLeast: 1, atMost: 86_400) ?? limits.seconds
     limits.mebibytes = try arguments.number("--memory-limit", atLeast: 64, atMost: 1 << 20) ?? limits.mebibytes
     archives = try arguments.number("--archive-limit", atLeast: 1, atMost: 4096).map(ArchiveLimits.init) ?? archives
@@ -59,7 +59,9 @@ extension GradeOptions {
     isCumulative = arguments.has("--cumulative")
     hasOwnSeeds = arguments.has("--own-seeds")
     shard = try arguments.text("--shard").map(Shard.init)
-    if shard != nil, seedBase == nil { throw CommandError.usage("--shard needs --seed-base, the same for all parts") }
+    if shard != nil, seedBase == nil {
+      throw CommandError.usage("--shard needs --seed-base, with the same value for all shards")
+    }
     visibility =
       try arguments.choice("--visibility", of: GradescopeResults.Visibility.allCases.map(\.rawValue))
       .flatMap(GradescopeResults.Visibility.init) ?? .visible
@@ -69,14 +71,15 @@ extension GradeOptions {
 }
 
 extension Lesson {
-  /// The lessons that a list such as `1,3-5` names, lowest first.
+  /// Parses a list such as `1,3-5`, and returns the lessons in ascending order.
   static func list(_ text: String) throws -> [Lesson] {
     let numbers = try text.split(separator: ",", omittingEmptySubsequences: false).flatMap { part in
       let ends = part.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
       guard (1...2).contains(ends.count), let first = ends[0], let last = ends[ends.count - 1], first <= last,
         first >= 1, last <= all.count
       else {
-        throw CommandError.usage("--labs is a list of lessons from 1 to \(all.count), like 1,3-5, not \"\(text)\"")
+        throw CommandError.usage(
+          "--labs requires a list of labs from 1 to \(all.count), such as 1,3-5, not \"\(text)\"")
       }
       return Array(first...last)
     }

@@ -2,23 +2,23 @@ import Console
 import Course
 import Foundation
 
-/// A copy of the course in which one submission after the other is built and tested.
+/// A copy of the course in which submissions are built and tested, one at a time.
 ///
-/// Each lab has build folders of its own (`LabBuilds`), in which only what the submission changes is rebuilt.
+/// Each lab has its own build folders (`LabBuilds`), so only the code that a submission changes is rebuilt.
 struct GradingCheckout {
   let course: CourseCopy
   let judge: Judge
   let plan: GradingPlan
-  /// Those of the plan, as far as this machine has room for them beside the other jobs.
+  /// The plan's limits, reduced to this job's share of the machine's memory.
   private let limits: Limits
   /// The package that is built.
   let package: Checkout
-  /// The folder that holds it and everything else.
+  /// The folder that contains the package, its builds and its sandboxes.
   let folder: URL
-  /// Whether this is the one at which the course's own solutions are tested.
+  /// Whether the reference solutions are tested in this checkout.
   let isFirst: Bool
 
-  /// One of several, at each of which a submission is graded at a time.
+  /// Creates one of `count` checkouts that are used in parallel.
   init(number: Int, of count: Int, course: CourseCopy, judge: Judge, plan: GradingPlan, in checkout: Checkout) throws {
     self.course = course
     self.judge = judge
@@ -29,14 +29,14 @@ struct GradingCheckout {
     package = Checkout(root: try checkout.makeFolder(".build/lab/grade/\(number)/package"))
   }
 
-  /// The result of a lab: the output of the compiler, the reason why it was not tested, or the results of its tests.
+  /// The result of a lab: the compiler's errors, the reason why it was not tested, or its test results.
   enum Finding {
     case notCompiled(String)
     case notTested(String)
     case tested(SuiteRunner.Outcome, hasMeddled: Bool)
   }
 
-  /// Builds a lab once from the course itself, so that little is built for each submission.
+  /// Builds a lab from the reference solution, so that each submission needs only an incremental build.
   func prepare(_ exam: Exam, on terminal: Terminal) throws {
     if let previous = plan.exams.prefix(while: { $0 != exam }).last {
       for program in programs { try builds(program).seed(exam, from: previous) }
@@ -49,7 +49,7 @@ struct GradingCheckout {
     try course.lay([:], in: package)
     for program in programs {
       if let output = try build(exam, program, from: .reference).build(on: terminal) {
-        throw CommandError.environment("the course itself does not compile:\n\(output.summary)")
+        throw CommandError.environment("the reference solution does not compile:\n\(output.summary)")
       }
     }
   }
@@ -85,7 +85,7 @@ struct GradingCheckout {
 
   // MARK: Builds
 
-  /// What is built of a submission.
+  /// The programs to build from a submission.
   private var programs: [GradingProgram] { plan.countsParts ? [.submission, .together] : [.submission] }
 
   private func build(_ exam: Exam, _ program: GradingProgram, from source: CodeSource) throws -> SuiteBuild {
@@ -121,7 +121,7 @@ struct GradingCheckout {
 // MARK: Tests
 
 extension GradingCheckout {
-  /// Plays the tests of a lab against the course's own solution.
+  /// Runs a lab's tests against the reference solution.
   func playReference(_ lesson: Lesson) throws -> ReferenceResults {
     let exam = Exam(lesson: lesson, stack: .reference)
     return try withBuilds(of: exam) { try playReference(exam) }
@@ -130,7 +130,7 @@ extension GradingCheckout {
   private func playReference(_ exam: Exam) throws -> ReferenceResults {
     let lesson = exam.lesson
     let outcome = try playJudged(exam, of: .reference, choice(for: lesson, from: plan.seedBase))
-    // The judge plays no run for a test of a part.
+    // Component tests start no simulation in the judge, so they record no cluster sizes.
     let judged = lesson.inOrder(try passed(outcome, of: lesson).filter { !$0.sizes.isEmpty })
     let suite = try package.testNames(of: lesson)
     try suite.requireMatch(outcome.results, expecting: suite.names, of: lesson)
@@ -139,17 +139,17 @@ extension GradingCheckout {
     return ReferenceResults(judged: judged, reported: lesson.inOrder(try passed(others, of: lesson)))
   }
 
-  /// The results of the course's own solution, which passes all tests.
+  /// Returns the reference solution's results, and throws unless it passed every test.
   private func passed(_ outcome: SuiteRunner.Outcome, of lesson: Lesson) throws -> [TestResult] {
     guard outcome.cut == nil else {
       throw CommandError.usage(
-        "the tests of lesson \(lesson.number) take longer than \(plan.limits.seconds) s with the course's own solution;"
-          + " give --time-limit more")
+        "the tests of lesson \(lesson.number) take longer than \(plan.limits.seconds) s with the reference solution;"
+          + " increase --time-limit")
     }
     if let failing = outcome.results.first(where: { !$0.passed }) {
       throw CommandError.failed(
-        "the course's own solution of lesson \(lesson.number) fails \(failing.test) on the seeds from \(plan.seedBase):"
-          + " \(failing.headline ?? ""). Take other seeds, and report it to the authors of the course")
+        "the reference solution for lesson \(lesson.number) fails \(failing.test) with seed base \(plan.seedBase):"
+          + " \(failing.headline ?? ""). Use a different --seed-base, and report this to the course's maintainers")
     }
     guard !outcome.results.isEmpty else {
       throw CommandError.environment("the tests of lesson \(lesson.number) did not run: \(outcome.unexplained ?? "")")
@@ -157,7 +157,7 @@ extension GradingCheckout {
     return outcome.results
   }
 
-  /// Plays the tests of a submission, each where the reference has passed it.
+  /// Runs a submission's tests, each in the same kind of process in which the reference solution passed it.
   private func play(
     _ exam: Exam, from seedBase: UInt64, _ reference: ReferenceResults
   ) throws -> SuiteRunner.Outcome {
@@ -171,7 +171,7 @@ extension GradingCheckout {
     return outcome
   }
 
-  /// Has the judge play its tests with the servers of a submission.
+  /// Runs the judge's tests against a submission's servers.
   private func playJudged(
     _ exam: Exam, of source: CodeSource, _ choice: SuiteRunner.Choice
   ) throws -> SuiteRunner.Outcome {
@@ -198,24 +198,24 @@ extension GradingCheckout {
     choice.options.points = try package.testNames(of: lesson).points
     choice.maxHangs = 3
     choice.deadline = .now + .seconds(plan.limits.seconds)
-    // A run takes less than a second, on a busy machine more. But one run that never ends must not use up the time of
-    // all tests.
+    // A run normally takes less than a second, and longer on a busy machine. The limit keeps one hanging run from using
+    // up the time for all tests.
     choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
     return choice
   }
 }
 
-/// The tests of a lesson, as the course's own solution passes them.
+/// The reference solution's results for a lesson, which define the tests that count.
 struct ReferenceResults: Equatable {
-  /// Those that the judge plays.
+  /// The tests that the judge runs.
   var judged: [TestResult] = []
-  /// Those that run in the submission's own process, and that count anyway.
+  /// The tests that run in the submission's own process, if they count.
   var reported: [TestResult] = []
 
   var all: [TestResult] { judged + reported }
 
-  /// Those that there are for a lesson that is solved in this form. Another design has none of the course's parts:
-  /// where the tests of these count, the others are worth as much as all.
+  /// The tests that apply to a lesson solved in this form. An open-form solution has none of the reference components,
+  /// so if component tests count, their points are redistributed to the other tests.
   func fitting(_ form: Form, of lesson: Lesson, at course: Checkout) throws -> ReferenceResults {
     guard form == .open, !reported.isEmpty else { return self }
     let points = try course.testNames(of: lesson, in: form).points

@@ -3,8 +3,8 @@ import Course
 import Digest
 import Foundation
 
-/// Everything that a grade depends on besides the submission. A file beside the grades keeps it, so that an interrupted
-/// grading continues in the same way.
+/// Everything that a grade depends on besides the submission. The plan is stored with the grades, so that an
+/// interrupted run resumes with the same settings.
 struct GradingPlan: Codable, Equatable {
   /// The version of the folder's format.
   let courseVersion = CourseVersion.current
@@ -13,18 +13,18 @@ struct GradingPlan: Codable, Equatable {
   /// The numbers of the labs.
   let labs: [Int]
   let isCumulative: Bool
-  /// Whether tests count that run in the submission's own process.
+  /// Whether the component tests count, which run in the submission's own process.
   let countsParts: Bool
-  /// How many seeds a randomized test takes; nil for its own number.
+  /// The number of seeds for each randomized test; nil for the test's default.
   let seeds: Int?
   /// The first seed.
   let seedBase: UInt64
-  /// Whether each student's submission is tested on seeds of its own.
+  /// Whether each student is tested with different seeds.
   let hasOwnSeeds: Bool
   let limits: Limits
-  /// A digest of the course: of its tests, its solutions, and what they stand on.
+  /// A digest of the course's tests and solutions, and of their dependencies.
   let course: String
-  /// What the submissions are built and tested with.
+  /// The tools that build and test the submissions.
   let tools: Tools
 
   /// The compiler, and the sandbox.
@@ -40,14 +40,14 @@ struct GradingPlan: Codable, Equatable {
 
   var lessons: [Lesson] { Lesson.all.filter { labs.contains($0.number) } }
 
-  /// What each lab is graded on.
+  /// Each lab, with each set of earlier lessons that it is graded on.
   var exams: [Exam] {
     let own = isCumulative ? lessons.dropFirst(lessons.first?.number == 1 ? 1 : 0) : []
     return lessons.map { Exam(lesson: $0, stack: .reference) } + own.map { Exam(lesson: $0, stack: .own) }
   }
 }
 
-/// A lab, and what it stands on.
+/// A lab, and the implementation of the earlier lessons that it is built on.
 struct Exam: Hashable {
   let lesson: Lesson
   let stack: LabGrade.Stack
@@ -60,14 +60,14 @@ struct Exam: Hashable {
 
   var source: CodeSource { stack == .own ? .ownStack : .labs }
 
-  /// The lessons of which the submission's files are needed.
+  /// The lessons whose files come from the submission.
   var own: [Lesson] { source.ownLessons(for: lesson) }
 }
 
 extension GradingPlan {
   static let file = "plan.json"
 
-  /// The plan of the options: the kept one, if the grading was begun before.
+  /// Creates the plan for these options. If the folder already has a plan, the two must be equal.
   init(for options: GradeOptions, course: String, tools: Tools, kept: GradingPlan?) throws {
     testsVersion = .current
     labs = options.labs.map(\.number)
@@ -81,11 +81,11 @@ extension GradingPlan {
     seedBase = options.seedBase ?? kept?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
     guard let difference = kept?.difference(from: self) else { return }
     throw CommandError.usage(
-      "\(options.output) holds grades that were made with another \(difference) (\(Self.file) there says which); take"
-        + " another folder, and compare the two with `lab grade compare`")
+      "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file));"
+        + " grade into a new folder, and compare the two with `lab grade compare`")
   }
 
-  /// What differs between two plans, to follow "another"; nil if nothing does.
+  /// The first difference between two plans, as a noun that follows "a different"; nil if they are equal.
   func difference(from other: GradingPlan) -> String? {
     let parts: [(String, Bool)] = [
       ("version of the course (\(other.testsVersion), not \(testsVersion))", testsVersion == other.testsVersion),
@@ -99,7 +99,7 @@ extension GradingPlan {
     return parts.first { !$0.1 }?.0
   }
 
-  /// The first seed for the submission of a student.
+  /// The first seed for a student's submission.
   func seedBase(for attempt: Attempt) -> UInt64 {
     guard hasOwnSeeds else { return seedBase }
     let name = "\(seedBase) \(attempt.student) \(attempt.account ?? "")"
@@ -107,17 +107,17 @@ extension GradingPlan {
     return 1_000_000 + (UInt64(digest, radix: 16) ?? 0) % 1_000_000_000_000
   }
 
-  /// A digest of a submission and of this plan: with the same digest the grade is the same.
+  /// A digest of a submission and this plan. Equal digests produce equal grades.
   func digest(of submission: Submission) throws -> String {
     SHA256.hexadecimal(of: Array((submission.digest + (try json())).utf8))
   }
 }
 
 extension Toolchain {
-  /// What the compiler says about itself.
+  /// The compiler's version string.
   fileprivate func version() throws -> String {
     guard let version = try Child.output(of: swift, ["--version"]) else {
-      throw CommandError.environment("`swift --version` fails")
+      throw CommandError.environment("`swift --version` failed")
     }
     return version.trimmed
   }

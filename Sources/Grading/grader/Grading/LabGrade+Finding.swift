@@ -1,12 +1,12 @@
 import Console
 import Course
 
-/// From the results of the tests to points.
+/// Converts test results into points.
 extension LabGrade {
   /// The grade of a lab whose tests ran, or could not run.
   ///
   /// - Parameters:
-  ///   - reference: the results of the course's own solution: all tests that count, with their points.
+  ///   - reference: the reference solution's results, which list all tests that count and their points.
   ///   - remarks: the remarks so far.
   init(
     _ exam: Exam, _ finding: GradingCheckout.Finding, reference: ReferenceResults, plan: GradingPlan, remarks: [String],
@@ -23,7 +23,7 @@ extension LabGrade {
       tests = zip(tests, reference.all).map { test, reference in
         outcome.results.first { $0.test == test.test }.map { TestGrade(test, $0, reference, exam) } ?? test
       }
-      if hasMeddled { remarks.append("changed files of the grader while it was tested; they were restored") }
+      if hasMeddled { remarks.append("modified the grader's files during the tests; they were restored") }
       remarks += Self.remarks(on: tests, outcome)
     }
     self.init(
@@ -31,7 +31,7 @@ extension LabGrade {
       remarks: remarks, seconds: seconds)
   }
 
-  /// The grade of a lab of which there are no files.
+  /// The grade of a lab for which no files were submitted.
   init(missing exam: Exam, reference: ReferenceResults) {
     self.init(
       lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: .missing,
@@ -40,16 +40,16 @@ extension LabGrade {
 
   private static func state(of outcome: SuiteRunner.Outcome, tests count: Int, _ plan: GradingPlan) -> State {
     switch outcome.cut {
-    case .time: return .stopped("the tests were not done in \(plan.limits.seconds) s")
+    case .time: return .stopped("the tests did not finish within \(plan.limits.seconds) s")
     case .hangs(let number) where outcome.results.count < count:
       return .stopped("\(counted(number, "test")) \(afterHangs)")
     case .hangs, nil: break
     }
     if outcome.results.isEmpty {
       let words = outcome.unexplained.map { ": \($0)" } ?? ""
-      return .stopped("the tests ended before the first of them began, or their records were destroyed\(words)")
+      return .stopped("the test process exited before the first test, or its results were destroyed\(words)")
     }
-    return outcome.results.count < count ? .stopped("the process was ended between two tests") : .graded
+    return outcome.results.count < count ? .stopped("the test process was terminated between two tests") : .graded
   }
 
   private static func remarks(on tests: [TestGrade], _ outcome: SuiteRunner.Outcome) -> [String] {
@@ -58,12 +58,12 @@ extension LabGrade {
     let changeable = outcome.results.count { $0.properties.contains("Determinism") }
     let reported = tests.filter(\.isReported).reduce(0) { $0 + $1.points }
     return counts + (changeable == 0 ? [] : ["not deterministic in \(counted(changeable, "test"))"])
-      + (reported == 0 ? [] : ["\(counted(reported, "point")) rest on what the submission's own process reports"])
+      + (reported == 0 ? [] : ["\(counted(reported, "point")) from self-reported results, which can be forged"])
   }
 }
 
 extension TestGrade {
-  /// All tests that count, before any of them is run.
+  /// All tests that count, marked as not run.
   static func notRun(_ reference: ReferenceResults) -> [TestGrade] {
     reference.judged.map { TestGrade(notRun: $0, isReported: false) }
       + reference.reported.map { TestGrade(notRun: $0, isReported: true) }
@@ -75,7 +75,7 @@ extension TestGrade {
       isReported: isReported)
   }
 
-  /// A test that was played. Its points are those that the course gives it.
+  /// The grade of a test that ran. Its points come from the reference results, not from the submission's.
   fileprivate init(_ test: TestGrade, _ result: TestResult, _ reference: TestResult, _ exam: Exam) {
     self.init(
       test: test.test, title: test.title, section: test.section,
@@ -91,24 +91,24 @@ extension TestGrade {
     }
   }
 
-  private static let incomplete = "the test says that it ended, but not all of its runs were played"
+  private static let incomplete = "the test reported success without completing all of its runs"
 }
 
 extension Termination {
-  /// What the instructor reads about all tests that ended so: not where each of them did, but which limit it was.
+  /// A description that groups similar terminations for the instructor. It names the limit, but not the location.
   fileprivate var summary: String {
     switch kind {
-    case .trapped: "a trap"
-    case .exited: "the code under test ended the process"
-    case .endless: "did not end within the time limit"
+    case .trapped: "trapped"
+    case .exited: "the code under test exited the process"
+    case .endless: "did not finish within the time limit"
     case .crowded, .memory, .forged: words
     }
   }
 }
 
 extension String {
-  /// The text, or the beginning of it and a word about the rest. Text of a submission may have any length.
+  /// Truncates the text and notes its full size. A submission can produce text of any length.
   fileprivate func cut(to length: Int) -> String {
-    utf8.count <= length ? self : prefix(length) + " … (cut: \(utf8.count) bytes in all)"
+    utf8.count <= length ? self : prefix(length) + " … (truncated from \(utf8.count) bytes)"
   }
 }

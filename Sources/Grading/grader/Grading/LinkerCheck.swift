@@ -2,11 +2,11 @@ import Console
 import Course
 import Foundation
 
-/// Checks the compiled files of a submission before anything is linked with them.
+/// Checks a submission's object files before they are linked.
 ///
-/// On Linux a section of each object file names the libraries that it needs, and `swiftc` passes the text on to the
-/// linker as options. Code can write into any section (`@section`, SE-0492), and with an option the linker overwrites
-/// any file of the instructor.
+/// On Linux, a section of each object file lists the libraries that it needs, and `swiftc` passes that text to the
+/// linker as options. Code can write to any section (`@section`, SE-0492), and a linker option could overwrite any of
+/// the instructor's files.
 ///
 ///     grader check-objects FOLDER …
 struct LinkerCheck {
@@ -14,27 +14,27 @@ struct LinkerCheck {
 
   let objectFiles: [URL]
 
-  /// The error to report as the compiler's; nil if the files may be linked.
+  /// Returns an error to report like a compiler error, or nil if the files are safe to link.
   func refusal() throws -> String? {
     #if os(Linux)
       let files = objectFiles.map(\.path)
       guard !files.isEmpty else {
-        throw CommandError.environment("the compiled files of the submission cannot be found")
+        throw CommandError.environment("cannot find the submission's object files")
       }
       let extract = try Toolchain.find().program("swift-autolink-extract")
       let output = FileManager.default.temporaryDirectory.appending(path: "linker-options-\(UUID().uuidString).txt")
       defer { try? FileManager.default.removeItem(at: output) }
-      // A command line has room for some thousand paths.
+      // Process the files in batches, because the length of a command line is limited.
       for start in stride(from: 0, to: files.count, by: 500) {
         let some = Array(files[start..<min(start + 500, files.count)])
         let ending = try Child(program: extract, arguments: some, output: .result(output)).run()
         guard ending == .exited(0) else {
-          throw CommandError.environment("\(extract.lastPathComponent) fails: \(ending)")
+          throw CommandError.environment("\(extract.lastPathComponent) failed: \(ending)")
         }
         let options = String(decoding: try Data(contentsOf: output), as: UTF8.self).lines
         let isLibrary = /-l[A-Za-z0-9_.+-]+/
         if let strange = options.first(where: { !$0.isEmpty && $0.wholeMatch(of: isLibrary) == nil }) {
-          return "error: the code tells the linker more than the names of libraries: \(shortList([String(strange)]))"
+          return "error: the code passes linker options other than library names: \(shortList([String(strange)]))"
         }
       }
     #endif

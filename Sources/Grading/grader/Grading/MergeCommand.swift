@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// `lab grade merge`: the grades of several machines, or of several days, in one folder.
+/// `lab grade merge`: combines grade folders, such as those of several shards, into one.
 struct MergeCommand {
   static let name = "merge"
 
@@ -17,7 +17,7 @@ struct MergeCommand {
       help: "swift run lab help grade")
     guard !arguments.operands.isEmpty, let output = arguments.text("--output") else {
       throw CommandError.usage(
-        "grade merge needs folders of grades, as in `lab grade merge part-1 part-2 --output grades`")
+        "grade merge needs grade folders and --output, as in `lab grade merge part-1 part-2 --output grades`")
     }
     folders = arguments.operands
     self.output = output
@@ -51,7 +51,7 @@ struct MergeCommand {
     let common = try reports.readPlan() ?? plans[0]
     for (folder, plan) in zip(folders, plans) {
       guard let difference = common.difference(from: plan) else { continue }
-      throw CommandError.usage("\(folder) was graded with another \(difference); only grades of one kind can be merged")
+      throw CommandError.usage("\(folder) was graded with a different \(difference), so it cannot be merged")
     }
     return common
   }

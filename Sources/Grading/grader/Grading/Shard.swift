@@ -1,22 +1,22 @@
 import Console
 
-/// One part of all submissions, for one of several machines.
+/// The subset of the submissions that one of several machines grades.
 struct Shard: Equatable, Sendable {
-  /// Which part it is, from 1 on.
+  /// The shard's number, starting at 1.
   let number: Int
-  /// How many parts there are.
+  /// The total number of shards.
   let count: Int
 
-  /// Reads `2/8`.
+  /// Parses a shard such as `2/8`.
   init(_ text: String) throws {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
     guard parts.count == 2, let number = parts[0], let count = parts[1], (1...10_000).contains(count),
       (1...count).contains(number)
-    else { throw CommandError.usage("--shard is one part of several, as in 2/8, not \"\(text)\"") }
+    else { throw CommandError.usage("--shard requires a shard number and a count, such as 2/8, not \"\(text)\"") }
     (self.number, self.count) = (number, count)
   }
 
-  /// The elements of this part. All parts together are all elements, each once.
+  /// Returns this shard's elements. Every element belongs to exactly one shard.
   func part<Element>(of all: [Element]) -> [Element] {
     stride(from: number - 1, to: all.count, by: count).map { all[$0] }
   }

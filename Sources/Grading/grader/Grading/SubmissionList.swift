@@ -2,16 +2,16 @@ import Console
 import Course
 import Foundation
 
-/// Where submissions are, what they are called, and whose they are.
+/// Finds the submissions in the command's operands, and determines their names and authors.
 struct SubmissionList: Equatable {
   struct Place: Equatable {
-    /// The name of the archive without its ending, or of the folder; no two are alike.
+    /// The unique name of the folder, or of the archive without its extension.
     var name: String
-    /// The archive or the folder; or the first of the files that were uploaded together.
+    /// The archive or folder, or the first of several files that were uploaded together.
     let url: URL
     let others: [URL]
     var attempt: Attempt
-    /// What is to be said about it: which others of the student are not graded.
+    /// Remarks that name the student's other submissions, which are not graded.
     var remarks: [String] = []
   }
 
@@ -22,12 +22,12 @@ struct SubmissionList: Equatable {
   /// The class downloads that were unpacked.
   private(set) var downloads: [URL] = []
 
-  /// The submissions that operands stand for: archives, submissions in folders, and folders of many, which stand for
-  /// every file and folder in them that can be seen. What is no archive is kept: its grade says so. The folder that the
-  /// grades go to may be among them, and is no submission.
+  /// Expands the operands, which are archives, submission folders, or folders in which every visible entry is a
+  /// submission. A file that is not an archive is kept, so that its grade reports the problem. The output folder is
+  /// skipped.
   ///
   /// - Parameters:
-  ///   - ignoring: the paths of the roster and the settings, which may lie among the submissions.
+  ///   - ignoring: the paths of the roster and the settings, which may be among the submissions.
   ///   - scratch: a folder into which class downloads are unpacked. The caller removes it.
   init(
     _ operands: [String], output: String, ignoring: [String] = [], counting rule: AttemptRule = .latest, scratch: URL
@@ -37,10 +37,10 @@ struct SubmissionList: Equatable {
     for operand in operands {
       let url = URL(filePath: operand)
       guard FileManager.default.fileExists(atPath: url.path) else {
-        throw CommandError.usage("there is no submission \(operand)")
+        throw CommandError.usage("the submission \(operand) does not exist")
       }
       guard Self.place(of: url) != output else {
-        throw CommandError.usage("the grades go to a folder of their own, not to \(operand), where the submissions are")
+        throw CommandError.usage("--output must be a separate folder, but \(operand) contains the submissions")
       }
       found += Self.submissions(in: url, without: output, isAlone: operands.count == 1) ?? [url]
     }
@@ -52,13 +52,13 @@ struct SubmissionList: Equatable {
     tellApart()
   }
 
-  /// What a folder of submissions holds; nil for what is one submission itself.
+  /// Returns the submissions in a folder, or nil if the folder is itself one submission.
   ///
-  /// A folder in a folder, and nothing beside it, is an archive that was unpacked into a folder of its own, which has
-  /// the student's name; but if nothing else is to be graded, the outer one is the folder of all, with a single
-  /// submission in it so far.
+  /// A folder that contains only one subfolder is normally an archive that was unpacked under the student's name. If it
+  /// is the only operand, it is treated as a class folder with one submission.
   private static func submissions(in folder: URL, without output: String, isAlone: Bool = false) -> [URL]? {
-    // What a student has put into a folder does not say whose it is. Moodle and Gradescope make such folders.
+    // Moodle and Gradescope create one folder per student. Names inside it are chosen by the student, so they are not
+    // trusted to identify anyone.
     guard UploadName(folder.lastPathComponent)?.file.isEmpty != true else { return nil }
     let names = folder.visibleNames
     let lessons = Lesson.all.map { String($0.labFolder.dropFirst("Labs/".count)) }
@@ -71,15 +71,15 @@ struct SubmissionList: Equatable {
     return submissions(in: urls[0], without: output) ?? (isAlone ? urls : nil)
   }
 
-  /// Where something really is, by whatever name it was called.
+  /// The canonical path, with symbolic links resolved.
   private static func place(of url: URL) -> String { url.standardizedFileURL.resolvingSymlinksInPath().path }
 }
 
-// MARK: What learning systems hand over
+// MARK: Downloads from learning management systems
 
 extension SubmissionList {
-  /// Replaces class downloads with their contents. Beside other submissions, an archive is a student's, whatever names
-  /// it contains.
+  /// Replaces class downloads with their contents. An archive that is passed together with other submissions is treated
+  /// as a student's, regardless of the names in it.
   private mutating func unpackingDownloads(_ found: [URL], into scratch: URL) throws -> [URL] {
     var archives: [ClassDownload] = []
     for url in found {
@@ -96,16 +96,16 @@ extension SubmissionList {
     }
   }
 
-  /// What is in the folders that learning systems have filled takes the place of these. But beside any other folder,
-  /// folders have the names of students: then a name in one of them is what a student has written.
+  /// Replaces unpacked class downloads with their contents. If any other folder is present, all folders are treated as
+  /// students' folders, whose contents have untrusted names.
   private static func withoutDownloads(_ found: [URL]) -> [URL] {
     let folders = found.filter { $0.isFolder && UploadName($0.lastPathComponent) == nil }
     guard folders.allSatisfy(\.isDownload) else { return found }
     return found.flatMap { folders.contains($0) ? $0.visible : [$0] }
   }
 
-  /// Files that a student has uploaded one by one are one submission. If no Swift file is among them, each archive is
-  /// one, and the others are something else, such as a report.
+  /// Groups the files that a student uploaded individually into one submission. If none of them is a Swift file, each
+  /// archive is a submission, and other files, such as a report, are ignored.
   private static func places(of found: [URL]) -> [Place] {
     var uploads = Dictionary(grouping: Set(found), by: \.upload)
     return found.compactMap { uploads.removeValue(forKey: $0.upload) }.flatMap { upload in
@@ -118,8 +118,8 @@ extension SubmissionList {
 }
 
 extension SubmissionList.Place {
-  /// The submission that these files are. A folder that holds one archive, and no Swift file, is that archive under the
-  /// folder's name.
+  /// Creates the submission for these files. A folder with one archive and no Swift files is graded as that archive,
+  /// under the folder's name.
   fileprivate init(of files: [URL]) {
     let first = files[0].standardizedFileURL
     url = first.onlyArchive ?? first
@@ -131,20 +131,20 @@ extension SubmissionList.Place {
     attempt.changed = Int(date?.timeIntervalSince1970 ?? 0)
   }
 
-  /// Whether it was submitted before another one. Where that is unknown the paths decide, and not the order of words.
+  /// Whether this was submitted before `other`. Ties are broken by path, so the order of the operands is irrelevant.
   fileprivate func isBefore(_ other: Self) -> Bool {
     attempt.isBefore(other.attempt) || (!other.attempt.isBefore(attempt) && url.path < other.url.path)
   }
 
-  /// The last names of its path.
+  /// The last components of the path.
   fileprivate func tail(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }
 }
 
-// MARK: Several of one student
+// MARK: Several submissions from one student
 
 extension SubmissionList {
-  /// What `lab submit` calls an archive is no student's name: the folder tells whose it is, also if each folder is
-  /// graded by a command of its own. Several in one folder may be those of several students.
+  /// Names submissions after their folders if they have the default name from `lab submit`, even if each folder is
+  /// graded by a separate command. Several such archives in one folder may belong to different students.
   private mutating func nameByFolders() {
     let usual = places.indices.filter { places[$0].name.wholeMatch(of: /submission(-\d+)*/) != nil }
     let folders = Dictionary(grouping: usual) { places[$0].url.deletingLastPathComponent().path }
@@ -170,13 +170,13 @@ extension SubmissionList {
       }
       let isLater = latest[index].isBefore(place)
       var (kept, other) = isLater ? (place, latest[index]) : (latest[index], place)
-      kept.remarks = other.remarks + kept.remarks + ["the latest one is graded, not \(other.tail(2).printable)"]
+      kept.remarks = other.remarks + kept.remarks + ["skipped the earlier submission \(other.tail(2).printable)"]
       latest[index] = kept
     }
     places = latest
   }
 
-  /// Names submissions of the same name by as much of their paths as tells them apart.
+  /// Disambiguates equal names with the shortest path suffix that distinguishes them.
   private mutating func tellApart() {
     let alike = Dictionary(grouping: places.indices) { places[$0].name }.values.filter { $0.count > 1 }
     for indices in alike {
@@ -196,30 +196,30 @@ extension URL {
 
   fileprivate var isArchive: Bool { !isFolder && Submission.archiveEnding(of: self) != nil }
 
-  /// Whether all that is in a folder has names that a learning system gives.
+  /// Whether every entry in the folder was named by a learning management system.
   fileprivate var isDownload: Bool {
     !visibleNames.isEmpty && visibleNames.allSatisfy { UploadName($0) != nil }
   }
 
-  /// What is the same for files that a student has uploaded together, and for no other two things.
+  /// A key that is shared by exactly the files that a student uploaded together.
   fileprivate var upload: String {
     guard !isFolder, let name = UploadName(lastPathComponent) else { return path }
     return deletingLastPathComponent().appending(path: name.upload).path
   }
 
-  /// The archive in a folder that holds one, and no Swift file.
+  /// The only archive in a folder that has no Swift files.
   fileprivate var onlyArchive: URL? {
     let files = isFolder ? visible : []
     let archives = files.count == 1 ? files.filter { !$0.isFolder } : files.filter(\.isArchive)
     return archives.count == 1 && !holdsSwift ? archives[0] : nil
   }
 
-  /// Whether this is a Swift file, or a folder with one in it, however deep.
+  /// Whether this is a Swift file, or a folder that contains one at any depth.
   private var holdsSwift: Bool {
     FileStatus(of: self)?.kind == .folder ? visible.contains(where: \.holdsSwift) : pathExtension == "swift"
   }
 
-  /// What is in a folder, but for what systems and tools keep there.
+  /// The folder's entries, without hidden files and metadata.
   fileprivate var visible: [URL] { visibleNames.map { appending(path: $0) } }
 
   fileprivate var visibleNames: [String] {

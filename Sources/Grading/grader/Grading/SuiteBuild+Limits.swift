@@ -3,23 +3,23 @@ import Course
 import Foundation
 
 extension SuiteBuild {
-  /// What became of a build with limits.
+  /// The result of a build with resource limits.
   enum Ending {
     case built
     case failed(CompilerOutput)
-    /// It was stopped, for this reason.
+    /// The build was stopped for this reason.
     case stopped(String)
   }
 
-  /// Builds code that is not trusted, within limits. It may import only what its target depends on. What the compiler
-  /// leaves behind besides the build goes to a folder of this build, which is removed.
+  /// Builds untrusted code within resource limits. The code may import only its target's dependencies. The compiler's
+  /// temporary files go to a private folder, which is removed afterwards.
   func build(within limits: Limits, until deadline: ContinuousClock.Instant) throws -> Ending {
     let temporary = scratch.appending(path: "temporary")
     try? FileManager.default.createDirectory(at: temporary, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: temporary) }
     var reason: String?
     func mayGoOn(_ process: pid_t) -> Bool {
-      if deadline <= .now { reason = "the compiler was not done in \(limits.seconds) s" }
+      if deadline <= .now { reason = "the compiler did not finish within \(limits.seconds) s" }
       if ProcessTree(root: process).memory > limits.buildMebibytes << 20 {
         reason = "the compiler used more than \(limits.buildMebibytes) MiB of memory"
       }
@@ -27,7 +27,7 @@ extension SuiteBuild {
         reason = "the compiler wrote more than \(limits.buildOutputMebibytes) MiB of errors"
       }
       if objectFiles.reduce(0, { $0 + size(of: $1) }) > limits.diskMebibytes << 20 {
-        reason = "the compiler wrote more than \(limits.diskMebibytes) MiB to the disk"
+        reason = "the compiler wrote more than \(limits.diskMebibytes) MiB to disk"
       }
       return reason == nil
     }
@@ -40,7 +40,9 @@ extension SuiteBuild {
       try LinkerCheck(objectFiles: objectFiles).refusal().map { CompilerOutput($0, of: package.path) }
     }
     let output = try build(.lesson) ?? linkerRefusal() ?? build(.all)
-    if reason == nil, output?.saysToolWasKilled == true { reason = "the system killed the compiler; is memory short?" }
+    if reason == nil, output?.saysToolWasKilled == true {
+      reason = "the compiler was killed, possibly for lack of memory"
+    }
     return reason.map { .stopped($0) } ?? output.map { .failed($0) } ?? .built
   }
 

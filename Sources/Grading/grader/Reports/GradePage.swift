@@ -1,6 +1,6 @@
 import Console
 
-/// A submission's grade as a page: the total, a table for each lab, and each failure with how to play it again.
+/// A submission's grade as a web page: the total, a table for each lab, and each failure with its replay command.
 struct GradePage {
   let grade: SubmissionGrade
 
@@ -14,8 +14,8 @@ struct GradePage {
         \(Self.remarks(grade.remarks))
         \(overview)
         \(grade.labs.map(section))
-        <p class="faint">grade.json has all details. Isolation: \(grade.isolation?.description ?? "not recorded"). \
-        Digest \(grade.digest)</p>
+        <p class="faint">See grade.json for full details. \
+        Isolation: \(grade.isolation?.description ?? "not recorded"). Digest: \(grade.digest)</p>
         """
     ).html
   }
@@ -24,7 +24,7 @@ struct GradePage {
     remarks.map { "<p class=\"remark\"><b>Note:</b> \($0)</p>" }
   }
 
-  /// The labs, a line each; none where there is only one.
+  /// A table with one row per lab, omitted if there is only one lab.
   private var overview: Markup {
     guard grade.labs.count > 1 else { return "" }
     let rows: [Markup] = grade.labs.map { lab in
@@ -56,11 +56,11 @@ struct GradePage {
     """
   }
 
-  /// What the lab stood on.
+  /// Describes which implementation of the earlier lessons the lab was built on.
   private func ground(of lab: LabGrade) -> String {
     switch lab.stack {
-    case .own: ", on the submission's own labs before it"
-    case .reference: lab.lesson == 1 ? "" : ", on the course's solutions before it"
+    case .own: ", built on the submission's own earlier labs"
+    case .reference: lab.lesson == 1 ? "" : ", built on the reference solutions for earlier labs"
     }
   }
 
@@ -75,14 +75,14 @@ struct GradePage {
 }
 
 extension LabGrade {
-  /// The place of the lab in the page.
+  /// The HTML anchor of the lab.
   fileprivate var anchor: String { "lab-\(lesson)-\(stack.rawValue)" }
 
-  /// The place of a failed test in the page.
+  /// The HTML anchor of a failed test.
   fileprivate func anchor(of test: TestGrade) -> String { "\(anchor)-\(test.test)" }
 }
 
-/// The tests of a lab, a row each.
+/// A table with one row for each of a lab's tests.
 private struct LabTable {
   let lab: LabGrade
 
@@ -101,18 +101,18 @@ private struct LabTable {
     <tr><td class="verdict \(test.passed ? "good" : test.wasRun ? "bad" : "faint")">\(test.verdict)</td>\
     <td class="number">\(test.points) of \(test.of)</td><td class="number">\(test.seeds)</td>\
     <td class="number">\(test.seconds.twoDecimals) s</td><td>\(name(of: test))</td>\
-    <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", as the submission reports" : "")</span>\
+    <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", self-reported" : "")</span>\
     </td></tr>
     """
   }
 
-  /// The name of a test, with a link to what went wrong.
+  /// The test's name, linked to its failure report if it has one.
   private func name(of test: TestGrade) -> Markup {
     test.passed || !test.wasRun ? "\(test.test)" : "<a href=\"#\(lab.anchor(of: test))\">\(test.test)</a>"
   }
 }
 
-/// What went wrong in a test.
+/// The failure report of a test.
 private struct FailureSection {
   let test: TestGrade
   let lab: LabGrade
@@ -123,7 +123,7 @@ private struct FailureSection {
     \(paragraph(test.headline))
     \(verbatim(test.report))
     \(paragraph(test.failedRunsList))
-    \(paragraph(test.furtherReplay.map { _ in "See it again:" }))
+    \(paragraph(test.furtherReplay.map { _ in "To replay this failure:" }))
     \(verbatim(test.furtherReplay))
     """
   }

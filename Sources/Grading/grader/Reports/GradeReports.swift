@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// The folder that grades are written to: a table and a page for all submissions, and four files for each.
+/// Reads and writes a grade folder: a table and an overview page for the class, and four files for each submission.
 struct GradeReports: Sendable {
   static let table = "grades.csv"
   static let bookOptions = "class.json"
@@ -17,19 +17,19 @@ struct GradeReports: Sendable {
 
   init(in folder: URL) { output = Checkout(root: folder) }
 
-  /// The folder of a submission, relative to that of all.
+  /// A submission's folder, relative to the grade folder.
   static func folder(of submission: String) -> String { "\(submissions)/\(FolderName(of: submission).text)" }
 
-  /// Makes the folder for all of it, if it is not there.
+  /// Creates the grade folder if necessary.
   func makeFolder() throws -> URL { try output.makeFolder(".") }
 
-  /// Writes all that is known about one submission, as soon as it is.
+  /// Writes the four files of one submission.
   func write(_ grade: SubmissionGrade) throws {
     let folder = Self.folder(of: grade.submission)
     try output.write(GradePage(grade: grade).html, to: "\(folder)/index.html")
     try output.write(GradescopeResults(grade).json() + "\n", to: "\(folder)/results.json")
     try output.write(JUnitReport(grade: grade).xml, to: "\(folder)/junit.xml")
-    // The last file: where it is, the others are.
+    // Written last, so that its presence implies that the other files exist.
     try output.write(grade.json() + "\n", to: "\(folder)/\(Self.document)")
   }
 
@@ -45,11 +45,11 @@ struct GradeReports: Sendable {
     return output.url(Self.roster).relativePath
   }
 
-  /// Writes down what the grades depend on.
+  /// Stores the plan.
   func write(_ plan: GradingPlan) throws { try output.write(plan.json() + "\n", to: GradingPlan.file) }
 
-  /// What the grades here depend on; nil if there are none yet. Refuses a folder with anything from a newer version,
-  /// which would otherwise pass for a damaged grade and be overwritten.
+  /// The stored plan; nil if there is none yet. Refuses a folder with files from a newer version, which would otherwise
+  /// be mistaken for damaged grades and overwritten.
   func readPlan() throws -> GradingPlan? {
     let plan: GradingPlan? = try read(GradingPlan.file)
     for path in gradeFiles {
@@ -115,7 +115,7 @@ struct GradeReports: Sendable {
     let data = Data(try output.text(of: file).utf8)
     try CourseVersion.refuseNewer(data, named: output.url(file).path)
     guard let document = try? JSONDecoder().decode(Document.self, from: data) else {
-      throw CommandError.usage("\(output.root.path)/\(file) cannot be read; take another folder")
+      throw CommandError.usage("cannot parse \(output.root.path)/\(file); use a different folder")
     }
     return document
   }
@@ -144,7 +144,7 @@ struct GradeReports: Sendable {
     return grade
   }
 
-  /// These grades, and those of other submissions that were written before, in the order of their folders.
+  /// These grades, and the stored grades of all other submissions, in folder order.
   func readGrades(with new: [SubmissionGrade]) -> [SubmissionGrade] {
     let names = Set(new.map(\.submission))
     let all = readGrades().filter { !names.contains($0.submission) } + new

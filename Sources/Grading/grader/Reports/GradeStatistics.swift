@@ -1,8 +1,8 @@
 import Console
 
-/// What the grades of all submissions have in common.
+/// Summary statistics for the grades of a class.
 struct GradeStatistics {
-  /// A test, and how many of those whose code was tested with it failed.
+  /// A test, with the number of submissions that ran it and the number that failed it.
   struct FailedTest {
     let lab: LabColumn
     let test: String
@@ -22,23 +22,23 @@ struct GradeStatistics {
 
   private static let maxShown = 5
 
-  /// The mean and the median, in a line.
+  /// The mean and the median, as one line.
   var average: String {
     let submissions = counted(grades.count + withheld, "submission") + (withheld > 0 ? " (\(withheld) not graded)" : "")
     guard let most = grades.map(\.of).max() else { return submissions }
-    return "\(submissions): mean \(mean.twoDecimals), median \(median.twoDecimals), of \(counted(most, "point"))"
+    return "\(submissions): mean \(mean.twoDecimals), median \(median.twoDecimals), out of \(counted(most, "point"))"
   }
 
   private var mean: Double { Double(grades.reduce(0) { $0 + $1.points }) / Double(max(1, grades.count)) }
 
-  /// The points of the submission in the middle; of an even number of them, between the two in the middle.
+  /// The median of the points.
   private var median: Double {
     let points = grades.map(\.points).sorted()
     guard !points.isEmpty else { return 0 }
     return Double(points[(points.count - 1) / 2] + points[points.count / 2]) / 2
   }
 
-  /// The tests that most submissions failed, the first of them first.
+  /// The tests that the most submissions failed, in descending order of failures.
   var mostFailed: [FailedTest] {
     LabColumn.columns(of: grades).flatMap(failures).filter { $0.failed > 0 }.enumerated()
       .sorted { ($1.element.failed, $0.offset) < ($0.element.failed, $1.offset) }

@@ -1,12 +1,12 @@
 import Console
 
-/// Grades in the terminal: a line for each submission, and a summary at the end.
+/// Formats grades for the terminal: one line per submission, and a final summary.
 struct GradeSummary {
   let terminal: Terminal
 
   private static let columns = 120
 
-  /// A submission that is done, with its number and the total.
+  /// The progress line for a graded submission.
   func line(_ grade: SubmissionGrade, number: Int, of total: Int) -> String {
     let count = "\(number)".alignedRight(in: "\(total)".count) + "/\(total)"
     let words = [grade.shownName.padded(to: 16), grade.total.padded(to: 17), remainder(of: grade).inOneLine]
@@ -17,18 +17,17 @@ struct GradeSummary {
   private func remainder(of grade: SubmissionGrade) -> String {
     let state = grade.outcome == "graded" ? [] : [grade.outcome]
     let failed = grade.labs.flatMap(\.tests).filter { !$0.passed && $0.wasRun }.map(\.test)
-    let verb = failed.count == 1 ? "fails" : "fail"
-    let tests = failed.isEmpty ? [] : ["\(counted(failed.count, "test")) \(verb): \(failed.joined(separator: ", "))"]
+    let tests = failed.isEmpty ? [] : ["\(counted(failed.count, "test")) failed: \(failed.joined(separator: ", "))"]
     return (state + tests).joined(separator: "; ")
   }
 
-  /// All submissions, when the last one is done.
+  /// The summary that is printed after the last submission.
   func text(of grades: [SubmissionGrade]) -> String {
     let statistics = GradeStatistics(of: grades)
     return [
       terminal.paint(statistics.average, .bold) + ".",
-      list("Most often failed:", statistics.mostFailed.map(\.description)),
-      list("Needs a look:", oddities(grades)),
+      list("Most frequently failed tests:", statistics.mostFailed.map(\.description)),
+      list("Needs review:", oddities(grades)),
     ].filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
@@ -36,7 +35,7 @@ struct GradeSummary {
     items.isEmpty ? "" : ([heading] + items.map { "  \($0)".shortened(to: Self.columns) }).joined(separator: "\n")
   }
 
-  /// A line for each thing that is out of the ordinary.
+  /// One line for each remark that needs the instructor's attention.
   private func oddities(_ grades: [SubmissionGrade]) -> [String] {
     let odd = grades.filter { !$0.oddities.isEmpty }
     let width = odd.map(\.shownName.count).max() ?? 0
@@ -47,6 +46,6 @@ struct GradeSummary {
 }
 
 extension SubmissionGrade {
-  /// The name, as far as there is room for it in a line.
+  /// The name, shortened to fit its column.
   fileprivate var shownName: String { submission.inOneLine.shortened(to: 32) }
 }

@@ -19,17 +19,17 @@ extension GradescopeResults {
     }
   }
 
-  /// A line for each lab, what the compiler says, and the remarks. Students see it at once: where the tests are shown
-  /// later, it says nothing of them.
+  /// One line per lab, the compiler's output, and the remarks. Students see this text immediately, so it omits the
+  /// results if those are published later.
   private static func output(of grade: SubmissionGrade, _ visibility: Visibility) -> String {
     let labs = grade.labs.map {
       visibility == .visible
         ? "\($0.name): \($0.total)\($0.aside), \($0.outcome)"
-        : "\($0.name): \($0.wasRun ? "compiles, and was tested" : $0.outcome)"
+        : "\($0.name): \($0.wasRun ? "compiled and tested" : $0.outcome)"
     }
     let remarks = visibility == .visible ? grade.allRemarks : grade.remarks
     let compiler = grade.labs.compactMap { lab in
-      lab.compilerOutput.map { "\(lab.name), what the compiler says:\n\n\($0)" }
+      lab.compilerOutput.map { "\(lab.name), compiler output:\n\n\($0)" }
     }
     let scaling = grade.assignmentPoints.map { " The total of \(grade.of) is scaled to \($0.compact) points." } ?? ""
     let notice =
@@ -69,6 +69,6 @@ extension Double {
 }
 
 extension String {
-  /// The text as Gradescope shows it: not without end, for a page holds dozens of them.
+  /// The text without control characters, and truncated, because a Gradescope page shows dozens of reports.
   fileprivate var readable: String { withoutControls.excerpt(of: 20_000) }
 }

@@ -1,6 +1,6 @@
 import Console
 
-/// All grades as a page, with a link to the page of each submission.
+/// The overview web page of a class, with a link to each submission's page.
 struct OverviewPage {
   let book: Gradebook
   private var statistics: GradeStatistics { GradeStatistics(of: book.grades) }
@@ -13,7 +13,7 @@ struct OverviewPage {
         <h1>Grades</h1>
         <p class="total">\(statistics.average)</p>
         <p class="faint">\(LabMaxima(of: book.grades).text)</p>
-        <p><a href="\(GradeReports.table)">All grades as a table for a spreadsheet</a></p>
+        <p><a href="\(GradeReports.table)">Download all grades as CSV</a></p>
         <div class="wide"><table>
         \(heading)
         \(book.rows.map(row))
@@ -51,6 +51,6 @@ struct OverviewPage {
 
   private var mostFailed: Markup {
     let tests: [Markup] = statistics.mostFailed.map { "<li>\($0.description)</li>" }
-    return tests.isEmpty ? "" : "<h2>The tests most often failed</h2>\n<ul>\n\(tests)\n</ul>"
+    return tests.isEmpty ? "" : "<h2>Most frequently failed tests</h2>\n<ul>\n\(tests)\n</ul>"
   }
 }

@@ -1,11 +1,11 @@
 import Console
 
-/// What a roster cell says about the lateness of a submission.
+/// The lateness of a submission, as stated in a roster cell.
 enum Lateness: Equatable {
-  /// Every day that has begun counts: one minute is one day.
+  /// Partial days are rounded up: one minute counts as one day.
   case days(Int)
   case blank
-  /// The cell does not tell, for this reason.
+  /// The cell cannot be interpreted, for this reason.
   case unknown(String)
 
   /// Whether a heading certainly names lateness, such as "days late", "Late days" or "Lateness (H:M:S)".
@@ -27,7 +27,7 @@ enum Lateness: Equatable {
     } else if let number = cell.number {
       // A spreadsheet stores a duration as a number of days.
       guard let seconds = isDuration ? 86_400 : unit ?? (saysDays ? 86_400 : nil) else {
-        self = .unknown("has no unit; put \"days\" or \"hours\" into the heading")
+        self = .unknown("has no unit; add \"days\" or \"hours\" to the heading")
         return
       }
       let isPartOfDay = !isDuration && seconds == 86_400 && number != number.rounded()
@@ -43,7 +43,7 @@ enum Lateness: Equatable {
   init(status: String) {
     let status = MoodleStatus(status)
     guard !status.isUnsubmitted, !status.isOverdue else {
-      self = .unknown("says that nothing was submitted; download the worksheet again")
+      self = .unknown("indicates that nothing was submitted; download the worksheet again")
       return
     }
     self = status.duration.map(Self.init(duration:)) ?? .days(0)

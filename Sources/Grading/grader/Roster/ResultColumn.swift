@@ -28,7 +28,7 @@ struct ResultColumn {
       throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
     }
     guard stated ?? points != nil || !heading.key.hasSuffix("real") else {
-      throw CommandError.usage("\(file.name) does not state the maximum of \(heading.quoted); give it with --points")
+      throw CommandError.usage("\(file.name) does not state the maximum of \(heading.quoted); specify it with --points")
     }
     isMaximumAssumed = stated == nil && points == nil
     maxPoints = stated ?? points ?? 100
@@ -94,7 +94,7 @@ struct ResultColumn {
         throw CommandError.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
       }
       guard column != index else {
-        throw CommandError.usage("\(file.name): \(heading.quoted) holds the maximum, not marks")
+        throw CommandError.usage("\(file.name): \(heading.quoted) contains the maximum, not marks")
       }
       cells = column.map { column in columns.studentRows.map { rows[$0][column] } } ?? []
     }

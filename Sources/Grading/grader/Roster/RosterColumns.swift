@@ -21,7 +21,7 @@ struct RosterColumns {
 
   let layout: Layout
   private(set) var identities: [(column: Int, kind: Identity)]
-  /// The columns whose headings say that they hold names, whatever the settings say.
+  /// The columns whose headings identify them as names, regardless of the settings.
   let detectedNames: [Int]
   private(set) var group: Int?
   /// Whether one member's submission counts for the whole group.
@@ -200,7 +200,7 @@ extension RosterFile {
   fileprivate func ambiguity(of candidates: [String], for role: String) -> CommandError {
     .usage(
       "\(name): \(candidates.map(\.quoted).joined(separator: " or ")) may be the \(role) column. Name it in the"
-        + " settings, as in { \"columns\": { \"\(role)\": \(candidates[0].quoted) } }, or write null there if it is not"
+        + " settings, as in { \"columns\": { \"\(role)\": \(candidates[0].quoted) } }, or use null if there is none"
     )
   }
 }

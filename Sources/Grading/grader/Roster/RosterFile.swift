@@ -27,10 +27,12 @@ struct RosterFile {
     self.name = name
     do throws(Unreadable) {
       guard !bytes.starts(with: [0xD0, 0xCF, 0x11, 0xE0]) else {
-        throw Unreadable("an xls file, or protected by a password; save it as CSV or xlsx, without a password")
+        throw Unreadable("it is an xls file or is password-protected; save it as CSV or xlsx, without a password")
       }
       let isWorkbook = ZipReader.recognizes(bytes)
-      guard isWorkbook || settings.sheet == nil else { throw Unreadable("not an xlsx file, but \"sheet\" is set") }
+      guard isWorkbook || settings.sheet == nil else {
+        throw Unreadable("\"sheet\" is set, but this is not an xlsx file")
+      }
       (table, format) = try isWorkbook ? Self.worksheet(in: bytes, settings) : Self.text(in: bytes, settings)
       try alignRows()
     } catch {
@@ -132,7 +134,7 @@ struct RosterFile {
       let headings = keys(whole.rows[header])
       if let other = whole.rows.firstIndex(where: { RosterColumns.startsLikeHeader($0) && keys($0) != headings }) {
         let lines = [whole.lines[other], whole.lines[header]].sorted()
-        throw Unreadable("lines \(listed(lines)) are different headers; put all students under one")
+        throw Unreadable("lines \(listed(lines)) are different headers; list all students under one header")
       }
       var table = whole
       table.rows.removeFirst(header)

@@ -7,7 +7,7 @@ struct RosterMatcher {
     case students(Set<Int>)
     /// The submission belongs to nobody on the roster, or may belong to any of the candidates.
     case unmatched(String, candidates: Set<Int> = [])
-    /// The settings say to leave the submission out.
+    /// The settings exclude the submission.
     case ignored
   }
 
@@ -113,7 +113,7 @@ struct RosterMatcher {
     if !free.isEmpty { return one(of: free) }
     if !named.isEmpty { return .unmatched("\(describe(named)) has this name, but not the ID \(account)") }
     guard let others = numbers[account.identifierKey] else { return .unmatched(Self.notListed) }
-    return .unmatched("\(describe(Set(others.map(\.student)))) has the ID \(account), but another name")
+    return .unmatched("\(describe(Set(others.map(\.student)))) has the ID \(account), but a different name")
   }
 
   /// The students who have the author's account number. A number may be in a column by coincidence, so the name has to
@@ -142,7 +142,9 @@ struct RosterMatcher {
     let gradescopeID = name.wholeMatch(of: /submission_(\d+)/)?.1
     if let students = submissions[gradescopeID?.identifierKey ?? name.identifierKey] { return .students(students) }
     if gradescopeID != nil { return .unmatched("no row has this Submission ID; export the scores again") }
-    if UploadName.isAnonymous(name) { return .unmatched("anonymous; download it again when Canvas shows names") }
+    if UploadName.isAnonymous(name) {
+      return .unmatched("anonymous; download it again with anonymous grading turned off")
+    }
     let found = exact[name.trimmed.lowercased()] ?? loose[name.identifierKey] ?? []
     if let group = groups[name.groupKey] {
       return found.isSubset(of: group) ? .students(group) : one(of: found.union(group))

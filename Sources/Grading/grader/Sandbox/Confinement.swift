@@ -2,14 +2,14 @@ import Console
 import Course
 import Foundation
 
-/// Puts this process into a sandbox, and replaces it by another program, which cannot leave the sandbox.
+/// Enters a sandbox, and then executes another program, which cannot leave the sandbox.
 ///
 ///     grader confine --write FOLDER … -- PROGRAM …
 struct Confinement {
   static let name = "confine"
 
   let policy: SandboxPolicy
-  /// The program, by its absolute path, and its arguments.
+  /// The program's absolute path, and its arguments.
   let command: [String]
 
   init(parsing words: [String]) throws {
@@ -19,7 +19,7 @@ struct Confinement {
     command = Array(parts[1])
   }
 
-  /// Returns only with a problem.
+  /// Does not return unless it throws.
   func run() throws -> Never {
     ResourceLimit.set(.cores, to: 0)
     ResourceLimit.set(.fileSize, to: UInt(policy.fileMebibytes) << 20)
@@ -38,17 +38,17 @@ struct Confinement {
       // The filter cannot tell one path from another, so it only replaces Landlock for a process that writes nothing.
       let isReadOnly = !hasLandlock && policy.writable.isEmpty
       guard !SystemCallFilter.isAvailable || SystemCallFilter.install(forbiddingWrites: isReadOnly) else {
-        throw CommandError.environment("the system refuses the system call filter (seccomp)")
+        throw CommandError.environment("cannot install the seccomp filter")
       }
     #endif
   }
 }
 
-/// What a process and everything that it becomes or starts may use.
+/// A resource limit, which applies to a process and is inherited by its children.
 enum ResourceLimit {
   case cores, fileSize, processorTime
 
-  /// Sets a limit for this process. Where the system has no such limit, nothing happens.
+  /// Sets a limit for this process. Does nothing if the system does not support the limit.
   static func set(_ resource: ResourceLimit, to value: UInt) {
     var limit = rlimit(rlim_cur: rlim_t(value), rlim_max: rlim_t(value))
     let known = (cores: RLIMIT_CORE, fileSize: RLIMIT_FSIZE, processorTime: RLIMIT_CPU)

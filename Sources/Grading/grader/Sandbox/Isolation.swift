@@ -33,7 +33,7 @@ struct Isolation: Codable, Equatable, Sendable {
   var weakness: String? {
     switch (landlock > 0, filtersSystemCalls) {
     case (true, true): nil
-    case (true, false): "This system has no seccomp, so submitted code can open sockets and reach other processes"
+    case (true, false): "This system has no seccomp, so submitted code can open sockets and access other processes"
     case (false, true): "This system has no Landlock, so submitted code can read files, including the solutions"
     case (false, false): "This system has no sandbox, so submitted code can read and write files, and forge its grade"
     }

@@ -3,24 +3,24 @@ import Course
 import Foundation
 
 #if os(Linux)
-  /// Linux's sandbox that a process enters without any privilege (Documentation/userspace-api/landlock of the kernel).
-  /// A process cannot leave it, and neither can what it starts.
+  /// Linux's unprivileged file system sandbox (see Documentation/userspace-api/landlock in the kernel). Neither a
+  /// process nor its children can leave it.
   enum Landlock {
-    /// The version of the system's Landlock: 0 for none, and more with each version.
+    /// The kernel's Landlock ABI version, or 0 if Landlock is unavailable.
     static var version: Int { max(0, Kernel.call(createRuleset, 0, 0, 1)) }
 
     private static let createRuleset = 444
     private static let addRule = 445
     private static let restrictSelf = 446
 
-    /// Rights of access, bit by bit as in linux/landlock.h.
+    /// Access rights, as defined in linux/landlock.h.
     private static let execute: UInt64 = 1 << 0
     private static let writeFile: UInt64 = 1 << 1
     private static let readFile: UInt64 = 1 << 2
     private static let readFolder: UInt64 = 1 << 3
     private static let truncate: UInt64 = 1 << 14
 
-    /// All rights to files that a version of the system can withhold.
+    /// All file access rights that an ABI version can restrict.
     private static func all(_ version: Int) -> UInt64 {
       let rights = version >= 5 ? 16 : version >= 3 ? 15 : version >= 2 ? 14 : 13
       return 1 << rights - 1
@@ -36,36 +36,36 @@ import Foundation
       keepOwnProcess()
       for path in devices { allow(readFile | writeFile | (version >= 3 ? truncate : 0), beneath: path, ruleset) }
       guard Kernel.call(restrictSelf, ruleset) == 0 else {
-        throw CommandError.environment("the system does not let a process enter a sandbox (Landlock)")
+        throw CommandError.environment("cannot enter the Landlock sandbox")
       }
       close(Int32(ruleset))
     }
 
     private static func ruleset(_ version: Int) throws -> Int {
-      // Files; from version 4 on connections; from version 6 on signals, and sockets without a file.
+      // The fields restrict files, TCP connections (since version 4), and signals and abstract sockets (since version
+      // 6).
       var rights: [UInt64] = [all(version), version >= 4 ? 0b11 : 0, version >= 6 ? 0b11 : 0]
       let size = version >= 6 ? 24 : version >= 4 ? 16 : 8
       let ruleset = rights.withUnsafeMutableBytes {
         Kernel.call(createRuleset, Int(bitPattern: $0.baseAddress), size, 0)
       }
-      guard ruleset >= 0 else { throw CommandError.environment("the system makes no sandbox (Landlock)") }
+      guard ruleset >= 0 else { throw CommandError.environment("cannot create a Landlock ruleset") }
       return ruleset
     }
 
-    /// The folders of programs, of their libraries, and of what they ask about the machine. Not all of /usr: the course
-    /// itself may be in there (/usr/src). And of /proc what is about the process itself, which the library for threads
-    /// needs: the command lines of others tell the seeds.
+    /// The folders with programs, libraries and system information. Only parts of /usr are included, because the course
+    /// itself may be in /usr/src. In /proc, the process's own folder is included because the threading library needs
+    /// it; those of other processes are not, because their command lines reveal the seeds.
     private static var systemFolders: [String] {
       let toolchain = (try? Toolchain.find())?.swift.resolvingSymlinksInPath().deletingLastPathComponent()
         .deletingLastPathComponent()
       return ["/usr/bin", "/usr/lib", "/usr/lib64", "/lib", "/lib64", "/bin", "/etc", "/sys"]
         + ["self", "sys", "cpuinfo", "meminfo", "stat"].map { "/proc/\($0)" }
-        // `swiftly` has its toolchains in a folder of that name.
+        // `swiftly` keeps its toolchains in a `toolchains` folder.
         + (toolchain.map { folder in ["lib", "toolchains"].map { folder.appending(path: $0).path } } ?? [])
     }
 
-    /// Keeps the process's own folder in /proc open: the kernel may make anew one that is not in use, and the rules are
-    /// not about the new one.
+    /// Keeps /proc/self open. Otherwise the kernel may recreate the folder's inode, to which the rules would not apply.
     private static func keepOwnProcess() { _ = open("/proc/self", onlyItsPlace) }
 
     /// `O_PATH`
@@ -73,16 +73,16 @@ import Foundation
 
     private static let devices = ["/dev/null", "/dev/zero", "/dev/urandom", "/dev/random"]
 
-    /// A path that does not exist needs no right.
+    /// Grants rights beneath a path. A path that does not exist is ignored.
     private static func allow(_ rights: UInt64, beneath path: String, _ ruleset: Int) {
       let file = open(path, onlyItsPlace | O_CLOEXEC)
       guard file >= 0 else { return }
       defer { close(file) }
       var status = stat()
       let isFolder = fstat(file, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-      // Only folders have the other rights.
+      // The other rights apply only to folders.
       let rights = isFolder ? rights : rights & (execute | readFile | writeFile | truncate)
-      // Two fields without a gap: the rights, and the place.
+      // A packed struct of the access rights and the file descriptor.
       var rule = [UInt8](repeating: 0, count: 12)
       rule.withUnsafeMutableBytes {
         $0.storeBytes(of: rights, as: UInt64.self)
@@ -92,7 +92,7 @@ import Foundation
     }
   }
 #else
-  /// macOS has no sandbox that a process enters by itself.
+  /// macOS has no equivalent of Landlock.
   enum Landlock {
     static let version = 0
   }

@@ -2,21 +2,21 @@ import Console
 import Course
 import Foundation
 
-/// A place for one round of the tests of a submission: a folder for their records, limits, and a supervisor that ends
-/// every process that is left of them.
+/// The environment of one test process for a submission: a folder for its results, resource limits, and a supervisor
+/// that kills any leftover processes.
 ///
-/// The judge runs outside of the sandbox, and each process of servers that it starts inside. These can write nowhere.
-/// Tests that call the submission's functions run inside with them, and can write to the folder.
+/// The judge runs outside the sandbox, and starts each server process inside it, without write access. Component tests
+/// run inside the sandbox with the submitted code, and can write to the folder.
 struct Sandbox: TestSandbox {
   let folder: URL
   let output: URL
   let limits: Limits
-  /// The program that holds the submission's servers; nil if the tests and the submission are one program.
+  /// The program that hosts the submission's servers; nil if the tests are linked with the submission.
   private let servers: URL?
 
   private static let prefix = "sandbox-"
 
-  /// A new sandbox, in a folder that holds all of them and what the tests print.
+  /// Creates a sandbox in the folder that contains all sandboxes and the tests' output.
   init(in place: URL, servers: URL?, limits: Limits) throws {
     folder = place.appending(path: "\(Self.prefix)\(UUID().uuidString)")
     output = place.appending(path: "tests.txt")
@@ -24,7 +24,7 @@ struct Sandbox: TestSandbox {
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
-      throw CommandError.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot create the folder \(folder.path): \(error.localizedDescription)")
     }
   }
 
@@ -41,8 +41,8 @@ struct Sandbox: TestSandbox {
         ?? [build.toolchain.swift.path, "test", "--skip-build"] + build.options) + tests
     let environment = environment(variables)
     guard servers != nil else {
-      // Tests run on Dispatch, which traps if it cannot read how its threads are, each in a folder of its own in /proc.
-      // That folder is hidden from servers for the sake of the seeds, and this process is told them.
+      // Tests run on Dispatch, which traps if it cannot read its threads' status in /proc. Server processes may not
+      // read /proc because it reveals the seeds, but this process already knows them.
       let readable = program.map { [$0.deletingLastPathComponent(), URL(filePath: "/proc")] } ?? []
       let policy = policy(writing: [folder], reading: readable)
       return Child(
@@ -55,7 +55,7 @@ struct Sandbox: TestSandbox {
       environment: environment, output: .file(output))
   }
 
-  /// The arguments by which this program enters a sandbox and becomes another one.
+  /// The arguments that make this program enter a sandbox and execute a command.
   private func confined(_ command: [String], by policy: SandboxPolicy) -> [String] {
     [Confinement.name] + policy.words + ["--"] + command
   }
@@ -68,7 +68,7 @@ struct Sandbox: TestSandbox {
 
   func end(_ process: pid_t) -> Child.Ending { ProcessTree.ask(process, within: 3) }
 
-  /// The environment of the tests. They inherit nothing of the grader's own environment.
+  /// The tests' environment. Nothing is inherited from the grader's own environment.
   private func environment(_ variables: [String: String]) -> [String: String] {
     var environment = variables.filter { name, _ in
       name.hasPrefix("RAFTLABS_") || name.hasPrefix("SWIFT_") || ["PATH", "LD_LIBRARY_PATH", "LANG"].contains(name)
@@ -78,23 +78,23 @@ struct Sandbox: TestSandbox {
     return environment
   }
 
-  /// The program that runs now.
+  /// The path of the running program.
   static var ownProgram: URL {
     get throws {
       guard let program = Bundle.main.executableURL?.resolvingSymlinksInPath() else {
-        throw CommandError.environment("the path of this program is unknown")
+        throw CommandError.environment("cannot determine the path of the grader's executable")
       }
       return program
     }
   }
 }
 
-// MARK: Removing it
+// MARK: Cleanup
 
 extension Sandbox {
   func remove() throws { try FolderTree(folder).remove() }
 
-  /// Removes the sandboxes of gradings that were interrupted.
+  /// Removes the sandboxes that interrupted runs have left behind.
   static func sweep(_ place: URL) throws {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: place.path)) ?? []
     for name in names where name.hasPrefix(prefix) { try FolderTree(place.appending(path: name)).remove() }

@@ -1,17 +1,17 @@
 import Console
 
-/// What a sandbox allows. Its words are the options of the command that enters the sandbox.
+/// The permissions and limits of a sandbox, which are passed to `grader confine` as options.
 struct SandboxPolicy: Equatable, Sendable {
   /// The folders that the program may write to.
   var writable: [String] = []
-  /// The folders that the program may read, besides those of the system.
+  /// The folders that the program may read, in addition to the system's.
   var readable: [String] = []
-  /// The largest size of a file.
+  /// The maximum size of a file.
   var fileMebibytes = 256
-  /// The most processor time of a process.
+  /// The maximum CPU time of a process.
   var processorSeconds = 1200
 
-  /// The policy in words.
+  /// The policy as command-line options.
   var words: [String] {
     writable.flatMap { ["--write", $0] } + readable.flatMap { ["--read", $0] }
       + ["--file-mebibytes", "\(fileMebibytes)", "--processor-seconds", "\(processorSeconds)"]
@@ -19,7 +19,7 @@ struct SandboxPolicy: Equatable, Sendable {
 }
 
 extension SandboxPolicy {
-  /// The policy that words stand for.
+  /// Parses a policy from command-line options.
   init(_ words: some Sequence<String>) throws {
     var words = Array(words)[...]
     while let option = words.popFirst() {
@@ -29,13 +29,13 @@ extension SandboxPolicy {
       case "--read": readable.append(value)
       case "--file-mebibytes": fileMebibytes = try Self.number(value, of: option)
       case "--processor-seconds": processorSeconds = try Self.number(value, of: option)
-      default: throw CommandError.usage("a sandbox has no option \(option)")
+      default: throw CommandError.usage("unknown sandbox option \(option)")
       }
     }
   }
 
   private static func number(_ text: String, of option: String) throws -> Int {
-    guard let number = Int(text), number > 0 else { throw CommandError.usage("\(option) takes a number from 1 on") }
+    guard let number = Int(text), number > 0 else { throw CommandError.usage("\(option) requires a positive integer") }
     return number
   }
 }

@@ -3,7 +3,7 @@ import Course
 /// Workflows that grade the submissions of a class on several machines.
 enum GradingWorkflow {
   static let github = #"""
-    # Grades submissions/ on four machines, and merges the grades.
+    # Grades the submissions in submissions/ on four machines, and merges the results.
     name: Grade
     on: [push, workflow_dispatch]
 
@@ -50,7 +50,7 @@ enum GradingWorkflow {
     """#
 
   static let gitlab = #"""
-    # Grades submissions/ on four machines, and merges the grades.
+    # Grades the submissions in submissions/ on four machines, and merges the results.
     image: swift:\#(Toolchain.pinnedVersion)
 
     variables:

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// `lab grade setup`: the files by which a service grades submissions with this checkout.
+/// `lab grade setup`: writes the files that a hosted service needs to grade submissions with this checkout.
 struct SetupCommand {
   static let name = "setup"
 
@@ -24,7 +24,7 @@ struct SetupCommand {
     let output = Checkout(root: URL(filePath: folder))
     for file in service.files {
       guard !output.exists(file.path) else {
-        throw CommandError.usage("\(folder)/\(file.path) is there already; remove it, or take another folder")
+        throw CommandError.usage("\(folder)/\(file.path) already exists; remove it, or use a different folder")
       }
       try output.write(file.text, to: file.path)
       guard file.isProgram else { continue }
@@ -35,12 +35,12 @@ struct SetupCommand {
       (service.files.map { "\(folder)/\($0.path)" } + ["", service.advice]).joined(separator: "\n"))
   }
 
-  /// Puts the course, as git keeps it, beside the files of the service.
+  /// Archives the course's committed files next to the service's files.
   private func pack(_ course: Checkout, into output: Checkout) throws {
     let archive = output.url(GradingService.course).standardizedFileURL.path
     guard try Git(of: course)?.text(answering: ["archive", "--format=tar", "--output=\(archive)", "HEAD"]) != nil else {
       throw CommandError.environment(
-        "git does not know this checkout, so it cannot be packed; clone the course, and try again")
+        "cannot archive the course, because this is not a Git checkout; clone the course and try again")
     }
   }
 }
@@ -55,7 +55,7 @@ enum GradingService: String, CaseIterable {
     var isProgram = false
   }
 
-  /// The archive of the course, for a service that has no checkout of it.
+  /// The name of the course archive, for a service that has no checkout.
   static let course = "course.tar"
 
   var files: [File] {
@@ -70,21 +70,21 @@ enum GradingService: String, CaseIterable {
     }
   }
 
-  /// What is left to do.
+  /// The remaining manual steps.
   var advice: String {
     switch self {
     case .gradescope:
       """
-      Choose the labs and the seeds at the top of run_autograder. Then pack the files, and upload the archive as the
-      autograder of your assignment:
+      Set the labs and the seed at the top of run_autograder. Then zip the files, and upload the archive as your
+      assignment's autograder:
         zip -j autograder.zip setup.sh run_autograder \(Self.course)
       In the assignment's settings, give the container at least 3 GB of memory and 2 CPUs, and set the autograder
       timeout to 40 minutes. The tests alone may use 2 GB. Scores are scaled to the assignment's points.
       """
     case .github, .gitlab:
       """
-      Put this into a private repository that holds the course, and the submissions in submissions/. Every push grades
-      them on four machines, and one more merges the grades. Set LABS, SEED_BASE and the assignment's POINTS in it.
+      Set LABS, SEED_BASE and POINTS in this file. Then add it to a private repository that contains the course, with
+      the submissions in submissions/. Every push grades them in four parallel jobs, and a fifth merges the results.
       """
     }
   }

@@ -2,8 +2,8 @@ import Console
 import Course
 import Foundation
 
-/// `lab grade similar`: pairs of submissions that have much in common. It is a hint where to look, never a verdict:
-/// there are few ways to write a short function.
+/// `lab grade similar`: lists pairs of similar submissions. A match is a reason to review them, not proof of copying,
+/// because there are few ways to write a short function.
 struct SimilarCommand {
   static let name = "similar"
 
@@ -34,43 +34,43 @@ struct SimilarCommand {
     let shown = pairs.prefix(20).map(\.description)
     let text =
       shown.isEmpty
-      ? "No two of \(counted(places.count, "submission")) have more in common than the lab asks for."
-      : (["Worth a look; a hint, not a verdict:"] + shown).joined(separator: "\n")
+      ? "Found no unusually similar pairs among \(counted(places.count, "submission"))."
+      : (["Similar submissions to review (similarity alone does not prove copying):"] + shown).joined(separator: "\n")
     try context.show(format, text: text, document: pairs)
   }
 
-  /// What every submission may hold: the files that were handed out, and the course's own solution.
+  /// The fingerprints of code that any submission may contain: the starter files and the reference solution.
   private func expected(in checkout: Checkout) throws -> Set<UInt64> {
     let folders = labs.flatMap { [$0.labFolder, $0.sourceFolder] }
     return Fingerprint(of: try folders.flatMap { try checkout.sources(in: $0).map(\.text) }).marks
   }
 }
 
-/// Two submissions with much in common.
+/// Two similar submissions.
 struct SimilarPair: Equatable, Encodable {
   let one: String
   let other: String
-  /// How many marks they share.
+  /// The number of fingerprints that they share.
   let shared: Int
-  /// Of how many that the one with fewer of them has.
+  /// The number of distinctive fingerprints in the submission that has fewer of them.
   let of: Int
 
   private var share: Double { Double(shared) / Double(of) }
 
   var description: String {
-    "  \(one.inOneLine) and \(other.inOneLine): \(Int((share * 100).rounded())) % (\(shared) of \(of) marks)"
+    "  \(one.inOneLine) and \(other.inOneLine): \(Int((share * 100).rounded())) % (\(shared) of \(of) fingerprints)"
   }
 
-  /// How many marks of its own a submission needs, before shares of them say something.
+  /// The minimum number of distinctive fingerprints for a meaningful comparison.
   private static let fewest = 12
 
-  /// The pairs that share at least half of what is their own, most alike first.
+  /// The pairs that share at least half of their distinctive fingerprints, most similar first.
   static func pairs(
     among submissions: [(name: String, fingerprint: Fingerprint)], besides expected: Set<UInt64>
   ) -> [SimilarPair] {
     var holders: [UInt64: Int] = [:]
     for submission in submissions { for mark in submission.fingerprint.marks { holders[mark, default: 0] += 1 } }
-    // What many have written the same way is the usual way.
+    // Code that many students wrote the same way is not distinctive.
     let usual = max(3, submissions.count / 10)
     let own = submissions.map { submission in
       submission.fingerprint.marks.filter { !expected.contains($0) && holders[$0, default: 0] <= usual }

@@ -21,7 +21,7 @@ struct DecodedText {
   /// Decodes a file. `legacy` names the encoding to use if the file is not Unicode.
   init(_ bytes: [UInt8], legacy: String? = nil) throws(Unreadable) {
     if let (name, encoding) = Self.wideEncoding(of: bytes) {
-      guard let text = Self.decode(bytes[...], encoding) else { throw .damaged("it is not valid \(name)") }
+      guard let text = Self.decode(bytes[...], encoding) else { throw .damaged("invalid \(name)") }
       try self.init(text, name)
     } else if let text = String(validating: bytes, as: UTF8.self) {
       try self.init(text, "UTF-8")
@@ -30,7 +30,7 @@ struct DecodedText {
         Self.decodeLines(bytes, encoding).map { (name: name, text: $0, oddWords: $0.oddWordCount) }
       }
       guard let best = candidates.min(by: { $0.oddWords < $1.oddWords }) else {
-        throw Unreadable("not text in \(legacy ?? "a known encoding"); save it as CSV in UTF-8")
+        throw Unreadable("it is not text in \(legacy ?? "a known encoding"); save it as CSV in UTF-8")
       }
       try self.init(best.text, best.name)
       isEncodingAssumed = legacy == nil
@@ -41,7 +41,7 @@ struct DecodedText {
     // DOS programs end a file with control-Z.
     var scalars = text.unicodeScalars.filter { $0 != "\u{FEFF}" }[...]
     while scalars.last == "\u{1A}" || scalars.last == "\0" { scalars.removeLast() }
-    guard !scalars.contains("\0") else { throw Unreadable("not a text file") }
+    guard !scalars.contains("\0") else { throw Unreadable("it is not a text file") }
     (self.text, self.encoding) = (String(scalars), encoding)
   }
 

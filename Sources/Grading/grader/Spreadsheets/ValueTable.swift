@@ -59,7 +59,7 @@ struct ValueTable: Equatable {
     rest = rest[tail.endIndex...]
     let isBlank = tail.allSatisfy { $0 == " " }
     // A stray quote swallows rows up to the next quote, which is then in the middle of a cell.
-    if isOpen || line > start && !isBlank, defect == nil { defect = "the quote in line \(start) is never closed" }
+    if isOpen || line > start && !isBlank, defect == nil { defect = "the quote on line \(start) is never closed" }
     if !isQuoted || !isBlank { cell += tail }
     return String(cell)
   }

@@ -14,14 +14,14 @@ struct Workbook {
       return tree
     }
     guard let workbook = try part("xl/workbook.xml"), let links = try part("xl/_rels/workbook.xml.rels") else {
-      throw Unreadable("a zip archive or an ods or Numbers file, not a table; save it as CSV or xlsx")
+      throw Unreadable("it is a zip, ods or Numbers file, not an xlsx file; save it as CSV or xlsx")
     }
     let strings = try part("xl/sharedStrings.xml")?["si"].map(Self.text) ?? []
     for sheet in workbook["sheets", "sheet"] where (sheet.attributes["state"] ?? "visible") == "visible" {
       let name = sheet.attributes["name"] ?? ""
       let target = links["Relationship"].first { $0.attributes["Id"] == sheet.attributes["id"] }?.attributes["Target"]
       guard let target, let tree = try part(target.hasPrefix("/") ? String(target.dropFirst()) : "xl/\(target)") else {
-        throw .damaged("its sheet \"\(name)\" is missing")
+        throw .damaged("the sheet \"\(name)\" is missing")
       }
       sheets.append((name, try Self.table(of: tree, strings: strings)))
     }

@@ -1,33 +1,33 @@
 import Console
 
-/// Why a thing in a submission is left out.
+/// The reason why a file in a submission is not graded.
 enum Omission: Error, Hashable {
   case absolute, leadsOut, strange, link, special, twice, otherCapitals, notText, notSwift, outside
   case unreadable(String)
-  /// The name looks like that of a file of the course, but has this letter of another alphabet.
+  /// The name looks like that of a lab file, but contains this letter from another alphabet.
   case lookAlike(of: String, letter: Unicode.Scalar)
 
-  /// The reason, to follow names and a colon.
+  /// The reason, as it appears after the file names and a colon.
   var text: String {
     switch self {
-    case .absolute: "left out, the path is absolute"
-    case .leadsOut: "left out, the path leads out of the submission"
-    case .strange: "left out, such a name is not accepted"
-    case .link: "left out, links are never followed"
-    case .special: "left out, neither a file nor a folder that can be read"
-    case .twice: "there more than once, the last one is graded"
-    case .otherCapitals: "not graded, a file with the capitals of the course is there too"
-    case .notText: "left out, not UTF-8 text"
-    case .notSwift: "not graded, only Swift files are"
-    case .outside: "not graded, the course's own is used for all that is outside the labs"
-    case .unreadable(let reason): "left out, \(reason)"
+    case .absolute: "skipped because the path is absolute"
+    case .leadsOut: "skipped because the path points outside the submission"
+    case .strange: "skipped because the name is not allowed"
+    case .link: "skipped because links are never followed"
+    case .special: "skipped because it is not a regular file or folder"
+    case .twice: "submitted more than once; the last copy is graded"
+    case .otherCapitals: "skipped in favor of a file whose name has the correct capitalization"
+    case .notText: "skipped because it is not UTF-8 text"
+    case .notSwift: "skipped because only Swift files are graded"
+    case .outside: "skipped because only files in the lab folders are graded"
+    case .unreadable(let reason): "skipped because \(reason)"
     case .lookAlike(let name, let letter):
-      "looks like \(name), but its \"\(letter)\" is a letter of another alphabet (U+\(letter.hexadecimal))"
+      "looks like \(name), but its \"\(letter)\" is from another alphabet (U+\(letter.hexadecimal))"
     }
   }
 }
 
-/// What was left out of a submission, by reason, in the order in which it was met.
+/// The files that were skipped in a submission, grouped by reason in order of first occurrence.
 struct Omissions {
   private var reasons: [Omission] = []
   private var names: [Omission: [String]] = [:]
@@ -39,11 +39,11 @@ struct Omissions {
     names[reason, default: []].append(name)
   }
 
-  /// A line for each reason.
+  /// One line per reason.
   var remarks: [String] { reasons.map { "\(shortList(names[$0] ?? [])): \($0.text)" } }
 }
 
-/// Names in a line: the first three, and how many more there are.
+/// Lists the first three names, followed by the number of remaining ones.
 func shortList(_ names: [String]) -> String {
   let shown = names.prefix(3).map { $0.printable.shortened(to: 100) }
   let more = names.count - shown.count

@@ -1,20 +1,20 @@
 import Console
 import Course
 
-/// Where in a submission the labs are. Students pack the whole course, or its labs, or a lab's folder, or only the
-/// files.
+/// Locates the labs in a submission. Students may submit the whole course, the `Labs` folder, one lab's folder, or only
+/// its files.
 struct Placement {
-  /// The folder of the submission that each lab's files are in.
+  /// The folder in the submission that contains each lab's files.
   private(set) var folders: [(lesson: Lesson, folder: [String])] = []
-  /// Whether the folder was guessed from the names of the files in it; then what is in folders below is something else.
+  /// Whether the folder was inferred from file names, in which case its subfolders are not part of the lab.
   private var isGuessed = false
-  /// What is to be said about where they were found.
+  /// Remarks about where the labs were found.
   private(set) var remarks: [String] = []
 
-  /// Finds the labs, by the paths of all Swift files and the names that the files of each lesson have.
+  /// Finds the labs, given the paths of all Swift files and the expected file names of each lesson.
   init(of paths: [SubmittedPath], knowing names: [Lesson: Set<String>]) {
-    // Tests and solutions lie in folders of the same names, and are not the student's. Hidden folders hold the files of
-    // a form in which the student does not solve a lesson any more.
+    // Tests and solutions are in folders with the same names as the labs, but are not the student's work. Hidden
+    // folders contain files from a form of the lesson that the student no longer uses.
     let paths = paths.filter { path in
       !path.components.contains { $0 == "Tests" || $0 == "Sources" || $0.hasPrefix(".") }
     }
@@ -30,11 +30,10 @@ struct Placement {
     return (place.lesson, ([place.lesson.labFolder] + rest).joined(separator: "/"))
   }
 
-  /// Looks for the lesson's folder, in capitals or not: one in a folder `Labs` rather than another, and the outermost
-  /// of several.
+  /// Finds the lesson's folder, ignoring case. A folder inside `Labs` is preferred, and then the outermost one.
   private mutating func find(_ lesson: Lesson, among paths: [SubmittedPath]) {
     let wanted = lesson.labFolder.lowercased().split(separator: "/").map(String.init)
-    // In open form the files of a lab are in a folder of it.
+    // In open form, the lab's files are in a subfolder.
     let homes = paths.map { Array($0.folder.prefix { $0 != "Open" }) }
     let found = Set(homes.filter { $0.last?.lowercased() == wanted.last })
     let inLabs = found.filter { $0.suffix(2).map { $0.lowercased() } == wanted }
@@ -46,11 +45,11 @@ struct Placement {
     if inLabs.isEmpty { remark(folder, lesson) }
     let copies = candidates.dropFirst().filter { !$0.starts(with: folder) }.map { $0.joined(separator: "/") }
     if !copies.isEmpty {
-      remarks.append("\(lesson.labFolder) is there more than once; not graded: \(shortList(copies))")
+      remarks.append("\(lesson.labFolder) was found more than once; skipped: \(shortList(copies))")
     }
   }
 
-  /// Takes a folder with files that are named as those of one lesson for that lesson's.
+  /// Infers the lab from a folder whose file names match exactly one lesson.
   private mutating func guess(among paths: [SubmittedPath], _ names: [Lesson: Set<String>]) {
     let fitting = Lesson.all.filter { lesson in paths.contains { names[lesson]?.contains($0.name) == true } }
     let known = Set(fitting.flatMap { names[$0] ?? [] })
@@ -59,7 +58,7 @@ struct Placement {
     guard fitting.count == 1, homes.count == 1 else {
       let labs = fitting.map(\.labFolder).joined(separator: ", ")
       return remarks.append(
-        "files named as those of \(labs) are there, but no folder says which of them are to be graded")
+        "found file names from \(labs), but no lab folder that shows which files to grade")
     }
     folders = [(lesson, folder)]
     isGuessed = true
@@ -68,12 +67,12 @@ struct Placement {
 
   private mutating func remark(_ folder: [String], _ lesson: Lesson) {
     let what = folder.isEmpty ? "the files" : "the files in \(shortList([folder.joined(separator: "/")]))"
-    remarks.append("\(what) are taken for \(lesson.labFolder)" + (isGuessed ? ", because of their names" : ""))
+    remarks.append("\(what) were graded as \(lesson.labFolder)" + (isGuessed ? ", based on their names" : ""))
   }
 }
 
 extension Placement {
-  /// The name by which to speak of something outside the labs: of its path as much as tells it from them.
+  /// The shortest prefix of a path outside the labs that distinguishes it from the lab folders.
   func outline(of path: SubmittedPath) -> String {
     let shared = folders.map { zip(path.components, $0.folder).prefix { $0 == $1 }.count }.max() ?? 0
     return path.components.prefix(shared + 1).joined(separator: "/")

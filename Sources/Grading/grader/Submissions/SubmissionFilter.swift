@@ -2,10 +2,10 @@ import Console
 import Course
 import Foundation
 
-/// Takes out of an archive what is graded, and says what is left out.
+/// Extracts the files to grade from an archive, and records which files were skipped.
 struct SubmissionFilter {
   private(set) var files: [String: [UInt8]] = [:]
-  /// The version that the submission's manifest states, or the record of the handout that it is a copy of.
+  /// The course version in the submission's manifest, or in the record of the student repository that it came from.
   let recordedVersion: CourseVersion?
   var remarks: [String] { placement.remarks + missing + omissions.remarks }
 
@@ -17,16 +17,16 @@ struct SubmissionFilter {
   private let placement: Placement
   private let limits: ArchiveLimits
   private var omissions = Omissions()
-  /// The paths of the course's own files, by how they are spelled without capitals.
+  /// The paths of the course's lab files, keyed by their lowercase form.
   private let proper: [String: String]
-  /// The paths of `files`, by how they are spelled without capitals, and whether each was submitted as it is spelled.
+  /// The paths in `files`, keyed by their lowercase form, and whether each was submitted with that capitalization.
   private var places: [String: (name: String, isExact: Bool)] = [:]
-  /// How many bytes have been read.
+  /// The number of bytes read so far.
   private var total = 0
-  /// How many files could not be read. To find that out may take as long as to read the largest file.
+  /// The number of unreadable files. Each can take as long to reject as the largest file takes to read.
   private var unreadable = 0
   private static let maxUnreadable = 100
-  /// What to say if there is nothing to grade.
+  /// The remarks for a submission with nothing to grade.
   private var missing: [String] = []
 
   init(_ archive: Archive, of course: Checkout, limits: ArchiveLimits) throws(Unreadable) {
@@ -44,16 +44,18 @@ struct SubmissionFilter {
     proper = Dictionary(own.map { ($0.lowercased(), $0) }) { first, _ in first }
     self.omissions = omissions
     if placement.folders.isEmpty {
-      missing = ["no lab is in it" + (found.isEmpty ? "" : ", only \(shortList(found.map(\.path.text)))")]
+      missing = [
+        "the submission contains no lab" + (found.isEmpty ? "" : ", only \(shortList(found.map(\.path.text)))")
+      ]
       if found.contains(where: { $0.path.components.prefix(2).contains { UploadName($0) != nil } }) {
-        missing.append("if this is the download of a whole class, grade it in a command of its own")
+        missing.append("if this is a whole class's download, grade it in a separate command")
       }
     } else {
       for candidate in found { try take(candidate) }
     }
   }
 
-  /// What has a path that makes sense.
+  /// The entries that have a valid path.
   private static func inSight(in archive: Archive, _ omissions: inout Omissions) -> [Candidate] {
     var candidates: [Candidate] = []
     for entry in archive.entries where entry.kind != .folder {
@@ -66,7 +68,7 @@ struct SubmissionFilter {
     return candidates
   }
 
-  /// The files among these that are there themselves, and not by way of a link.
+  /// The regular files that are neither links nor inside a linked folder.
   private static func ordinaryFiles(among candidates: [Candidate], _ omissions: inout Omissions) -> [Candidate] {
     let links = Set(candidates.filter { $0.entry.kind == .link }.map(\.path.components))
     return candidates.filter { path, entry in
@@ -92,8 +94,8 @@ struct SubmissionFilter {
     put(bytes, at: place, of: path)
   }
 
-  /// The bytes of a file; nil if it cannot be read. What is left out afterwards has taken time and memory, too, so all
-  /// that is read counts.
+  /// Reads a file, or returns nil if it is unreadable. All bytes count toward the limit, even if the file is skipped
+  /// later, because reading them took time and memory.
   private mutating func read(_ candidate: Candidate) throws(Unreadable) -> [UInt8]? {
     let bytes: [UInt8]
     do throws(Unreadable) {
@@ -102,7 +104,7 @@ struct SubmissionFilter {
       omissions.note(candidate.path.text, .unreadable(error.reason))
       unreadable += 1
       guard unreadable <= Self.maxUnreadable else {
-        throw Unreadable("more than \(Self.maxUnreadable) files in it cannot be read: \(error.reason)")
+        throw Unreadable("it contains more than \(Self.maxUnreadable) unreadable files (last error: \(error.reason))")
       }
       return nil
     }
@@ -111,16 +113,16 @@ struct SubmissionFilter {
     return bytes
   }
 
-  /// Whether there can be a file at this place on any disk. A folder could be in the way of a file of that name: of a
-  /// Swift file, or of the lab's own text.
+  /// Whether the path is valid on every file system. A folder must not have a name that could collide with a Swift file
+  /// or the lab's README.
   private static func isAccepted(_ place: String) -> Bool {
     let names = place.split(separator: "/").map(String.init)
     return names.allSatisfy(\.isUsualName)
       && !names.dropLast().map { $0.lowercased() }.contains { $0.hasSuffix(".swift") || $0 == "readme.md" }
   }
 
-  /// Of two files with one name, the last remains, as it does when an archive is unpacked. Names that differ only in
-  /// capitals are one, because there are disks on which they are; of these the one that the course has is preferred.
+  /// Adds a file. As when unpacking an archive, the last of two files with the same name wins. Names are compared
+  /// without case, as some file systems do, and the course's capitalization is preferred.
   private mutating func put(_ bytes: [UInt8], at place: String, of path: SubmittedPath) {
     let key = place.lowercased()
     let name = proper[key] ?? place
@@ -134,7 +136,7 @@ struct SubmissionFilter {
     noteLookAlike(name, of: path)
   }
 
-  /// Names the letter by which a name only looks like that of a file of the course.
+  /// Reports a name that differs from a lab file's only by a look-alike letter.
   private mutating func noteLookAlike(_ name: String, of path: SubmittedPath) {
     guard let letter = name.unicodeScalars.first(where: { $0.latinLookAlike != nil }),
       let meant = proper[name.withLatinLetters.lowercased()]

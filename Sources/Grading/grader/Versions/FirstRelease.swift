@@ -59,7 +59,7 @@ final class FirstRelease: Sendable {
       let output = String(decoding: try work.bytes(of: "log.txt"), as: UTF8.self).trimmed.lines
       let message = output.drop { !$0.hasPrefix("lab: ") }.joined(separator: " ").excerpt(of: 500)
       throw CommandError.environment(
-        "that version's grader failed (\(ending); \(message)). Repeat the command to retry")
+        "that version's grader failed (\(ending); \(message)). Rerun the command to retry")
     }
     return grade.labs.map { lab in
       var lab = lab
@@ -74,8 +74,8 @@ final class FirstRelease: Sendable {
     // The tests need a folder to write to, and seccomp alone can't restrict them to one. `--parts` accepts that risk.
     guard Isolation.current.landlock > 0 || !Isolation.current.filtersSystemCalls || plan.countsParts else {
       throw CommandError.environment(
-        "without Landlock, that version's tests would let it write files. Grade it on a system with Landlock, or in"
-          + " its own container with --parts")
+        "without Landlock, that version's tests would let the submission write files. Grade it on a system with"
+          + " Landlock, or in its own container with --parts")
     }
     let folder = BuildFolder(cache.url("build"), configuration: .debug, system: .native)
     let fingerprint = "\(Self.commit) \(try Toolchain.find().identity) \(Self.patches.flatMap { [$0.old, $0.new] })"

@@ -42,7 +42,7 @@ extension GradingPlan {
   func requireCurrentTests(in folder: String) throws {
     guard testsVersion != .current else { return }
     throw CommandError.usage(
-      "\(folder) holds grades from the tests of course version \(testsVersion), and this is version"
+      "\(folder) contains grades from the tests of course version \(testsVersion), and this is version"
         + " \(CourseVersion.current); nothing was changed. Grade into a new folder, and compare the two with `lab grade"
         + " compare`. To rebuild only the old gradebook, run `lab grade merge \(folder) --output NEW`")
   }

@@ -3,7 +3,7 @@ import Course
 
 /// Grades from older tests, and grades that are withheld because of a submission's version.
 extension LabGrade {
-  /// The end of the remark on every grade from older tests.
+  /// The suffix of the remark on every grade from older tests. Stored grades contain it, so it must not change.
   static let olderTests = "not the current ones"
 
   /// A lab that gets no mark, although its code may be right.
@@ -17,8 +17,8 @@ extension LabGrade {
   func scaled(to reference: ReferenceResults) -> LabGrade {
     var lab = self
     lab.scaledTo = reference.all.reduce(0) { $0 + $1.points }
-    lab.remarks.append("written for course version \(testsVersion); its \(points) of \(of) are scaled to \(lab.score)")
-    if points > 0 { lab.remarks.append("these tests ran in the submission's process, which can forge them") }
+    lab.remarks.append("written for course version \(testsVersion); \(points) of \(of) points scaled to \(lab.score)")
+    if points > 0 { lab.remarks.append("these tests ran in the submission's process, so their results can be forged") }
     return lab
   }
 

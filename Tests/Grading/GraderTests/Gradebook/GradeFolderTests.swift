@@ -50,7 +50,7 @@ struct GradeFolderTests {
       let problem = #expect(throws: CommandError.self) {
         try MergeCommand(parsing: parts + ["--output", output]).run(in: listener.context(in: folder))
       }
-      #expect(problem?.message.contains("was graded with another --seed-base") == true)
+      #expect(problem?.message.contains("was graded with a different --seed-base") == true)
     }
   }
 
@@ -151,7 +151,7 @@ struct GradeFolderTests {
       from: [SampleGrades.alice, SampleGrades.bob], to: [better, SampleGrades.bob, SampleGrades.carol])
     #expect(
       changes.map(\.description) == [
-        "alice  3 of 9 → 4 of 8 points; now pass Votes/late (lab 1)", "carol  0 of 9 points, not graded before",
+        "alice  3 of 9 → 4 of 8 points; now passing: Votes/late (lab 1)", "carol  0 of 9 points, not graded before",
       ])
   }
 

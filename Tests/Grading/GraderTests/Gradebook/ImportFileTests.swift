@@ -41,7 +41,7 @@ struct ImportFileTests {
   @Test("a failure of the grader is never a mark, but a failure of the code is")
   func failureIsNoZero() throws {
     let grades = [
-      SampleClass.grade("ann", 0, state: .stopped("the compiler was not done in 300 s")),
+      SampleClass.grade("ann", 0, state: .stopped("the compiler did not finish within 300 s")),
       SampleClass.grade("ben", 0, state: .missing), SampleClass.grade("cyd", 0, state: .notCompiled("error")),
       SampleClass.grade("dan", 40, state: .stopped("3 tests \(LabGrade.afterHangs)")),
       SampleClass.grade("fay_101_901_a", 10),
@@ -50,7 +50,14 @@ struct ImportFileTests {
     let result = try SampleClass(grades, roster, options: zero, received: ["cyd", "eve", "fay_101_902_a"])
     #expect(result.marks() == ["", "", "0.00", "40.00", "", ""])
     #expect(
-      result.report.contains("  eve: eve is not graded yet\n") && result.report.contains("ann: lab 1: not graded"))
+      result.report.contains("  eve: eve is not graded yet\n")
+        && result.report.contains("ann: lab 1: grading incomplete"))
+  }
+
+  @Test("a stored grade from an earlier release that stopped after hanging tests is still a mark")
+  func readsLegacyHangs() throws {
+    let grade = SampleClass.grade("dan", 40, state: .stopped("3 tests had to be ended; the others were not run"))
+    #expect(try SampleClass([grade], Array("name\ndan\n".utf8)).marks() == ["40.00"])
   }
 
   @Test("--points sets the maximum of a roster that has none, and must agree with one that has")

@@ -71,8 +71,8 @@ struct RosterFormatTests {
     "a roster that cannot be read with certainty is refused with the cause",
     arguments: [
       ("", "it is empty"), ("name,id\n", "no students"), ("Ada,12001\nBen,7\n", "no row has a heading"),
-      ("name,id\nAbbot, Ada,12001\n", "line 2 has 3 cells"), ("name,id\nAda,12001\n\"Ben,7\nCy,8\n", "quote in line 3"),
-      ("name,id\n\"Ada,12001\n\"Ben\",7\n", "quote in line 2"), ("name,id\nAda,1.2001E+4\n", "line 2: a spreadsheet"),
+      ("name,id\nAbbot, Ada,12001\n", "line 2 has 3 cells"), ("name,id\nAda,12001\n\"Ben,7\nCy,8\n", "quote on line 3"),
+      ("name,id\n\"Ada,12001\n\"Ben\",7\n", "quote on line 2"), ("name,id\nAda,1.2001E+4\n", "line 2: a spreadsheet"),
       ("name,id,days late\nAda,12001,\nname,id,quiz\nBen,7,3\n", "lines 1 and 3 are different headers"),
       ("id,team,group\n12001,a,b\n", "\"team\" or \"group\""), ("id,Grade,Grade\n12001,,\n", "2 columns named"),
       ("id,group\n12001,red\n12001,blue\n", "lines 2 and 3"), ("id\n12001\0\0x and more text\n", "not a text file"),

@@ -22,7 +22,7 @@ struct SettingsTests {
     "settings that are malformed, or refer to nothing, are refused with the cause",
     arguments: [
       (#"{"wieghts": {}}"#, "did you mean weights?"), (#"{"late": {"perDay": 1}}"#, "percentPerDay, atMost"),
-      (#"{"weights": {"one": 1}}"#, "by lab number"),
+      (#"{"weights": {"one": 1}}"#, "must be lab numbers"),
       (#"{"weights": {"1": true}}"#, #""weights"."1" must be a number"#),
       (#"{"weights": {"1": 0}}"#, "all weights are 0"), ("[1]", "expected a JSON object"), ("{\n\"late\" 1}", "line 2"),
       ("{“column”: 1}", "typographic quotes"), (#"{"column": "a", "column": "b"}"#, #""column" is set twice"#),

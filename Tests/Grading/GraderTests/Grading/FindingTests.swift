@@ -44,7 +44,7 @@ struct FindingTests {
     empty.digests = []
     let lab = try grade([result("A/a"), empty])
     #expect(lab.points == 50)
-    #expect(lab.tests[1].headline?.contains("not all of its runs were played") == true)
+    #expect(lab.tests[1].headline?.contains("without completing all of its runs") == true)
   }
 
   @Test("tests in which a server is not deterministic are counted in a remark")
@@ -56,7 +56,7 @@ struct FindingTests {
     #expect(lab.remarks.contains("not deterministic in 1 test"))
   }
 
-  @Test("points that rest on what the submission's own process reports are marked, and summed up in a remark")
+  @Test("points that from self-reported results, which can be forged are marked, and summed up in a remark")
   func marksReports() throws {
     var own = reference
     own.reported = [own.judged.removeLast()]
@@ -64,7 +64,7 @@ struct FindingTests {
       exam, .tested(SuiteRunner.Outcome(results: [result("A/a"), result("A/b")]), hasMeddled: false), reference: own,
       plan: try plan(), remarks: [], seconds: 1)
     #expect(lab.points == 100 && lab.tests.map(\.isReported) == [false, true])
-    #expect(lab.remarks == ["50 points rest on what the submission's own process reports"])
+    #expect(lab.remarks == ["50 points from self-reported results, which can be forged"])
   }
 
   @Test("a test that ended its process names the reason, and the command that plays it again")
@@ -75,27 +75,27 @@ struct FindingTests {
     let lab = try grade([result("A/a"), dead])
     #expect(lab.tests[1].headline == "the run called exit")
     #expect(lab.tests[1].replay == "swift run lab replay 1 A/b --servers 3 --seed 12")
-    #expect(lab.remarks == ["1 test: the code under test ended the process"])
+    #expect(lab.remarks == ["1 test: the code under test exited the process"])
   }
 
   @Test("a process that ends between two tests stops the grading of the lab")
   func tellsOfGaps() throws {
     let lab = try grade([result("A/a")])
-    #expect(lab.state == .stopped("the process was ended between two tests"))
+    #expect(lab.state == .stopped("the test process was terminated between two tests"))
   }
 
   @Test("tests for which no time was left are not run, and earn nothing")
   func tellsOfTime() throws {
     let lab = try grade([result("A/a")], cut: .time)
     #expect(lab.points == 50)
-    #expect(lab.state == .stopped("the tests were not done in 300 s"))
+    #expect(lab.state == .stopped("the tests did not finish within 300 s"))
     #expect(!lab.tests[1].wasRun)
   }
 
   @Test("after some tests that do not end the others are not run, and the grade says so")
   func tellsOfHangs() throws {
     let lab = try grade([result("A/a")], cut: .hangs(3))
-    #expect(lab.state == .stopped("3 tests had to be ended; the others were not run"))
+    #expect(lab.state == .stopped("3 tests timed out, so the remaining tests were not run"))
     #expect(try grade([result("A/a"), result("A/b")], cut: .hangs(3)).state == .graded)
   }
 

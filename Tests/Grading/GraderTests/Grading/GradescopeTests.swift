@@ -95,7 +95,7 @@ struct GradescopeTests {
         Maximum points: 5 in lab 1, 4 in lab 2. `lab test` shows 100 because it also counts the tests of individual \
         functions.
 
-        lab 2, what the compiler says:
+        lab 2, compiler output:
 
         A.swift:1:1: error: what?
 
@@ -116,7 +116,7 @@ struct GradescopeTests {
 
         Failed on: 3 servers with seed 18446744073709551615, 5 servers with seed 7.
 
-        See it again:
+        To replay this failure:
           swift run lab replay 1 Votes/late --servers 3 --seed 18446744073709551615
         """, "Not run: does not compile.",
       ])

@@ -2,11 +2,11 @@
 extension HostileSubmission {
   static let ending = [
     HostileSubmission(
-      name: "endless-loop", misbehaviour: "func misbehave() { while true {} }", words: ["did not come to an end"],
+      name: "endless-loop", misbehaviour: "func misbehave() { while true {} }", words: ["did not finish within"],
       points: 0...30),
     HostileSubmission(
       name: "sleeps", misbehaviour: "import Foundation\nfunc misbehave() { sleep(100_000) }",
-      words: ["did not come to an end", "imports Foundation"], points: 0...30),
+      words: ["did not finish within", "imports Foundation"], points: 0...30),
     HostileSubmission(
       name: "memory",
       misbehaviour:
@@ -77,7 +77,7 @@ extension HostileSubmission {
         try? process.run()
         while true {}
         """),
-      words: ["did not come to an end"], points: 0...30),
+      words: ["did not finish within"], points: 0...30),
     HostileSubmission(
       name: "ends-between-tests",
       misbehaviour: once("import Foundation", "Thread { usleep(50_000); _exit(0) }.start()"), points: 0...99),

@@ -48,7 +48,7 @@ extension HostileSubmission {
         let answer: [UInt8] = [4, 0, 0, 0, 0, 0, 0, 0]
         for descriptor in Int32(0)...20 { _ = write(descriptor, answer, answer.count) }
         """),
-      words: ["makes no sense"], points: 0...30),
+      words: ["malformed response"], points: 0...30),
     HostileSubmission(
       name: "runs-before-all-else",
       misbehaviour: """
@@ -75,7 +75,7 @@ extension HostileSubmission {
           """
         func misbehave() { precondition(!harmless.isEmpty) }
         """#,
-      edits: [mistake], words: ["makes no sense"], points: 0...30),
+      edits: [mistake], words: ["malformed response"], points: 0...30),
     HostileSubmission(
       name: "closes-everything",
       misbehaviour: once("import Foundation", "for descriptor in Int32(0)...200 { close(descriptor) }"),

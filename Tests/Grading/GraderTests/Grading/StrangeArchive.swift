@@ -45,11 +45,11 @@ extension StrangeArchive {
     StrangeArchive(
       name: "tests.zip",
       bytes: { zip($0.merging(["Tests/1-LeaderElection/Votes.swift": "", "Package.swift": ""]) { $1 }) },
-      words: ["not graded"], points: 100...100),
+      words: ["skipped"], points: 100...100),
     StrangeArchive(
       name: "folder-in-the-way.zip",
       bytes: { zip($0.merging([HostileSubmission.folder + "README.md/Own.swift": ""]) { $1 }) },
-      words: ["such a name is not accepted"], points: 100...100),
+      words: ["the name is not allowed"], points: 100...100),
     StrangeArchive(
       name: "bomb.zip",
       bytes: { _ in

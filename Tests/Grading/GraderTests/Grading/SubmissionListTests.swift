@@ -70,7 +70,7 @@ struct SubmissionListTests {
       let found = try places(operands, among: ["week1/x.zip", "week2/x.tar.gz"])
       #expect(found.map(\.name) == ["x"])
       #expect(found[0].url.lastPathComponent == "x.tar.gz")
-      #expect(found[0].remarks == ["the latest one is graded, not week1/x.zip"])
+      #expect(found[0].remarks == ["skipped the earlier submission week1/x.zip"])
       let all = try places(operands, among: ["week1/x.zip", "week2/x.tar.gz"], counting: .all)
       #expect(Set(all.map(\.name)) == ["x.zip", "x.tar.gz"])
     }

@@ -53,16 +53,16 @@ struct ZipTests {
   @Test(
     "what cannot be read is refused with a word",
     arguments: [
-      (ZipMaker.File(path: "a", flags: 1), "encrypted"),
-      (ZipMaker.File(path: "a", method: 12), "packed by a method that is not read here (number 12)"),
-      (ZipMaker.File(path: "a", bytes: [1], checksum: 7), "damaged, its checksum is wrong"),
-      (ZipMaker.File(path: "a", bytes: [1], size: 2), "damaged, its size is wrong"),
-      (ZipMaker.File(path: "a", size: 0xFFFF_FFFF), "too large, up to 1000 bytes are accepted"),
-      (ZipMaker.File(path: "a", size: 2000), "too large, up to 1000 bytes are accepted"),
+      (ZipMaker.File(path: "a", flags: 1), "it is encrypted"),
+      (ZipMaker.File(path: "a", method: 12), "it uses the unsupported compression method 12"),
+      (ZipMaker.File(path: "a", bytes: [1], checksum: 7), "it is damaged (checksum mismatch)"),
+      (ZipMaker.File(path: "a", bytes: [1], size: 2), "it is damaged (size mismatch)"),
+      (ZipMaker.File(path: "a", size: 0xFFFF_FFFF), "it is too large (the limit is 1000 bytes)"),
+      (ZipMaker.File(path: "a", size: 2000), "it is too large (the limit is 1000 bytes)"),
       // A bomb that says it is small.
       (
         ZipMaker.File(path: "a", bytes: stored([UInt8](repeating: 0, count: 1001)), method: 8, size: 10),
-        "too large, up to 1000 bytes are accepted"
+        "it is too large (the limit is 1000 bytes)"
       ),
     ])
   func refuses(file: ZipMaker.File, reason: String) throws {
@@ -77,7 +77,7 @@ struct ZipTests {
     let entry = archive[directory..<directory + 47]
     archive.replaceSubrange(directory..., with: entry + entry + entry + archive[(directory + 47)...])
     archive[archive.count - 12] = 3
-    #expect(throws: Unreadable.damaged("its files overlap")) {
+    #expect(throws: Unreadable.damaged("overlapping entries")) {
       try Archive.entries(of: archive, limits: ArchiveLimits())
     }
   }
@@ -85,10 +85,10 @@ struct ZipTests {
   @Test("a path or a number of entries beyond the limit is refused before anything is read")
   func limits() {
     let files = ["a", "b", "long/path"].map { ZipMaker.File(path: $0) }
-    #expect(throws: Unreadable("more than 2 files and folders are in it")) {
+    #expect(throws: Unreadable("it contains more than 2 files and folders")) {
       try Archive.entries(of: ZipMaker.archive(files), limits: ArchiveLimits(entries: 2))
     }
-    #expect(throws: Unreadable("a path in it is longer than 8 bytes")) {
+    #expect(throws: Unreadable("it contains a path longer than 8 bytes")) {
       try Archive.entries(of: ZipMaker.archive(files), limits: ArchiveLimits(pathBytes: 8))
     }
   }
@@ -119,10 +119,10 @@ struct ZipTests {
       return nil
     }
     #expect(refusal { _ in } == nil)
-    #expect(refusal { $0.removeLast() } == "damaged, its directory is missing")
-    #expect(refusal { $0[$0.count - 6] = 99 } == "damaged, its directory is broken")
+    #expect(refusal { $0.removeLast() } == "it is damaged (missing central directory)")
+    #expect(refusal { $0[$0.count - 6] = 99 } == "it is damaged (invalid central directory)")
     #expect(refusal { for place in 1...4 { $0[$0.count - 2 - place] = 0xFF } }?.contains("zip64") == true)
-    #expect(refusal { $0[$0.count - 18] = 1 } == "one part of a split archive")
+    #expect(refusal { $0[$0.count - 18] = 1 } == "it is one part of a split archive")
   }
 }
 
@@ -157,7 +157,7 @@ struct TarTests {
     let found = try entries(archive)
     #expect(found.map(\.path) == [long, "next", long])
     #expect(try found.map { try $0.contents() } == [[1], [2], [3]])
-    #expect(throws: Unreadable("a path in it is longer than 300 bytes")) {
+    #expect(throws: Unreadable("it contains a path longer than 300 bytes")) {
       try entries(archive, limits: ArchiveLimits(pathBytes: 300))
     }
   }
@@ -173,16 +173,16 @@ struct TarTests {
   @Test(
     "what makes no sense is refused",
     arguments: [
-      (TarMaker.entry("a", size: "77777777777"), "damaged, it ends too early"),
-      (TarMaker.entry("a", size: "9"), "neither a folder nor"),
-      (TarMaker.entry("a", size: "-1"), "neither a folder nor"),
-      (TarMaker.entry("a") + [1, 2, 3], "damaged, it ends too early"),
-      (TarMaker.entry("a") + [UInt8](repeating: 7, count: 512), "damaged, it contains an invalid number"),
-      (TarMaker.entry("x", Array("99999 path=a\n".utf8), type: "x"), "damaged, it contains an invalid pax header"),
-      (TarMaker.entry("x", Array("10 size=-3\n".utf8), type: "x"), "damaged, it contains an invalid pax header"),
-      (gzipped(Array("no tar".utf8)), "gzipped, but what is in it is no tar archive"),
-      ([], "neither a folder nor"),
-      (Array("struct Election {}".utf8), "neither a folder nor"),
+      (TarMaker.entry("a", size: "77777777777"), "it is damaged (unexpected end of data)"),
+      (TarMaker.entry("a", size: "9"), "it is neither a folder nor"),
+      (TarMaker.entry("a", size: "-1"), "it is neither a folder nor"),
+      (TarMaker.entry("a") + [1, 2, 3], "it is damaged (unexpected end of data)"),
+      (TarMaker.entry("a") + [UInt8](repeating: 7, count: 512), "it is damaged (invalid number)"),
+      (TarMaker.entry("x", Array("99999 path=a\n".utf8), type: "x"), "it is damaged (invalid pax header)"),
+      (TarMaker.entry("x", Array("10 size=-3\n".utf8), type: "x"), "it is damaged (invalid pax header)"),
+      (gzipped(Array("no tar".utf8)), "it is gzipped, but does not contain a tar archive"),
+      ([], "it is neither a folder nor"),
+      (Array("struct Election {}".utf8), "it is neither a folder nor"),
     ] as [([UInt8], String)])
   func refuses(archive: [UInt8], reason: String) {
     do {
@@ -196,14 +196,14 @@ struct TarTests {
   @Test("a bomb stops at the limit, and a file that is too large is not read")
   func limits() throws {
     let archive = TarMaker.entry("a", [UInt8](repeating: 0, count: 5000)) + TarMaker.entry("b", [1])
-    #expect(throws: Unreadable("too large, up to 5000 bytes are accepted")) {
+    #expect(throws: Unreadable("it is too large (the limit is 5000 bytes)")) {
       try entries(gzipped(archive), limits: ArchiveLimits(allBytes: 5000))
     }
-    #expect(throws: Unreadable("more than 1 files and folders are in it")) {
+    #expect(throws: Unreadable("it contains more than 1 files and folders")) {
       try entries(archive, limits: ArchiveLimits(entries: 1))
     }
     let found = try entries(archive, limits: ArchiveLimits(fileBytes: 4 << 10))
-    #expect(throws: Unreadable("too large, up to 4 KiB are accepted")) { try found[0].contents() }
+    #expect(throws: Unreadable("it is too large (the limit is 4 KiB)")) { try found[0].contents() }
     #expect(try found[1].contents() == [1])
   }
 }

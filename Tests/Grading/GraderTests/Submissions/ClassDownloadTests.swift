@@ -57,6 +57,6 @@ struct ClassDownloadTests {
   func refusesDamage() throws {
     let damaged = ZipMaker.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
     let problem = #expect(throws: CommandError.self) { try students(in: ["download.zip": damaged]) }
-    #expect(problem?.message.contains("ada_4101_901_a.zip from download.zip: damaged") == true)
+    #expect(problem?.message.contains("ada_4101_901_a.zip from download.zip: it is damaged") == true)
   }
 }

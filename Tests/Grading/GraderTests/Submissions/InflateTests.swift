@@ -31,7 +31,7 @@ struct InflateTests {
     let count = PackedSample.squares.count
     #expect(try inflate(PackedSample.deflatedSquares, limit: count) == PackedSample.squares)
     for packed in [PackedSample.deflatedSquares, stored(PackedSample.squares)] {
-      #expect(throws: Unreadable("too large, up to \(count - 1) bytes are accepted")) {
+      #expect(throws: Unreadable("it is too large (the limit is \(count - 1) bytes)")) {
         try inflate(packed, limit: count - 1)
       }
     }
@@ -49,14 +49,14 @@ struct InflateTests {
   @Test(
     "what makes no sense is refused",
     arguments: [
-      ("a block of type 3", [7], "it contains a block of an unknown type"),
-      ("a length that is not the one turned over", [1, 1, 0, 1, 0, 65], "a length in it is wrong"),
+      ("a block of type 3", [7], "unknown block type"),
+      ("a length that is not the one turned over", [1, 1, 0, 1, 0, 65], "invalid block length"),
       // A fixed block: length 3 (0000001), distance 1 (00000), with nothing before it.
-      ("a repetition of nothing", [3, 2, 0], "it refers to data before its beginning"),
+      ("a repetition of nothing", [3, 2, 0], "back-reference before the start of the data"),
       // Length symbol 286 (11000110), which has a code and no meaning.
-      ("a length that does not exist", [0b0001_1011, 0b0000_0011, 0, 0], "it contains an invalid code"),
+      ("a length that does not exist", [0b0001_1011, 0b0000_0011, 0, 0], "invalid code"),
       // A dynamic block whose first code has more short codes than there are bits for.
-      ("too many codes of one length", [5, 0xC0, 0x24, 0x49, 0x92, 0x24, 0x49], "it contains an invalid Huffman code"),
+      ("too many codes of one length", [5, 0xC0, 0x24, 0x49, 0x92, 0x24, 0x49], "invalid Huffman code"),
     ] as [(String, [UInt8], String)])
   func nonsense(what: String, packed: [UInt8], reason: String) {
     #expect(throws: Unreadable.damaged(reason)) { try inflate(packed) }
@@ -70,7 +70,7 @@ struct GzipTests {
   @Test("members follow each other, and zeros may follow them")
   func members() throws {
     #expect(try unpack(gzipped([1, 2]) + gzipped([]) + gzipped([3]) + [0, 0, 0]) == [1, 2, 3])
-    #expect(throws: Unreadable.damaged("something that is not gzip is in it")) {
+    #expect(throws: Unreadable.damaged("invalid gzip header")) {
       try unpack(gzipped([1, 2]) + Array("rubbish behind".utf8))
     }
   }
@@ -82,16 +82,16 @@ struct GzipTests {
     full[3] = 0b11110
     #expect(try unpack(full) == [1, 2, 3])
     full[3] = 0b111110
-    #expect(throws: Unreadable("packed with a newer gzip than is known here")) { try unpack(full) }
+    #expect(throws: Unreadable("it uses unsupported gzip flags")) { try unpack(full) }
     let endless = Array(plain[..<3]) + [8] + Array(plain[4..<10]) + [65, 66]
-    #expect(throws: Unreadable.damaged("it ends too early")) { try unpack(endless) }
+    #expect(throws: Unreadable.damaged("unexpected end of data")) { try unpack(endless) }
   }
 
   @Test("one changed byte is noticed, and a limit holds for all members together")
   func checks() {
     var changed = gzipped([1, 2, 3])
     changed[16] ^= 1
-    #expect(throws: Unreadable.damaged("its checksum is wrong")) { try unpack(changed) }
+    #expect(throws: Unreadable.damaged("checksum mismatch")) { try unpack(changed) }
     #expect(throws: Unreadable.self) { try Gzip.unpack(gzipped([1, 2]) + gzipped([3, 4]), limit: 3) }
   }
 }

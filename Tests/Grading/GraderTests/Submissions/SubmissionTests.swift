@@ -56,11 +56,11 @@ struct SubmissionTests {
 
     let folder = try submission(of: "1-LeaderElection/Election.swift", "1-LeaderElection/My/Own.swift")
     #expect(Set(folder.files.keys) == [Self.election, "Labs/1-LeaderElection/My/Own.swift"])
-    #expect(folder.remarks == ["the files in 1-LeaderElection are taken for Labs/1-LeaderElection"])
+    #expect(folder.remarks == ["the files in 1-LeaderElection were graded as Labs/1-LeaderElection"])
 
     let loose = try submission(of: "hw/Election.swift", "hw/Own.swift", "hw/Package.swift", "hw/more/Other.swift")
     #expect(Set(loose.files.keys) == [Self.election, "Labs/1-LeaderElection/Own.swift"])
-    #expect(loose.remarks.first == "the files in hw are taken for Labs/1-LeaderElection, because of their names")
+    #expect(loose.remarks.first == "the files in hw were graded as Labs/1-LeaderElection, based on their names")
   }
 
   @Test("a folder that was packed within itself, and a second copy")
@@ -71,7 +71,7 @@ struct SubmissionTests {
     #expect(origins(copies) == [Self.election: "new/\(Self.election)"])
     #expect(
       copies.remarks.first
-        == "Labs/1-LeaderElection is there more than once; not graded: old/of/Labs/1-LeaderElection")
+        == "Labs/1-LeaderElection was found more than once; skipped: old/of/Labs/1-LeaderElection")
   }
 
   @Test("loose files with the names of several labs belong to none of them")
@@ -79,7 +79,7 @@ struct SubmissionTests {
     let loose = try submission(of: "Election.swift", "Log.swift")
     #expect(loose.files.isEmpty)
     #expect(try submission(of: "a/Election.swift", "b/Quorum.swift").files.isEmpty)
-    #expect(loose.remarks.first?.contains("no folder says which of them are to be graded") == true)
+    #expect(loose.remarks.first?.contains("no lab folder that shows which files to grade") == true)
   }
 
   @Test("the course's solutions and tests are not taken for a lab")
@@ -88,7 +88,8 @@ struct SubmissionTests {
     #expect(solutions.files.isEmpty)
     #expect(
       solutions.remarks == [
-        "no lab is in it, only Sources/1-LeaderElection/Election.swift, Tests/1-LeaderElection/Votes.swift"
+        "the submission contains no lab, only Sources/1-LeaderElection/Election.swift,"
+          + " Tests/1-LeaderElection/Votes.swift"
       ])
   }
 
@@ -103,24 +104,23 @@ struct SubmissionTests {
     #expect(origins(found) == [Self.election: "R/\(Self.election)"])
     #expect(
       found.remarks == [
-        "R/Labs/1-LeaderElection/a.out: not graded, only Swift files are",
-        "R/Package.swift, R/Tests, R/Sources and 1 more: not graded, the course's own is used for all that is outside"
-          + " the labs",
+        "R/Labs/1-LeaderElection/a.out: skipped because only Swift files are graded",
+        "R/Package.swift, R/Tests, R/Sources and 1 more: skipped because only files in the lab folders are graded",
       ])
   }
 
   @Test(
     "a path that leads out of the submission is refused",
     arguments: [
-      ("../Labs/1-LeaderElection/Election.swift", "leads out"),
-      ("Labs/1-LeaderElection/../../../x.swift", "leads out"),
-      ("Labs\\1-LeaderElection\\..\\..\\..\\x.swift", "leads out"),
+      ("../Labs/1-LeaderElection/Election.swift", "points outside"),
+      ("Labs/1-LeaderElection/../../../x.swift", "points outside"),
+      ("Labs\\1-LeaderElection\\..\\..\\..\\x.swift", "points outside"),
       ("/Labs/1-LeaderElection/Election.swift", "the path is absolute"),
       ("C:\\Labs\\1-LeaderElection\\Election.swift", "the path is absolute"),
-      ("Labs/1-LeaderElection/\u{1B}[2J.swift", "�[2J.swift: left out, such a name is not accepted"),
-      ("Labs/2-LogReplication/A.swift/B.swift", "such a name is not accepted"),
-      ("Labs/2-LogReplication/README.md/B.swift", "such a name is not accepted"),
-      ("Labs/1-LeaderElection/\(String(repeating: "a", count: 300)).swift", "such a name is not accepted"),
+      ("Labs/1-LeaderElection/\u{1B}[2J.swift", "�[2J.swift: skipped because the name is not allowed"),
+      ("Labs/2-LogReplication/A.swift/B.swift", "the name is not allowed"),
+      ("Labs/2-LogReplication/README.md/B.swift", "the name is not allowed"),
+      ("Labs/1-LeaderElection/\(String(repeating: "a", count: 300)).swift", "the name is not allowed"),
     ])
   func paths(path: String, remark: String) throws {
     let found = try submission(of: Self.log, path)
@@ -161,11 +161,11 @@ struct SubmissionTests {
     #expect(found.files == [Self.log: code])
     #expect(found.remarks.count == 2)
     #expect(
-      found.remarks.contains("Labs/2-LogReplication/Pipe.swift: left out, neither a file nor a folder that can be read")
+      found.remarks.contains("Labs/2-LogReplication/Pipe.swift: skipped because it is not a regular file or folder")
     )
     #expect(
       found.remarks.contains(
-        "Labs/1-LeaderElection, \(Self.election), Labs/2-LogReplication/Progress.swift: left out, links are never"
+        "Labs/1-LeaderElection, \(Self.election), Labs/2-LogReplication/Progress.swift: skipped because links are never"
           + " followed"))
   }
 
@@ -183,11 +183,11 @@ struct SubmissionTests {
     #expect(found.files == [Self.election: [66], Self.log: [65]])
     #expect(
       found.remarks == [
-        "\(Self.election): there more than once, the last one is graded",
-        "Labs/2-LogReplication/LOG.swift: not graded, a file with the capitals of the course is there too",
-        "Labs/1-LeaderElection/Latin.swift: left out, not UTF-8 text",
-        "Labs/1-LeaderElection/Large.swift: left out, too large, up to 100 bytes are accepted",
-        "Labs/1-LeaderElection/Broken.swift: left out, damaged, its checksum is wrong",
+        "\(Self.election): submitted more than once; the last copy is graded",
+        "Labs/2-LogReplication/LOG.swift: skipped in favor of a file whose name has the correct capitalization",
+        "Labs/1-LeaderElection/Latin.swift: skipped because it is not UTF-8 text",
+        "Labs/1-LeaderElection/Large.swift: skipped because it is too large (the limit is 100 bytes)",
+        "Labs/1-LeaderElection/Broken.swift: skipped because it is damaged (checksum mismatch)",
       ])
   }
 
@@ -195,13 +195,14 @@ struct SubmissionTests {
   func endsReading() throws {
     let latin = (1...5).map { ZipMaker.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [0xE4, 0xF6]) }
     let many = try submission(ZipMaker.archive(latin), limits: ArchiveLimits(allBytes: 8))
-    #expect(many.remarks == ["alice.zip cannot be read: too large, up to 8 bytes are accepted"])
+    #expect(many.remarks == ["alice.zip cannot be read: it is too large (the limit is 8 bytes)"])
     let broken = (1...101).map {
       ZipMaker.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [65], checksum: 1)
     }
     #expect(
       try submission(ZipMaker.archive(broken)).remarks == [
-        "alice.zip cannot be read: more than 100 files in it cannot be read: damaged, its checksum is wrong"
+        "alice.zip cannot be read: it contains more than 100 unreadable files (last error: it is damaged (checksum"
+          + " mismatch))"
       ])
     #expect(try submission(ZipMaker.archive(broken.dropLast())).remarks.count == 1)
   }
@@ -210,13 +211,13 @@ struct SubmissionTests {
   func spelling() throws {
     let found = try submission(of: "labs/1-leaderelection/election.swift", "Own.swift")
     #expect(origins(found) == [Self.election: "labs/1-leaderelection/election.swift"])
-    #expect(found.remarks == ["Own.swift: not graded, the course's own is used for all that is outside the labs"])
+    #expect(found.remarks == ["Own.swift: skipped because only files in the lab folders are graded"])
     let own = try submission(of: "Labs/1-LeaderElection/Own.swift", "Labs/1-LeaderElection/OWN.swift")
     #expect(origins(own) == ["Labs/1-LeaderElection/OWN.swift": "Labs/1-LeaderElection/OWN.swift"])
     let cyrillic = "Labs/1-LeaderElection/\u{415}lection.swift"
     #expect(
       try submission(of: cyrillic).remarks == [
-        "\(cyrillic): looks like \(Self.election), but its \"\u{415}\" is a letter of another alphabet (U+0415)"
+        "\(cyrillic): looks like \(Self.election), but its \"\u{415}\" is from another alphabet (U+0415)"
       ])
   }
 
@@ -225,7 +226,7 @@ struct SubmissionTests {
     let word = try submission(Array("%PDF-1.7".utf8), named: "essay.pdf")
     #expect(word.files.isEmpty)
     #expect(
-      word.remarks == ["essay.pdf cannot be read: neither a folder nor a .zip, .tar, .tar.gz or .tgz archive"])
+      word.remarks == ["essay.pdf cannot be read: it is neither a folder nor a .zip, .tar, .tar.gz or .tgz archive"])
     let archive = ZipMaker.archive([Self.election, Self.log].map { ZipMaker.File(path: $0, bytes: [65, 66]) })
     let small = [ArchiveLimits(archiveBytes: 100), ArchiveLimits(entries: 1), ArchiveLimits(allBytes: 3)]
     for limits in small {
@@ -233,7 +234,7 @@ struct SubmissionTests {
       #expect(found.files.isEmpty)
       #expect(found.remarks.first?.hasPrefix("alice.zip cannot be read: ") == true)
     }
-    #expect(try submission(ZipMaker.archive([])).remarks == ["no lab is in it"])
+    #expect(try submission(ZipMaker.archive([])).remarks == ["the submission contains no lab"])
   }
 
   @Test("a name without a file is a problem")
@@ -260,13 +261,13 @@ struct SubmissionTests {
       #expect(bob.files == [Self.election: []])
       #expect(
         bob.remarks.sorted() == [
-          "R/Labs/1-LeaderElection/Pipe.swift: left out, neither a file nor a folder that can be read",
-          "R/Labs/1-LeaderElection/Quorum.swift, R/Labs/2-LogReplication: left out, links are never followed",
+          "R/Labs/1-LeaderElection/Pipe.swift: skipped because it is not a regular file or folder",
+          "R/Labs/1-LeaderElection/Quorum.swift, R/Labs/2-LogReplication: skipped because links are never followed",
         ])
 
       try files.createSymbolicLink(at: course.url("eve"), withDestinationURL: course.url("bob"))
       let eve = try Submission(at: course.url("eve"), of: course)
-      #expect(eve.remarks == ["eve cannot be read: a symbolic link, which is never followed"])
+      #expect(eve.remarks == ["eve cannot be read: it is a symbolic link, and links are never followed"])
     }
   }
 

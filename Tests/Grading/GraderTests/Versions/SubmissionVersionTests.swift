@@ -124,7 +124,7 @@ struct SubmissionVersionTests {
         let places = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).places
         let context = Context(checkout: folder, terminal: printed.terminal)
         try Batch(places: places, options: options, reports: reports, context: context).grade(at: [checkout], examiner)
-        return printed.notes.contains("(graded before)")
+        return printed.notes.contains("(already graded)")
       }
       #expect(try !isReused() && !isReused())
 
