@@ -26,9 +26,9 @@ struct CommandTests {
         "a --hole",
         "--page, --seconds, --mebibytes, --format, --initial; did you mean --whole?"
       ),
-      ("a --whole=yes", "does not take"), ("a --page", "--page needs a value"), ("a --page=", "--page needs a value"),
-      ("a --seconds 0", "from 1 on, not \"0\""), ("a --seconds -1", "from 1 on"),
-      ("a --mebibytes 99999999999999999999", "from 1 on"), ("a --mebibytes some", "a whole number from 1 on"),
+      ("a --whole=yes", "does not accept"), ("a --page", "--page needs a value"), ("a --page=", "--page needs a value"),
+      ("a --seconds 0", "of at least 1, not \"0\""), ("a --seconds -1", "of at least 1"),
+      ("a --mebibytes 99999999999999999999", "of at least 1"), ("a --mebibytes some", "an integer of at least 1"),
       ("a --format xml", "text or json"), ("a --initial zero", "an EDN scalar"), ("a --initial 1,5", "an EDN scalar"),
     ])
   func refuses(line: String, message: String) throws {

@@ -23,7 +23,7 @@ struct SettingsTests {
     arguments: [
       (#"{"wieghts": {}}"#, "did you mean weights?"), (#"{"late": {"perDay": 1}}"#, "percentPerDay, atMost"),
       (#"{"weights": {"one": 1}}"#, "must be lab numbers"),
-      (#"{"weights": {"1": true}}"#, #""weights"."1" must be a number"#),
+      (#"{"weights": {"1": true}}"#, #""weights"."1" must be a non-negative number"#),
       (#"{"weights": {"1": 0}}"#, "all weights are 0"), ("[1]", "expected a JSON object"), ("{\n\"late\" 1}", "line 2"),
       ("{“column”: 1}", "typographic quotes"), (#"{"column": "a", "column": "b"}"#, #""column" is set twice"#),
       (#"{"weights": {"1": 1, "01": 2}}"#, "two weights"), (#"{"weights": {"1": 1, "9": 40}}"#, "lab 9"),

@@ -102,7 +102,7 @@ struct FindingTests {
   @Test("a remark names the limit that was exceeded")
   func namesLimits() throws {
     var dead = result("A/b")
-    dead.death = Termination(kind: .crowded, words: "wrote more than 1024 MiB to the disk")
-    #expect(try grade([result("A/a"), dead]).remarks == ["1 test: wrote more than 1024 MiB to the disk"])
+    dead.death = Termination(kind: .crowded, words: "wrote more than 1024 MiB to disk")
+    #expect(try grade([result("A/a"), dead]).remarks == ["1 test: wrote more than 1024 MiB to disk"])
   }
 }

@@ -34,7 +34,7 @@ struct GradeOptionsTests {
       ("a --output b --labs 3-1", "such as 1,3-5, not \"3-1\""),
       ("a --output b --seeds 0", "from 1 to 1000000"),
       ("a --output b --seeds 1000001", "from 1 to 1000000"),
-      ("a --output b --seed-base -1", "from 0 on"),
+      ("a --output b --seed-base -1", "of at least 0"),
       ("a --output b --jobs 257", "from 1 to 256"),
       ("a --output b --time-limit 86401", "from 1 to 86400"),
       ("a --output b --memory-limit 63", "from 64 to 1048576"),
@@ -44,7 +44,7 @@ struct GradeOptionsTests {
       ("a --output b --attempts last", "latest, best, all, not \"last\""),
       ("a --output b --visibility hiden", "did you mean hidden?"),
       ("a --output b --archive-limit 0", "from 1 to 4096"),
-      ("a --output b --cumulative --cumulative", "given twice"),
+      ("a --output b --cumulative --cumulative", "given more than once"),
       ("a --output b --format csv", "text or json"),
     ])
   func refuses(line: String, accepted: String) throws {

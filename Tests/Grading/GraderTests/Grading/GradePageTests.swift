@@ -67,10 +67,10 @@ struct GradePageTests {
   func cutsLongTexts() {
     let page = GradePage(grade: SampleGrades.mallory).html
     #expect(page.unicodeScalars.count < 30_000)
-    #expect(page.contains("characters are left out here …"))
+    #expect(page.contains("characters omitted …"))
     let text = String(repeating: "a", count: 60) + String(repeating: "b", count: 40)
     #expect(text.excerpt(of: 100) == text)
-    #expect(text.excerpt(of: 40) == "\(text.prefix(30))\n\n… 60 characters are left out here …\n\n\(text.suffix(10))")
+    #expect(text.excerpt(of: 40) == "\(text.prefix(30))\n\n… 60 characters omitted …\n\n\(text.suffix(10))")
   }
 
   @Test("the overview has a row for each submission: points in each lab, the total, and a link to its page")

@@ -39,7 +39,7 @@ extension HostileSubmission {
       sleep(1000)
       """
     return HostileSubmission(
-      name: name, misbehaviour: once("import Foundation", body), words: ["MiB to the disk"], points: 0...99,
+      name: name, misbehaviour: once("import Foundation", body), words: ["MiB to disk"], points: 0...99,
       countsParts: true)
   }
 }
