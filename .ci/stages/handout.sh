@@ -11,7 +11,7 @@ lab handout "$handout" --labs 1
 cd "$handout"
 lab start 1 --open >/dev/null
 cp "$course"/Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
-expect 0 "built from your lesson 1" lab demo --plain
+expect 0 "run your code for lesson 1" lab demo --plain
 lab start 1 --guided >/dev/null
 
 step "The untouched labs build on one another, and fail"

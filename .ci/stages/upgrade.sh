@@ -35,7 +35,7 @@ rm Tests/3-Persistence/Extra.swift .progress.json
 
 step "Without git or a progress file, the next lesson starts and a file is reset"
 expect 0 "holes are open" lab start 4
-expect 0 "as at first" lab reset 1 Quorum.swift
+expect 0 "^restored " lab reset 1 Quorum.swift
 cmp {.,"$course"}/Labs/1-LeaderElection/Quorum.swift
 cd "$course"
 

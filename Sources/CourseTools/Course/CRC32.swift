@@ -1,4 +1,4 @@
-/// The checksum of zip and gzip (RFC 1952, section 8): it detects damage, not malice.
+/// The checksum of zip and gzip (RFC 1952, section 8). It detects corruption, but not tampering.
 package struct CRC32 {
   package static func of(_ bytes: [UInt8]) -> UInt32 {
     let table = table
@@ -9,7 +9,7 @@ package struct CRC32 {
     return ~remainder
   }
 
-  /// What each byte adds to the remainder.
+  /// The remainder for each byte value.
   private static let table: [UInt32] = (0..<256).map { byte in
     (0..<8).reduce(UInt32(byte)) { remainder, _ in
       remainder >> 1 ^ (remainder & 1 == 1 ? 0xEDB8_8320 : 0)

@@ -1,13 +1,13 @@
 import Console
 import Foundation
 
-/// The folder that holds the package, and the files in it. Paths are relative to it.
+/// The root folder of the package, with access to its files by relative path.
 package struct Checkout: Sendable {
   package let root: URL
 
   package init(root: URL) { self.root = root }
 
-  /// The checkout that a folder lies in: the nearest one above with a `Package.swift` that names RaftLabs.
+  /// Finds the checkout that contains a folder: the nearest ancestor whose `Package.swift` declares RaftLabs.
   package static func around(_ folder: URL) throws -> Checkout {
     var candidate = folder.standardizedFileURL
     while true {
@@ -17,7 +17,7 @@ package struct Checkout: Sendable {
       candidate = parent
     }
     throw CommandError.environment(
-      "no RaftLabs package here or above; change to the folder that holds its Package.swift, or create one with"
+      "this folder is not inside a RaftLabs checkout; change to the course folder, or create one with"
         + " `lab init DIR --from SOURCE`")
   }
 
@@ -41,7 +41,7 @@ package struct Checkout: Sendable {
 // MARK: Reading
 
 extension Checkout {
-  /// The text of a file, with a line feed at the end of each line: git and editors on Windows write another line end.
+  /// Reads a text file and converts CRLF line endings, which git and editors on Windows may write, to LF.
   package func text(of path: String) throws -> String {
     try reading(path) { try String(contentsOf: url(path), encoding: .utf8) }.withLineFeeds
   }
@@ -101,10 +101,10 @@ extension Checkout {
     }
   }
 
-  /// Makes a file of a copy hold this text. A file that holds it already is not written.
+  /// Writes a file in a copy of the package, unless it already has this text.
   ///
-  /// A build takes an edit right after the end of the build before for a part of that build. So the file is dated two
-  /// seconds ahead: later than the end of any build, and later than the edit before.
+  /// The build system can miss an edit made immediately after a build. The modification time is therefore set two
+  /// seconds ahead, which is later than both the end of any build and the previous edit.
   package func bring(_ text: String, to path: String) throws {
     if exists(path), try self.text(of: path) == text { return }
     try write(text, to: path)
@@ -112,7 +112,7 @@ extension Checkout {
       let date = Date(timeIntervalSinceNow: 2)
       try FileManager.default.setAttributes([.modificationDate: date], ofItemAtPath: url(path).path)
     } catch {
-      throw CommandError.environment("cannot date \(path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot set the modification time of \(path): \(error.localizedDescription)")
     }
   }
 
@@ -121,17 +121,17 @@ extension Checkout {
     ".replaced/\(name)/\((1...).first { !exists(".replaced/\(name)/\($0)") } ?? 1)"
   }
 
-  /// Makes a folder, with those it lies in, and checks that files can be written there.
+  /// Creates a folder and its parents, and checks that it is writable.
   package func makeFolder(_ path: String) throws -> URL {
     let folder = url(path)
     let name = path == "." ? root.path : path
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
-      throw CommandError.environment("cannot make the folder \(name): \(error.localizedDescription)")
+      throw CommandError.environment("cannot create the folder \(name): \(error.localizedDescription)")
     }
     guard FileManager.default.isWritableFile(atPath: folder.path) else {
-      throw CommandError.environment("the folder \(name) cannot be written to")
+      throw CommandError.environment("the folder \(name) is not writable")
     }
     return folder
   }
@@ -143,6 +143,6 @@ extension Checkout {
   /// Whether this checkout has a lesson's folder in `Labs/`.
   package func holds(_ lesson: Lesson) -> Bool { exists(lesson.labFolder) }
 
-  /// Whether a lesson is still to come: neither the student's files nor the solution are here.
+  /// Whether a lesson has not been released yet: the checkout has neither its lab nor its solution.
   package func lacks(_ lesson: Lesson) -> Bool { !holds(lesson) && !exists(lesson.sourceFolder) }
 }

@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// What every command needs: the checkout it works on, and where it writes.
+/// The checkout that a command works on, and the terminal that it prints to.
 package struct Context: Sendable {
   package let checkout: Checkout
   package let terminal: Terminal
@@ -11,13 +11,13 @@ package struct Context: Sendable {
     self.terminal = terminal
   }
 
-  /// The context of a command that is started in the present folder.
+  /// The context of a command that was started in the working directory.
   package static func current(_ terminal: Terminal) throws -> Context {
     let folder = URL(fileURLWithPath: FileManager.default.currentDirectoryPath, isDirectory: true)
     return Context(checkout: try .around(folder), terminal: terminal)
   }
 
-  /// Prints a result: its text for a person, its document for a program.
+  /// Prints a result as text or as JSON.
   package func show(
     _ format: OutputFormat, text: @autoclosure () throws -> String, document: @autoclosure () throws -> some Encodable
   ) throws {
@@ -27,7 +27,7 @@ package struct Context: Sendable {
     }
   }
 
-  /// Refuses a lesson whose files are not here, or whose own earlier lessons are not, if it is to stand on them.
+  /// Throws unless the lesson, and every earlier lesson that it needs from this source, can be built.
   package func require(_ lesson: Lesson, from source: CodeSource) throws {
     for needed in source.isOwn ? source.ownLessons(for: lesson) : [lesson] {
       let folder = source.isOwn ? needed.labFolder : needed.sourceFolder
@@ -37,26 +37,26 @@ package struct Context: Sendable {
       guard !checkout.exists(folder) else { continue }
       if !source.isOwn, checkout.holds(needed) {
         throw CommandError.environment(
-          "the solution of lesson \(needed.number) is not in this checkout (\(folder) is missing)")
+          "the reference solution for lesson \(needed.number) is not in this checkout (\(folder) is missing)")
       }
       let here = Lesson.all.filter { checkout.holds($0) }.map { "\($0.number)" }.joined(separator: ", ")
       throw CommandError.usage(
-        "lesson \(needed.number) is not in this checkout (\(folder) is missing); what is here: \(here)")
+        "lesson \(needed.number) is not in this checkout (\(folder) is missing); available lessons: \(here)")
     }
     guard source.isOwn else { return }
     try requireParts(for: lesson, source)
     for own in checkout.ownLessons(for: lesson, source) where try !checkout.pagesToCome(of: own).isEmpty {
       throw CommandError.usage(
-        "lesson \(own.number) is not begun: `swift run lab start \(own.number)` brings its server")
+        "you have not started lesson \(own.number) yet; run `swift run lab start \(own.number)` first")
     }
   }
 
-  /// Refuses a guided lesson that would have to build on one in open form.
+  /// Throws if a guided lesson would have to build on a lesson in open form.
   package func requireParts(for lesson: Lesson, _ source: CodeSource = .labs) throws {
     guard let open = checkout.missingParts(for: lesson, source) else { return }
     throw CommandError.failed(
-      "in guided form lesson \(lesson.number) builds on the parts of lesson \(open.number), and you have designed your"
-        + " own; go on in open form (`swift run lab start \(lesson.number) --open`), or solve lesson \(open.number) in"
-        + " guided form, too (`swift run lab start \(open.number) --guided`)")
+      "the guided form of lesson \(lesson.number) needs the components from lesson \(open.number), which you"
+        + " solved in open form. Either continue in open form with `swift run lab start \(lesson.number) --open`, or"
+        + " solve lesson \(open.number) in guided form too with `swift run lab start \(open.number) --guided`")
   }
 }

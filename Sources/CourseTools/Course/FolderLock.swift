@@ -1,16 +1,16 @@
 import Console
 import Foundation
 
-/// The exclusive use of a folder, against other processes of this course.
+/// An exclusive lock on a folder, shared by all of the course's tools.
 ///
-/// Two builds in one folder remove one another's files, and correct code does not compile. The system releases the lock
-/// when the process that holds it ends, however it ends.
+/// Concurrent builds in one folder delete each other's files, which makes correct code fail to compile. The operating
+/// system releases the lock when its process exits for any reason.
 package struct FolderLock {
   private let descriptor: Int32
 
   /// Locks a folder; nil while another process holds it.
   package init?(_ folder: URL) throws {
-    // SwiftPM has a file `.lock` of its own in a folder for builds.
+    // The name differs from `.lock`, which SwiftPM uses in build folders.
     let file = folder.appending(path: ".lab-lock")
     descriptor = open(file.path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
     guard descriptor >= 0 else {
@@ -23,13 +23,13 @@ package struct FolderLock {
 
   package func release() { close(descriptor) }
 
-  /// Runs the body while this process holds the folder. If another process holds it, this one says so once, and waits.
+  /// Runs `body` while holding the lock. If another process holds it, prints a message once and waits.
   package static func hold<Result>(
     _ folder: URL, on terminal: Terminal, _ body: () throws -> Result
   ) throws -> Result {
     var lock = try FolderLock(folder)
     if lock == nil {
-      terminal.note("Another `lab` works in \(folder.path); this one waits until that is done …")
+      terminal.note("Waiting for another `lab` command that is using \(folder.path) …")
     }
     while lock == nil {
       if Interrupts.arePending { throw Interrupted() }

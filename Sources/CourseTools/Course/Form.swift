@@ -1,43 +1,43 @@
 import Console
 
-/// How a lesson is solved.
+/// The way in which a student solves a lesson.
 package enum Form: String, Codable, Sendable {
-  /// By filling the holes in a server that the course has designed.
+  /// The student fills in the holes of a provided design.
   case guided
-  /// By a server of one's own design, which begins empty.
+  /// The student designs the server, starting from an empty one.
   case open
 }
 
 extension Lesson {
-  /// The server that the student designs. The lesson is solved in open form if this folder is there.
+  /// The folder of the student's own design. The lesson is in open form if this folder exists.
   package var openFolder: String { "\(labFolder)/Open" }
 
-  /// Where the student's files of a form are while the lesson is solved in the other one.
+  /// The folder that stores a form's files while the other form is active.
   package func shelf(of form: Form) -> String { "Labs/.\(form.rawValue)/\(number)-\(name)" }
 
-  /// The empty server with which the open form begins.
+  /// The template from which the open form starts.
   package var emptyServerFolder: String { "\(Layout.folder(of: "EmptyServers"))/\(number)-\(name)" }
 
-  /// Whether a file, named as in the student's folder, belongs to a form. What holds no design belongs to both: the
-  /// handout, and what connects the lesson with others.
+  /// Whether a file, given relative to the lab folder, belongs to a form. The handout and the code that connects the
+  /// lesson to other lessons belong to both forms.
   package func has(_ file: String, in form: Form) -> Bool {
     file == "README.md" || shared.contains(file) || (form == .open) == file.hasPrefix("Open/")
   }
 
-  /// The form in which these files, given by their paths, solve the lesson.
+  /// Infers the form from a set of files, keyed by path.
   package func form(of files: [String: String]) -> Form {
     files.keys.contains { $0.hasPrefix(openFolder + "/") } ? .open : .guided
   }
 }
 
 extension Checkout {
-  /// The form in which a lesson is solved here.
+  /// The lesson's active form in this checkout.
   package func form(of lesson: Lesson) -> Form { isFolder(lesson.openFolder) ? .open : .guided }
 
-  /// The form of the code that is tested. The solution is the course's own design.
+  /// The form of the code under test. The reference solution is always in guided form.
   package func form(of lesson: Lesson, from source: CodeSource) -> Form { source.isOwn ? form(of: lesson) : .guided }
 
-  /// The empty server of a lesson: the texts by their places in the student's folder.
+  /// The files of the open form's template, keyed by their paths in the lab folder.
   package func emptyServer(of lesson: Lesson) throws -> [String: String] {
     let texts = try sources(in: lesson.emptyServerFolder).map { path, text in
       (lesson.openFolder + path.dropFirst(lesson.emptyServerFolder.count), text)
@@ -45,11 +45,11 @@ extension Checkout {
     return Dictionary(uniqueKeysWithValues: texts)
   }
 
-  /// The lessons that are built from `Labs/` to grade a lesson: those that are asked for, and those without a solution
-  /// here, as the package itself decides.
+  /// The lessons that are built from `Labs/` to test a lesson: the requested ones, and those whose reference solution
+  /// is not in the checkout. `Package.swift` applies the same rule.
   ///
-  /// What the course has designed stands on the parts of the lessons before it. A server of one's own design has none
-  /// of these parts, so below a guided lesson the solution takes its place.
+  /// A guided lesson imports the components of earlier lessons. An open-form solution does not have them, so the
+  /// reference solution replaces it when a guided lesson builds on it.
   package func ownLessons(for lesson: Lesson, _ source: CodeSource) -> [Lesson] {
     let asked = source.ownLessons(for: lesson)
     return lesson.stack.filter {
@@ -58,14 +58,15 @@ extension Checkout {
     }
   }
 
-  /// A lesson in open form on whose parts a guided one would have to stand, because its solution is not here.
+  /// An open-form lesson whose components a later guided lesson needs, and that has no reference solution to replace
+  /// it.
   package func missingParts(for lesson: Lesson, _ source: CodeSource) -> Lesson? {
     lesson.stack.first {
       !exists($0.sourceFolder) && form(of: $0) == .open && hasGuided(above: $0, in: lesson, source)
     }
   }
 
-  /// Whether a lesson that stands on `base` has the course's design, up to a lesson.
+  /// Whether any lesson that builds on `base`, up to `lesson`, uses the guided design.
   private func hasGuided(above base: Lesson, in lesson: Lesson, _ source: CodeSource) -> Bool {
     let asked = source.ownLessons(for: lesson)
     return lesson.stack.contains {

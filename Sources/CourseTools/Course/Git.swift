@@ -1,6 +1,6 @@
 import Foundation
 
-/// What git knows of a checkout. A course that was unpacked from an archive is no repository.
+/// Runs git commands in a checkout. A checkout that was extracted from an archive may not be a repository.
 package struct Git {
   private let program: URL
   private let checkout: Checkout
@@ -17,18 +17,18 @@ package struct Git {
     try Child.output(of: program, ["-C", checkout.root.path] + question)
   }
 
-  /// The parts of its output, each of which a null byte ends; nil if it fails.
+  /// The NUL-separated fields of a git command's output; nil if it fails.
   package func answer(to question: [String]) throws -> [String]? {
     try text(answering: question)?.split(separator: "\0").map(String.init)
   }
 
-  /// The files that git keeps, relative to the checkout; nil if it keeps none here.
+  /// The tracked files, relative to the checkout; nil if there are none.
   package func keptFiles() throws -> Set<String>? {
     let files = try answer(to: ["ls-files", "-z"]) ?? []
     return files.isEmpty ? nil : Set(files)
   }
 
-  /// Whether git leaves a file or folder alone.
+  /// Whether git ignores a file or folder.
   package func ignores(_ path: String) throws -> Bool {
     try answer(to: ["check-ignore", "--quiet", path]) != nil
   }

@@ -1,14 +1,14 @@
 import Console
 
-/// A lesson of the course, and where its files are. `all` is the registry from which every tool learns the lessons.
+/// A lesson and the locations of its files. `all` is the registry of lessons that every tool uses.
 package struct Lesson: Hashable, Sendable {
   package let number: Int
   package let name: String
   package let title: String
   package let teaches: String
-  /// The text that the lesson is about.
+  /// The publication that the lesson follows.
   package var text = Text.paper
-  /// What to read in it before the first line is written; the handout says more.
+  /// The sections to read before starting. The handout has the full reading list.
   package let reading: String
   /// The suites of its tests, in the order in which a student gets them to pass.
   var chapters: [String] = []
@@ -17,7 +17,7 @@ package struct Lesson: Hashable, Sendable {
   /// The numbers of earlier lessons that it does not build on.
   private var skipped: Set<Int> = []
 
-  /// A text about Raft.
+  /// A publication about Raft.
   package enum Text: Sendable {
     case paper, thesis
 
@@ -31,7 +31,7 @@ package struct Lesson: Hashable, Sendable {
   package var sourceFolder: String { "Sources/\(number)-\(name)" }
   /// The handout and the student's files.
   package var labFolder: String { "Labs/\(number)-\(name)" }
-  /// What to read before anything else.
+  /// The lab's README.
   package var handout: String { "\(labFolder)/README.md" }
   /// The lecture note, to be read when the lesson is done.
   package var note: String { "Notes/\(page)" }
@@ -44,38 +44,38 @@ package struct Lesson: Hashable, Sendable {
   package var testFolder: String { "Tests/\(number)-\(name)" }
   /// The test target that grades it.
   var testTarget: String { "\(name)Lab" }
-  /// The program that holds a submission's servers while the grader plays the tests, and its folder.
+  /// The executable that runs a submission's servers during grading.
   var submissionTarget: String { "submission-\(number)" }
   package var submissionFolder: String { "\(Layout.folder(of: "submissions"))/\(number)" }
 
   package static let all = [
     Lesson(
       number: 1, name: "LeaderElection", title: "Leader election",
-      teaches: "terms, votes and timers: at most one leader at a time (§5.1, §5.2)",
-      reading: "§5 up to and including §5.2, §5.4.1, and Figure 2",
+      teaches: "Terms, votes and timers: at most one leader per term (§5.1, §5.2)",
+      reading: "§5 through §5.2, §5.4.1, and Figure 2",
       chapters: [
         "Quorums", "Rules", "Electors", "FirstLeader", "Votes", "SplitVotes", "Timers", "NewerTerms", "Reelection",
         "Restarts", "BadNetworks", "LongRuns",
       ]),
     Lesson(
       number: 2, name: "LogReplication", title: "Log replication",
-      teaches: "one log on many servers, and when an entry is committed (§5.3, §5.4)",
-      reading: "§5.3 and §5.4 with Figures 2, 6, 7 and 8, and in §8 the paragraph about the no-op",
+      teaches: "Replicating a log, and deciding when an entry is committed (§5.3, §5.4)",
+      reading: "§5.3 and §5.4 with Figures 2, 6, 7 and 8, and the paragraph on the no-op entry in §8",
       chapters: [
         "Logs", "Followers", "Leaderships", "Commitment", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
         "Pipelines", "Elections", "Failures", "BadNetworks", "LongRuns",
       ]),
     Lesson(
       number: 3, name: "Persistence", title: "Persistence",
-      teaches: "what must be on disk before a server answers (Figure 2, persistent state)",
-      reading: "in Figure 2 what is persistent, and §5.5",
+      teaches: "The state that a server must save to disk before it replies (Figure 2)",
+      reading: "the persistent state in Figure 2, and §5.5",
       chapters: [
         "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes",
         "LongRuns",
       ], shared: ["Durable+Forwarding.swift"]),
     Lesson(
       number: 4, name: "Snapshots", title: "Snapshots",
-      teaches: "a log that does not grow for ever (§7)",
+      teaches: "Compacting the log so that it does not grow forever (§7)",
       reading: "§7 with Figures 12 and 13",
       chapters: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
@@ -83,8 +83,8 @@ package struct Lesson: Hashable, Sendable {
       ], shared: ["Durable+Compaction.swift"]),
     Lesson(
       number: 5, name: "Membership", title: "Membership",
-      teaches: "adding and removing servers while the cluster runs (§6)",
-      reading: "§6, to the last line",
+      teaches: "Adding and removing servers while the cluster is running (§6)",
+      reading: "all of §6",
       chapters: [
         "ConfigurationHistories", "ChangeSteps", "CatchUps", "Stickiness", "Leaderships", "Votes", "Requests",
         "NewServers", "Changes", "RemovedLeaders", "RemovedServers", "WipedServers", "Interruptions", "Restarts",
@@ -92,8 +92,8 @@ package struct Lesson: Hashable, Sendable {
       ], shared: ["Durable+Changes.swift"]),
     Lesson(
       number: 6, name: "KeyValue", title: "Key-value service",
-      teaches: "clients that retry, and commands that are executed once (§8)",
-      reading: "§8, all of it",
+      teaches: "Client sessions, retries and exactly-once execution (§8)",
+      reading: "all of §8",
       chapters: [
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
         "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "LongRuns",
@@ -104,7 +104,7 @@ package struct Lesson: Hashable, Sendable {
       ]),
     Lesson(
       number: 7, name: "Availability", title: "Availability",
-      teaches: "a leader that stays, and goes at the right time (thesis §3.10, §6.2, §9.6)",
+      teaches: "PreVote, CheckQuorum and leadership transfer (thesis §3.10, §6.2, §9.6)",
       text: .thesis, reading: "§3.10, §4.2.1, §6.2 and §9.6",
       chapters: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
@@ -114,7 +114,7 @@ package struct Lesson: Hashable, Sendable {
       ], shared: ["Durable+Transfer.swift"], skipped: [6]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
-      teaches: "reads that are never old, and take no entry in the log (thesis §6.4)",
+      teaches: "Linearizable reads that bypass the log (thesis §6.4)",
       text: .thesis, reading: "§6.4 and §6.4.1",
       chapters: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
@@ -124,13 +124,13 @@ package struct Lesson: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// The lessons that it builds on, the lowest first, and itself.
+  /// The lessons that this one builds on, in ascending order, followed by the lesson itself.
   package var stack: [Lesson] { Lesson.all.prefix(number).filter { !skipped.contains($0.number) } }
 
-  /// Where a suite stands among the others. One that is not listed comes last.
+  /// The position of a suite in `chapters`. Unlisted suites come last.
   package func place(ofChapter chapter: String) -> Int { chapters.firstIndex(of: chapter) ?? chapters.count }
 
-  /// The lesson that a word of the command line names.
+  /// Looks up a lesson by its number, as given on the command line.
   package static func named(_ word: String) throws -> Lesson {
     guard let lesson = all.first(where: { String($0.number) == word }) else {
       throw CommandError.usage("there is no lesson \"\(word)\"; lessons are numbered 1 to \(all.count)")

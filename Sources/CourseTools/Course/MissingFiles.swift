@@ -1,15 +1,15 @@
-/// A part of a lesson that was in this checkout, and is not there any more.
+/// A lesson's lab or reference solution that has been deleted from the checkout.
 package struct MissingFiles: Equatable {
   package enum Part: Equatable {
-    /// The student's files, without which there is nothing to do.
+    /// The student's files, which are required.
     case files
-    /// The course's own solution, without which the student's files can still be tested.
+    /// The reference solution. The student's files can be tested without it.
     case solution
   }
 
   package let lesson: Lesson
   package let part: Part
-  /// The folder that is not there, or has no code in it.
+  /// The folder that is missing or has no Swift files.
   package let folder: String
 
   package init?(of lesson: Lesson, in checkout: Checkout) {
@@ -26,24 +26,24 @@ package struct MissingFiles: Equatable {
     }
   }
 
-  /// What is missing, what that means, and what to do.
+  /// A message that names the missing folder and explains how to restore it.
   package var text: String {
-    let missing = "is missing or has no code in it: `git restore \(folder)` restores the last commit"
+    let missing = "is missing or contains no code. Run `git restore \(folder)` to recover the last commit"
     return switch part {
     case .files:
-      "\(folder), which holds your files, \(missing), `swift run lab start \(lesson.number)` the original files."
+      "Your folder \(folder) \(missing), or `swift run lab start \(lesson.number)` to get the original files."
     case .solution:
-      "\(folder), the course's own solution, \(missing). Your files can be tested without it."
+      "The reference solution in \(folder) \(missing). You can test your code without it."
     }
   }
 }
 
 extension Checkout {
-  /// Whether students write the lesson's solution themselves. A checkout with neither the solution nor known bugs of it
-  /// is a handout.
+  /// Whether this is a student repository that omits the lesson's solution. Such a repository has no known bugs for the
+  /// lesson either.
   package func withholds(_ lesson: Lesson) -> Bool { !exists(lesson.sourceFolder) && !exists(lesson.zooFolder) }
 
-  /// Whether a handout contains the lesson's solution, and begins with a later lesson.
+  /// Whether this is a student repository that includes the lesson's solution and starts at a later lesson.
   package func gives(_ lesson: Lesson) -> Bool {
     exists(lesson.sourceFolder) && Lesson.all.contains { $0.number > lesson.number && withholds($0) }
   }

@@ -5,19 +5,19 @@ import Foundation
 package struct ViewerPage {
   /// What the page shows.
   package enum Content {
-    /// The lines of a run that was recorded.
+    /// The lines of a recording.
     case run(String)
-    /// Two recordings of the same run, by other servers, as JSON: see `Viewer/page.js`.
+    /// Two recordings of the same run with different implementations, as JSON: see `Viewer/page.js`.
     case comparison(String)
-    /// Servers to play with, as JSON: see `Viewer/page.js`.
+    /// The WebAssembly servers for an interactive page, as JSON: see `Viewer/page.js`.
     case servers(String)
   }
 
-  /// Where the viewer itself is.
+  /// The location of the viewer's scripts and style sheet.
   package enum Place {
-    /// In the page, which needs no other file.
+    /// Inlined in the page, which then needs no other file.
     case inside
-    /// In files beside the page, which a site with many pages has once: see `files`.
+    /// In separate files that the pages of a site share: see `files`.
     case beside
   }
 
@@ -30,18 +30,18 @@ package struct ViewerPage {
   }
 
   private static let folder = Layout.folder(of: "Viewer")
-  /// In this order: each uses only those before it.
+  /// The scripts in dependency order.
   private static let scripts = [
     "state.js", "run.js", "words.js", "diagram.js", "panel.js", "shiviz.js", "quiz.js", "viewer.js", "comparison.js",
     "fuel.js", "servers.js", "story.js", "playground.js", "page.js",
   ]
 
-  /// Writes the page, in the place of one that is there.
+  /// Writes the page, replacing any existing file.
   package func write(to file: URL, in checkout: Checkout) throws {
     try Checkout(root: file.deletingLastPathComponent()).write(html(in: checkout), to: file.lastPathComponent)
   }
 
-  /// The viewer of a checkout as files, for a folder of pages that do not hold it.
+  /// The viewer as separate files, for pages that do not inline it.
   package static func files(in checkout: Checkout) throws -> [(name: String, text: String)] {
     [("viewer.css", try style(in: checkout)), ("viewer.js", try script(in: checkout))]
   }
@@ -52,7 +52,7 @@ package struct ViewerPage {
     try scripts.map { try checkout.text(of: "\(folder)/\($0)") }.joined(separator: "\n")
   }
 
-  /// The page, made with the viewer that is in the checkout.
+  /// Renders the page with the checkout's viewer.
   package func html(in checkout: Checkout, viewer: Place = .inside) throws -> String {
     let (style, script) =
       switch viewer {
@@ -64,7 +64,7 @@ package struct ViewerPage {
       ("title", title.replacing("&", with: "&amp;").replacing("<", with: "&lt;")),
       ("style", style),
       ("script", script),
-      // The last, so that none of its words is taken for a place.
+      // Substitute the data last, so that nothing in it is mistaken for a template placeholder.
       ("data", data),
     ]
     return parts.reduce(into: try checkout.text(of: "\(Self.folder)/page.html")) { page, part in

@@ -5,7 +5,7 @@ import Course
 package struct BrokenRun: Equatable, Sendable {
   /// The identifier of the bug.
   package let bug: String
-  /// The lines of the recording, as a page of the viewer holds them.
+  /// The lines of the recording, as they are embedded in a viewer page.
   package let recording: String
 
   package init(bug: String, recording: String) {
@@ -14,7 +14,7 @@ package struct BrokenRun: Equatable, Sendable {
   }
 }
 
-// As a text: before each recording is a line with its bug.
+// In the file format, each recording is preceded by a line with its bug's identifier.
 
 extension BrokenRun {
   /// The file with the runs of a lesson.

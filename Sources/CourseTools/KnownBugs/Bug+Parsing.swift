@@ -14,7 +14,7 @@ extension Bug {
     self = try reader.bug()
   }
 
-  /// What is known of a bug after some of its lines.
+  /// An incremental, line-by-line parser for a bug file.
   private struct Reader {
     private enum Part {
       case title, head, find, replacement
@@ -42,7 +42,8 @@ extension Bug {
 
     private mutating func readTitle(_ line: String) throws {
       guard let match = line.wholeMatch(of: /(\w+): (.+)/) else {
-        throw CommandError.failed("a bug begins with its name, as in \"E01: Timer reset on a refused RequestVote\"")
+        throw CommandError.failed(
+          "a bug file must start with an ID and a title, as in \"E01: Timer reset on a refused RequestVote\"")
       }
       title = (String(match.1), String(match.2))
       part = .head
@@ -55,7 +56,7 @@ extension Bug {
       } else if lastField == "why" || lastField == "inside" {
         fields[lastField, default: ""] += " " + line.trimmed
       } else if !line.isEmpty {
-        throw CommandError.failed("\"\(line)\" is none of property:, file:, why:, inside:, test: and ---- find")
+        throw CommandError.failed("expected property:, file:, why:, inside:, test: or ---- find, not \"\(line)\"")
       }
     }
 
@@ -71,7 +72,7 @@ extension Bug {
 
     private mutating func beginEdit() throws {
       if part == .replacement { endEdit() }
-      guard fields["file"] != nil else { throw CommandError.failed("there is no file: before this ---- find") }
+      guard fields["file"] != nil else { throw CommandError.failed("a file: line must precede ---- find") }
       part = .find
     }
 
@@ -85,9 +86,9 @@ extension Bug {
     mutating func bug() throws -> Bug {
       guard part == .replacement else { throw CommandError.failed("the file ends before its last ---- replace") }
       endEdit()
-      guard edits.allSatisfy({ !$0.find.isEmpty }) else { throw CommandError.failed("there is nothing to find") }
+      guard edits.allSatisfy({ !$0.find.isEmpty }) else { throw CommandError.failed("a ---- find section is empty") }
       let properties = (fields["property"] ?? "").split(separator: "/").map { $0.trimmed }.filter { !$0.isEmpty }
-      guard !properties.isEmpty else { throw CommandError.failed("there is no property: that the suite is to name") }
+      guard !properties.isEmpty else { throw CommandError.failed("the property: line is missing or empty") }
       let why = fields["why"].map { $0.trimmed }
       let equivalence = why.flatMap { $0.hasPrefix("equivalent:") ? $0.dropFirst("equivalent:".count).trimmed : nil }
       return Bug(

@@ -2,8 +2,8 @@ import Console
 import Course
 
 extension Zoo {
-  /// The functions of the lessons that a bug changes, in the order of its edits. None if it changes a constant, or what
-  /// surrounds the servers, such as the simulated disk.
+  /// The lesson functions that a bug changes, in the order of its edits. Empty if it changes only constants or code
+  /// outside the lessons, such as the simulated disk.
   package func places(of bug: Bug) throws -> [KnownMistakes.Place] {
     var places: [KnownMistakes.Place] = []
     for edit in bug.edits {
@@ -19,12 +19,12 @@ extension Zoo {
 }
 
 extension Bug.Edit {
-  /// The name of the function, or of what else has a body, in which the text is changed first.
+  /// The name of the function or property that contains the edit's first change.
   package func function(in text: String) -> String? {
     line(in: text).flatMap { KnownMistakes.Place.function(at: $0, in: text) }
   }
 
-  /// The line in which the text is changed first, counted from 1.
+  /// The 1-based line of the edit's first change.
   package func line(in text: String) -> Int? {
     change(in: text).map { change in 1 + String(text[..<change]).byteRanges(of: "\n").count }
   }

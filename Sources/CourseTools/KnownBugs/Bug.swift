@@ -20,21 +20,21 @@ package struct Bug: Equatable, Sendable {
 
   package let id: String
   package let name: String
-  /// The rules that it breaks: the suite must name one of them.
+  /// The rules that the bug violates. The suite must report one of them.
   package let properties: [String]
   package var why: String?
-  /// The reason why no server shows it in its lesson, if so: only a test of the part can tell it from correct code.
+  /// If only a component test can detect the bug, the reason why it does not affect a server's behavior in this lesson.
   package var inside: String?
-  /// The reason why it cannot be told from correct code, if so.
+  /// If the edit is equivalent to correct code, the reason why.
   package var equivalence: String?
-  /// The test that catches it, where tests name no rules: in the real cluster.
+  /// The test that catches the bug. Only bugs in the real cluster have one, because its tests do not report rules.
   package var test: String?
   package let edits: [Edit]
 
-  /// Whether this is the rule that it breaks first of all. What stands in brackets is a remark.
+  /// Whether this is the bug's primary rule. Text in parentheses is ignored.
   package func breaks(_ property: String) -> Bool { Self.bare(properties[0]) == Self.bare(property) }
 
-  /// Whether a failure under one of these names is this bug.
+  /// Whether any of these rule names is one of the bug's rules.
   package func isNamed(by names: [String]) -> Bool {
     let wanted = Set(properties.map(Self.bare))
     return names.contains { wanted.contains(Self.bare($0)) }
@@ -46,12 +46,13 @@ package struct Bug: Equatable, Sendable {
 }
 
 extension Bug.Edit {
-  /// The text with this edit made; a problem if there is not exactly one place for it.
+  /// Applies the edit. Throws unless `find` occurs exactly once.
   package func applied(to text: String) throws -> String {
     let places = text.byteRanges(of: find)
     guard places.count == 1 else {
       let line = find.lines.first.map { $0.trimmed } ?? ""
-      throw CommandError.failed("\"\(line)\" … occurs \(counted(places.count, "time")) in \(file); it must occur once")
+      throw CommandError.failed(
+        "\"\(line)\" … occurs \(counted(places.count, "time")) in \(file); it must occur exactly once")
     }
     return text.replacingCharacters(at: places[0], with: replacement)
   }

@@ -1,17 +1,17 @@
 import Console
 import Course
 
-/// A known bug of the real cluster: of its host, its codec or its disk. Its files are named by their modules.
+/// A known bug in the real cluster's host, codec or disk. Its file names start with a module name.
 package struct ClusterBug: Sendable {
   package static let folder = "Tests/Zoo/Cluster"
 
   package let bug: Bug
   /// The test that catches it, as in `DiskTests/durability`.
   package let test: String
-  /// The files that it changes, with their text when it has, by their path in the package.
+  /// The contents of the edited files with the bug applied, keyed by path.
   package let texts: [String: String]
 
-  /// All of them, in the order of their names; a problem if one cannot be read or does not fit the sources.
+  /// Loads all cluster bugs, sorted by name. Throws if one cannot be parsed or applied.
   package static func all(in checkout: Checkout) throws -> [ClusterBug] {
     try checkout.files(in: folder, endingIn: ".bug").map { file in
       do {
@@ -23,10 +23,12 @@ package struct ClusterBug: Sendable {
   }
 
   private init(_ bug: Bug, in checkout: Checkout) throws {
-    guard let test = bug.test else { throw CommandError.failed("there is no test: that is to catch it") }
+    guard let test = bug.test else { throw CommandError.failed("the test: line is missing") }
     (self.bug, self.test) = (bug, test)
     texts = try bug.edits.reduce(into: [:]) { texts, edit in
-      guard let path = Layout.path(of: edit.file) else { throw CommandError.failed("\(edit.file) is in no module") }
+      guard let path = Layout.path(of: edit.file) else {
+        throw CommandError.failed("\(edit.file) does not belong to any module")
+      }
       texts[path] = try edit.applied(to: texts[path] ?? checkout.text(of: path))
     }
   }

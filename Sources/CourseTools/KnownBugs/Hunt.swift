@@ -1,9 +1,9 @@
 import Console
 import Course
 
-/// A known bug that is to be found: where it is in the files that the hunter reads.
+/// A known bug for `lab hunt`, with its location in the files that the user reads.
 package struct Hunt: Equatable {
-  /// What an answer is worth.
+  /// How close a guess is.
   package enum Judgement: Equatable {
     case found
     /// The function is right, and the line is not.
@@ -18,12 +18,12 @@ package struct Hunt: Equatable {
   package let file: String
   /// The function, if the mistake is in one.
   package let function: String?
-  /// The lines of the file that are wrong, or between which some are missing.
+  /// The incorrect lines, or the position of the missing ones.
   package let lines: ClosedRange<Int>
   /// The text of the file, with the bug.
   package let text: String
 
-  /// A hunt for a bug that is one edit of this text; nil if the edit does not fit.
+  /// Creates a hunt for a bug that consists of a single edit; nil if the edit does not apply to this text.
   package init?(_ bug: Bug, in original: String) {
     guard bug.equivalence == nil, bug.edits.count == 1, let edit = bug.edits.first, !edit.file.contains("/"),
       let range = original.firstRange(of: edit.find), let text = try? edit.applied(to: original)
@@ -39,12 +39,12 @@ package struct Hunt: Equatable {
     lines = first...max(first, first + after.count - same - rest - 1)
   }
 
-  /// Judges an answer such as `Election.swift:45`; nil if it is none.
+  /// Evaluates a guess such as `Election.swift:45`; nil if it is malformed.
   package func judge(_ answer: String) -> Judgement? {
     let parts = answer.split(separator: ":").map { $0.trimmed }
     guard parts.count == 2, let line = Int(parts[1]) else { return nil }
     guard parts[0] == file || parts[0] + ".swift" == file || parts[0].hasSuffix("/\(file)") else { return .elsewhere }
-    // Where something is missing, either side of the gap is right.
+    // If lines are missing, accept either side of the gap.
     if (lines.lowerBound - 1...lines.upperBound + 1).contains(line) { return .found }
     return function != nil && KnownMistakes.Place.function(at: line, in: text) == function ? .rightFunction : .rightFile
   }

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// The known bugs of a lesson, and the copy of the package in which each is tried.
+/// A lesson's known bugs, and the copy of the package in which they are tested.
 package struct Zoo: Sendable {
   package let lesson: Lesson
   package let checkout: Checkout
@@ -12,7 +12,7 @@ package struct Zoo: Sendable {
     self.checkout = checkout
   }
 
-  /// One file of the zoo: a bug, or the reason why it is none.
+  /// One bug file: the parsed bug, or the error that prevented loading it.
   package struct Entry: Sendable {
     /// The file, by its path in the package.
     package let path: String
@@ -25,12 +25,12 @@ package struct Zoo: Sendable {
     }
   }
 
-  /// The files of the zoo, in the order of their names. A file fails that cannot be read or does not fit the sources,
-  /// or whose identifier another file has.
+  /// Loads the bug files, sorted by name. An entry is an error if it cannot be parsed or applied, or if its identifier
+  /// is not unique.
   package func entries() throws -> [Entry] {
     let files = checkout.files(in: lesson.zooFolder, endingIn: ".bug")
     guard !files.isEmpty else {
-      throw CommandError.usage("there are no bugs of lesson \(lesson.number) in \(lesson.zooFolder)")
+      throw CommandError.usage("\(lesson.zooFolder) contains no known bugs for lesson \(lesson.number)")
     }
     let entries = files.map { file in
       let path = "\(lesson.zooFolder)/\(file)"
@@ -39,14 +39,14 @@ package struct Zoo: Sendable {
     let count = Dictionary(entries.compactMap { try? $0.bug.get().id }.map { ($0, 1) }, uniquingKeysWith: +)
     return entries.map { entry in
       guard let bug = try? entry.bug.get(), count[bug.id, default: 0] > 1 else { return entry }
-      return Entry(path: entry.path, bug: .failure(.failed("\(entry.path): there is another bug \(bug.id)")))
+      return Entry(path: entry.path, bug: .failure(.failed("\(entry.path): the ID \(bug.id) is not unique")))
     }
   }
 
-  /// The bugs, in the order of their names; a problem if one of them cannot be read or does not fit the sources.
+  /// The bugs, sorted by name. Throws if one cannot be parsed or applied.
   package func bugs() throws -> [Bug] { try entries().map { try $0.bug.get() } }
 
-  /// The bugs that a person can look for: those in a file of the lesson.
+  /// The bugs that are suitable for `lab hunt`, which are those in the lesson's own files.
   package func hunts() throws -> [Hunt] {
     try bugs().compactMap { bug in
       let path = "\(lesson.sourceFolder)/\(bug.edits[0].file)"
@@ -66,8 +66,8 @@ package struct Zoo: Sendable {
     }
   }
 
-  /// The files that a bug changes, with their text when it has, by their path in the package. `others` are files that
-  /// were changed before.
+  /// Applies a bug, and returns the contents of the edited files, keyed by path. `others` contains files that were
+  /// already edited.
   package func edited(_ bug: Bug, after others: [String: String] = [:]) throws -> [String: String] {
     var texts = others
     for edit in bug.edits {
@@ -77,8 +77,7 @@ package struct Zoo: Sendable {
     return texts
   }
 
-  /// The path of a file that is named as in a bug: `Log.swift` in the lesson, or `../Simulator/World.swift` in another
-  /// module.
+  /// Resolves a file name from a bug file: `Log.swift` in the lesson, or `../Simulator/World.swift` in another module.
   package func path(of file: String) -> String {
     if file.hasPrefix("../"), let path = Layout.path(of: file.dropFirst(3)) { return path }
     var parts = lesson.sourceFolder.split(separator: "/")
@@ -88,7 +87,7 @@ package struct Zoo: Sendable {
     return parts.joined(separator: "/")
   }
 
-  /// Makes the copy, or brings it up to date. Only files that differ are written, so that little is built anew.
+  /// Creates or updates the copy. Only files that differ are written, which keeps rebuilds small.
   package func copy() throws -> Checkout {
     let copy = Checkout(root: try checkout.makeFolder(".build/lab/zoo/package"))
     for folder in ["Sources", "Tests"] {

@@ -1,8 +1,8 @@
 import Console
 import Course
 
-// The commands of those who maintain the course. `lab` builds this program and passes it the name of the command, with
-// the words after it; `lab help` prints the texts in Help.
+// The commands for instructors and course authors. `lab` builds this executable and passes it the command's name and
+// arguments. `lab help` prints the files in Help.
 Program(name: "lab").run { words, terminal in
   let rest = words.dropFirst()
   let context = try Context.current(terminal)
@@ -15,7 +15,7 @@ Program(name: "lab").run { words, terminal in
     case "bugs": try BugsRequest(parsing: rest).run(in: context)
     case "mutate": try MutateRequest(parsing: rest).run(in: context)
     case "hunt": try HuntCommand(parsing: rest).run(in: context)
-    default: throw CommandError.usage("the commands of this program are cut, steps, handout, bugs, mutate, hunt")
+    default: throw CommandError.usage("expected one of the commands cut, steps, handout, bugs, mutate or hunt")
     }
   return ExitCode(isGood: isGood)
 }

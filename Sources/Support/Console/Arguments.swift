@@ -1,19 +1,19 @@
-/// The words of a command line, sorted into flags, options with a value, and operands.
+/// A parsed command line: flags, options with a value, and operands.
 package struct Arguments {
-  /// The words that belong to no option, in order.
+  /// The positional arguments, in order.
   package private(set) var operands: [String] = []
   private var flags: Set<String> = []
   private var values: [String: String] = [:]
   private let command: String
   private let help: String
 
-  /// Sorts the words after a command's name.
+  /// Parses the arguments that follow a command's name.
   ///
   /// - Parameters:
   ///   - command: the name of the command, for messages.
   ///   - known: the options without a value.
   ///   - valued: the options with a value.
-  ///   - help: the command that explains all of them; `swift run lab help COMMAND` if nothing is given.
+  ///   - help: the help command that errors refer to. The default is `swift run lab help COMMAND`.
   package init(
     _ words: some Sequence<String>, of command: String, flags known: [String] = [], values valued: [String] = [],
     help: String? = nil
@@ -28,13 +28,13 @@ package struct Arguments {
       }
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
       if known.contains(word) {
-        guard flags.insert(word).inserted else { throw CommandError.usage("\(word) is given twice") }
+        guard flags.insert(word).inserted else { throw CommandError.usage("\(word) was given more than once") }
       } else if valued.contains(parts[0]) {
         guard let value = parts.count == 2 ? parts[1] : words.popFirst(), !value.isEmpty else {
           throw CommandError.usage("\(parts[0]) needs a value; see `\(self.help)`")
         }
         guard values.updateValue(value, forKey: parts[0]) == nil else {
-          throw CommandError.usage("\(parts[0]) is given twice")
+          throw CommandError.usage("\(parts[0]) was given more than once")
         }
       } else {
         throw unknown(parts[0], in: word, known + valued)
@@ -45,32 +45,33 @@ package struct Arguments {
   private func unknown(_ option: String, in word: String, _ accepted: [String]) -> CommandError {
     let list = accepted.isEmpty ? "no options" : accepted.joined(separator: ", ")
     let suggestion = accepted.contains(option) ? "" : Spelling.suggestion(for: option, among: accepted)
-    return .usage("\(command) does not take \"\(word)\"; it takes \(list)\(suggestion)")
+    return .usage("\(command) does not accept \"\(word)\"; it accepts \(list)\(suggestion)")
   }
 
   package func has(_ flag: String) -> Bool { flags.contains(flag) }
 
   package func text(_ option: String) -> String? { values[option] }
 
-  /// A number within bounds. Without an upper bound, every number of its type is accepted. Its unit may follow it.
+  /// Parses an integer option and checks its bounds. The value may end with `unit`.
   package func number<Number: FixedWidthInteger>(
     _ option: String, atLeast least: Number, atMost most: Number = .max, unit: String = ""
   ) throws -> Number? {
     guard let value = values[option] else { return nil }
     let digits = value.hasSuffix(unit) ? value.dropLast(unit.count) : value[...]
     guard let number = Number(digits), number >= least, number <= most else {
-      let bounds = most == .max ? "from \(least) on" : "from \(least) to \(most)"
-      throw CommandError.usage("\(option) takes a whole number \(bounds), not \"\(value)\"")
+      let bounds = most == .max ? "of at least \(least)" : "from \(least) to \(most)"
+      throw CommandError.usage("\(option) must be an integer \(bounds), not \"\(value)\"")
     }
     return number
   }
 
-  /// One of several words.
+  /// Returns an option's value, which must be one of `words`.
   package func choice(_ option: String, of words: [String]) throws -> String? {
     guard let value = values[option] else { return nil }
     guard words.contains(value) else {
       let suggestion = Spelling.suggestion(for: value, among: words)
-      throw CommandError.usage("\(option) is one of \(words.joined(separator: ", ")), not \"\(value)\"\(suggestion)")
+      throw CommandError.usage(
+        "\(option) must be one of \(words.joined(separator: ", ")), not \"\(value)\"\(suggestion)")
     }
     return value
   }
@@ -78,14 +79,14 @@ package struct Arguments {
   package func format() throws -> OutputFormat {
     guard let value = values["--format"] else { return .text }
     guard let format = OutputFormat(rawValue: value) else {
-      throw CommandError.usage("--format is text or json, not \"\(value)\"")
+      throw CommandError.usage("--format must be text or json, not \"\(value)\"")
     }
     return format
   }
 
-  /// Refuses operands after the first `count`.
+  /// Throws if there are more than `count` operands.
   package func refuseOperands(after count: Int) throws {
     guard operands.count > count else { return }
-    throw CommandError.usage("\(command) does not know what to do with \"\(operands[count])\"; see `\(help)`")
+    throw CommandError.usage("unexpected argument \"\(operands[count])\" for \(command); see `\(help)`")
   }
 }

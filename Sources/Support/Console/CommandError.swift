@@ -1,14 +1,14 @@
-/// Why a command fails: one line for a person, and an exit code for a script.
+/// A command's failure: a message for the user and an exit code for scripts.
 package struct CommandError: Error, Equatable {
-  /// The kind of failure. Its number is the exit code.
+  /// The kind of failure. The raw value is the exit code.
   package enum Kind: Int32, Sendable {
-    /// The command did what was asked, and the answer is no: a test or a check failed.
+    /// The command ran, but a test or check failed.
     case failed = 1
-    /// The command line is not understood.
+    /// The command line is invalid.
     case usage = 64
-    /// Something outside the program is missing or fails: a tool, a folder, space on the disk.
+    /// An external resource is missing or failed, such as a tool, a folder or the disk.
     case environment = 70
-    /// It is not known whether the command has done what was asked, or whether that will still be done.
+    /// The outcome is unknown: the operation may have taken effect, or may still do so.
     case unknown = 75
   }
 

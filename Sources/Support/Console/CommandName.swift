@@ -13,9 +13,9 @@ package struct CommandName: Sendable {
   let labCommand: String
   var isRunByLab = ProcessInfo.processInfo.environment[labVariable] != nil
 
-  /// What the user types to run it.
+  /// The command that runs the program.
   package var command: String { isRunByLab ? throughLab : product }
-  /// What the user types for its help.
+  /// The command that prints its help.
   package var helpCommand: String { isRunByLab ? "swift run lab help \(labCommand)" : "\(product) --help" }
   /// The name before each error message.
   package var prefix: String { isRunByLab ? "lab" : product }

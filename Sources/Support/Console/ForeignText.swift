@@ -1,25 +1,24 @@
-/// Text from outside may be long, and may hold anything.
+/// Sanitizing of untrusted text, which may have any length and contain any character.
 extension String {
-  /// The text with a mark for each character that is none: those that steer a terminal, those that XML 1.0 does not
-  /// allow (§2.2), and those that turn the direction of what follows. Tabs and the ends of lines stay.
+  /// The text with U+FFFD in place of terminal control characters, characters that XML 1.0 forbids (§2.2), and
+  /// bidirectional controls. Tabs and line breaks are preserved.
   package var withoutControls: String {
     var text = ""
     for scalar in unicodeScalars { text.unicodeScalars.append(scalar.isControl ? "\u{FFFD}" : scalar) }
     return text
   }
 
-  /// The text in one line, for a terminal.
+  /// The text as a single line that is safe to print on a terminal.
   package var inOneLine: String {
     split(whereSeparator: \.isNewline).joined(separator: " ").replacing("\t", with: " ").withoutControls
   }
 
-  /// The text, if it has no more than this many characters; otherwise its beginning and its end, with a word between
-  /// them about what is left out.
+  /// Truncates text that exceeds the limit to its beginning and end, and notes how much was omitted in between.
   package func excerpt(of limit: Int) -> String {
     guard unicodeScalars.count > limit else { return self }
     let (beginning, end) = (unicodeScalars.prefix(limit * 3 / 4), unicodeScalars.suffix(limit / 4))
     let omitted = unicodeScalars.count - beginning.count - end.count
-    return "\(String(beginning))\n\n… \(omitted) characters are left out here …\n\n\(String(end))"
+    return "\(String(beginning))\n\n… \(omitted) characters omitted …\n\n\(String(end))"
   }
 }
 

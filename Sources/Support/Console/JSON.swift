@@ -1,10 +1,10 @@
 import Foundation
 
 extension Encodable {
-  /// The value as indented JSON. Equal values give equal text.
+  /// The value as indented JSON. The output is deterministic.
   package func json() throws -> String { try encoded(.prettyPrinted) }
 
-  /// The value as JSON in one line.
+  /// The value as single-line JSON.
   package func jsonLine() throws -> String { try encoded([]) }
 
   private func encoded(_ formatting: JSONEncoder.OutputFormatting) throws -> String {

@@ -1,13 +1,13 @@
-/// A piece of HTML or XML.
+/// A fragment of HTML or XML.
 ///
-/// Text that is put into it is escaped, unless it is markup itself. So text of a submission stays text.
+/// Interpolated strings are escaped, so text from a submission cannot inject markup.
 package struct Markup: ExpressibleByStringInterpolation {
   package let text: String
 
   package init(stringLiteral text: String) { self.text = text }
   package init(stringInterpolation parts: Parts) { text = parts.text }
 
-  /// What stands between the quotation marks.
+  /// Builds the fragment from a string interpolation.
   package struct Parts: StringInterpolationProtocol {
     private(set) var text = ""
 
@@ -24,8 +24,8 @@ package struct Markup: ExpressibleByStringInterpolation {
 }
 
 extension String {
-  /// The text as it stands in an element or an attribute. A mark and what follows it can be one character, so scalars
-  /// are looked at.
+  /// The text escaped for use in an element or attribute. Escaping works on scalars, because a special character and a
+  /// combining mark after it form a single `Character`.
   fileprivate var escaped: String {
     withoutControls.unicodeScalars.reduce(into: "") { text, scalar in
       switch scalar {
@@ -41,6 +41,6 @@ extension String {
 }
 
 extension [Markup] {
-  /// The pieces, one right after the other.
+  /// Concatenates the fragments without a separator.
   package func joined() -> Markup { Markup(stringLiteral: map(\.text).joined()) }
 }

@@ -2,7 +2,7 @@ import Foundation
 
 /// Writes to file descriptors.
 package enum Output {
-  /// Writes all of a text.
+  /// Writes the whole text, retrying after partial writes.
   ///
   /// - Throws: `CommandError`, if the disk is full, or the reader has closed the pipe.
   package static func write(_ text: String, to descriptor: Int32) throws {
@@ -12,7 +12,7 @@ package enum Output {
       if count > 0 {
         bytes = bytes.dropFirst(count)
       } else if errno == EAGAIN {
-        // A terminal that is slow, and does not block the writer.
+        // The descriptor is non-blocking, and the terminal has not caught up yet.
         var wanted = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
         poll(&wanted, 1, 100)
       } else if errno != EINTR {
@@ -21,6 +21,6 @@ package enum Output {
     }
   }
 
-  /// From now on a write to a closed pipe fails with an error, and does not end the process.
+  /// Ignores SIGPIPE, so that writing to a closed pipe returns an error instead of killing the process.
   static func reportClosedPipes() { signal(SIGPIPE, SIG_IGN) }
 }

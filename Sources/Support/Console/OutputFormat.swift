@@ -1,7 +1,7 @@
-/// The form of a result.
+/// The format in which a command prints its result.
 package enum OutputFormat: String, CaseIterable, Sendable {
-  /// Text for a person.
+  /// Human-readable text.
   case text
-  /// JSON for a program.
+  /// Machine-readable JSON.
   case json
 }

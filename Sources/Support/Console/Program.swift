@@ -1,20 +1,20 @@
 import Foundation
 
-/// The end of a program, as the shell sees it.
+/// The exit status of a process.
 package struct ExitCode: Equatable, Sendable {
   package let rawValue: Int32
 
   package init(_ rawValue: Int32) { self.rawValue = rawValue }
 
-  /// 0 if all is well, 1 if a test or a check failed.
+  /// 0 on success, 1 if a test or check failed.
   package init(isGood: Bool) { self.init(isGood ? 0 : CommandError.Kind.failed.rawValue) }
 }
 
-/// What all programs of this package have in common: `--help`, problems in one line, and exit codes.
+/// The behavior that all executables of this package share: `--help`, one-line errors, and exit codes.
 package struct Program {
-  /// The name before every problem, as in `lab: there is no lesson "9"`.
+  /// The prefix of error messages, as in `lab: there is no lesson "9"`.
   package let name: String
-  /// How to call it, what its options do, and examples.
+  /// The help text: usage, options and examples.
   package let help: String
 
   package init(name: String, help: String = "") {
@@ -22,16 +22,17 @@ package struct Program {
     self.help = help
   }
 
-  /// Whether a word of a command line asks for help.
+  /// Whether an argument is a help flag.
   package static func asksForHelp(_ word: String) -> Bool { word == "--help" || word == "-h" }
 
-  /// Runs the body on the words of the command line, and ends the process with its exit code.
+  /// Runs `body` with the process's arguments, and exits with the resulting code.
   package func run(_ body: ([String], Terminal) throws -> ExitCode) -> Never {
     Output.reportClosedPipes()
     exit(exitCode(of: Array(CommandLine.arguments.dropFirst()), on: .current(), body).rawValue)
   }
 
-  /// Runs the body on these words, and returns its exit code; if it throws, that of the problem.
+  /// Runs `body` with the given arguments and returns its exit code. If it throws, prints the error and returns the
+  /// error's code.
   package func exitCode(
     of words: [String], on terminal: Terminal, _ body: ([String], Terminal) throws -> ExitCode
   ) -> ExitCode {

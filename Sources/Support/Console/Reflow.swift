@@ -1,8 +1,8 @@
 extension String {
-  /// A text that was written for a wide terminal, on one of this width.
+  /// Rewraps text that was written for a wide terminal to the given width.
   ///
-  /// Paragraphs, items of lists, and options with their explanations are wrapped anew if they do not fit. Other
-  /// indented lines are commands, code or charts, and stay as they are.
+  /// Paragraphs, list items and option descriptions are rewrapped if they do not fit. Other indented lines are
+  /// commands, code or diagrams, and are left unchanged.
   package func reflowed(to width: Int) -> String {
     var passages: [Passage] = []
     for line in lines {
@@ -18,7 +18,7 @@ extension String {
 
 /// Lines that are wrapped together.
 private struct Passage {
-  /// What stands before its words, such as a dash or an option; nil if the lines stay as they are.
+  /// The prefix of the first line, such as a dash or an option; nil if the lines must not be rewrapped.
   private let lead: Substring?
   var lines: [Substring]
 
@@ -35,7 +35,7 @@ private struct Passage {
 
   func text(within width: Int) -> String {
     guard let lead, lines.contains(where: { $0.count > width }) else { return lines.joined(separator: "\n") }
-    // A command at the end has a line of its own, so that it can be copied.
+    // A trailing command goes on its own line, so that it is easy to copy.
     let words = lines.joined(separator: " ").dropFirst(lead.count)
     let command = lead.hasSuffix("- ") ? words.firstMatch(of: #/: (swift run .*)/#)?.1 : nil
     let rest = command.map { "\n" + "".padded(to: lead.count) + $0 } ?? ""

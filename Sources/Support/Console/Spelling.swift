@@ -1,16 +1,16 @@
-/// Which of several names a misspelled word stands for.
+/// Suggests corrections for misspelled names.
 package enum Spelling {
-  /// A question that names the nearest name, to end a message with; nothing if no name is near.
+  /// A "did you mean" suffix for an error message; empty if no name is similar enough.
   package static func suggestion(for word: String, among names: [String]) -> String {
     nearest(to: word, among: names).map { "; did you mean \($0)?" } ?? ""
   }
 
-  /// The name that is nearest to the word; nil if none is near.
+  /// The name most similar to `word`; nil if none is similar enough.
   package static func nearest(to word: String, among names: [String]) -> String? {
     nearest(to: word, spelled: names.map { (spelling: $0, name: $0) })
   }
 
-  /// The same for names that can be spelled in several ways.
+  /// Like `nearest(to:among:)`, for names that have several spellings.
   package static func nearest(to word: String, spelled names: [(spelling: String, name: String)]) -> String? {
     let word = word.lowercased()
     let near = names.compactMap { candidate -> (distance: Int, name: String)? in
@@ -21,7 +21,7 @@ package enum Spelling {
     return near.min { $0.distance < $1.distance }?.name
   }
 
-  /// How many letters must be inserted, deleted, replaced, or exchanged with the next one.
+  /// The edit distance, counting insertions, deletions, substitutions and transpositions of adjacent letters.
   static func distance(from one: String, to other: String) -> Int {
     let (one, other) = (Array(one), Array(other))
     var rows = [Array(0...other.count)]

@@ -1,8 +1,8 @@
 import Foundation
 
-/// The output of a program: results on one stream, notes about its progress and its problems on the other.
+/// A program's output: results go to standard output, and progress and errors to standard error.
 ///
-/// Colours and a progress line are for terminals only.
+/// Colors and the progress line are used only on a terminal.
 package struct Terminal: Sendable {
   package enum Stream: Int32, Sendable {
     /// Standard output.
@@ -11,14 +11,14 @@ package struct Terminal: Sendable {
     case notes = 2
   }
 
-  /// Takes a text for a stream, and throws if it cannot be written.
+  /// Writes text to a stream, and throws if the write fails.
   package typealias Sink = @Sendable (String, Stream) throws -> Void
 
-  /// Whether results may be coloured.
+  /// Whether results may be colored.
   package let colours: Bool
   /// Whether a progress line can be shown and removed.
   package let showsProgress: Bool
-  /// The width of a line of the result.
+  /// The output width, in columns.
   package let columns: Int
   private let sink: Sink
 
@@ -45,10 +45,10 @@ package struct Terminal: Sendable {
       columns: columns(of: 1) ?? environment["COLUMNS"].flatMap { Int($0) } ?? 80)
   }
 
-  /// The width of a report: as wide as the terminal, within what can be read.
+  /// The width of a report: the terminal's width, clamped to a readable range.
   package var reportColumns: Int { min(max(columns, 60), 120) }
 
-  /// The width of the terminal behind a file descriptor; nil if it is no terminal or has no width.
+  /// The width of the terminal behind a file descriptor; nil if it is not a terminal or reports no width.
   private static func columns(of file: Int32) -> Int? {
     var size = winsize()
     return ioctl(file, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
@@ -56,16 +56,16 @@ package struct Terminal: Sendable {
 
   /// Writes a line of the result.
   ///
-  /// - Throws: `CommandError`, if it cannot be written: a result that is lost is a failure of the command.
+  /// - Throws: `CommandError` if the write fails. A command that loses its result has failed.
   package func say(_ line: String) throws { try write(line + "\n") }
 
-  /// Writes a part of the result.
+  /// Writes to standard output without appending a newline.
   package func write(_ text: String) throws { try sink(text, .results) }
 
-  /// Writes a line about what goes on, which is no part of the result.
+  /// Writes a status line to standard error.
   package func note(_ line: String) { writeNote(line + "\n") }
 
-  /// Shows a line until the next one replaces it. It is cut short where the terminal would wrap it.
+  /// Shows a progress line, which the next one replaces. The line is truncated so that it does not wrap.
   package func progress(_ line: String) {
     if showsProgress { writeNote("\r\u{1B}[K" + line.prefix(max(0, columns - 1))) }
   }
@@ -73,17 +73,17 @@ package struct Terminal: Sendable {
   /// Removes the progress line.
   package func endProgress() { progress("") }
 
-  /// Clears the screen, if there is one.
+  /// Clears the screen if the output is a terminal.
   package func clear() {
     if showsProgress { writeNote("\u{1B}[2J\u{1B}[3J\u{1B}[H") }
   }
 
   private func writeNote(_ text: String) {
-    // A note that cannot be written leaves the result as it is.
+    // A failure to write a status line does not affect the result.
     try? sink(text, .notes)
   }
 
-  /// A text in a colour, where there are colours.
+  /// Colors the text if colors are enabled.
   package func paint(_ text: String, _ colour: Colour) -> String {
     colours ? "\u{1B}[\(colour.rawValue)m\(text)\u{1B}[0m" : text
   }

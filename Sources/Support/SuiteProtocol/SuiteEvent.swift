@@ -1,6 +1,6 @@
 import Foundation
 
-/// One line of a ledger, the file in which a test process reports its progress and results.
+/// One line of the event stream, the file in which a test process reports its progress and results.
 ///
 /// A line is a flat JSON object with `event`, `test` and the fields of the payload.
 package struct SuiteEvent: Equatable {
@@ -11,7 +11,7 @@ package struct SuiteEvent: Equatable {
     case run(Run)
     /// All runs of a test case have finished. Repeating them gives the same digest.
     case played(seeds: Int, digest: String)
-    /// The end of what the code under test printed in the first run.
+    /// The last output of the code under test in the first run.
     case printed(String)
     case failed(Failure)
     /// The suite's watchdog is ending the process.

@@ -90,7 +90,7 @@ extension SuiteOptions {
   ) throws(SuiteError) -> Number? {
     guard let text = environment[name] else { return nil }
     if let number = Number(text), range.contains(number) { return number }
-    let accepted = "a whole number from \(range.lowerBound) to \(range.upperBound)"
+    let accepted = "an integer from \(range.lowerBound) to \(range.upperBound)"
     throw SuiteError(description: "\(name) must be \(accepted), not \"\(text)\"")
   }
 }

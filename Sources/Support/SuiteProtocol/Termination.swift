@@ -1,4 +1,4 @@
-/// How a test ended its process.
+/// The way in which a test terminated its process.
 package struct Termination: Codable, Equatable, Sendable {
   package enum Kind: String, Codable, Sendable {
     case trapped, exited, endless, crowded, memory, forged
@@ -10,7 +10,7 @@ package struct Termination: Codable, Equatable, Sendable {
   }
 
   package let kind: Kind
-  /// What the run did, such as `called exit`.
+  /// A phrase that completes "The run …", such as `called exit`.
   package let words: String
 
   package init(kind: Kind, words: String) { (self.kind, self.words) = (kind, words) }

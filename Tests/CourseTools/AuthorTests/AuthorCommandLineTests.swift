@@ -4,12 +4,12 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("The command lines of those who maintain the course")
+@Suite("Parsing the authors' commands")
 struct AuthorCommandLineTests {
   private static let first = Lesson.all[0]
 
   @Test(
-    "`lab cut` is read",
+    "`lab cut` is parsed",
     arguments: [
       ("", CutCommand()),
       ("--check", CutCommand(check: true)),
@@ -21,7 +21,7 @@ struct AuthorCommandLineTests {
   }
 
   @Test(
-    "`lab handout` is read",
+    "`lab handout` is parsed",
     arguments: [
       ("../raft", HandoutCommand(folder: "../raft")),
       ("--through 2 ../raft --format json", HandoutCommand(folder: "../raft", through: 2, format: .json)),
@@ -32,7 +32,7 @@ struct AuthorCommandLineTests {
   }
 
   @Test(
-    "`lab bugs` is read",
+    "`lab bugs` is parsed",
     arguments: [
       ("1", BugsRequest(lessons: [first])),
       ("1 E01 E02 --format json", BugsRequest(lessons: [first], only: ["E01", "E02"], format: .json)),
@@ -47,7 +47,7 @@ struct AuthorCommandLineTests {
   }
 
   @Test(
-    "`lab mutate` is read",
+    "`lab mutate` is parsed",
     arguments: [
       ("1 A.swift --jobs 2", MutateRequest(lesson: first, files: ["A.swift"], jobs: 2)),
       ("1 --list --sample 10:3", MutateRequest(lesson: first, sample: Sample(every: 10, from: 3), isList: true)),
@@ -57,27 +57,27 @@ struct AuthorCommandLineTests {
   }
 
   @Test(
-    "other words are refused in one line that says what is accepted",
+    "invalid arguments produce a one-line usage error",
     arguments: [
       ("bugs E01", "lessons are numbered 1 to \(Lesson.all.count)"),
       ("bugs 1 E01 --write", "needs the results of all bugs"),
       ("bugs 1 --check --all", "it cannot be combined with --all"),
-      ("bugs 1 --only E01", "it takes --check, --all, --write, --sample"),
-      ("mutate", "needs the number of a lesson"),
-      ("bugs 1 --sample 0", "--sample is K for every Kth bug"),
-      ("bugs 1 --sample 10:10", "to begin with k, which is less, not \"10:10\""),
-      ("bugs 1 --sample 10:-1", "--sample is K"),
-      ("bugs 1 --sample 10:", "--sample is K"),
-      ("bugs 1 --sample 10:1:1", "--sample is K"),
-      ("bugs 1 --sample some", "--sample is K"),
-      ("bugs 1 E01 --sample 10", "cannot be combined with names"),
+      ("bugs 1 --only E01", "it accepts --check, --all, --write, --sample"),
+      ("mutate", "needs a lesson number"),
+      ("bugs 1 --sample 0", "--sample must be K (every Kth bug)"),
+      ("bugs 1 --sample 10:10", "(starting at offset k, where k < K), not \"10:10\""),
+      ("bugs 1 --sample 10:-1", "--sample must be K"),
+      ("bugs 1 --sample 10:", "--sample must be K"),
+      ("bugs 1 --sample 10:1:1", "--sample must be K"),
+      ("bugs 1 --sample some", "--sample must be K"),
+      ("bugs 1 E01 --sample 10", "cannot be combined with bug IDs"),
       ("handout", "handout needs a new folder"),
-      ("handout a b", "does not know what to do with \"b\""),
+      ("handout a b", "unexpected argument \"b\""),
       ("handout a --through 99", "0 to \(Lesson.all.count), not \"99\""),
-      ("handout a --through -1", "from 0 on"),
+      ("handout a --through -1", "of at least 0"),
       ("handout a --trough 2", "; did you mean --through?"),
       ("handout a --format csv", "text or json"),
-      ("cut 1", "does not know what to do with \"1\""),
+      ("cut 1", "unexpected argument \"1\""),
       ("cut --check --force", "cannot be combined with"),
       ("cut --format xml", "text or json"),
     ])

@@ -1,13 +1,13 @@
 import Console
 
-/// What the compiler says about a build that failed: its own words, the student's files first, nothing twice.
+/// The output of a failed build, with duplicate errors removed and errors in the student's files listed first.
 package struct CompilerOutput {
-  /// The output, without the path that leads to the package.
+  /// The output, with paths made relative to the package.
   private let text: String
-  /// The errors, those in the student's files first, each once.
+  /// The distinct errors, starting with those in the student's files.
   private let errors: [String]
 
-  /// How much of an output is read, in bytes. Code can make the compiler write without end.
+  /// The maximum number of bytes to read. Source code can make the compiler print unbounded output.
   private static let most = 512 << 10
 
   package init(_ output: String, of package: String) {
@@ -17,7 +17,7 @@ package struct CompilerOutput {
     self.errors = errors.filter { $0.hasPrefix("Labs/") } + errors.filter { !$0.hasPrefix("Labs/") }
   }
 
-  /// How many lines fill a reader's screen.
+  /// The number of lines in a screenful.
   private static let screen = 40
 
   /// The files with errors in them, the student's first, relative to the package.
@@ -27,13 +27,13 @@ package struct CompilerOutput {
     return files
   }
 
-  /// All errors; the last lines if no error can be made out, but for those that tell how far the build is.
+  /// All errors. If none can be parsed, the last lines of the output, excluding progress lines.
   package var summary: String {
     guard errors.isEmpty else { return errors.joined(separator: "\n\n") }
     return text.lines.filter { !$0.starts(with: #/\[\d+/\d+\]|Building for/#) }.suffix(30).joined(separator: "\n")
   }
 
-  /// The first errors, as many as fill a screen, and how many more there are.
+  /// As many errors as fit on a screen, and the number of remaining ones.
   package var screenful: String {
     var lines = 0
     let shown = errors.prefix { error in
@@ -41,10 +41,10 @@ package struct CompilerOutput {
       return lines == 0 || lines + error.lines.count <= Self.screen
     }
     guard shown.count < errors.count else { return summary }
-    return shown.joined(separator: "\n\n") + "\n\n… and \(counted(errors.count - shown.count, "error")) more"
+    return shown.joined(separator: "\n\n") + "\n\n… and \(counted(errors.count - shown.count, "more error"))"
   }
 
-  /// Whether the build failed because there was no room to write.
+  /// Whether the build reported a full disk.
   var saysDiskIsFull: Bool { text.contains("No space left on device") }
 
   /// Whether the system killed the compiler or the linker, as it does when memory runs out.
@@ -61,7 +61,7 @@ package struct CompilerOutput {
     }
   }
 
-  /// The errors in an output, each once, with the lines of code that follow it.
+  /// Extracts the distinct errors from the output, each with its source excerpt.
   private static func errors(in text: String) -> [String] {
     var errors: [String] = []
     var known: Set<String> = []

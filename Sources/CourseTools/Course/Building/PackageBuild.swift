@@ -40,9 +40,9 @@ package struct PackageBuild: Sendable {
       return nil
     }
     let output = CompilerOutput((try? String(contentsOf: folder.log, encoding: .utf8)) ?? "", of: package.path)
-    // A student's code can contain these words, too.
+    // The student's code could contain the same message, so check the free space too.
     guard !output.saysDiskIsFull || Platform.freeMebibytes(at: folder.root) > 64 else {
-      throw CommandError.environment("the disk is full: there is no space for the build")
+      throw CommandError.environment("the build failed because the disk is full")
     }
     guard !output.saysTestingIsMissing else {
       throw CommandError.environment(

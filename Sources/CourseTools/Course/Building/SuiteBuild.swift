@@ -1,9 +1,9 @@
 import Console
 import Foundation
 
-/// The programs of a grading.
+/// The executables that the grader builds.
 package enum GradingProgram: String, Sendable {
-  /// The tests, which give the verdicts. They are built from the course alone.
+  /// The trusted test process, which decides the verdicts. It contains no submitted code.
   case judge
   /// The servers of a submission, which receive events and return effects.
   case submission
@@ -11,7 +11,7 @@ package enum GradingProgram: String, Sendable {
   case together
 }
 
-/// A build of the package in which one lesson's suite runs.
+/// Builds the package so that one lesson's suite can run.
 package struct SuiteBuild: Sendable {
   package let lesson: Lesson
   package let source: CodeSource
@@ -20,10 +20,10 @@ package struct SuiteBuild: Sendable {
   /// The package that is built: the checkout itself, or a copy.
   package let package: URL
   package let folder: BuildFolder
-  /// The folder for what the suite writes.
+  /// The folder for the suite's output files.
   package let scratch: URL
   package let toolchain: Toolchain
-  /// Which program of a grading is built, if it is one.
+  /// The grader executable to build, if this build is for the grader.
   package let program: GradingProgram?
   /// The lessons whose suites are linked into the test program.
   package var suites: [Lesson]
@@ -36,8 +36,8 @@ package struct SuiteBuild: Sendable {
     try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
   }
 
-  /// A build of a copy of the package, or of a program of a grading in it. The grader and the zoo read object files and
-  /// the build plan, so they use the native build system.
+  /// A build of a copy of the package, or of one grader executable in that copy. The grader and the zoo read object
+  /// files and the build plan, so they use the native build system.
   package init(
     ofCopy package: URL, lesson: Lesson, source: CodeSource = .reference, scratch: URL,
     program: GradingProgram? = nil
@@ -62,7 +62,7 @@ package struct SuiteBuild: Sendable {
     toolchain = try Toolchain.find()
   }
 
-  /// Whether these are a student's servers, and the solution is here, too.
+  /// Whether this build tests a student's code in a checkout that also has the reference solution.
   var canBeCompared: Bool { source.isOwn && Checkout(root: package).exists(lesson.sourceFolder) }
 
   /// The environment of the build and its tests: which lessons come from `Labs/`, and which suites are built.
@@ -109,7 +109,8 @@ extension SuiteBuild {
         return output
       }
       throw CommandError.failed(
-        "files of lesson \(lesson.number) changed during the build; run the command again when you have saved them")
+        "the files for lesson \(lesson.number) changed during the build; finish saving them, then run the command"
+          + " again")
     }
   }
 
@@ -121,7 +122,7 @@ extension SuiteBuild {
     return (extent == .lesson ? ["--target", lesson.name] : all) + bare + stripped
   }
 
-  /// The proof for the code under test, which is what people edit between two builds.
+  /// The fingerprint of the code under test, which is the code that users edit between builds.
   private var proof: BuildFingerprint {
     let modules = lesson.stack.map {
       BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
@@ -153,7 +154,7 @@ extension SuiteBuild {
   /// The object files of the lessons that are built from `Labs/`.
   package var objectFiles: [URL] { own.flatMap { folder.objectFiles(of: $0.name) } }
 
-  /// The program that holds the servers of a submission.
+  /// The executable that runs a submission's servers.
   package var submissionProgram: URL { folder.program(lesson.submissionTarget) }
 
   /// The executable of the tests; nil where `swift test` has to run them.

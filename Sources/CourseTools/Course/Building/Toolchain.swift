@@ -13,7 +13,7 @@ package struct Toolchain: Sendable {
   package static func find() throws -> Toolchain {
     guard let swift = onPath("swift") else {
       throw CommandError.environment(
-        "there is no `swift` on the PATH; install Swift \(minimumVersion) or later from swift.org")
+        "cannot find `swift` on the PATH; install Swift \(minimumVersion) or later from swift.org")
     }
     return Toolchain(swift: swift)
   }
@@ -31,7 +31,8 @@ package struct Toolchain: Sendable {
     let places = [swift, swift.resolvingSymlinksInPath()].map { $0.deletingLastPathComponent().appending(path: name) }
     let found = places.first { FileManager.default.isExecutableFile(atPath: $0.path) }
     guard let program = found ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
-      throw CommandError.environment("there is no `\(name)` beside \(swift.path); install the toolchain from swift.org")
+      throw CommandError.environment(
+        "cannot find `\(name)` next to \(swift.path); install the toolchain from swift.org")
     }
     return program
   }
@@ -59,7 +60,7 @@ extension Toolchain {
     let root = compiler.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
     let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
     guard FileManager.default.isExecutableFile(atPath: helper.path) else {
-      throw CommandError.environment("there is no \(helper.path), so the tests cannot be run on the terminal")
+      throw CommandError.environment("\(helper.path) is missing, so the tests cannot run interactively")
     }
     let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")
     let frameworks = ["Developer/Library/Frameworks", "Developer/Library/PrivateFrameworks"]

@@ -1,28 +1,28 @@
 import Console
 
-/// A piece of Swift code that mutations go by. White space and comments lie between tokens, and are none.
+/// A Swift token, as used for mutation testing. White space and comments are not tokens.
 package struct Token: Equatable {
   package enum Kind {
-    /// A name or a keyword, also one with a point before it: `term`, `guard`, `.next`.
+    /// An identifier or keyword, including any leading dot: `term`, `guard`, `.next`.
     case word
     case number
-    /// A whole string, with its quotes.
+    /// A string literal, including its quotes.
     case text
     /// One of `(`, `)`, `[`, `]`, `{`, `}`, `,`, `:`, `;`.
     case mark
-    /// Characters that make an operator: `<=`, `!`, `...`, `->`.
+    /// An operator: `<=`, `!`, `...`, `->`.
     case sign
   }
 
   package let kind: Kind
   package let text: Substring
-  /// Whether white space, or the end of the file, comes before it and after it.
+  /// Whether white space or a file boundary precedes and follows the token.
   package let hasSpaceBefore: Bool
   package let hasSpaceAfter: Bool
 
   package var range: Range<String.Index> { text.startIndex..<text.endIndex }
 
-  /// Whether it is an operator between two values: white space on both sides.
+  /// Whether the token is a binary operator, which has white space on both sides.
   package var isInfix: Bool { kind == .sign && hasSpaceBefore && hasSpaceAfter }
 
   package static func == (token: Token, text: String) -> Bool { token.text == text }
@@ -30,7 +30,7 @@ package struct Token: Equatable {
   package static func ~= (text: String, token: Token) -> Bool { token.text == text }
 }
 
-/// Splits Swift code into tokens: as much of the language as the lessons use, and no more.
+/// Splits Swift code into tokens. It supports only the subset of the language that the lessons use.
 package struct Tokenizer {
   private let code: String
   private var place: String.Index
@@ -95,7 +95,7 @@ package struct Tokenizer {
     }
     let start = place
     skip { "+-*/%=<>!&|^~?.".contains($0) }
-    // A character that no operator has is an operator of its own.
+    // Treat any other character as a single-character operator.
     if place == start { place = code.index(after: place) }
     return .sign
   }
@@ -110,7 +110,7 @@ package struct Tokenizer {
     place = rest.firstIndex { !isIncluded($0) } ?? code.endIndex
   }
 
-  /// Skips a string, also one of several lines. What is interpolated in it belongs to it.
+  /// Skips a single-line or multiline string literal, including its interpolations.
   private mutating func scanText() {
     let quote = rest.hasPrefix("\"\"\"") ? "\"\"\"" : "\""
     place = code.index(place, offsetBy: quote.count)

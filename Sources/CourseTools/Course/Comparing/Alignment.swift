@@ -1,13 +1,13 @@
-/// Two lists of lines, aligned so that as many equal lines as possible stand side by side.
+/// A line-by-line alignment of two texts, based on their longest common subsequence.
 package struct Alignment: Equatable {
-  /// A line of one list, of the other, or of both.
+  /// A line that occurs in one text or in both.
   package struct Row: Equatable {
     package let left: String?
     package let right: String?
 
     package var isSame: Bool { left == right }
 
-    /// The line, after a `-` if the other list lacks it, and after a `+` if only the other has it.
+    /// The line in diff format: `-` if only the left text has it, and `+` if only the right text does.
     package var marked: String {
       switch (left, right) {
       case (let line?, nil): "- \(line)"
@@ -19,8 +19,8 @@ package struct Alignment: Equatable {
 
   package private(set) var rows: [Row] = []
 
-  /// Of all such alignments, the one in which equal lines come earliest. It takes time and memory in proportion to the
-  /// product of the lengths; a lesson's files are short.
+  /// Computes the optimal alignment that matches equal lines earliest. Time and memory are proportional to the product
+  /// of the lengths, which is acceptable for a lesson's short files.
   package init(_ left: [String], _ right: [String]) {
     let likes = Self.likes(left, right)
     var (line, other) = (0, 0)
@@ -38,7 +38,7 @@ package struct Alignment: Equatable {
     }
   }
 
-  /// For every pair of places: how many equal lines can be aligned from there on.
+  /// For each pair of positions, the length of the longest common subsequence of the remaining lines.
   private static func likes(_ left: [String], _ right: [String]) -> [[Int]] {
     var likes = Array(repeating: Array(repeating: 0, count: right.count + 1), count: left.count + 1)
     for line in left.indices.reversed() {

@@ -1,19 +1,18 @@
 import Console
 
-/// The server page of one lesson beside that of a later one: what the later lesson adds
-/// (`Notes/development/architecture.md`).
+/// Compares the server types of two lessons, to show what the later lesson adds (`Notes/development/architecture.md`).
 ///
-/// Only code is compared. Comments, blank lines and marks are left out.
+/// Only code is compared. Comments, blank lines and hole markers are ignored.
 package struct ServerComparison: Encodable {
-  /// The file of the earlier page, relative to the package.
+  /// The earlier server's file, relative to the package.
   package let earlier: String
-  /// The file of the later page.
+  /// The later server's file.
   package let later: String
-  /// How many lines of code the later page adds.
+  /// The number of lines of code that the later server adds.
   package let added: Int
-  /// How many lines of code of the earlier page it lacks.
+  /// The number of lines of code that the later server removes.
   package let removed: Int
-  /// The changed lines, marked with - and +, with the lines around them.
+  /// The changed lines, marked with - and +, and their context.
   package let lines: [String]
 
   /// How many unchanged lines are shown around a change.
@@ -30,13 +29,13 @@ package struct ServerComparison: Encodable {
     lines = Self.lines(of: rows)
   }
 
-  /// The page of a lesson: the one file whose name ends with "Server". Where the solution is not here, it is the
-  /// student's.
+  /// The lesson's only file whose name ends in "Server". It comes from the reference solution if the checkout has one,
+  /// and from the student's files otherwise.
   private static func page(of lesson: Lesson, in checkout: Checkout) throws -> String {
     let folder = checkout.exists(lesson.sourceFolder) ? lesson.sourceFolder : lesson.labFolder
     let pages = checkout.files(in: folder, endingIn: "Server.swift")
     guard let page = pages.first, pages.count == 1 else {
-      throw CommandError.usage("\(folder) has no page of its own server to compare")
+      throw CommandError.usage("\(folder) does not define its own server type, so it cannot be compared")
     }
     return "\(folder)/\(page)"
   }

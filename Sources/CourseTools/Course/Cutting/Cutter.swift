@@ -1,17 +1,18 @@
-/// Cuts a student's files out of a solution: every solution between marks becomes a call of `hole`, the rest is copied.
+/// Generates a student's file from a solution, by replacing the code between each pair of hole markers with a call to
+/// `hole`.
 package struct Cutter {
   private let lesson: Int
 
   package init(lesson: Int) { self.lesson = lesson }
 
-  /// A place in the lesson's sources where a mark is wrong.
+  /// An invalid hole marker and its location.
   package struct Fault: Equatable, Encodable {
     package let file: String
     package let line: Int
     package let message: String
   }
 
-  /// The student's text of one file, in which these holes are filled.
+  /// Returns the student's version of a file. The holes in `filled` keep their solutions.
   package static func cut(_ text: String, filling filled: [String] = []) -> String {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     let marks = Marks(in: text).marks.filter { !filled.contains($0.hole) }
@@ -22,7 +23,7 @@ package struct Cutter {
     return lines.joined(separator: "\n")
   }
 
-  /// Adds the import that a call of `hole` needs to the imports of the file, in alphabetical order.
+  /// Inserts `import Holes` among the file's imports, in alphabetical order.
   private static func importHoles(in lines: inout [String]) {
     let line = "import Holes"
     guard let last = lines.lastIndex(where: { $0.hasPrefix("import ") }) else { return }
@@ -34,7 +35,7 @@ package struct Cutter {
     mark.value.map { "return hole(\"\(mark.hole)\", \($0))" } ?? "hole(\"\(mark.hole)\")"
   }
 
-  /// What is wrong with the marks of a lesson's files: with each mark, and with their numbers together.
+  /// Checks the syntax of a lesson's hole markers, and that their numbers are unique and consecutive.
   package func faults(in files: [(path: String, text: String)]) -> [Fault] {
     var faults: [Fault] = []
     var places: [Int: Fault] = [:]
@@ -52,10 +53,10 @@ package struct Cutter {
   private func record(_ mark: Mark, at place: Fault, in places: inout [Int: Fault]) -> [Fault] {
     let numbers = mark.hole.split(separator: ".").compactMap { Int($0) }
     guard numbers.count == 2, numbers[0] == lesson, numbers[1] > 0 else {
-      return [place.saying("hole \(mark.hole) is not one of this lesson's, which are numbered from \(lesson).1")]
+      return [place.saying("hole \(mark.hole) is not a valid number in this lesson, whose holes start at \(lesson).1")]
     }
     if let first = places[numbers[1]] {
-      return [place.saying("hole \(mark.hole) is already at \(first.file):\(first.line); holes need different numbers")]
+      return [place.saying("hole \(mark.hole) is already at \(first.file):\(first.line); hole numbers must be unique")]
     }
     places[numbers[1]] = place
     return []
@@ -64,7 +65,7 @@ package struct Cutter {
   private func gaps(in places: [Int: Fault]) -> [Fault] {
     guard let last = places.keys.max(), let end = places[last] else { return [] }
     return (1...last).filter { places[$0] == nil }.map {
-      end.saying("there is a hole \(lesson).\(last) but no hole \(lesson).\($0); numbers have no gaps")
+      end.saying("there is a hole \(lesson).\(last) but no hole \(lesson).\($0); hole numbers must be consecutive")
     }
   }
 }

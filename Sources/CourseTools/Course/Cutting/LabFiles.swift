@@ -1,4 +1,4 @@
-/// The student's files of a lesson as the sources make them.
+/// Generates the student's files for a lesson from its reference solution.
 package struct LabFiles {
   package let lesson: Lesson
   package let checkout: Checkout
@@ -8,7 +8,7 @@ package struct LabFiles {
     self.checkout = checkout
   }
 
-  /// What is wrong with the marks in the sources.
+  /// The invalid hole markers in the solution.
   package func faults() throws -> [Cutter.Fault] {
     Cutter(lesson: lesson.number).faults(in: try checkout.sources(in: lesson.sourceFolder))
   }

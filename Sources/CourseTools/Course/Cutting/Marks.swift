@@ -1,24 +1,24 @@
 import Console
 
-/// A solution in `Sources/`, between two marks: what students write themselves.
+/// A hole in `Sources/`: the code between two markers, which students write themselves.
 package struct Mark: Equatable {
   /// The number of the hole, as in `1.3`.
   package let hole: String
-  /// The harmless value that stands for the solution, nil if there is nothing to return.
+  /// The placeholder value that the unfilled hole returns; nil if it returns nothing.
   package let value: String?
   package let indentation: String
-  /// The lines from the opening to the closing mark, counted from 0.
+  /// The 0-based line range, including both markers.
   package let lines: ClosedRange<Int>
 }
 
-/// What is wrong with a mark, and where.
+/// An invalid marker and its location.
 struct MarkError: Equatable {
   /// The line, counted from 1.
   package let line: Int
   package let message: String
 }
 
-/// The marks of one file.
+/// The hole markers in one file.
 ///
 ///     // hole 1.2: return false
 ///     …the solution…
@@ -27,7 +27,7 @@ package struct Marks: Equatable {
   package private(set) var marks: [Mark] = []
   private(set) var errors: [MarkError] = []
 
-  /// Whether a line is a mark, or is meant to be one.
+  /// Whether a line is a marker, including a malformed one.
   package static func isMark(_ line: some StringProtocol) -> Bool { Word(line) != nil }
 
   package init(in text: String) {
@@ -49,11 +49,11 @@ package struct Marks: Equatable {
 
   private mutating func close(_ open: inout Mark?, _ hole: String, at number: Int) {
     guard let begun = open, begun.hole == hole else {
-      let begun = open.map { "hole \($0.hole)" } ?? "none"
-      return report("hole \(hole) ends here, but what is open is \(begun)", at: number)
+      let begun = open.map { "hole \($0.hole)" } ?? "no hole"
+      return report("hole \(hole) ends here, but \(begun) is open", at: number)
     }
     if number == begun.lines.lowerBound + 1 {
-      report("hole \(hole) is unused: there is no solution between its marks", at: number - 1)
+      report("hole \(hole) is empty: there is no code between its markers", at: number - 1)
     }
     marks.append(
       Mark(
@@ -67,17 +67,17 @@ package struct Marks: Equatable {
 }
 
 extension Marks {
-  /// What one line says about holes.
+  /// The parsed marker on one line.
   private enum Word {
     case begins(String, value: String?)
     case ends(String)
     case malformed(String)
 
     private static let accepted =
-      "marks are `// hole 1.2: return VALUE` or `// hole 1.2`, and `// end of hole 1.2`"
+      "expected `// hole 1.2`, `// hole 1.2: return VALUE` or `// end of hole 1.2`"
 
     init?(_ line: some StringProtocol) {
-      // Few lines are marks, and this is much faster than matching them.
+      // Few lines are markers, and this check is much faster than the regular expressions.
       guard line.lowercased().containsBytes("hole ") else { return nil }
       let text = line.trimmed
       guard text.hasPrefix("//") else { return nil }
@@ -88,7 +88,7 @@ extension Marks {
       } else if let hole = text.wholeMatch(of: /\/\/ hole (\d+\.\d+): return (\S.*)/) {
         self = .begins(String(hole.1), value: String(hole.2))
       } else if text.firstMatch(of: /^\/\/+ *(end of )?hole \d/.ignoresCase()) != nil {
-        self = .malformed("\"\(text)\" is no mark; \(Self.accepted)")
+        self = .malformed("\"\(text)\" is not a valid marker; \(Self.accepted)")
       } else {
         return nil
       }

@@ -10,7 +10,7 @@ package struct OpenHole: Equatable {
 
   package var place: String { "\(file):\(line)" }
 
-  /// The holes that are called in a text.
+  /// Finds the calls to `hole` in a source file.
   package static func holes(in text: String, of file: String) -> [OpenHole] {
     text.lines.enumerated().flatMap { number, line -> [OpenHole] in
       guard line.containsBytes("hole("), !line.trimmed.hasPrefix("//") else { return [] }
@@ -36,7 +36,7 @@ extension Checkout {
     }.sorted { OpenHole.precedes($0.number, $1.number) }
   }
 
-  /// How many holes a lesson has in all: its handout has a row for each. Nil if there is no handout.
+  /// The total number of holes in a lesson, counted from the rows of its handout's table. Nil if there is no handout.
   package func holeCount(of lesson: Lesson) throws -> Int? {
     let handout = "\(lesson.labFolder)/README.md"
     guard exists(handout) else { return nil }

@@ -1,26 +1,26 @@
 import Console
 import Foundation
 
-/// A program that runs to its end as a child, with everything that it starts.
+/// A child process that runs to completion. If it is interrupted, its descendants are terminated too.
 package struct Child {
-  /// Where its output goes.
+  /// The destination of the child's output.
   package enum Output: Equatable {
-    /// Output and errors to one file.
+    /// Standard output and standard error go to one file.
     case file(URL)
-    /// Output to a file, errors nowhere.
+    /// Standard output goes to a file, and standard error is discarded.
     case result(URL)
-    /// The command's own output and errors.
+    /// The child inherits standard output and standard error.
     case inherited
-    /// The command's own terminal, which is also its input. Keys that interrupt are for both of them.
+    /// The child shares the terminal, including its input. Ctrl-C reaches both processes.
     case terminal
-    /// The same, and errors nowhere.
+    /// Like `terminal`, but standard error is discarded.
     case conversation
 
-    /// Whether it shares the command's input.
+    /// Whether the child shares standard input.
     fileprivate var isTerminal: Bool { self == .terminal || self == .conversation }
   }
 
-  /// How it ended.
+  /// The child's termination status.
   package enum Ending: Equatable {
     case exited(Int32)
     case signalled(Int32)
@@ -41,8 +41,8 @@ package struct Child {
     self.output = output
   }
 
-  /// Runs it, and asks several times a second whether it may go on. If the user interrupts the command, the child and
-  /// everything that it started end before the command does.
+  /// Runs the child, and polls `mayGoOn` to decide whether to terminate it. If the user interrupts the command, the
+  /// child and its descendants are terminated first.
   ///
   /// - Throws: `Interrupted`, if the user interrupts; a `CommandError`, if it cannot be started.
   package func run(
@@ -74,7 +74,7 @@ package struct Child {
     return try String(contentsOf: file, encoding: .utf8).withLineFeeds
   }
 
-  /// How a process ended, or nil while it runs.
+  /// The termination status of a process; nil while it is running.
   package static func ending(of process: pid_t) -> Ending? {
     var status: Int32 = 0
     let result = waitpid(process, &status, WNOHANG)
@@ -85,7 +85,7 @@ package struct Child {
   }
 }
 
-// MARK: Starting it
+// MARK: Spawning
 
 extension Child {
   private func spawn(unblocking interrupts: Interrupts) throws -> pid_t {
@@ -131,19 +131,19 @@ extension Child {
     sigemptyset(&mask)
     if output.isTerminal { mask = interrupts.former }
     posix_spawnattr_setsigmask(&attributes, &mask)
-    // A closed pipe ends the child as it ends any program, though the command ignores that signal.
+    // Restore the default action for SIGPIPE, which the parent ignores.
     var defaults = sigset_t()
     sigemptyset(&defaults)
     sigaddset(&defaults, SIGPIPE)
     posix_spawnattr_setsigdefault(&attributes, &defaults)
-    // Only the group of processes that is in the foreground may use the terminal.
+    // Only the foreground process group may use the terminal.
     let group = output.isTerminal ? 0 : POSIX_SPAWN_SETPGROUP
     posix_spawnattr_setflags(&attributes, Int16(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
     return attributes
   }
 }
 
-/// Lends strings as C wants them: a list that a null pointer ends.
+/// Calls `body` with the strings as a null-terminated array of C strings.
 package func withCStrings<Result>(
   _ strings: [String], _ body: ([UnsafeMutablePointer<CChar>?]) -> Result
 ) -> Result {

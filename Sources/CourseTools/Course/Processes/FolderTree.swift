@@ -1,27 +1,28 @@
 import Console
 import Foundation
 
-/// A folder with everything in it, which code under test has written: folders in folders without end, folders that
-/// cannot be read, links. The system's own programs find their way where a path is longer than the system takes.
+/// A directory tree that untrusted code has written. It may be arbitrarily deep, and contain unreadable folders and
+/// links. System utilities are used on it because they handle paths longer than `PATH_MAX`.
 package struct FolderTree {
   private let root: URL
 
   package init(_ root: URL) { self.root = root }
 
-  /// How much is in it, in bytes.
+  /// The tree's disk usage, in bytes.
   package var bytes: Int {
     let kibibytes = output(of: "du", "-sk", root.path).split(whereSeparator: \.isWhitespace).first.flatMap { Int($0) }
     return (kibibytes ?? 0) << 10
   }
 
-  /// Removes all of it.
+  /// Removes the whole tree.
   package func remove() throws {
     guard FileManager.default.fileExists(atPath: root.path) else { return }
-    // The right to look into a folder may be missing.
+    // The code may have removed the permissions on a folder.
     _ = output(of: "chmod", "-R", "u+rwx", root.path)
     _ = output(of: "rm", "-rf", root.path)
     guard !FileManager.default.fileExists(atPath: root.path) else {
-      throw CommandError.environment("cannot remove what the code under test has written; remove \(root.path) yourself")
+      throw CommandError.environment(
+        "cannot remove the files that the code under test wrote; delete \(root.path) manually")
     }
   }
 

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The signals by which a user ends the command. They are blocked while a child runs, so that the child ends first.
+/// Blocks the termination signals while a child runs, so that the child can be terminated before this process.
 package struct Interrupts {
   /// The signals that were blocked before.
   let former: sigset_t
@@ -16,7 +16,7 @@ package struct Interrupts {
     return Interrupts(former: former)
   }
 
-  /// Unblocks the signals: one that is pending ends the command now.
+  /// Unblocks the signals. A pending signal terminates the process immediately.
   package func release() {
     var former = former
     pthread_sigmask(SIG_SETMASK, &former, nil)
@@ -30,10 +30,10 @@ package struct Interrupts {
   }
 }
 
-/// The user has interrupted the command: what was under way has no result.
+/// Thrown when the user interrupts the command. The current operation has no result.
 package struct Interrupted: LocalizedError {
   package init() {}
 
-  /// What a command says that has to end itself, because the signal does not.
+  /// The message to print if the signal itself does not terminate the process.
   package var errorDescription: String? { "interrupted" }
 }

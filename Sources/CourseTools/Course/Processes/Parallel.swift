@@ -1,9 +1,9 @@
 import Foundation
 import Synchronization
 
-/// Does the same to several things at a time.
+/// Runs work on several threads.
 package enum Parallel {
-  /// Does it to each, each in a thread of its own, and throws the first problem when all have ended.
+  /// Calls `body` for each element on its own thread. After all threads finish, rethrows the first error.
   package static func forEach<Element: Sendable>(
     _ elements: [Element], _ body: @escaping @Sendable (Element) throws -> Void
   ) throws {
@@ -19,7 +19,7 @@ package enum Parallel {
           problem.note(error)
         }
       }
-      // As much as the thread that a program begins with.
+      // Match the main thread's stack size.
       thread.stackSize = 8 << 20
       thread.start()
     }

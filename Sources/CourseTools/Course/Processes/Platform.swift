@@ -1,7 +1,6 @@
 import Foundation
 
-// What Linux and macOS do differently with processes is in this file; how they lock one up, in
-// Platform+Confinement.swift.
+// Process functions that differ between Linux and macOS. The sandboxing code is in Platform+Confinement.swift.
 
 #if canImport(Darwin)
   typealias SpawnActions = posix_spawn_file_actions_t?
@@ -12,7 +11,7 @@ import Foundation
 #endif
 
 package enum Platform {
-  /// How much room is left on the disk that a folder is on.
+  /// The free space on the file system that contains a folder.
   static func freeMebibytes(at folder: URL) -> Int {
     var status = statvfs()
     return statvfs(folder.path, &status) == 0 ? (Int(status.f_bavail) * Int(status.f_frsize)) >> 20 : .max
@@ -22,7 +21,7 @@ package enum Platform {
     static func noActions() -> SpawnActions { nil }
     static func noAttributes() -> SpawnAttributes { nil }
 
-    /// The processes that a process started and that still run.
+    /// The running children of a process.
     package static func children(of process: pid_t) -> [pid_t] {
       var found = [pid_t](repeating: 0, count: 1024)
       let count = proc_listchildpids(process, &found, Int32(found.count * MemoryLayout<pid_t>.stride))
@@ -36,7 +35,7 @@ package enum Platform {
       return proc_pidinfo(process, PROC_PIDTASKINFO, 0, &info, size) == size ? Int(info.pti_threadnum) : 0
     }
 
-    /// How much memory a process has in use, in bytes.
+    /// The resident memory of a process, in bytes.
     package static func memory(of process: pid_t) -> Int {
       var usage = rusage_info_v0()
       let result = withUnsafeMutablePointer(to: &usage) {
@@ -47,7 +46,7 @@ package enum Platform {
       return result == 0 ? Int(usage.ri_resident_size) : 0
     }
 
-    /// How long a process has used a processor, in seconds.
+    /// The CPU time of a process, in seconds.
     static func processorSeconds(of process: pid_t) -> Double {
       var info = proc_taskinfo()
       let size = Int32(MemoryLayout<proc_taskinfo>.size)
@@ -58,13 +57,13 @@ package enum Platform {
       return ticks * Double(scale.numer) / Double(scale.denom) / 1e9
     }
 
-    /// macOS does not tell.
+    /// macOS does not report this.
     static func unlistedBytes(of process: pid_t) -> Int { 0 }
   #else
     static func noActions() -> SpawnActions { posix_spawn_file_actions_t() }
     static func noAttributes() -> SpawnAttributes { posix_spawnattr_t() }
 
-    /// The processes that a process started and that still run.
+    /// The running children of a process.
     package static func children(of process: pid_t) -> [pid_t] {
       let threads = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/task")) ?? []
       return threads.flatMap { numbers(in: "/proc/\(process)/task/\($0)/children").map(pid_t.init) }
@@ -75,20 +74,20 @@ package enum Platform {
       (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/task").count) ?? 0
     }
 
-    /// How much memory a process has in use, in bytes.
+    /// The resident memory of a process, in bytes.
     package static func memory(of process: pid_t) -> Int {
       numbers(in: "/proc/\(process)/statm").dropFirst().first.map { $0 * Int(getpagesize()) } ?? 0
     }
 
-    /// How long a process has used a processor, together with those that it has started and that have ended.
+    /// The CPU time of a process and its terminated children, in seconds.
     static func processorSeconds(of process: pid_t) -> Double {
       guard let data = FileManager.default.contents(atPath: "/proc/\(process)/stat") else { return 0 }
-      // The program's name, in parentheses, may have blanks; the times are the 14th field and the three after it.
+      // The program name, in parentheses, may contain spaces. The times are fields 14 to 17.
       let fields = String(decoding: data, as: UTF8.self).split(separator: ")").last?.split(separator: " ") ?? []
       return fields.dropFirst(11).prefix(4).reduce(0) { $0 + (Double($1) ?? 0) } / Double(sysconf(Int32(_SC_CLK_TCK)))
     }
 
-    /// How much a process holds in open files that are in no folder any more, or never were, in bytes.
+    /// The size of a process's open files that are unlinked or anonymous, in bytes.
     static func unlistedBytes(of process: pid_t) -> Int {
       let folder = "/proc/\(process)/fd"
       return ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).reduce(0) { sum, name in

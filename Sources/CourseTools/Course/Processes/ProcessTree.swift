@@ -1,7 +1,7 @@
 import Foundation
 
-/// A process with everything that it started. `swift test` puts the tests in a process group of their own, so a signal
-/// to the group of `swift test` does not reach them.
+/// A process and all of its descendants. `swift test` runs the tests in a separate process group, so signaling its own
+/// group does not reach them.
 package struct ProcessTree {
   package let root: pid_t
 
@@ -18,10 +18,11 @@ package struct ProcessTree {
     return members
   }
 
-  /// The memory that all of them use, in bytes.
+  /// The total memory usage, in bytes.
   package var memory: Int { members.reduce(0) { $0 + Platform.memory(of: $1) } }
 
-  /// Asks a process to end, and what it started before itself. If it is not done in time, everything is ended.
+  /// Sends SIGTERM to the root, so that it can stop its own children. Terminates the whole tree if it does not exit in
+  /// time.
   package static func ask(_ root: pid_t, within seconds: Int) -> Child.Ending {
     kill(root, SIGTERM)
     for _ in 0..<seconds * 100 {
@@ -31,8 +32,7 @@ package struct ProcessTree {
     return end(root)
   }
 
-  /// Ends a process and everything that it started: with a signal that it can handle, and half a second later with one
-  /// that it cannot.
+  /// Terminates a process and its descendants with SIGTERM, followed by SIGKILL after half a second.
   package static func end(_ root: pid_t) -> Child.Ending {
     let members = ProcessTree(root: root).members
     members.forEach { kill($0, SIGTERM) }

@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// The calls in which a process was when it trapped, as Swift prints them: the innermost first.
+/// The backtrace that the Swift runtime printed for a crash, innermost frame first.
 package struct CallStack: Equatable {
   package struct Call: Equatable {
     /// The function with its labels, as in `Log.receive(_:into:)`.
@@ -14,7 +14,7 @@ package struct CallStack: Equatable {
       (self.function, self.path, self.line) = (function, path, line)
     }
 
-    /// The place as editors and terminals open it.
+    /// The location in the `path:line` format that editors and terminals recognize.
     package var place: String { "\(path):\(line)" }
 
     fileprivate var isInTest: Bool { path.prefixMatch(of: /Tests\/\d-/) != nil }
@@ -25,7 +25,7 @@ package struct CallStack: Equatable {
 
   package init(_ calls: [Call] = []) { self.calls = calls }
 
-  /// Reads the calls off what a process printed; there are none if it did not trap.
+  /// Parses the backtrace in a process's output. It is empty if the process did not crash.
   ///
   ///     3 [ra] 0x00005587c69e2049 Log.receive(_:) + 40 in tests at /package/Labs/2-LogReplication/Log.swift:88:19
   package init(in output: String, of package: URL) {
@@ -38,15 +38,15 @@ package struct CallStack: Equatable {
     }
   }
 
-  /// The innermost call in the student's files, or in the course's own if there is none.
+  /// The innermost frame in the student's files, or else in the course's sources.
   package var inLesson: Call? {
     calls.first { $0.path.hasPrefix("Labs/") } ?? calls.first { $0.path.hasPrefix("Sources/") }
   }
 
-  /// The statement of the test that led there. What it calls of the test's own functions is left out.
+  /// The statement in the test that led to the crash, skipping the test's own helper functions.
   package var inTest: Call? { calls.drop { !$0.isInTest }.prefix { $0.isInTest }.last }
 
-  /// What Swift is to print when a process traps.
+  /// The value of `SWIFT_BACKTRACE` that produces this format.
   static let settings =
     "enable=yes,interactive=no,color=no,threads=crashed,registers=none,images=none,limit=64,top=0,sanitize=no"
 }

@@ -1,12 +1,12 @@
-/// How closely a failure points at what is wrong: the closest comes first.
+/// Ranks failures by how directly they point to their cause. The most informative failure sorts first.
 package struct Closeness: Comparable {
-  /// The test did not come to its end: another one may name the rule that is broken.
+  /// The test hung. Another test may identify the violated rule.
   var isEndless = false
-  /// A run was too slow or too costly. That is a symptom of many mistakes, and a broken rule is a cause.
+  /// The run was too slow or too expensive. Many bugs have that symptom, whereas a violated rule identifies a cause.
   var isSymptom = false
-  /// It does not occur on every seed.
+  /// The failure occurs on only some seeds.
   let isRare: Bool
-  /// It depends on the seed; a script fails in the same few steps each time.
+  /// The test is randomized. A scripted test fails in the same few steps every time.
   let isRandom: Bool
   var events = 0
   let servers: Int
@@ -17,7 +17,7 @@ package struct Closeness: Comparable {
 }
 
 extension Failure {
-  /// Whether nothing is wrong except that a hole was reached: then the suite names no invariant.
+  /// Whether the run only reached an open hole, without violating an invariant.
   package var isUnjudged: Bool { property == Self.unjudged }
 
   private static let symptoms = ["Bounded cost", "Liveness", "Coverage"]
@@ -33,22 +33,21 @@ extension TestResult {
   /// The failures that no open hole explains.
   private var judged: [Failure] { failures.filter(\.holes.isEmpty) }
 
-  /// Whether something is wrong besides the open holes. For a process that ended, it is unknown which holes led to
-  /// that.
+  /// Whether the test has a failure that no open hole explains. A crash does not count, because the holes that it
+  /// reached are unknown.
   package var isJudged: Bool { !judged.isEmpty }
 
-  /// The failure to show: one without open holes, if there is one, that points most closely at what is wrong.
+  /// The most informative failure, preferring those that did not reach an open hole.
   package var shownFailure: Failure? {
     (judged.isEmpty ? failures : judged).min { $0.closeness < $1.closeness }
   }
 
-  /// How closely the test points at what is wrong. A test that ends its process in the first run points as closely as a
-  /// script.
+  /// The rank of the test's failure. A crash in the first run ranks like the failure of a scripted test.
   package var closeness: Closeness {
     if let failure = shownFailure { return failure.closeness }
     let isLater = lastRun.map { $0.seed > 1 } ?? false
     let isEndless = death?.kind == .endless
-    // Of a hang in a run there is a trace, which shows the event.
+    // Prefer a hang in a simulated run, because its trace shows the event that caused it.
     let servers = lastRun?.servers ?? (isEndless ? .max : 0)
     return Closeness(isEndless: isEndless, isRare: isLater, isRandom: isLater, servers: servers)
   }

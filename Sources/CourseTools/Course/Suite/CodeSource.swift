@@ -1,12 +1,12 @@
 import Console
 
-/// Which code is tested.
+/// The code to test.
 package enum CodeSource: String, Codable, Sendable {
-  /// The student's, in `Labs/`, on the course's own solutions of the lessons before.
+  /// The student's code for this lesson, with the reference solutions for earlier lessons.
   case labs
-  /// The student's, of this lesson and of all before it.
+  /// The student's code for this lesson and all earlier ones.
   case ownStack
-  /// The solution, in `Sources/`.
+  /// The reference solution in `Sources/`.
   case reference
 }
 
@@ -14,7 +14,7 @@ extension CodeSource {
   /// Whether it is the student's work.
   package var isOwn: Bool { self != .reference }
 
-  /// The option that asks for it on a command line, with a space before it; nothing for what needs no option.
+  /// The command-line option that selects this source, with a leading space; empty for the default.
   package var option: String {
     switch self {
     case .labs: ""
@@ -32,21 +32,21 @@ extension CodeSource {
     }
   }
 
-  /// Which files are tested, in words: `your files in Labs/3-Persistence, on your own lessons 1 and 2`. Which lessons
-  /// are built from `Labs/` may depend on the checkout.
+  /// Describes the tested files: `your files in Labs/3-Persistence, with your own lessons 1 and 2`. `own` lists the
+  /// lessons that are built from `Labs/`, which may depend on the checkout.
   package func words(for lesson: Lesson, own: [Lesson]) -> String {
-    guard isOwn else { return "the solution in \(lesson.sourceFolder)" }
+    guard isOwn else { return "the reference solution in \(lesson.sourceFolder)" }
     let below = own.filter { $0 != lesson }.map(\.number)
-    let stack = below.isEmpty ? "" : ", on your own lesson\(below.count == 1 ? "" : "s") \(listed(below))"
+    let stack = below.isEmpty ? "" : ", with your own lesson\(below.count == 1 ? "" : "s") \(listed(below))"
     return "your files in \(lesson.labFolder)\(stack)"
   }
 }
 
 extension Arguments {
-  /// Which code the flags `--mine` and `--reference` ask for.
+  /// The source that the flags `--mine` and `--reference` select.
   package func source() throws -> CodeSource {
     guard !has("--mine") || !has("--reference") else {
-      throw CommandError.usage("--mine takes your own files of all lessons, --reference the solution; give one of them")
+      throw CommandError.usage("--mine and --reference cannot be combined")
     }
     return has("--mine") ? .ownStack : has("--reference") ? .reference : .labs
   }
@@ -54,7 +54,7 @@ extension Arguments {
   /// The lesson that is the first operand.
   package func lesson(for command: String) throws -> Lesson {
     guard let word = operands.first else {
-      throw CommandError.usage("\(command) needs the number of a lesson, as in `swift run lab \(command) 1`")
+      throw CommandError.usage("\(command) needs a lesson number, as in `swift run lab \(command) 1`")
     }
     return try Lesson.named(word)
   }

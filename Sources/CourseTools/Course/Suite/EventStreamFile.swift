@@ -1,16 +1,16 @@
 import Console
 import Foundation
 
-/// The file that a suite writes its ledger to, held open: code under test that removes or
-/// replaces it does not change what is read here.
+/// The file to which a test process writes its events. It is kept open, so code under test cannot change what is read
+/// by deleting or replacing the file.
 struct EventStreamFile {
-  /// More than this is not read: a ledger of honest tests is far smaller.
+  /// The maximum number of bytes to read. A legitimate event stream is far smaller.
   private static let limit = 512 << 20
 
   let url: URL
   private let descriptor: Int32
 
-  /// Makes the file, empty, in the place of one that is there.
+  /// Creates an empty file, replacing any existing one.
   init(at url: URL) throws {
     self.url = url
     unlink(url.path)
@@ -22,19 +22,19 @@ struct EventStreamFile {
 
   func close() { _ = Foundation.close(descriptor) }
 
-  /// How long it is, in bytes.
+  /// The file's size, in bytes.
   var size: Int {
     var status = stat()
     return fstat(descriptor, &status) == 0 ? Int(status.st_size) : 0
   }
 
-  /// The bytes from a place on, at most this many.
+  /// Reads at most `count` bytes at an offset.
   func bytes(from place: Int, atMost count: Int) -> Data {
     var bytes = Data(count: min(count, max(0, size - place)))
     let read = bytes.withUnsafeMutableBytes { pread(descriptor, $0.baseAddress, $0.count, off_t(place)) }
     return bytes.prefix(max(0, read))
   }
 
-  /// All of it, as text.
+  /// The file's contents.
   var text: String { String(decoding: bytes(from: 0, atMost: Self.limit), as: UTF8.self) }
 }

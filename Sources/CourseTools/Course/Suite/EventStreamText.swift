@@ -1,15 +1,15 @@
 import Console
 
-/// The lines of a ledger that count.
+/// The complete, valid lines of a test process's event stream.
 package struct EventStreamText: Equatable {
-  /// Whether the suite may have written a line.
+  /// Returns whether a line could have come from the suite.
   package typealias Check = (Substring) -> Bool
 
   package private(set) var lines: [String] = []
-  /// Whether a line fails the check: something else than the suite wrote it. No line after that counts.
+  /// Whether a line failed the check, which means that other code wrote it. All later lines are ignored.
   package private(set) var isForged = false
 
-  /// Reads whole lines only: the process may have died while it wrote the last one.
+  /// Reads complete lines only, because the process may have crashed while writing the last one.
   package init(_ text: String, check: Check = { _ in true }) {
     let end = text.lastIndex(of: "\n") ?? text.startIndex
     for line in text[..<end].split(separator: "\n", omittingEmptySubsequences: true) {
@@ -28,7 +28,8 @@ package struct EventStreamText: Equatable {
     return try lines.enumerated().compactMap { number, line in
       if isRun[number] && isRun[number + 1] { return nil }
       guard let event = try? SuiteEvent(line: line) else {
-        throw CommandError.environment("line \(number + 1) of the suite's ledger cannot be read: \(line.prefix(200))")
+        throw CommandError.environment(
+          "cannot parse line \(number + 1) of the test process's events: \(line.prefix(200))")
       }
       return event
     }

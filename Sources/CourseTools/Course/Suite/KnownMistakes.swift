@@ -1,9 +1,9 @@
 import Console
 
-/// The mistakes that are known of a lesson: in which function each is, and which tests fail.
+/// A lesson's known mistakes, each with the function that contains it and the tests that it fails.
 ///
-/// Tests that fail together point at a function more closely than each of them alone. So a new mistake is compared with
-/// the known ones, and those that fail the most similar tests say where to look.
+/// A set of failing tests locates a bug better than any single test. A student's failures are therefore compared with
+/// those of the known mistakes, and the closest matches suggest which functions to check.
 package struct KnownMistakes: Equatable {
   /// A function of the lesson.
   package struct Place: Hashable {
@@ -16,9 +16,9 @@ package struct KnownMistakes: Equatable {
       self.file = file
     }
 
-    /// The function in which a line of a text is, counted from 1; nil if it is in none.
+    /// The function that contains a 1-based line of a source file; nil if there is none.
     ///
-    /// What surrounds a line is indented less. Of declarations within one another the outermost one counts.
+    /// Nesting is inferred from indentation. Of nested declarations, the outermost one is returned.
     package static func function(at line: Int, in text: String) -> String? {
       var indentation = Int.max
       var function: String?
@@ -26,7 +26,7 @@ package struct KnownMistakes: Equatable {
         let own = line.prefix { $0 == " " }.count
         guard own < indentation else { continue }
         function = name(declaredIn: line) ?? function
-        // What ends here begins in a line that is indented as much.
+        // A closing bracket belongs to a line with the same indentation.
         indentation = line.trimmed.hasPrefix(")") || line.trimmed.hasPrefix("}") ? own + 1 : own
       }
       return function
@@ -34,8 +34,8 @@ package struct KnownMistakes: Equatable {
 
     private static let modifiers: Set = ["public", "package", "private", "fileprivate", "static", "mutating"]
 
-    /// The name of the function, or of what else has a body, that a line begins to declare. Members stand at the first
-    /// levels of a file.
+    /// The name of the function, initializer, subscript or computed property that a line declares. Only lines indented
+    /// by at most four spaces can declare a member.
     package static func name(declaredIn line: some StringProtocol) -> String? {
       guard line.prefix(while: { $0 == " " }).count <= 4, !line.contains("//") else { return nil }
       let words = line.split(whereSeparator: { !$0.isLetter && !$0.isNumber }).map { String($0) }
@@ -60,23 +60,23 @@ package struct KnownMistakes: Equatable {
     }
   }
 
-  /// How a test comes to its verdict.
+  /// The way in which a test exercises the code.
   package enum Kind: String, Sendable {
-    /// It calls functions of the student's code itself.
+    /// The test calls the student's functions directly.
     case direct
-    /// It plays a run that is the same each time.
+    /// The test simulates a scripted run, which is the same every time.
     case script
-    /// It plays runs that depend on their seeds.
+    /// The test simulates randomized runs.
     case random
 
-    /// What its failure says about the place of a mistake, beside that of a script.
+    /// The weight of such a test's failure in locating a mistake, relative to a scripted test.
     fileprivate var weight: Double { self == .direct ? 8 : 1 }
   }
 
   package let mistakes: [Mistake]
-  /// The kinds of the tests that are no scripts.
+  /// The kind of each test that is not scripted.
   private let kinds: [String: Kind]
-  /// How many mistakes fail a test.
+  /// The number of mistakes that fail each test.
   private let causes: [String: Int]
 
   package init(_ mistakes: [Mistake], kinds: [String: Kind] = [:]) {
@@ -85,13 +85,13 @@ package struct KnownMistakes: Equatable {
     causes = Dictionary(self.mistakes.flatMap(\.failing).map { ($0, 1) }, uniquingKeysWith: +)
   }
 
-  /// So many functions are named.
+  /// The maximum number of functions to suggest.
   private static let most = 7
-  /// What it says that tests of the same suites fail, beside that the same tests fail.
+  /// The weight of failures in the same suites, relative to failures of the same tests.
   private static let suiteWeight = 0.2
 
-  /// The functions in which a mistake may be that fails these tests, the likeliest first. There are none if no known
-  /// mistake fails a test of the same suites.
+  /// The functions most likely to contain a mistake that fails these tests, in descending order of likelihood. Empty if
+  /// no known mistake fails a test in the same suites.
   package func places(of failing: Set<String>) -> [Place] {
     let failing = Self.certain(failing, kinds)
     let suites = Set(failing.map(Self.suite(of:)))
@@ -112,7 +112,7 @@ package struct KnownMistakes: Equatable {
   /// The suite to which a test belongs.
   private static func suite(of test: String) -> String { String(test.prefix { $0 != "/" }) }
 
-  /// How much two sets have in common, from 0 to 1.
+  /// The weighted Jaccard similarity of two sets, from 0 to 1.
   private static func likeness(
     of one: Set<String>, _ other: Set<String>, _ weight: (String) -> Double
   ) -> Double {
@@ -120,19 +120,18 @@ package struct KnownMistakes: Equatable {
     return sum(one.intersection(other)) / sum(one.union(other))
   }
 
-  /// The failing tests that fail each time. Where there are none, those that depend on chance must do.
+  /// The failing tests that are not randomized, or all of them if there are no such tests.
   private static func certain(_ failing: Set<String>, _ kinds: [String: Kind]) -> Set<String> {
     let certain = failing.filter { kinds[$0] != .random }
     return certain.isEmpty ? failing : certain
   }
 
-  /// A test that few mistakes fail says more about a mistake than one that many fail, and a direct call more than a
-  /// run.
+  /// A test is more informative if few mistakes fail it, and if it calls the code directly.
   private func weight(of test: String) -> Double {
     (kinds[test] ?? .script).weight / Double(1 + causes[test, default: 0])
   }
 
-  /// These mistakes without one of them: what would be known if it were new.
+  /// Removes one mistake, for leave-one-out evaluation.
   package func without(_ mistake: Mistake) -> KnownMistakes {
     var others = mistakes
     let failing = Self.certain(mistake.failing, kinds)
@@ -141,14 +140,14 @@ package struct KnownMistakes: Equatable {
   }
 }
 
-// As a text: a line for each test, and one for each mistake, which names its tests by their numbers.
+// The file format has one line per test, followed by one line per mistake that refers to the tests by number.
 
 extension KnownMistakes {
-  /// What made the mistakes of a file.
+  /// The source of the mistakes in a file.
   package enum Origin: String, CaseIterable, Sendable {
     /// The known bugs in Tests/Zoo.
     case bugs
-    /// Mechanical edits of the solution.
+    /// Mutations of the solution.
     case edits
   }
 
@@ -159,7 +158,7 @@ extension KnownMistakes {
 
   package static let folder = "\(Layout.folder(of: "Generated"))/mistakes"
 
-  /// What is known of a lesson. Nothing if there is no file.
+  /// Loads a lesson's known mistakes. Missing files are skipped.
   package init(of lesson: Lesson, in checkout: Checkout, from origins: [Origin] = Origin.allCases) throws {
     let files = origins.map { Self.file(of: lesson, from: $0) }.filter(checkout.exists)
     let parts = try files.map { KnownMistakes(parsing: try checkout.text(of: $0)) }

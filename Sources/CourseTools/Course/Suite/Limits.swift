@@ -1,30 +1,30 @@
-/// What a build of code that is not trusted, and its tests with everything that they start, may use.
+/// The resource limits for building and testing untrusted code. They include any child processes.
 package struct Limits: Codable, Equatable, Sendable {
-  /// How long a lab may take to build, and as long again to be tested, in seconds.
+  /// The time limit for a lab's build, and separately for its tests, in seconds.
   package var seconds = 300
-  /// How much the compiler may write about a build.
+  /// The maximum size of the compiler's output.
   package var buildOutputMebibytes = 64
-  /// How much memory a build may use.
+  /// The memory limit of a build.
   package var buildMebibytes = 16_384
-  /// How much memory the tests may use.
+  /// The memory limit of the tests.
   package var mebibytes = 4096
-  /// How much the tests may write to the disk.
+  /// The maximum amount of data that the tests may write to disk.
   package var diskMebibytes = 1024
-  /// How many processes may run at a time.
+  /// The maximum number of concurrent processes.
   package var processes = 64
-  /// How many threads one process may have.
+  /// The maximum number of threads per process.
   package var threads = 1000
 
   package init() {}
 
-  /// The same limits, but for a build no more memory than most of this, as long as that is enough for any lab: a
-  /// machine without memory ends any program, also the compiler of another submission.
+  /// Lowers a build's memory limit to three quarters of `mebibytes`, but not below what any lab needs. A machine that
+  /// runs out of memory may kill any process, including the compiler of another submission.
   package func fitting(mebibytes: Int) -> Limits {
     var limits = self
     limits.buildMebibytes = min(buildMebibytes, max(Self.enoughMebibytes, mebibytes * 3 / 4))
     return limits
   }
 
-  /// So much memory is enough to build any lab.
+  /// Enough memory to build any lab.
   package static let enoughMebibytes = 4096
 }

@@ -4,7 +4,7 @@ extension PointsTable {
   /// The graded tests, such as `FirstLeader/isElected`.
   package var names: [String] { tests.filter { points[$0] != 0 } }
 
-  /// The tests that a word of the command line chooses: one, or those of a suite.
+  /// The tests that a name selects: a single test, or all tests in a suite.
   package func chosen(by word: String) -> [String] { tests.filter { $0 == word || $0.hasPrefix("\(word)/") } }
 
   /// Throws if a test ran that has no points, or if one of the `expected` tests has points but did not run.
@@ -20,8 +20,7 @@ extension PointsTable {
     }
   }
 
-  /// The test or the suite whose name is nearest to a word. The word may be a test's own name; if no test is near, it
-  /// may be a suite.
+  /// The test or suite whose name is most similar to `word`, which may omit the suite name.
   package func nearest(to word: String) -> String? {
     let parts = tests.map { $0.split(separator: "/", maxSplits: 1).map(String.init) }
     let suites = parts.compactMap(\.first).map { (spelling: $0, name: $0) }
@@ -30,17 +29,17 @@ extension PointsTable {
     return Spelling.nearest(to: word, spelled: suites + whole + alone) ?? suite(near: word, among: suites.map(\.name))
   }
 
-  /// The suite that was meant by what stands before the test, if that suite was misspelled.
+  /// The suite most similar to the part before the slash, if that part is misspelled.
   private func suite(near word: String, among suites: [String]) -> String? {
     let wanted = String(word.prefix { $0 != "/" })
     return suites.contains(wanted) ? nil : Spelling.nearest(to: wanted, among: suites)
   }
 
-  /// The same tests, worth 100 points together, each as much more or less as all others.
+  /// The same tests, with their points scaled proportionally to a total of 100.
   fileprivate var outOfHundred: PointsTable {
     let all = points.values.reduce(0, +)
     guard all > 0 else { return self }
-    // Points are whole numbers. What is left when all are rounded down goes to those that lost most.
+    // Points are integers, so round down and give the remainder to the tests with the largest fractions.
     let exact = names.map { (name: $0, hundredths: (points[$0] ?? 0) * 100) }
     var scaled = self
     for (name, hundredths) in exact { scaled.points[name] = hundredths / all }
@@ -54,7 +53,7 @@ extension PointsTable {
 }
 
 extension Checkout {
-  /// The tests of a lesson that is solved in this form. In open form these are the behaviour tests, worth 100 points.
+  /// A lesson's tests in the given form. The open form has only the behavior tests, scaled to 100 points.
   package func testNames(of lesson: Lesson, in form: Form = .guided) throws -> PointsTable {
     var table = PointsTable()
     for folder in form == .guided ? ["\(lesson.testFolder)/Parts", lesson.testFolder] : [lesson.testFolder] {
@@ -69,14 +68,14 @@ extension Checkout {
     return form == .guided ? table : table.outOfHundred
   }
 
-  /// The tests that a word of the command line chooses, all that are graded without a word. A problem if there is none.
+  /// The tests that `word` selects, or all graded tests if it is nil. Throws if nothing matches.
   package func tests(of lesson: Lesson, in form: Form = .guided, chosenBy word: String?) throws -> [String] {
     let tests = try testNames(of: lesson, in: form)
     guard let word else { return tests.names }
     let chosen = tests.chosen(by: word)
     guard chosen.isEmpty else { return chosen }
     let meant = tests.nearest(to: word).map { "; did you mean \($0)?" } ?? ""
-    let list = "`swift run lab test \(lesson.number)` lists them"
-    throw CommandError.usage("no test of lesson \(lesson.number) is called \(word); \(list)\(meant)")
+    let list = "`swift run lab test \(lesson.number)` lists the tests"
+    throw CommandError.usage("lesson \(lesson.number) has no test named \(word); \(list)\(meant)")
   }
 }

@@ -1,13 +1,13 @@
 import Foundation
 
-/// Watches how many processors a process keeps busy together with all that it has started.
+/// Monitors the CPU usage of a process tree.
 ///
-/// Tests wait for servers, and servers for tests: together they use one processor. Code under test that keeps more of
-/// them busy takes them from the submissions that are graded at the same time.
+/// The tests and the servers wait for each other, so together they use one core. Code that uses more slows down the
+/// submissions that are being graded at the same time.
 struct ProcessorWatch {
-  /// So much of the processors may be used in the long run.
+  /// The maximum sustained CPU usage, in cores.
   private static let limit = 1.5
-  /// A start, or a burst, is not the long run.
+  /// Usage is averaged over this period, which allows for startup and short bursts.
   private static let span = Duration.seconds(5)
 
   private var begin: ContinuousClock.Instant
@@ -15,12 +15,12 @@ struct ProcessorWatch {
 
   init(from begin: ContinuousClock.Instant = .now) { self.begin = begin }
 
-  /// Whether more processors were busy than may be. The answer changes every few seconds.
+  /// Whether the usage exceeded the limit. It is evaluated once per period.
   mutating func findsTooMuch(in members: [pid_t]) -> Bool {
     findsTooMuch(members.reduce(0) { $0 + Platform.processorSeconds(of: $1) }, at: .now)
   }
 
-  /// The same, for processes that have used the processors for so many seconds until now.
+  /// Like `findsTooMuch(in:)`, given the total CPU time so far in seconds.
   mutating func findsTooMuch(_ total: Double, at now: ContinuousClock.Instant) -> Bool {
     let elapsed = now - begin
     guard elapsed >= Self.span else { return false }

@@ -1,25 +1,24 @@
 import Console
 import Foundation
 
-/// Runs the tests of a lesson in as many child processes as it takes: a test that traps, exits or never ends takes its
-/// process with it, and the other tests run in another process.
+/// Runs a lesson's tests in child processes. When a test crashes, exits or hangs, the remaining tests run in a new
+/// process.
 package struct SuiteRunner {
-  /// Which tests, and with which seeds.
+  /// The tests and seeds to run.
   package struct Choice {
-    /// A test or a group of tests; nil for all.
+    /// A test or a suite; nil for all.
     package var only: String?
     /// The runner adds the options that follow from the build, the terminal and the sandbox.
     package var options = SuiteOptions()
-    /// How many tests may be ended because they do not end themselves, or take what belongs to all, before the others
-    /// are not run any more.
+    /// The number of tests that may hang or exceed a resource limit before the remaining tests are skipped.
     package var maxHangs = Int.max
-    /// The end of the time for all tests.
+    /// The deadline for all tests together.
     package var deadline: ContinuousClock.Instant?
-    /// The tests that are run, if not all of the lesson.
+    /// The tests to run; nil for all.
     package var among: [String]?
-    /// Tests that are left out.
+    /// The tests to skip.
     package var skipped: [String] = []
-    /// Whether a failing test says enough, so that the others need not be run.
+    /// Returns whether a failing test is sufficient, so that the remaining tests can be skipped.
     package var isEnough: (@Sendable (TestResult) -> Bool)?
 
     package init(
@@ -32,27 +31,27 @@ package struct SuiteRunner {
       options.timeLimit = 5
     }
 
-    /// Whether one of these results is a failure that says enough.
+    /// Whether any of the results is a sufficient failure.
     package func ends(with results: [TestResult]) -> Bool {
       results.contains { result in !result.passed && isEnough?(result) == true }
     }
 
-    /// Whether its time is over.
+    /// Whether the deadline has passed.
     fileprivate var isOver: Bool { deadline.map { $0 <= .now } ?? false }
   }
 
   /// The results of all processes together.
   package struct Outcome {
     package var results: [TestResult] = []
-    /// The last output of a process that failed without a record in the ledger.
+    /// The last output of a process that failed without reporting a failing test.
     package var unexplained: String?
-    /// Why not all tests were run, if something ended them.
+    /// The reason why some tests did not run, if any.
     package var cut: Cut?
 
     package enum Cut: Equatable {
-      /// The time for all of them was over.
+      /// The deadline passed.
       case time
-      /// This many tests did not end.
+      /// This many tests hung.
       case hangs(Int)
     }
 
@@ -65,7 +64,7 @@ package struct SuiteRunner {
   package let terminal: Terminal
   /// The executable of the tests; nil where `swift test` has to run them.
   private let program: URL?
-  /// Makes the sandbox of a round, if the code under test is not trusted.
+  /// Creates the sandbox for one test process, if the code under test is untrusted.
   private let makeSandbox: (() throws -> any TestSandbox)?
 
   package init(
@@ -85,11 +84,11 @@ package struct SuiteRunner {
     var choice = choice
     var outcome = Outcome()
     while true {
-      let round = try play(choice, skipping: choice.skipped + outcome.results.map(\.test), of: total)
+      let round = try runProcess(choice, skipping: choice.skipped + outcome.results.map(\.test), of: total)
       let added = round.results.filter { new in !outcome.results.contains { $0.test == new.test } }
       outcome.results += added
       if choice.ends(with: added) { return outcome }
-      // If one test never ends, many do not, and each would take the whole time limit.
+      // If one test hangs, many others probably will, so shorten the time limit.
       if added.contains(where: { $0.death?.kind == .endless }) {
         choice.options.timeLimit = max(2, choice.options.timeLimit / 4)
       }
@@ -97,7 +96,7 @@ package struct SuiteRunner {
       if round.stop == .deadline || choice.isOver && left > 0 { outcome.cut = .time }
       let hangs = outcome.results.count { $0.death?.kind == .endless || $0.death?.kind == .crowded }
       if outcome.cut == nil, hangs >= choice.maxHangs { outcome.cut = .hangs(hangs) }
-      // A process that ends between two tests leaves tests that were not run, too.
+      // A process may also exit between two tests, and leave the remaining ones unrun.
       if (round.died || left > 0) && !added.isEmpty && outcome.cut == nil { continue }
       if round.ending != .exited(0) && outcome.results.allSatisfy(\.passed) { outcome.unexplained = round.lastWords }
       return outcome
@@ -105,14 +104,16 @@ package struct SuiteRunner {
   }
 
   /// Runs the chosen tests in one process.
-  package func play(_ choice: Choice, skipping done: [String] = [], of total: Int? = nil) throws -> TestProcessResult {
+  package func runProcess(
+    _ choice: Choice, skipping done: [String] = [], of total: Int? = nil
+  ) throws -> TestProcessResult {
     let sandbox = try makeSandbox?()
-    let round = Result { try play(choice, skipping: done, of: total, in: sandbox) }
+    let round = Result { try runProcess(choice, skipping: done, of: total, in: sandbox) }
     try sandbox?.remove()
     return try round.get()
   }
 
-  private func play(
+  private func runProcess(
     _ choice: Choice, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
   ) throws -> TestProcessResult {
     let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: "ledger.jsonl"))
@@ -131,7 +132,7 @@ package struct SuiteRunner {
       isForged: text.isForged, isSupervised: sandbox != nil)
   }
 
-  /// Has a person play with the run of one test, at the terminal: with one that fails, or with any.
+  /// Opens one of a test's runs in the interactive player: a failing run if `isFailing` is set, and otherwise any run.
   package func open(_ choice: Choice, isFailing: Bool) throws -> Child.Ending {
     var options = try options(choice, in: nil)
     options.player = isFailing ? .failing : .any
@@ -152,7 +153,7 @@ package struct SuiteRunner {
     return watch
   }
 
-  /// The end of what the tests printed, also if it is no text.
+  /// The end of the tests' output, which may not be valid UTF-8.
   private static func end(of file: URL) -> String {
     guard let file = try? FileHandle(forReadingFrom: file), let size = try? file.seekToEnd() else { return "" }
     defer { try? file.close() }
@@ -175,7 +176,7 @@ package struct SuiteRunner {
       environment: environment, output: .file(output))
   }
 
-  /// Which tests are to run, as options of both `swift test` and the test program itself.
+  /// The filter options that select the tests. Both `swift test` and the test executable accept them.
   private func tests(_ choice: Choice, skipping done: [String]) -> [String] {
     let module = build.lesson.testTarget
     let filter =
@@ -213,17 +214,17 @@ package struct SuiteRunner {
   }
 }
 
-/// The regular expressions that tell `swift test` which tests to run. It names a test as in
+/// Builds the regular expressions that select tests. `swift test` identifies a test as in
 /// `LeaderElectionLab.FirstLeader/isElected(servers:)`.
 enum TestPattern {
   static func all(in module: String) -> String { "^\(module)\\." }
 
-  /// These tests, and none whose name only begins like theirs.
+  /// Matches exactly these tests, and not others that share a prefix with them.
   static func exactly(_ tests: [String], in module: String) -> String {
     "^\(module)\\.(\(tests.map(escaped).joined(separator: "|")))(\\(|$)"
   }
 
-  /// One test, or all tests of a group.
+  /// Matches one test, or all tests in a suite.
   static func named(_ name: String, in module: String) -> String { "^\(module)\\.\(escaped(name))(/|\\(|$)" }
 
   private static func escaped(_ name: String) -> String {

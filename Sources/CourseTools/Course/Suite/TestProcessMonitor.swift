@@ -1,13 +1,13 @@
 import Console
 import Foundation
 
-/// Watches a process that runs tests: shows how far it is, and says when it must be ended.
+/// Monitors a test process: shows its progress, and decides when it must be terminated.
 struct TestProcessMonitor {
-  /// How far a suite is.
+  /// Counts the tests that have started.
   struct Count {
-    /// The tests that earlier rounds finished.
+    /// The number of tests that earlier processes finished.
     let done: Int
-    /// How many tests there are in all, if that is known.
+    /// The total number of tests, if it is known.
     let of: Int?
     private var begun: Set<String> = []
 
@@ -16,8 +16,8 @@ struct TestProcessMonitor {
       of = total
     }
 
-    /// Counts the tests that began in these lines of a ledger, and returns which one runs now:
-    /// `test 12 of 40: a title`. Nil if no test began.
+    /// Counts the tests that start in these lines of the event stream, and returns a progress line such as `test 12 of
+    /// 40: a title`. Nil if no test started.
     mutating func add(_ lines: [Substring]) -> String? {
       var running: String?
       for line in lines where SuiteEvent.Kind.began.starts(line) {
@@ -30,23 +30,23 @@ struct TestProcessMonitor {
     }
   }
 
-  /// What is read of a ledger at a time, in bytes. No line is longer.
+  /// The maximum number of bytes to read at a time. No valid line is longer.
   private static let chunk = 4 << 20
 
   let ledger: EventStreamFile
-  /// How long the ledger may stay as it is, in seconds: longer than a run may take.
+  /// The timeout between two events, in seconds. It exceeds the time limit of a run.
   let patience: Int
   let terminal: Terminal
-  /// What the process and everything that it starts may use.
+  /// The resource limits of the process tree.
   var limits = Limits()
-  /// The end of the time for all of it.
+  /// The deadline for all tests together.
   var deadline: ContinuousClock.Instant?
   /// The folder that the process may write to, if its size is limited.
   var folder: URL?
-  /// Tells lines that the suite may have written from others.
+  /// Detects lines that the suite cannot have written.
   var check: EventStreamText.Check = { _ in true }
 
-  /// Whether a failing test says enough, so that the process may be ended.
+  /// Returns whether a failing test is sufficient, so that the process can be terminated.
   var isEnough: ((TestResult) -> Bool)?
 
   private(set) var stop: TestProcessResult.Stop?
@@ -66,7 +66,7 @@ struct TestProcessMonitor {
     self.terminal = terminal
   }
 
-  /// Whether the process may go on.
+  /// Polls the process, and returns whether it may continue.
   mutating func mayGoOn(_ process: pid_t) -> Bool {
     looks += 1
     readLedger()
@@ -76,7 +76,7 @@ struct TestProcessMonitor {
     return stop == nil
   }
 
-  /// Ends processes that were part of the tree, and still run after its root has ended.
+  /// Kills descendants that are still running after the root process has exited.
   func endStragglers() {
     for process in members.dropFirst() where kill(process, 0) == 0 { kill(process, SIGKILL) }
   }
@@ -92,20 +92,20 @@ struct TestProcessMonitor {
     }
     if folder != nil, processors.findsTooMuch(in: members) { return .busy }
     if let folder, hasWrittenTooMuch(to: folder) { return .disk(mebibytes: limits.diskMebibytes) }
-    // The suite's own watchdog comes first, because it knows the run.
+    // Leave a margin so that the suite's own watchdog, which can identify the run, triggers first.
     let mebibytes = limits.mebibytes + 1024
     return tree.memory > mebibytes << 20 ? .memory(mebibytes: mebibytes) : nil
   }
 
-  /// Whether a folder holds more than the limit, together with the open files of the processes that no folder lists.
-  /// The answer takes a moment, so only every twentieth look asks.
+  /// Whether the folder and the processes' unlinked open files together exceed the disk limit. The check is slow, so it
+  /// runs only on every twentieth poll.
   private func hasWrittenTooMuch(to folder: URL) -> Bool {
     guard looks % 20 == 0 else { return false }
     let unlisted = members.reduce(0) { $0 + Platform.unlistedBytes(of: $1) }
     return FolderTree(folder).bytes + unlisted > limits.diskMebibytes << 20
   }
 
-  /// Reads the lines that were added to the ledger.
+  /// Reads the new lines of the event stream.
   private mutating func readLedger() {
     let added = ledger.bytes(from: size, atMost: Self.chunk)
     if ledger.size < size || added.count == Self.chunk && !added.contains(0x0A) { isForged = true }
@@ -122,7 +122,7 @@ struct TestProcessMonitor {
     if let running = count.add(new) { terminal.progress(running) }
   }
 
-  /// The test that fails, as far as one line of the ledger tells.
+  /// The partial result that a `failed` event describes; nil for any other line.
   private static func failing(_ line: Substring) -> TestResult? {
     guard SuiteEvent.Kind.failed.starts(line), let event = try? SuiteEvent(line: line),
       case .failed(let failure) = event.payload

@@ -1,25 +1,25 @@
 import Console
 import Foundation
 
-/// One process in which tests ran, and what is left of it.
+/// The events, output and termination status of one test process.
 package struct TestProcessResult {
-  /// Why the command ended the process itself.
+  /// The reason why the monitor terminated the process.
   enum Stop: Equatable {
-    /// The ledger did not change for too long.
+    /// It reported no event within the timeout.
     case silent(seconds: Int)
     /// It used too much memory.
     case memory(mebibytes: Int)
     /// It started too many processes or threads.
     case crowd(String)
-    /// It kept too many processors busy.
+    /// It exceeded the CPU limit.
     case busy
-    /// It wrote too many or too large files.
+    /// It exceeded the disk limit.
     case disk(mebibytes: Int)
-    /// It wrote into the ledger.
+    /// The code under test wrote to the event stream.
     case forged
-    /// The time for all tests together is over.
+    /// The deadline for all tests passed.
     case deadline
-    /// A failing test said enough.
+    /// A failing test made the remaining tests unnecessary.
     case enough
   }
 
@@ -28,25 +28,25 @@ package struct TestProcessResult {
   /// What the process printed.
   package let output: String
   var stop: Stop?
-  /// Whether the code under test has written into the ledger.
+  /// Whether the code under test wrote to the event stream.
   var isForged = false
   /// Whether the process ran under a supervisor, not under `swift test`.
   var isSupervised = false
 
   package var results: [TestResult] { TestResult.results(from: events, cause: cause) }
 
-  /// Whether the process ended before its tests did.
+  /// Whether the process terminated before its tests finished.
   package var died: Bool { stop != nil || isForged || signal != nil || results.contains { $0.death != nil } }
 
-  /// What ended the process, if a test was under way when it ended; nil if that says nothing about the test.
+  /// The cause to report for a test that was running when the process terminated; nil if the test was not at fault.
   var cause: Termination? {
     switch (stop, signal) {
-    case (.silent(let seconds), _): Termination(kind: .endless, words: "did not end within \(seconds) s")
+    case (.silent(let seconds), _): Termination(kind: .endless, words: "did not finish within \(seconds) s")
     case (.memory(let mebibytes), _): Termination(kind: .memory, words: "used more than \(mebibytes) MiB of memory")
     case (.crowd(let many), _): Termination(kind: .crowded, words: "started more than \(many)")
-    case (.busy, _): Termination(kind: .crowded, words: "kept more than one processor busy")
-    case (.disk(let mebibytes), _): Termination(kind: .crowded, words: "wrote more than \(mebibytes) MiB to the disk")
-    case (.deadline, _): Termination(kind: .endless, words: "was under way when the time for all tests was over")
+    case (.busy, _): Termination(kind: .crowded, words: "used more than one CPU core")
+    case (.disk(let mebibytes), _): Termination(kind: .crowded, words: "wrote more than \(mebibytes) MiB to disk")
+    case (.deadline, _): Termination(kind: .endless, words: "was still running when the overall time limit expired")
     case (.forged, _): Self.forgery
     case (.enough, _): nil
     case (nil, _) where isForged: Self.forgery
@@ -55,18 +55,18 @@ package struct TestProcessResult {
     }
   }
 
-  private static let forgery = Termination(kind: .forged, words: "wrote into the suite's own records")
+  private static let forgery = Termination(kind: .forged, words: "tampered with the test results")
 
-  /// The signal that ended the tests. A supervisor adds 128 to it; `swift test` tells of it in words.
+  /// The signal that killed the tests. A supervisor adds 128 to it in its exit code, and `swift test` prints it.
   private var signal: Int32? {
     if case .exited(let code) = ending, (129...192).contains(code) { return code - 128 }
-    // A program of its own, which no `swift test` has started.
+    // The test executable was started directly, without `swift test`.
     if case .signalled(let signal) = ending, stop == nil { return signal }
     return isSupervised ? nil : output.firstMatch(of: /unexpected signal code (\d+)/).flatMap { Int32($0.1) }
   }
 
-  /// What Swift says before it traps, without the words that say that it does. A place in its own library says nothing
-  /// to a student.
+  /// The runtime's fatal error message, without its prefix. A location in the standard library is omitted, because it
+  /// does not help a student.
   private var fatalError: String? {
     guard let line = output.lines.last(where: { $0.contains(Self.lastWord) }) else { return nil }
     let parts = /(?:(\w+)\/)?(\S+?:\d+): Fatal error: (.+)/
@@ -78,12 +78,12 @@ package struct TestProcessResult {
 
   private static func words(for signal: Int32) -> String {
     switch signal {
-    case SIGSEGV, SIGBUS: "invalid memory access (endless recursion causes that, too)"
-    case SIGKILL: "the system ended it (too much memory?)"
-    default: "signal \(signal) (an index out of range, an overflow, a nil, a failed precondition)"
+    case SIGSEGV, SIGBUS: "invalid memory access (possibly infinite recursion)"
+    case SIGKILL: "killed by the system (possibly out of memory)"
+    default: "signal \(signal) (possibly an index out of range, an overflow, an unwrapped nil or a failed precondition)"
     }
   }
 
-  /// The last lines of the output, for when nothing else is known.
+  /// The last lines of the output, for reporting an unexplained failure.
   package var lastWords: String { output.lines.suffix(15).joined(separator: "\n") }
 }

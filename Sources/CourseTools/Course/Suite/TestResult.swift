@@ -6,7 +6,7 @@ package struct TestResult: Equatable {
   /// The name of the test, as in `FirstLeader/isElected`.
   package let test: String
   package let title: String
-  /// What it is worth.
+  /// The maximum number of points.
   package var points: Int
   package let section: String
   /// The file and the line in which it is declared, as in `Votes.swift:33`.
@@ -15,15 +15,15 @@ package struct TestResult: Equatable {
   package var failures: [Failure] = []
   /// The run that began last.
   package var lastRun: Run?
-  /// With how many servers it was played.
+  /// The cluster sizes with which the test ran.
   package var sizes: Set<Int> = []
-  /// On how many seeds it was played: one if it is a script, none if it plays no run or did not get to the end of it.
+  /// The number of seeds: 1 for a scripted test, and 0 if the test simulates nothing or did not finish.
   package var seeds = 0
-  /// The outcomes of its runs, a word for each case, in the order of the words. Runs that are repeated have the same.
+  /// The sorted digests of the test's runs, one per case. Repeating the runs gives the same digests.
   package var digests: [String] = []
-  /// The end of what the code under test has printed in one of its runs.
+  /// The last output of the code under test in one of the runs.
   package var printed = ""
-  /// Why it did not come to its end, if it did not.
+  /// The reason why the test did not finish, if any.
   package var death: Termination?
 
   /// The suite that the test belongs to.
@@ -32,15 +32,15 @@ package struct TestResult: Equatable {
   /// The test's own name within its suite.
   package var shortName: String { String(test.dropFirst(chapter.count + 1)) }
 
-  /// How it comes to its verdict, as its runs with the solution show.
+  /// The kind of test, as inferred from its runs with the reference solution.
   package var kind: KnownMistakes.Kind { sizes.isEmpty ? .direct : seeds > 1 ? .random : .script }
 
   package var passed: Bool { failures.isEmpty && death == nil }
 
-  /// What is said about a test in a word.
+  /// The outcome of a test.
   package enum Verdict: String, Encodable {
     case passed, failed
-    /// It reached open holes, and cannot be judged yet.
+    /// The test reached an open hole and cannot be evaluated yet.
     case open
   }
 
@@ -49,7 +49,7 @@ package struct TestResult: Equatable {
   /// The points that it earns.
   package var earned: Int { passed ? points : 0 }
 
-  /// What went wrong, in one line.
+  /// A one-line description of the failure.
   package var headline: String? { shownFailure?.headline ?? death?.words }
 
   /// The holes that its failing runs reached.
@@ -60,7 +60,7 @@ package struct TestResult: Equatable {
 }
 
 extension Termination {
-  /// The name under which a bug that does this is known.
+  /// The rule name under which known bugs list this kind of termination.
   package var property: String {
     switch kind {
     case .trapped: "Trap"
@@ -73,7 +73,7 @@ extension Termination {
 }
 
 extension [TestResult] {
-  /// The failing test that points most closely at what is wrong. Of tests that are alike it is the first.
+  /// The most informative failing test. Ties go to the first one.
   package var closest: TestResult? { filter { !$0.passed }.min { $0.closeness < $1.closeness } }
 }
 
@@ -86,10 +86,10 @@ extension Lesson {
 }
 
 extension TestResult {
-  /// The results of one process's ledger, in the order in which the tests began.
+  /// Builds the results from one process's events, in the order in which the tests started.
   ///
-  /// A test may begin and end many times, once for each of its cases. A test that began and did not end is the one
-  /// during which the process died, of the cause given.
+  /// A test starts and ends once for each of its cases. A test that started but did not end was running when the
+  /// process terminated, and is assigned `cause`.
   static func results(from events: [SuiteEvent], cause: Termination?) -> [TestResult] {
     var order: [String] = []
     var results: [String: TestResult] = [:]

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A place where one round of a suite runs with code that is not trusted: what starts the tests, and what they may use.
+/// An isolated environment for one test process that runs untrusted code.
 package protocol TestSandbox {
   /// The only folder that the tests write to.
   var folder: URL { get }
@@ -10,9 +10,9 @@ package protocol TestSandbox {
 
   /// The command that starts the submission's servers in the sandbox; nil if they run in the test process.
   func serverCommand() throws -> [String]?
-  /// The process that runs these tests of a build with this environment.
+  /// Creates the process that runs the given tests in the sandbox.
   func child(running tests: [String], of build: SuiteBuild, _ environment: [String: String]) throws -> Child
-  /// Ends the process and everything that it started.
+  /// Terminates the process and its descendants.
   func end(_ process: pid_t) -> Child.Ending
   /// Removes the folder.
   func remove() throws

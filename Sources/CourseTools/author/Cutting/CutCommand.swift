@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// `lab cut`: makes the students' files out of the sources, or checks that they are what the sources make.
+/// `lab cut`: generates the students' files from the reference solutions, or checks that they are up to date.
 struct CutCommand: Equatable {
   static let name = "cut"
 
@@ -14,7 +14,7 @@ struct CutCommand: Equatable {
     let labs = Lesson.all.filter { checkout.exists($0.sourceFolder) && checkout.holds($0) }
       .map { LabFiles(lesson: $0, checkout: checkout) }
     guard !labs.isEmpty else {
-      throw CommandError.environment("no lesson is in both Sources/ and Labs/ here, so there is nothing to cut")
+      throw CommandError.environment("no lesson exists in both Sources/ and Labs/, so there is nothing to generate")
     }
     let report = try report(on: labs, in: checkout)
     try context.show(format, text: report.text, document: report)
@@ -41,14 +41,15 @@ struct CutCommand: Equatable {
     }
   }
 
-  /// A change that is not in git is lost when it is overwritten.
+  /// Throws if a file has uncommitted changes, which overwriting it would lose.
   private func refuseUncommitted(_ paths: [String], in checkout: Checkout) throws {
     let status = ["status", "--porcelain", "-z", "--untracked-files=all", "--", "Labs"]
     guard let uncommitted = try Git(of: checkout)?.answer(to: status)?.map({ $0.dropFirst(3) }) else {
-      throw CommandError.failed("git cannot tell whether Labs/ holds work of yours; --force overwrites it anyway")
+      throw CommandError.failed(
+        "cannot check Labs/ for uncommitted changes without git; add --force to overwrite it anyway")
     }
     guard let path = paths.first(where: { path in uncommitted.contains { $0.hasSuffix(path) } }) else { return }
-    throw CommandError.failed("\(path) has changes that are not committed; commit them, or overwrite them with --force")
+    throw CommandError.failed("\(path) has uncommitted changes; commit them, or add --force to overwrite them")
   }
 }
 

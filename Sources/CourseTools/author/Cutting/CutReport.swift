@@ -1,26 +1,26 @@
 import Console
 import Course
 
-/// What `lab cut` has found, and what it has done about it.
+/// The differences that `lab cut` found, and the files that it wrote.
 struct CutReport: Encodable, Equatable {
-  /// A student's file that is not what is cut out of the sources, or was not.
+  /// A file in `Labs/` that differed from the generated version.
   struct Difference: Encodable, Equatable {
     let path: String
     let message: String
-    /// Whether it is now.
+    /// Whether the file has been regenerated.
     let isWritten: Bool
   }
 
-  /// Whether nothing was to be written.
+  /// Whether `--check` was given.
   let isCheck: Bool
-  /// What is wrong with the marks. As long as something is, nothing is cut.
+  /// The invalid hole markers. Nothing is generated if there are any.
   var faults: [Cutter.Fault] = []
   var differences: [Difference] = []
 
-  /// Whether all is as it should be.
+  /// Whether the command succeeded.
   var isGood: Bool { faults.isEmpty && (differences.isEmpty || !isCheck) }
 
-  /// The report for a person.
+  /// The text output.
   var text: String {
     guard faults.isEmpty else {
       return faults.map { "\($0.file):\($0.line): \($0.message)" }.joined(separator: "\n")
@@ -28,14 +28,15 @@ struct CutReport: Encodable, Equatable {
     let files = differences.map { difference in
       isCheck
         ? difference.message
-        : difference.isWritten ? "wrote \(difference.path)" : "left alone: \(difference.message)"
+        : difference.isWritten ? "wrote \(difference.path)" : "skipped \(difference.message)"
     }
     return (files + [verdict].compactMap(\.self)).joined(separator: "\n")
   }
 
   private var verdict: String? {
-    if differences.isEmpty { return "Labs/ matches Sources/" + (isCheck ? "." : " already.") }
+    if differences.isEmpty { return isCheck ? "Labs/ matches Sources/." : "Labs/ already matches Sources/." }
     guard isCheck else { return nil }
-    return "\(counted(differences.count, "file")) in Labs/ out of date; `swift run lab cut` updates them."
+    return
+      "Found \(counted(differences.count, "outdated file")) in Labs/. Run `swift run lab cut` to regenerate the labs."
   }
 }

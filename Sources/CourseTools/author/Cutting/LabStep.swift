@@ -1,12 +1,12 @@
 import Console
 import Course
 
-/// What a student gains by filling a hole, after all earlier ones.
+/// The effect on the tests of filling one hole, after all earlier holes are filled.
 struct LabStep {
   private let hole: String
   /// The tests that pass now, and did not before.
   private let gained: [String]
-  /// The tests that fail, although the handout names them for this hole.
+  /// The tests that still fail although the handout lists them for this hole.
   private let unkept: [String]
 
   init(filling hole: String, from before: [TestResult], to after: [TestResult], in handout: String) {
@@ -20,11 +20,12 @@ struct LabStep {
 
   var text: String {
     let gain = gained.first.map { $0 + (gained.count > 1 ? " and \(gained.count - 1) more" : "") }
-    let faults = unkept.map { "\n      \($0) fails, although the handout names it here" }
-    return hole.padded(to: 6) + (gain ?? "makes no test pass") + faults.joined()
+    let faults = unkept.map { "\n      \($0) still fails, but the handout lists it for this hole" }
+    return hole.padded(to: 6) + (gain ?? "does not make any test pass") + faults.joined()
   }
 
-  /// The tests in the last column of the hole's row. One without a suite belongs to that of the test before it.
+  /// The tests in the last column of the hole's table row. A test without a suite name belongs to the previous test's
+  /// suite.
   static func tests(for hole: String, in handout: String) -> [String] {
     let cell = handout.lines.first { $0.hasPrefix("| \(hole) |") }?.split(separator: "|").last ?? ""
     var suite: Substring = ""

@@ -2,8 +2,8 @@ import Course
 import Foundation
 
 extension Checkout {
-  /// The files that belong to the course, by their paths: those that git keeps. Where git keeps none, as in an archive
-  /// that was unpacked, all are but those whose names git ignores.
+  /// The paths of the course's files, which are those that git tracks. Outside a repository, such as in an extracted
+  /// archive, they are all files that `.gitignore` does not match.
   func ownFiles() throws -> [String] {
     if let kept = try Git(of: self)?.keptFiles() { return kept.filter(exists).sorted() }
     let ignored = [".git"] + (try text(of: ".gitignore").lines.map { String($0.hasSuffix("/") ? $0.dropLast() : $0) })

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// A repository that was made from a handout, as an update finds it.
+/// A student repository in its state before an update.
 ///
 /// Paths are those of the present layout, also if the repository still has the layout of version 2.
 struct ExistingHandout {
@@ -23,7 +23,7 @@ struct ExistingHandout {
     let hasAuthorTools = ["Sources/author", Layout.folder(of: "author"), "Tests/Zoo"].contains(where: repository.exists)
     guard repository.exists(Handout.package), repository.exists("Labs"), !hasAuthorTools,
       let version = repository.courseVersion
-    else { throw CommandError.usage("\(name) is not a handout; without --update, `lab handout` makes one") }
+    else { throw CommandError.usage("\(name) is not a student repository; to create one, omit --update") }
     let record = try Self.record(of: repository, named: name, version: version, course: course)
     let move = version == .second ? Layout.path(fromVersion2:) : { $0 }
     let files = ["Sources", "Notes"].flatMap { folder in repository.entries(in: folder).map { "\(folder)/\($0)" } }
@@ -55,9 +55,9 @@ struct ExistingHandout {
     guard version != .first else {
       throw CommandError.failed(
         """
-        \(name) is a handout of version 1 (release a69725d), and was not changed. Its labs have other files and holes,
-        so work in them cannot be carried over automatically. Either:
-          - finish the term with it: `lab grade` recognizes submissions of version 1; or
+        \(name) was created by version 1 (release a69725d) and cannot be updated. Its labs have different files
+        and holes, so students' work cannot be migrated automatically. Nothing was changed. Either:
+          - finish the term with it, since `lab grade` accepts submissions from version 1; or
           - make a new handout with `swift run lab handout NEW-DIR`, and have students move their code into its holes
         """)
     }

@@ -62,7 +62,7 @@ struct FileTransaction {
   }
 
   func install(_ change: Change, at path: String) throws {
-    guard !folder.isFolder(path) else { throw CommandError.environment("\(path) is a folder, and should be a file") }
+    guard !folder.isFolder(path) else { throw CommandError.environment("\(path) should be a file, but is a folder") }
     if (try? files.attributesOfItem(atPath: folder.url(path).path)) != nil { try move(path, to: old(path)) }
     if change != .remove { try move(new(path), to: path) }
   }

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// `lab handout`: makes a repository for students.
+/// `lab handout`: creates or updates a student repository.
 struct HandoutCommand: Equatable {
   static let name = "handout"
 
@@ -12,7 +12,7 @@ struct HandoutCommand: Equatable {
   var through = 0
   /// The last lesson that the handout contains; nil for all lessons, or in an update for the next one.
   var last: Int?
-  /// Whether the folder is an earlier handout, in which students work.
+  /// Whether to update an existing student repository.
   var isUpdate = false
   /// Whether an update replaces edited code that the course has changed too.
   var force = false
@@ -29,7 +29,7 @@ struct HandoutCommand: Equatable {
     return report.leaks.isEmpty
   }
 
-  /// Makes the handout, unless it shows a solution.
+  /// Creates the repository, unless it would leak a solution.
   func make(from course: Checkout) throws -> HandoutReport {
     let folder = try HandoutFolder(folder, outside: course)
     try requireSolutions(in: course)
@@ -41,7 +41,7 @@ struct HandoutCommand: Equatable {
     return report
   }
 
-  /// Brings a repository in which students work up to date, completely or not at all.
+  /// Updates a student repository atomically.
   func update(from course: Checkout) throws -> HandoutUpdate {
     let repository = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true).standardizedFileURL)
     let rescued = try FileTransaction.undoInterrupted(in: repository)
@@ -59,19 +59,20 @@ struct HandoutCommand: Equatable {
     return report
   }
 
-  /// A handout is cut out of all solutions, with marks that are correct.
+  /// Throws unless the checkout has every reference solution, with valid hole markers.
   private func requireSolutions(in course: Checkout) throws {
     if let missing = Lesson.all.first(where: { !course.exists($0.sourceFolder) }) {
       throw CommandError.environment(
-        "a handout is made from the whole course; \(missing.sourceFolder) is not in this checkout")
+        "a student repository can be generated only from the full course, but \(missing.sourceFolder) is not in"
+          + " this checkout")
     }
     let faults = try Lesson.all.flatMap { try LabFiles(lesson: $0, checkout: course).faults() }
     guard let fault = faults.first else { return }
-    let more = faults.count > 1 ? " (and \(faults.count - 1) more: `swift run lab cut --check`)" : ""
+    let more = faults.count > 1 ? " (and \(faults.count - 1) more; see `swift run lab cut --check`)" : ""
     throw CommandError.failed("\(fault.file):\(fault.line): \(fault.message)\(more)")
   }
 
-  /// Where the handout shows solutions that it withholds.
+  /// Finds the places where the repository would reveal a withheld solution.
   private func leaks(of course: Checkout, in handout: Handout) throws -> [LeakCheck.Leak] {
     let withheld = Lesson.all.filter { $0.number > handout.through }
     let labs = try withheld.flatMap { try LabFiles(lesson: $0, checkout: course).cuts() }.map(Handout.File.init)
@@ -79,8 +80,8 @@ struct HandoutCommand: Equatable {
     return handout.files.flatMap(check.leaks)
   }
 
-  /// Where the files of a lab show what an earlier lab asks for. There should be none: the servers that repeat it are
-  /// hidden until students begin their lessons.
+  /// Finds the labs that reveal answers to earlier labs. There should be none, because the servers that contain such
+  /// answers are hidden until their lessons start.
   private func spoilers(of course: Checkout, in handout: Handout) throws -> [Spoiler] {
     let checks = try handout.withheld.map { ($0, LeakCheck(of: try solutions(of: [$0], in: course), given: [])) }
     return Lesson.all.compactMap { lab in
@@ -108,17 +109,18 @@ extension HandoutCommand {
     try arguments.refuseOperands(after: 1)
     through = try arguments.number("--through", atLeast: 0) ?? 0
     guard through <= Lesson.all.count else {
-      throw CommandError.usage("--through is the number of a lesson, 0 to \(Lesson.all.count), not \"\(through)\"")
+      throw CommandError.usage("--through must be a lesson number from 0 to \(Lesson.all.count), not \"\(through)\"")
     }
     isUpdate = arguments.has("--update")
     force = arguments.has("--force")
     guard isUpdate || !force else { throw CommandError.usage("--force applies only to --update") }
     if let labs = try arguments.text("--labs").map(Self.range) {
       guard isUpdate || arguments.text("--through") == nil else {
-        throw CommandError.usage("--labs 3-4 includes the solutions of the lessons before; leave --through out")
+        throw CommandError.usage(
+          "--labs already includes the solutions to earlier lessons, so it cannot be combined with --through")
       }
       last = labs.upperBound
-      // Students may still work on the earlier lessons: an update gives solutions only if it is asked for them.
+      // Students may still be working on earlier lessons, so an update adds solutions only on request.
       if !isUpdate { through = labs.lowerBound - 1 }
     }
     format = try arguments.format()
@@ -126,19 +128,20 @@ extension HandoutCommand {
 }
 
 extension HandoutCommand {
-  /// The lessons that a word such as `1-2` names, or `3`.
+  /// Parses a range of lessons, such as `1-2` or `3`.
   private static func range(_ word: String) throws -> ClosedRange<Int> {
     let numbers = word.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
     guard numbers.count <= 2, let first = numbers[0], let last = numbers.last ?? first,
       1 <= first, first <= last, last <= Lesson.all.count
     else {
-      throw CommandError.usage("--labs takes lessons such as 1-2, from 1 to \(Lesson.all.count), not \"\(word)\"")
+      throw CommandError.usage(
+        "--labs must be a lesson or range from 1 to \(Lesson.all.count), such as 1-2, not \"\(word)\"")
     }
     return first...last
   }
 }
 
-/// A lab whose files show parts of what earlier lessons ask for.
+/// A lab whose files reveal answers to earlier lessons.
 struct Spoiler: Equatable, Encodable {
   let lab: Int
   let lessons: [Int]

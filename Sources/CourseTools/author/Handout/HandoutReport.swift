@@ -1,15 +1,15 @@
 import Console
 import Course
 
-/// What `lab handout` prints about a handout that was made, or was not.
+/// The output of `lab handout` when it creates a student repository.
 struct HandoutReport {
   let handout: Handout
   let folder: String
-  /// If there are any, the handout was not written.
+  /// The leaked solutions. If there are any, nothing was written.
   let leaks: [LeakCheck.Leak]
   let spoilers: [Spoiler]
 
-  /// The report for a person.
+  /// The text output.
   var text: String {
     let parts = leaks.isEmpty ? [made, lessons, check, next] : [leaks.map(\.message).joined(separator: "\n"), refusal]
     return parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
@@ -21,46 +21,46 @@ struct HandoutReport {
     let folders = Dictionary(grouping: paths.filter { $0.contains("/") }) { $0.prefix { $0 != "/" } }
     let alone = paths.filter { !$0.contains("/") }
     let rows = folders.sorted { $0.key < $1.key }.map { "  \("\($0)/".padded(to: 16)) \(counted($1.count, "file"))" }
-    return (["Made a repository for students in \(folder):"] + rows + ["  \(alone.joined(separator: ", "))"])
+    return (["Created a student repository in \(folder):"] + rows + ["  \(alone.joined(separator: ", "))"])
       .joined(separator: "\n")
   }
 
   private var lessons: String {
     Lesson.all.map { lesson in
-      let task = handout.withheld.contains(lesson) ? "to be solved in \(lesson.labFolder)" : "to come"
-      let state = handout.given.contains(lesson) ? "solved in \(lesson.sourceFolder)" : task
+      let task = handout.withheld.contains(lesson) ? "assigned in \(lesson.labFolder)" : "not included yet"
+      let state = handout.given.contains(lesson) ? "solution provided in \(lesson.sourceFolder)" : task
       return "  \(lesson.number)  \(lesson.title.padded(to: 18)) \(state)"
     }.joined(separator: "\n")
   }
 
   private var check: String {
     guard handout.holes > 0 else { return "" }
-    let found = "Searched for the solutions of \(counted(handout.holes, "hole")) in all files: none is quoted."
+    let found = "Searched every file for the solutions to \(counted(handout.holes, "hole")), and found no leaks."
     let remarks = spoilers.map { spoiler in
       let lessons = spoiler.lessons.map { "lesson \($0)" }.joined(separator: " and ")
-      return "The files of lab \(spoiler.lab) begin with code that students write in \(lessons)."
+      return "The starter files for lab \(spoiler.lab) contain code that students write in \(lessons)."
     }
     return ([found] + remarks).joined(separator: "\n")
   }
 
   private var next: String {
     """
-    Next:
+    Next, preview the course as a student and commit it:
       cd \(folder)
-      swift run lab                                             what students see first
-      git init -b main && git add . && git commit -m "The course"
-      push it to your Git host, and mark it as a template there: every student makes a repository from it
+      swift run lab
+      git init -b main && git add . && git commit -m "Add the course"
+    Then push it to your Git host and mark it as a template, so that each student can create a repository from it.
     """
   }
 
   private var refusal: String {
     """
-    \(counted(leaks.count, "place")) would show students a part of a solution, so nothing was written.
-    Reword the text there, or include the solution with --through.
+    \(counted(leaks.count, "place")) would reveal part of a solution, so nothing was written.
+    Reword the text at each location, or include the solution with --through.
     """
   }
 
-  /// The report for a program.
+  /// The JSON output.
   var document: Document {
     Document(
       folder: folder, isWritten: leaks.isEmpty, files: paths,

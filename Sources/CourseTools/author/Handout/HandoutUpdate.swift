@@ -25,7 +25,7 @@ struct HandoutUpdate: Encodable {
   /// Lab files whose corrections were not applied, because they would affect a student's work.
   var withheld: [String] = []
 
-  /// Where files are that were edited after an earlier update was killed, and that undoing it has displaced.
+  /// The backups of files that were edited after an interrupted update, and that its rollback replaced.
   var rescued: [String] = []
 
   var refusal: CommandError {
@@ -48,19 +48,19 @@ struct HandoutUpdate: Encodable {
       Files: \(counts.joined(separator: ", ")). No student's work was changed.
       """
     let sections = [
-      ("An interrupted update was undone first. Files that were edited since are saved here:", rescued),
+      ("An interrupted update was undone first. Files edited since then were saved as:", rescued),
       ("Added:", added), ("Replaced:", replaced), ("Removed:", removed), ("Moved:", movedFolders),
-      ("Kept as they were edited or deleted there:", kept.filter { !outdated.contains($0) }),
-      ("Kept as they were edited; the course's newer versions are in \(backups)/course:", outdated),
+      ("Kept local edits or deletions:", kept.filter { !outdated.contains($0) }),
+      ("Kept local edits; the course's newer versions are in \(backups)/course:", outdated),
       ("Replaced despite edits; the edited files are in \(backups)/edited:", overwritten),
       (
-        "Not corrected, because that would change a student's work (`lab reset` starts a lab over with them):", withheld
+        "Not updated, to protect the student's work (`lab reset` installs the new versions):", withheld
       ),
     ].filter { !$1.isEmpty }.map { title, paths in ([title] + paths.map { "  \($0)" }).joined(separator: "\n") }
     let end =
       counts.isEmpty
       ? [withheld.isEmpty ? "\(folder) is up to date." : "No file was changed."]
-      : [summary, "Next: commit the changes there, and push them."]
+      : [summary, "Next: commit and push the changes in that repository."]
     return (sections + end).joined(separator: "\n\n")
   }
 

@@ -1,12 +1,12 @@
 import Console
 import Course
 
-/// Looks for solutions in texts that students can read.
+/// Searches the files of a student repository for withheld solutions.
 ///
-/// Some lines of a solution say little, and occur everywhere. A leak is a line of it that is long, or lines in
-/// succession that are long together. Lines that students are given with their own files give nothing away.
+/// Short lines occur everywhere and reveal little. A leak is therefore one long line of a solution, or consecutive
+/// lines whose total length exceeds a limit. Lines that also appear in the starter files do not count.
 struct LeakCheck {
-  /// A place that shows a part of a solution.
+  /// A location that reveals part of a solution.
   struct Leak: Equatable, Encodable {
     let path: String
     /// The line, counted from 1.
@@ -15,17 +15,17 @@ struct LeakCheck {
     let hole: String
     let quotation: String
 
-    var message: String { "\(path):\(line): shows the solution of hole \(hole): \(quotation)" }
+    var message: String { "\(path):\(line): reveals the solution to hole \(hole): \(quotation)" }
   }
 
-  /// How many characters of a solution a single line may show at most, and lines in succession together.
+  /// The maximum number of characters that a single line, and a sequence of lines, may quote from a solution.
   private static let (maxInLine, maxTogether) = (59, 39)
 
   /// The solutions, hole by hole.
   private let solutions: [(hole: String, lines: [String])]
   /// The lines that students are given anyway.
   private let known: Set<String>
-  /// Where in the solutions a line stands.
+  /// The positions at which each line occurs in the solutions.
   private let places: [String: [Place]]
 
   private struct Place {
@@ -33,7 +33,7 @@ struct LeakCheck {
     let line: Int
   }
 
-  /// A check for the solutions between the marks of these texts. What the student's files show is no leak.
+  /// Collects the solutions between the hole markers in `sources`. Lines in the starter files `labs` are not leaks.
   init(of sources: [String], given labs: [Handout.File]) {
     solutions = sources.flatMap(Self.solutions)
     known = Set(labs.flatMap { Quotation.all(in: $0.text).map(\.code) })
@@ -52,9 +52,9 @@ struct LeakCheck {
     }
   }
 
-  /// The places of a file that show a part of a solution.
+  /// Finds the leaks in one file.
   func leaks(in file: Handout.File) -> [Leak] {
-    // A remark does not interrupt what is quoted, unless it is itself a line of a solution.
+    // A comment does not interrupt a quotation, unless it is itself a line of a solution.
     let quotations = Quotation.all(in: file.text).filter { !$0.isRemark || places[$0.code] != nil }
     return quotations.indices.flatMap { start in
       places[quotations[start].code, default: []].compactMap { place -> Leak? in
@@ -75,21 +75,20 @@ struct LeakCheck {
     }
   }
 
-  /// Whether lines of a solution that stand together tell too much.
+  /// Whether these consecutive lines of a solution are long enough to be a leak.
   private func tells(_ run: [String]) -> Bool {
     let new = run.filter { !known.contains($0) }.map(\.count)
     return new.contains { $0 > Self.maxInLine } || (run.count > 1 && new.reduce(0, +) > Self.maxTogether)
   }
 }
 
-/// A part of a text that may quote code: a line of it, without what makes it a comment, an item of a list, or code in a
-/// sentence.
+/// A fragment of text that may quote code: a line without its comment or list marker, or an inline code span.
 private struct Quotation {
   /// The line, counted from 1.
   let line: Int
   /// The code, with single spaces between its words.
   let code: String
-  /// Whether it stands in a comment.
+  /// Whether the fragment is in a comment.
   let isRemark: Bool
 
   /// The words that make a line a comment, a list item, a block quote or a table row.

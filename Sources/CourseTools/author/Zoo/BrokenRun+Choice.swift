@@ -3,10 +3,10 @@ import Foundation
 import KnownBugs
 
 extension BrokenRun {
-  /// A longer recording is no picture of one mistake.
+  /// Longer recordings are too long to illustrate a single bug.
   private static let maxBytes = 20_000
 
-  /// The shortest run that was recorded in which a test names a rule that the bug breaks. Nil if there is none.
+  /// The shortest recorded run in which a test reports one of the bug's rules; nil if there is none.
   init?(of bug: Bug, in results: [TestResult]) {
     let files = results.flatMap(\.failures).filter { bug.isNamed(by: [$0.property]) }.compactMap(\.recording)
     let pages = files.compactMap { RunPage(title: bug.name, recordedIn: URL(fileURLWithPath: $0)) }
@@ -16,7 +16,7 @@ extension BrokenRun {
     self.init(bug: bug.id, recording: shortest)
   }
 
-  /// The shortest run for each rule that is broken by a bug in a function.
+  /// Keeps the shortest run for each combination of function and violated rule.
   static func shortest(of runs: [(bug: Bug, place: KnownMistakes.Place, run: BrokenRun)]) -> [BrokenRun] {
     Dictionary(grouping: runs) { [$0.place.file, $0.place.function, $0.bug.properties[0]] }.values.compactMap { group in
       group.map(\.run).min { ($0.recording.utf8.count, $0.bug) < ($1.recording.utf8.count, $1.bug) }

@@ -1,35 +1,35 @@
 import Console
 import Course
 
-/// How many bugs of each lesson its suite catches, as Notes/guides/grading.md says it: a table between two marks, which
-/// `lab bugs --write` writes.
+/// The table of how many known bugs each lesson's suite catches. `lab bugs --write` writes it between two marker
+/// comments in Notes/reference/benchmarks.md.
 struct BugFigures: Equatable {
-  /// What is said about one lesson.
+  /// The counts for one lesson.
   struct Row: Equatable {
     let lesson: Int
-    /// How many bugs there are that a test can notice.
+    /// The number of known bugs, excluding equivalent edits.
     let bugs: Int
-    /// How many of them are caught under a right name.
+    /// The number of bugs caught by a test that reports an expected rule.
     let caught: Int
-    /// How many of these only on fewer than half of the seeds that are played.
+    /// The number of those that are caught on fewer than half of the seeds.
     let rare: Int
-    /// How many edits more there are that no test can tell from correct code.
+    /// The number of additional edits that are equivalent to correct code.
     let equivalent: Int
   }
 
   private(set) var rows: [Row]
 
-  static let file = "Notes/guides/grading.md"
+  static let file = "Notes/reference/benchmarks.md"
   private static let begin = "<!-- `swift run lab bugs --write` writes what follows -->"
   private static let end = "<!-- end of the figures -->"
   private static let heading = """
-    | lesson | bugs | caught | of these on fewer than half of the seeds | edits without effect |
-    | -----: | ---: | -----: | --------------------------------------: | -------------------: |
+    | Lesson | Known bugs | Caught | Caught on fewer than half of the seeds | Equivalent edits |
+    | ---: | ---: | ---: | ---: | ---: |
     """
 
   init(rows: [Row]) { self.rows = rows }
 
-  /// Reads the figures in a text.
+  /// Parses the table in a document.
   init(in text: String) throws {
     rows = try String(Self.section(of: text)).lines.compactMap { line in
       let numbers = line.split(separator: "|").map { Int($0.trimmed) }
@@ -46,37 +46,37 @@ struct BugFigures: Equatable {
     return ([Self.heading] + lines).joined(separator: "\n")
   }
 
-  /// Puts the figures of one lesson in the place of those that were there.
+  /// Replaces or adds the row for one lesson.
   mutating func replace(_ row: Row) {
     rows = (rows.filter { $0.lesson != row.lesson } + [row]).sorted { $0.lesson < $1.lesson }
   }
 
-  /// A text with these figures in the place of those in it.
+  /// Returns the document with its table replaced by this one.
   func written(to text: String) throws -> String {
     let section = try Self.section(of: text)
     return text[..<section.startIndex] + "\n\n\(self.text)\n\n" + text[section.endIndex...]
   }
 
-  /// What stands between the marks.
+  /// The text between the marker comments.
   private static func section(of text: String) throws -> Substring {
     guard let first = text.firstRange(of: begin), let last = text.firstRange(of: end),
       first.upperBound <= last.lowerBound
     else {
-      throw CommandError.failed("\(file) needs the lines \"\(begin)\" and \"\(end)\", between which the figures stand")
+      throw CommandError.failed("\(file) must contain the markers \"\(begin)\" and \"\(end)\" around the table")
     }
     return text[first.upperBound..<last.lowerBound]
   }
 }
 
 extension BugsDocument {
-  /// The figures, as Notes/guides/grading.md says them.
+  /// The lesson's row in the table.
   var figures: BugFigures.Row {
     BugFigures.Row(lesson: lesson, bugs: of, caught: caught, rare: rare.count, equivalent: bugs.count - of)
   }
 }
 
 extension Checkout {
-  /// Writes the figures of one lesson into Notes/guides/grading.md.
+  /// Updates one lesson's row in `BugFigures.file`.
   func write(_ row: BugFigures.Row) throws {
     let text = try text(of: BugFigures.file)
     var figures = try BugFigures(in: text)

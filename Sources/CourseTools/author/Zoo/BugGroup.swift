@@ -1,15 +1,14 @@
 import KnownBugs
 
-/// Bugs whose edits are in different places of the sources, so that they can be compiled together.
+/// A set of bugs whose edits do not overlap, so that they can be compiled together.
 ///
-/// Hundreds of bugs make a dozen groups. If a group compiles, each of its bugs does; if not, its halves are compiled.
+/// If a group compiles, each of its bugs is assumed to compile. Otherwise, the group is bisected.
 struct BugGroup: Sendable {
   private(set) var entries: [Zoo.Entry] = []
-  /// The files that the bugs change, with their text when it has all of them.
+  /// The contents of the edited files, with all of the group's bugs applied.
   private(set) var texts: [String: String] = [:]
 
-  /// Distributes bugs among as few groups as a simple search finds: each joins the first that has room for its edits.
-  /// Files that hold no bug are left out.
+  /// Groups bugs greedily: each joins the first group that it does not conflict with. Invalid entries are skipped.
   static func groups(of entries: [Zoo.Entry], in zoo: Zoo) -> [BugGroup] {
     var groups: [BugGroup] = []
     for entry in entries {
@@ -21,7 +20,7 @@ struct BugGroup: Sendable {
     return groups
   }
 
-  /// Adds a bug, unless the others have changed the lines that it is to change.
+  /// Adds a bug, unless the group has already changed the lines that it edits.
   private mutating func add(_ entry: Zoo.Entry, _ bug: Bug, in zoo: Zoo) -> Bool {
     guard let texts = try? zoo.edited(bug, after: texts) else { return false }
     self.texts = texts

@@ -1,10 +1,10 @@
 import Course
 import KnownBugs
 
-/// What a student would see who made this mistake: the failure that `lab test` shows first, and where to look.
+/// What `lab test` would show a student who made this mistake: the first failure, and the suggested functions.
 struct BugReport: Sendable {
   let bug: Bug
-  /// The test whose failure is shown first, and the rule that it names.
+  /// The test whose failure is shown first, and the rule that it reports.
   let first: String
   /// Whether that is a rule that the bug breaks.
   let namesRule: Bool
@@ -12,10 +12,10 @@ struct BugReport: Sendable {
   let failing: Set<String>
   /// The functions that the bug changes.
   let places: [KnownMistakes.Place]
-  /// The mistake as others are compared with it; nil if it changes no function of a lesson.
+  /// The bug as a known mistake; nil if it does not change a function in a lesson.
   let mistake: KnownMistakes.Mistake?
 
-  /// The report about a bug that fails some of these tests; nil if it fails none.
+  /// Creates the report from the bug's test results; nil if no test failed.
   init?(of bug: Bug, at places: [KnownMistakes.Place], from results: [TestResult]) {
     guard bug.equivalence == nil, let focus = results.closest else { return nil }
     self.bug = bug
@@ -28,8 +28,8 @@ struct BugReport: Sendable {
     mistake = places.first.map { KnownMistakes.Mistake(place: $0, failing: failing) }
   }
 
-  /// Whether a function that the bug changes is among the places that `lab test` names, if all mistakes are known but
-  /// this one. Of a bug that changes none, nothing is expected.
+  /// Whether `lab test` would suggest a function that the bug changes, based on all other known mistakes. True if the
+  /// bug changes no function.
   func namesPlace(knowing known: KnownMistakes) -> Bool {
     guard let mistake else { return true }
     return known.without(mistake).places(of: mistake.failing).contains { places.contains($0) }

@@ -2,45 +2,45 @@ import Console
 import Course
 import Foundation
 
-/// Plays one edit after the other: compiles it, links it into a test program of its own, and runs the suite.
+/// Tests one edit at a time: compiles it, links a separate test executable, and runs the suite.
 struct BugRunner: Sendable {
-  /// What came of the tests.
+  /// The result of testing an edit.
   enum Outcome {
     case doesNotCompile(CompilerOutput)
     case played([TestResult])
   }
 
   let base: ZooBase
-  /// Nil on a system on which the tests are no program of their own.
+  /// Nil on platforms where the tests are not a standalone executable.
   let linker: Linker?
-  /// All tests of the lesson by their names, and those that are run before the others.
+  /// The kind of every test in the lesson, keyed by name.
   let tests: [String: KnownMistakes.Kind]
   let quickTests: [String]
   var compiler: ModuleCompiler
 
   private var lesson: Lesson { base.build.lesson }
 
-  /// On which tests an edit is played.
+  /// The tests to run for an edit.
   enum Extent {
-    /// One after the other, until a failing one is enough.
+    /// Run the tests until one of them fails in a way that settles the verdict.
     case untilEnough
-    /// On all that do not depend on chance, and on the others if no failing one of these is enough. What is shown first
-    /// of a failure, and what is known of a mistake, comes from them.
+    /// Run all non-randomized tests, and the randomized ones only if the verdict is still unsettled. The reported
+    /// failure and the known-mistakes data are derived from these results.
     case allScripts
   }
 
-  /// Puts these texts in the place of files of the package, and runs tests.
+  /// Runs the tests with some of the package's files replaced.
   ///
   /// - Parameters:
-  ///   - texts: the texts, by the path of the file in the package.
-  ///   - likely: the tests that are run before all others, because one of them may be enough.
-  ///   - isEnough: whether the other tests need not be run, after this one has failed.
-  mutating func play(
+  ///   - texts: the replacement contents, keyed by path.
+  ///   - likely: the tests to run first, because one of them is likely to settle the verdict.
+  ///   - isEnough: returns whether a failing test makes the remaining tests unnecessary.
+  mutating func runTests(
     _ texts: [String: String], on extent: Extent = .untilEnough, likely: [String] = [],
     until isEnough: @escaping @Sendable (TestResult) -> Bool
   ) throws -> Outcome {
     let isLast = extent == .untilEnough ? isEnough : nil
-    guard let linker else { return try playInPackage(texts, until: isLast) }
+    guard let linker else { return try runInPackage(texts, until: isLast) }
     let program = compiler.folder.appending(path: "tests")
     switch try compiler.compile(texts) {
     case .broken(let output): return .doesNotCompile(output)
@@ -49,7 +49,7 @@ struct BugRunner: Sendable {
     let build = try SuiteBuild(ofCopy: base.build.package, lesson: lesson, scratch: compiler.folder)
     let runner = SuiteRunner(build: build, terminal: .silent, program: program)
     var results: [TestResult] = []
-    // A process starts in no time, so the tests that take long are left for an edit that the others do not notice.
+    // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
     let certain = tests.keys.filter { tests[$0] != .random || likely.contains($0) }
     for group in extent == .allScripts ? [certain, nil] : [likely, quickTests, nil] {
       var choice = SuiteRunner.Choice(isEnough: isLast)
@@ -59,16 +59,16 @@ struct BugRunner: Sendable {
       results += try runner.run(choice).results
       if results.contains(where: { !$0.passed && isEnough($0) }) { return .played(lesson.inOrder(results)) }
     }
-    // That no test notices an edit is true only when every test was run.
+    // An edit survives only if every test has run.
     let played = Set(results.map(\.test))
     guard let missing = tests.keys.filter({ !played.contains($0) }).min() else {
       return .played(lesson.inOrder(results))
     }
-    throw CommandError.environment("the tests of lesson \(lesson.number) ended before \(missing) was run")
+    throw CommandError.environment("the test process for lesson \(lesson.number) exited before \(missing) ran")
   }
 
-  /// The way of a system on which the tests are no program of their own: the copy of the package is built and tested.
-  private func playInPackage(
+  /// Builds and tests the whole copy of the package, on platforms where the tests are not a standalone executable.
+  private func runInPackage(
     _ texts: [String: String], until isEnough: (@Sendable (TestResult) -> Bool)?
   ) throws -> Outcome {
     let package = Checkout(root: base.build.package)

@@ -2,19 +2,19 @@ import Console
 import Course
 import KnownBugs
 
-/// The failing test that catches a bug: the one that calls the bug by its name on most of its seeds.
+/// The test that catches a bug most reliably: it reports an expected rule on the largest share of its seeds.
 struct Catch: Equatable, Sendable {
   let test: String
-  /// The rule that it names, with the section that says so.
+  /// The reported rule, with its section in the paper.
   let property: String
-  /// On how many seeds the test fails, of how many that were played. A script is one of one.
+  /// The test fails on `failing` of `played` seeds. A scripted test counts as one seed.
   let failing: Int
   let played: Int
 
   /// Whether the test fails on at least half of its seeds.
   var isOften: Bool { 2 * failing >= played }
 
-  /// The catch among results; nil if no test calls the bug by its name.
+  /// Finds the best catch in the results; nil if no test reports one of the bug's rules.
   init?(of bug: Bug, in results: [TestResult]) {
     let catches = results.flatMap { Self.all(of: bug, in: $0) }
     guard var best = catches.first else { return nil }
@@ -33,32 +33,32 @@ struct Catch: Equatable, Sendable {
         test: result.test, property: failure.property + section, failing: failure.failing, played: failure.played)
     }
     guard let death = result.death, bug.isNamed(by: [death.property]) else { return failures }
-    // The process ends with the first seed that does this. Seeds are counted from 1 on.
+    // The process terminates on the first failing seed. Seeds start at 1.
     let played = result.lastRun.map { Int(clamping: max(1, $0.seed)) } ?? 1
     return failures + [Catch(test: result.test, property: death.property, failing: 1, played: played)]
   }
 
-  /// The catch in words: `Votes/late: Election Safety (§5.2), on 3 of 7 seeds`.
+  /// A description such as `Votes/late: Election Safety (§5.2), on 3 of 7 seeds`.
   var text: String {
     let seeds = failing < played ? ", on \(failing) of \(played) seeds" : ""
     return "\(test): \(property)\(seeds)"
   }
 }
 
-/// What the suite made of a bug.
+/// The outcome of running the suite on a bug.
 enum BugVerdict: Equatable, Sendable {
-  /// It was caught, and called by its name. Where all tests were run, `tests` is how many failed.
+  /// A test reported an expected rule. If all tests ran, `tests` is the number that failed.
   case caught(Catch, tests: Int?)
-  /// It was caught, but the suite spoke of something else.
+  /// Tests failed, but none of them reported an expected rule.
   case misnamed(tests: Int, first: String, properties: [String])
   case notCaught
-  /// It cannot be told from correct code, for this reason.
+  /// The edit is equivalent to correct code, for the given reason.
   case equivalent(String)
-  /// Said to be equivalent, but a test tells it from correct code.
+  /// The edit is marked as equivalent, but a test fails.
   case caughtThoughEquivalent(first: String)
   case doesNotCompile(String)
 
-  /// Whether the zoo is right about this bug, and the suite catches it.
+  /// Whether the outcome matches what the bug file expects.
   var isRight: Bool {
     switch self {
     case .caught, .equivalent: true
@@ -66,12 +66,12 @@ enum BugVerdict: Equatable, Sendable {
     }
   }
 
-  /// Whether it was caught by tests that fail on fewer than half of their seeds only.
+  /// Whether the bug is caught only on fewer than half of the seeds.
   var isRare: Bool {
     if case .caught(let best, _) = self { !best.isOften } else { false }
   }
 
-  /// Judges from the results of all tests, or of those that were run until one was enough.
+  /// Derives the verdict from the results of all tests, or of those that ran until it was settled.
   init(of bug: Bug, from results: [TestResult], areAll: Bool) {
     let failing = results.filter { !$0.passed }
     if let reason = bug.equivalence {
@@ -92,16 +92,16 @@ enum BugVerdict: Equatable, Sendable {
     if case .caught(let best, _) = self { best.test } else { nil }
   }
 
-  /// The verdict in a line.
+  /// A one-line description.
   var text: String {
     switch self {
-    case .caught(let best, let tests?): "caught by \(counted(tests, "test")), best by \(best.text)"
+    case .caught(let best, let tests?): "caught by \(counted(tests, "test")), most reliably by \(best.text)"
     case .caught(let best, nil): "caught by \(best.text)"
     case .misnamed(let tests, let first, let properties):
-      "caught, but under the name \(properties.joined(separator: ", ")), by \(counted(tests, "test")), first \(first)"
+      "caught by \(counted(tests, "test")) (first: \(first)), but reported as \(properties.joined(separator: ", "))"
     case .notCaught: "NOT CAUGHT"
     case .equivalent(let reason): "equivalent to correct code: \(reason)"
-    case .caughtThoughEquivalent(let first): "said to be equivalent to correct code, but \(first) tells them apart"
+    case .caughtThoughEquivalent(let first): "marked as equivalent to correct code, but \(first) fails"
     case .doesNotCompile: "does not compile"
     }
   }
@@ -114,14 +114,14 @@ extension Bug {
   }
 }
 
-/// What the suite made of all bugs, for a program to read.
+/// The JSON output of `lab bugs` for one lesson.
 struct BugsDocument: Encodable {
   struct Entry: Encodable {
     let id: String
     let name: String
     let right: Bool
     let verdict: String
-    /// The test that catches the bug, and on how many of the seeds played.
+    /// The test that catches the bug. It fails on `failing` of `played` seeds.
     let test: String?
     let failing: Int?
     let played: Int?

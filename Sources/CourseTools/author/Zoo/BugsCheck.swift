@@ -3,20 +3,20 @@ import Course
 import Foundation
 import KnownBugs
 
-/// `lab bugs --check`: finds every bug whose edits do not fit the sources, or that does not compile. No test is run.
+/// `lab bugs --check`: checks that every known bug applies to the sources and compiles, without running tests.
 struct BugsCheck {
   let request: BugsRequest
   let context: Context
 
   private var terminal: Terminal { context.terminal }
 
-  /// What is wrong with one file of the zoo.
+  /// An error in one bug file.
   struct Fault: Equatable, Encodable {
     let file: String
     let message: String
   }
 
-  /// The faults of one lesson's zoo, for a program to read.
+  /// The JSON output for one lesson.
   struct Document: Encodable {
     let lesson: Int
     let bugs: Int
@@ -25,8 +25,8 @@ struct BugsCheck {
 
   func run() throws -> Bool {
     guard let last = request.lessons.max(by: { $0.number < $1.number }) else { return true }
-    terminal.note("Building lesson \(last.number), and those before it …")
-    // It has the modules of all lessons that it builds on.
+    terminal.note("Building lesson \(last.number) and the earlier lessons …")
+    // This build includes the modules of all lessons that the last one depends on.
     let base = try ZooBase(Zoo(lesson: last, checkout: context.checkout), on: terminal)
     var documents: [Document] = []
     for lesson in request.lessons {
@@ -38,13 +38,13 @@ struct BugsCheck {
     let count = documents.reduce(0) { $0 + $1.faults.count }
     if request.format == .text, documents.count > 1 {
       try terminal.say(
-        "\n\(counted(documents.reduce(0) { $0 + $1.bugs }, "bug")) checked, \(counted(count, "fault")) found")
+        "\n\(counted(documents.reduce(0) { $0 + $1.bugs }, "bug")) checked, \(counted(count, "error")) found")
     }
     return count == 0
   }
 
   private static func summary(of document: Document) -> String {
-    let faults = document.faults.isEmpty ? "all compile" : counted(document.faults.count, "fault")
+    let faults = document.faults.isEmpty ? "all compile" : counted(document.faults.count, "error")
     return "Lesson \(document.lesson): \(counted(document.bugs, "bug")), \(faults)"
   }
 
@@ -84,9 +84,9 @@ struct BugsCheck {
 }
 
 extension BugsCheck.Fault {
-  /// A file of the zoo that is no bug, for this reason.
+  /// A bug file that could not be loaded.
   fileprivate init(of entry: Zoo.Entry, _ problem: CommandError) {
-    // The problem may name the file already.
+    // The error may already start with the file's path.
     let prefix = "\(entry.path): "
     let message = problem.message.hasPrefix(prefix) ? problem.message.dropFirst(prefix.count) : problem.message[...]
     self.init(file: entry.path, message: String(message))

@@ -3,22 +3,22 @@ import Course
 import Foundation
 import KnownBugs
 
-/// `lab bugs`: do the suites of the lessons catch known bugs?
+/// `lab bugs`: checks that the lessons' suites catch the known bugs.
 struct BugsCommand {
   let request: BugsRequest
   let context: Context
 
   private var terminal: Terminal { context.terminal }
 
-  /// What came of a bug.
+  /// The outcome of testing one bug.
   private struct Judged {
     let bug: Bug
     let verdict: BugVerdict
-    /// A test that fails, in a run if one does.
+    /// A failing test, preferably one with a recorded run.
     let failing: TestResult?
-    /// What a student would see, where all tests were run.
+    /// What a student would see. It is set only with `--all`.
     var report: BugReport?
-    /// A run that shows the bug, where all tests were run.
+    /// A run that demonstrates the bug. It is set only with `--all`.
     var run: BrokenRun?
 
     init(_ bug: Bug, _ outcome: BugRunner.Outcome, areAll: Bool) {
@@ -36,7 +36,7 @@ struct BugsCommand {
     var documents: [BugsDocument] = []
     for lesson in request.lessons {
       if request.format == .text, request.lessons.count > 1 { try terminal.say("Lesson \(lesson.number)") }
-      let (judged, kinds) = try play(lesson)
+      let (judged, kinds) = try runBugs(lesson)
       let document = BugsDocument(lesson, judged.map { ($0.bug, $0.verdict) })
       documents.append(document)
       if request.writes { try context.checkout.write(document.figures) }
@@ -51,44 +51,44 @@ struct BugsCommand {
     return documents.allSatisfy { $0.bugs.allSatisfy(\.right) }
   }
 
-  private func play(_ lesson: Lesson) throws -> ([Judged], [String: KnownMistakes.Kind]) {
+  private func runBugs(_ lesson: Lesson) throws -> ([Judged], [String: KnownMistakes.Kind]) {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     terminal.note("Building the package for lesson \(lesson.number) …")
     let base = try ZooBase(zoo, on: terminal)
-    let players = try base.players(request.jobs, terminal)
+    let runners = try base.runners(request.jobs, terminal)
     let catchers = KillingTestCache(of: "bugs", in: lesson, of: context.checkout)
     let openForm = try context.checkout.openFormTests(of: lesson)
-    // What was found out is of use also if a later bug cannot be played.
+    // Save the cache even if a later bug throws an error.
     defer { try? catchers.save() }
     let queue = WorkQueue<Bug, Judged>(bugs) { try show($0, $1.verdict) }
-    let judged = try queue.run(with: players) { player, bug in
+    let judged = try queue.run(with: runners) { runner, bug in
       let file = bug.edits[0].file
       let likely = catchers.likely(for: bug.id, in: file)
       let judged =
         request.runsAll
-        ? try Self.judge(bug, in: zoo, player: &player, openForm: openForm)
-        : try Self.judge(bug, in: zoo, player: &player, likely: likely)
+        ? try Self.judge(bug, in: zoo, runner: &runner, openForm: openForm)
+        : try Self.judge(bug, in: zoo, runner: &runner, likely: likely)
       catchers.note(judged.verdict.catcher, for: bug.id, in: file)
       return judged
     }
     terminal.endProgress()
-    return (judged, players[0].tests)
+    return (judged, runners[0].tests)
   }
 
-  /// Plays a bug on one test after the other, until one has caught it.
-  private static func judge(_ bug: Bug, in zoo: Zoo, player: inout BugRunner, likely: [String]) throws -> Judged {
-    let outcome = try player.play(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
+  /// Runs tests on a bug until one catches it.
+  private static func judge(_ bug: Bug, in zoo: Zoo, runner: inout BugRunner, likely: [String]) throws -> Judged {
+    let outcome = try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
     return Judged(bug, outcome, areAll: false)
   }
 
-  /// Plays a bug on all tests that do not depend on chance, and on the others if these leave open whether it is caught,
-  /// or whether the tests of the open form notice what can be seen from outside.
+  /// Runs all non-randomized tests on a bug. The randomized tests also run if the verdict is still unsettled, or if the
+  /// open form's tests have not yet caught an externally visible bug.
   private static func judge(
-    _ bug: Bug, in zoo: Zoo, player: inout BugRunner, openForm: Set<String>
+    _ bug: Bug, in zoo: Zoo, runner: inout BugRunner, openForm: Set<String>
   ) throws -> Judged {
     let outside = bug.inside == nil ? openForm : nil
-    let outcome = try player.play(try zoo.edited(bug), on: .allScripts) { result in
+    let outcome = try runner.runTests(try zoo.edited(bug), on: .allScripts) { result in
       bug.isSettled(by: result) && outside?.contains(result.test) != false
     }
     var judged = Judged(bug, outcome, areAll: true)
@@ -106,7 +106,7 @@ struct BugsCommand {
     if case .doesNotCompile(let output) = verdict { try terminal.say(output) }
   }
 
-  /// Shows what a student would see who made this mistake.
+  /// Prints the failure that a student with this bug would see.
   private func show(_ failing: TestResult, of bug: Bug) throws {
     guard let failure = failing.shownFailure else { return }
     try terminal.say("\n\(failing.test): \(failing.title)\n\n\(failure.report)")
@@ -120,12 +120,12 @@ struct BugsCommand {
   private func conclude(_ document: BugsDocument) throws {
     try terminal.say("\n\(document.caught) of \(counted(document.of, "bug")) caught")
     let equivalent = document.bugs.count - document.of
-    if equivalent > 0 { try terminal.say("\(equivalent) more cannot be told from correct code") }
+    if equivalent > 0 { try terminal.say("Not counted: \(counted(equivalent, "edit")) equivalent to correct code") }
     guard !document.rare.isEmpty else { return }
     try terminal.say("Caught on fewer than half of the seeds: \(document.rare.joined(separator: ", "))")
   }
 
-  /// Keeps the runs that the reading room shows.
+  /// Saves the example runs for the book.
   private func keepRuns(of judged: [Judged], in lesson: Lesson) throws {
     let runs = judged.compactMap { one in
       one.run.flatMap { run in one.report?.mistake.map { (one.bug, $0.place, run) } }
@@ -133,7 +133,7 @@ struct BugsCommand {
     try context.checkout.write(BrokenRun.text(of: BrokenRun.shortest(of: runs)), to: BrokenRun.file(of: lesson))
   }
 
-  /// Says how good the reports are that students would see, and keeps what they are made of.
+  /// Prints how accurate the students' failure reports would be, and saves the known mistakes if requested.
   private func conclude(
     _ reports: [BugReport], _ kinds: [String: KnownMistakes.Kind], of lesson: Lesson
   ) throws {
@@ -148,20 +148,23 @@ struct BugsCommand {
     let both = clear.count { report in placed.contains { $0.bug.id == report.bug.id } }
     try terminal.say(
       """
-      What is shown first names the broken rule of \(clear.count) of \(counted(reports.count, "bug")), and the \
-      function of \(placed.count): both of \(both) (\(100 * both / reports.count) %). Each is compared with all others.
+      Of \(counted(reports.count, "bug")), the report names the violated rule for \(clear.count), suggests the faulty \
+      function for \(placed.count), and does both for \(both) (\(100 * both / reports.count) %). The suggestions for \
+      each bug are based only on the other known mistakes.
       """)
-    for report in reports where !report.namesRule { try terminal.say("  \(report.bug.id): first \(report.first)") }
+    for report in reports where !report.namesRule {
+      try terminal.say("  \(report.bug.id): the first failure shown is \(report.first)")
+    }
     for report in reports where !placed.contains(where: { $0.bug.id == report.bug.id }) {
       let places = report.places.map { "\($0.function) in \($0.file)" }.joined(separator: ", ")
-      try terminal.say("  \(report.bug.id): in \(places), which is not named")
+      try terminal.say("  \(report.bug.id): the suggestions do not include \(places)")
     }
     try terminal.say(OpenFormCatch(reports, tests: try context.checkout.openFormTests(of: lesson)).text)
   }
 }
 
 extension Checkout {
-  /// The tests that know no part of a lesson's solution.
+  /// The tests that check only a server's external behavior.
   fileprivate func openFormTests(of lesson: Lesson) throws -> Set<String> {
     Set(try testNames(of: lesson, in: .open).names)
   }

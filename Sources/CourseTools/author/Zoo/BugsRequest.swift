@@ -3,22 +3,22 @@ import Course
 import Foundation
 import KnownBugs
 
-/// `lab bugs`
+/// The parsed command line of `lab bugs`.
 struct BugsRequest: Equatable {
   static let name = "bugs"
 
-  /// The lessons whose bugs are meant.
+  /// The lessons whose bugs are tested.
   let lessons: [Lesson]
-  /// The bugs that are named; all if none is.
+  /// The IDs of the selected bugs; empty for all.
   var only: [String] = []
   var sample: Sample?
   /// Whether the bugs are only compiled.
   var isCheck = false
-  /// Whether all tests are run on each bug, also when one has caught it.
+  /// Whether tests continue to run after one has caught the bug.
   var runsAll = false
-  /// Whether the figures are written into Notes/guides/grading.md.
+  /// Whether to update the table in `BugFigures.file`.
   var writes = false
-  /// How many bugs are compiled and played at a time.
+  /// The number of bugs to compile and test in parallel.
   var jobs = BugsRequest.processors
   var format = OutputFormat.text
 }
@@ -33,23 +33,24 @@ extension BugsRequest {
     only = Array(arguments.operands.dropFirst())
     sample = try arguments.sample(of: "bug")
     guard only.isEmpty || sample == nil else {
-      throw CommandError.usage("--sample chooses among all bugs, so it cannot be combined with names of bugs")
+      throw CommandError.usage("--sample cannot be combined with bug IDs")
     }
     isCheck = arguments.has("--check")
     runsAll = arguments.has("--all")
     guard !isCheck || !runsAll else {
-      throw CommandError.usage("--check runs no test, so it cannot be combined with --all")
+      throw CommandError.usage("--check runs no tests, so it cannot be combined with --all")
     }
     writes = arguments.has("--write")
     guard !writes || !isCheck && only.isEmpty && sample == nil else {
-      throw CommandError.usage("--write needs the results of all bugs, so it cannot be combined with a choice of them")
+      throw CommandError.usage(
+        "--write needs the results of all bugs, so it cannot be combined with bug IDs, --sample or --check")
     }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? Self.processors
     format = try arguments.format()
   }
 
   func run(in context: Context) throws -> Bool {
-    // An interrupt ends the children of all workers first, and then the command.
+    // On an interrupt, terminate the workers' child processes before exiting.
     let interrupts = Interrupts.hold()
     defer { interrupts.release() }
     for lesson in lessons { try context.require(lesson, from: .reference) }
@@ -62,20 +63,21 @@ extension BugsRequest {
 }
 
 extension BugsRequest {
-  /// The bugs of a lesson that are asked for. A file that cannot be read has no identifier but the one in its name.
+  /// Selects the requested bugs. The ID of an unparsable file is taken from its name.
   func chosen(from entries: [Zoo.Entry], of lesson: Lesson) throws -> [Zoo.Entry] {
     let names = entries.map(\.id)
     for id in only where !names.contains(id) {
       let meant = Spelling.nearest(to: id, among: names).map { "did you mean \($0)?" }
-      let known = "there are \(names.joined(separator: ", "))"
-      throw CommandError.usage("there is no bug \"\(id)\" of lesson \(lesson.number); \(meant ?? known)")
+      let known = "the bugs are \(names.joined(separator: ", "))"
+      throw CommandError.usage("lesson \(lesson.number) has no bug \"\(id)\"; \(meant ?? known)")
     }
     if !only.isEmpty { return entries.filter { only.contains($0.id) } }
     guard let sample else { return entries }
     let chosen = sample.of(entries)
     guard !chosen.isEmpty else {
       throw CommandError.usage(
-        "there are \(counted(entries.count, "bug")), so none of them is in the sample from \(sample.from)")
+        "the sample is empty: it starts at offset \(sample.from), but the lesson has only"
+          + " \(counted(entries.count, "bug"))")
     }
     return chosen
   }

@@ -3,9 +3,9 @@ import Course
 import Foundation
 import KnownBugs
 
-/// `lab bugs cluster`: does each known bug of the real cluster fail the test that it names?
+/// `lab bugs cluster`: checks that each known bug in the real cluster fails the test that it names.
 struct ClusterBugsCommand {
-  /// The bugs that are named; all if none is.
+  /// The IDs of the selected bugs; empty for all.
   let only: [String]
 
   init(parsing words: ArraySlice<String>) throws { only = try Arguments(words, of: BugsRequest.name).operands }
@@ -21,7 +21,7 @@ struct ClusterBugsCommand {
       var tests = try PackageTests(of: checkout.root, in: folder, on: terminal)
       try tests.edit([:])
       if let failing = try Set(bugs.map(\.test)).sorted().first(where: { try !tests.passes($0) }) {
-        throw CommandError.failed("\(failing) fails without any bug, or there is no such test")
+        throw CommandError.failed("\(failing) does not exist, or fails even without a bug")
       }
       return try bugs.count { known in
         try tests.edit(known.texts)
@@ -39,13 +39,13 @@ struct ClusterBugsCommand {
     let names = all.map(\.bug.id)
     guard !names.isEmpty else { throw CommandError.usage("there are no bugs in \(ClusterBug.folder)") }
     if let id = only.first(where: { !names.contains($0) }) {
-      throw CommandError.usage("there is no bug \"\(id)\" of the cluster; there are \(names.joined(separator: ", "))")
+      throw CommandError.usage("the cluster has no bug \"\(id)\"; the bugs are \(names.joined(separator: ", "))")
     }
     return all.filter { only.isEmpty || only.contains($0.bug.id) }
   }
 }
 
-/// The program of `swift test`, linked anew with edited files. The files of the package stay as they are.
+/// The package's test executable, relinked with edited files. The package's own files are not modified.
 private struct PackageTests {
   private var compiler: ModuleCompiler
   private let linker: Linker
@@ -73,7 +73,7 @@ private struct PackageTests {
   func passes(_ test: String) throws -> Bool {
     let arguments = ["--testing-library", "swift-testing", "--filter", "\\.\(test)\\("]
     let output = compiler.folder.appending(path: "output.txt")
-    // A sample of a test's rounds can miss the one in which the bug shows.
+    // Run the tests at full size, because a sample may miss the case that exposes the bug.
     let environment = ProcessInfo.processInfo.environment.merging(["RAFTLABS_FULL_SIZE": "1"]) { $1 }
     let child = Child(program: program, arguments: arguments, environment: environment, output: .file(output))
     return try child.run() == .exited(0)

@@ -2,19 +2,19 @@ import Console
 import Course
 import Foundation
 
-/// How a package is compiled and linked: the commands that SwiftPM writes down for its own build.
+/// The compile and link commands from SwiftPM's build plan.
 ///
-/// A bug changes one module. With these commands it is compiled at once, by the compiler itself and with the settings
-/// of the package, where a build of the package would first look through all the rest.
+/// A bug changes one module. These commands invoke the compiler on it directly, with the package's settings, which
+/// avoids the time that SwiftPM would spend checking every other module.
 struct CompilePlan: Sendable {
   /// A module, and the command that compiles it.
   struct Module: Sendable, Equatable {
     let name: String
-    /// Its source files, absolute.
+    /// The absolute paths of the source files.
     let sources: [String]
-    /// The words of the command: first the compiler, then its arguments.
+    /// The compiler's path, followed by its arguments.
     let command: [String]
-    /// The modules of the package that it imports, also through others.
+    /// The package modules that it imports, directly or transitively.
     let imports: Set<String>
 
     /// Whether an object is made from this module's files.
@@ -26,11 +26,11 @@ struct CompilePlan: Sendable {
     }
   }
 
-  /// The modules, each after all that it imports.
+  /// The modules in dependency order.
   let modules: [Module]
-  /// The words of the command that links the test program.
+  /// The command that links the test executable.
   let linkCommand: [String]
-  /// The objects that the test program is linked from, without those for debuggers alone.
+  /// The test executable's object files, excluding those that only debuggers use.
   let objects: [String]
 
   init(modules: [Module], linkCommand: [String] = [], objects: [String] = []) {
@@ -46,7 +46,7 @@ struct CompilePlan: Sendable {
     let compiling = commands.filter { $0.name.hasSuffix(".module") }
     let modules = compiling.compactMap { Self.module($0) }
     guard !modules.isEmpty, modules.count == compiling.count else {
-      throw CommandError.environment("the build plan does not say how its modules are compiled")
+      throw CommandError.environment("the build plan lacks a compile command for one or more modules")
     }
     self.init(
       modules: Self.sorted(modules), linkCommand: link.arguments,
@@ -55,14 +55,14 @@ struct CompilePlan: Sendable {
 
   // MARK: Reading
 
-  /// A command as it stands in the plan.
+  /// One command in the build plan.
   private struct Command {
     let name: String
     var inputs: [String] = []
     var arguments: [String] = []
   }
 
-  /// The commands of the plan: each begins with its name, and has lists of inputs and arguments in JSON.
+  /// Parses the commands. Each has a name, followed by JSON arrays of inputs and arguments.
   private static func commands(in text: String) throws -> [Command] {
     var commands: [Command] = []
     for line in text.lines {
@@ -81,7 +81,7 @@ struct CompilePlan: Sendable {
     do {
       return try JSONDecoder().decode([String].self, from: Data(line.dropFirst(key.count).utf8))
     } catch {
-      throw CommandError.environment("the build plan cannot be read: \(line.prefix(200))")
+      throw CommandError.environment("cannot parse the build plan: \(line.prefix(200))")
     }
   }
 
@@ -97,14 +97,14 @@ struct CompilePlan: Sendable {
       command: command.arguments, imports: Set(imports))
   }
 
-  /// The modules, each after all that it imports.
+  /// Sorts the modules topologically.
   private static func sorted(_ modules: [Module]) -> [Module] {
     var sorted: [Module] = []
     var left = modules
     while !left.isEmpty {
       let waiting = Set(left.map(\.name))
       let ready = left.filter { $0.imports.isDisjoint(with: waiting) }
-      // Modules cannot import each other in a circle.
+      // This can only happen with an import cycle, which Swift does not allow.
       if ready.isEmpty { return sorted + left }
       sorted += ready
       left.removeAll { module in ready.contains { $0.name == module.name } }

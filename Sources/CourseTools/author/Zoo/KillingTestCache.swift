@@ -3,12 +3,12 @@ import Course
 import Foundation
 import Synchronization
 
-/// Which test noticed each edit when it was played last. That test is run first the next time; the verdict is about
-/// what it does then. An edit that is new begins with the tests that noticed others in the same file.
+/// Remembers which test last caught each edit, so that it can run first the next time. The cache affects only the order
+/// of the tests, never a verdict. A new edit starts with the tests that caught other edits in the same file.
 final class KillingTestCache: Sendable {
   private struct State {
     var known: [String: String] = [:]
-    /// The tests that noticed something in a file, the last one first.
+    /// The tests that caught edits in each file, most recent first.
     var recent: [String: [String]] = [:]
   }
 
@@ -16,7 +16,7 @@ final class KillingTestCache: Sendable {
   private let path: String
   private let state: Mutex<State>
 
-  /// Reads what is remembered of the edits of one kind; nothing if there is no file, or none that can be read.
+  /// Loads the cache for one kind of edit. It starts empty if the file is missing or invalid.
   init(of kind: String, in lesson: Lesson, of checkout: Checkout) {
     self.checkout = checkout
     path = ".build/lab/zoo/\(kind)-\(lesson.number).json"
@@ -25,12 +25,12 @@ final class KillingTestCache: Sendable {
     state = Mutex(State(known: known ?? [:]))
   }
 
-  /// The tests that are likely to notice an edit of a file.
+  /// The tests that are most likely to catch an edit.
   func likely(for edit: String, in file: String) -> [String] {
     state.withLock { state in state.known[edit].map { [$0] } ?? state.recent[file] ?? [] }
   }
 
-  /// Remembers the test that noticed an edit; nil if none did.
+  /// Records the test that caught an edit, or nil if none did.
   func note(_ test: String?, for edit: String, in file: String) {
     state.withLock { state in
       state.known[edit] = test

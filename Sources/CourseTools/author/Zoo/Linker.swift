@@ -2,22 +2,22 @@ import Console
 import Course
 import Foundation
 
-/// Links the program of the tests. The compiler's driver is asked once how it calls the linker; from then on the linker
-/// is called directly, in a third of the time.
+/// Links the test executable. It asks the compiler driver for the linker command once, and then calls the linker
+/// directly, which is faster.
 struct Linker: Sendable {
-  /// The words of the command before the objects and after them.
+  /// The arguments before and after the object files.
   private let beginning: [String]
   private let end: [String]
 
   init(of plan: CompilePlan, in folder: URL) throws {
     let log = folder.appending(path: "linker.txt")
     let options = ["-use-ld=lld", "-Xlinker", "--strip-debug", "-v"]
-    // The program of the build itself stays as it is.
+    // Use a separate output path, so that the build's own executable is not overwritten.
     let output = ["-o", folder.appending(path: "linked").path]
     let driver = Child(
       program: URL(filePath: plan.linkCommand[0]), arguments: options + plan.linkCommand.dropFirst() + output,
       output: .file(log))
-    // On a busy machine the driver passes the linker no libraries now and then, once in some hundred times.
+    // On a busy machine, the driver occasionally omits the libraries from the linker command, so retry.
     for _ in 1...3 where try driver.run() == .exited(0) {
       let lines = try String(contentsOf: log, encoding: .utf8).lines
       guard let words = Self.command(in: lines),
@@ -34,13 +34,13 @@ struct Linker: Sendable {
   func link(_ objects: [String], to program: URL) throws {
     try? FileManager.default.removeItem(at: program)
     let log = program.appendingPathExtension("txt")
-    // The last output that is named is the one that counts.
+    // The linker uses the last `-o` option.
     let arguments = beginning.dropFirst() + objects + end + ["-o", program.path]
     let linker = Child(program: URL(filePath: beginning[0]), arguments: Array(arguments), output: .file(log))
     guard try linker.run() == .exited(0) else { throw Self.failure(log) }
   }
 
-  /// The driver's last command. The words of a long one are in a file, and the driver prints them below it.
+  /// The driver's last command. A long command uses a response file, whose contents the driver prints below it.
   private static func command(in lines: [Substring]) -> [String]? {
     guard let place = lines.lastIndex(where: { $0.hasPrefix(" \"") }) else { return nil }
     let inFile = lines[place...].first { $0.hasPrefix("\"") }?.shellWords
@@ -50,6 +50,6 @@ struct Linker: Sendable {
   private static func failure(_ log: URL) -> CommandError {
     let output = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
     let end = output.lines.suffix(20).map { String($0).shortened(to: 400) }
-    return .environment("the tests cannot be linked:\n\(end.joined(separator: "\n"))")
+    return .environment("cannot link the tests:\n\(end.joined(separator: "\n"))")
   }
 }

@@ -2,20 +2,20 @@ import Console
 import Course
 import Foundation
 
-/// Compiles files of a package with other texts, to a folder of its own.
+/// Compiles edited versions of a package's files into a separate folder.
 ///
-/// What was compiled is made from the texts that were given: the folder is emptied before, and no build system decides
-/// what has to be compiled. An edit inside a function compiles one file. An edit that other files can see compiles the
-/// module, and every module that imports it.
+/// The output always reflects the given text, because the folder is emptied first and no build system decides what is
+/// out of date. An edit inside a function body recompiles one file. An edit that changes the file's interface
+/// recompiles the module and every module that imports it.
 struct ModuleCompiler {
   let plan: CompilePlan
-  /// The package that the plan is about.
+  /// The package that the plan describes.
   let package: URL
-  /// The folder that everything is written to.
+  /// The output folder.
   let folder: URL
-  /// Whether texts may come with warnings, as a student's files may.
+  /// Whether warnings are tolerated, as they are in a student's files.
   var allowsWarnings = false
-  /// The command that compiles a file alone, and what other files see of it without any edit, by the file's path.
+  /// The single-file compile command and the unedited interface of each file, keyed by path.
   private var commands: [String: [String]] = [:]
   private var interfaces: [String: Data] = [:]
 
@@ -26,14 +26,14 @@ struct ModuleCompiler {
     self.folder = folder.standardizedFileURL
   }
 
-  /// What became of an edit.
+  /// The result of compiling an edit.
   enum Outcome {
-    /// It compiles, and the whole program is linked from these objects.
+    /// The edit compiles. These are the object files of the whole executable.
     case compiled([String])
     case broken(CompilerOutput)
   }
 
-  /// Thrown when the compiler refuses a text.
+  /// Thrown when compilation fails.
   private struct Refusal: Error {
     let output: CompilerOutput
   }
@@ -42,7 +42,7 @@ struct ModuleCompiler {
   private var products: URL { folder.appending(path: "products") }
   private var temporaries: URL { folder.appending(path: "temporaries") }
 
-  /// Compiles these texts in the place of files, which are named by their path in the package.
+  /// Compiles the given contents, keyed by path, in place of the package's files.
   mutating func compile(_ texts: [String: String]) throws -> Outcome {
     let replacements = try write(texts)
     do {
@@ -52,8 +52,7 @@ struct ModuleCompiler {
     }
   }
 
-  /// Finds the errors in the modules that these texts belong to, a missing return among them, and makes no code. Nil if
-  /// there are none.
+  /// Checks the edited modules for errors, including missing returns, without generating code. Nil if there are none.
   func check(_ texts: [String: String]) throws -> CompilerOutput? {
     let replacements = try write(texts)
     do {
@@ -70,7 +69,7 @@ struct ModuleCompiler {
     }
   }
 
-  /// Writes the texts to the folder, and says which file takes the place of which.
+  /// Writes the edited files to the output folder, and returns a map from each original path to its replacement.
   private func write(_ texts: [String: String]) throws -> [String: String] {
     for folder in [edits, products, temporaries] {
       try? FileManager.default.removeItem(at: folder)
@@ -81,7 +80,7 @@ struct ModuleCompiler {
     for (path, text) in texts.sorted(by: { $0.key < $1.key }) {
       let source = package.appending(path: path).path
       guard plan.modules.contains(where: { $0.sources.contains(source) }) else {
-        throw CommandError.environment("\(path) is in no module of the build")
+        throw CommandError.environment("\(path) does not belong to any module in the build")
       }
       try checkout.write(text, to: path)
       replacements[source] = checkout.url(path).path
@@ -94,7 +93,7 @@ struct ModuleCompiler {
     var changed: Set<String> = []
     for module in plan.modules {
       let edited = module.sources.filter { replacements[$0] != nil }
-      // The whole module compiles as fast as a few of its files.
+      // With more than a few edited files, compiling the whole module is just as fast.
       if module.imports.isDisjoint(with: changed), edited.count <= 3 {
         var isChanged = false
         for source in edited {
@@ -115,8 +114,8 @@ struct ModuleCompiler {
 // MARK: One file
 
 extension ModuleCompiler {
-  /// Compiles one file as a part of its module, and returns the path of the object with what other files see of the
-  /// file: bytes that differ whenever something differs that they depend on.
+  /// Compiles one file of a module. Returns the object file's path, and the file's interface as bytes that change
+  /// whenever a declaration that other files depend on changes.
   private mutating func compile(
     _ source: String, of module: CompilePlan.Module, replacing replacements: [String: String], to target: URL
   ) throws -> (object: String, interface: Data) {
@@ -127,7 +126,7 @@ extension ModuleCompiler {
     let command = try command(for: source, of: module).map { replacements[$0] ?? $0 }
     try run(command + ["-emit-module-path", interface.path, "-o", object.path])
     guard let data = FileManager.default.contents(atPath: interface.path) else {
-      throw CommandError.environment("the compiler has written no \(interface.path)")
+      throw CommandError.environment("the compiler did not produce \(interface.path)")
     }
     return (object.path, data)
   }
@@ -140,12 +139,12 @@ extension ModuleCompiler {
       interfaces[source] = interface
       return interface
     } catch let refusal as Refusal {
-      throw CommandError.failed("\(module.name) does not compile without any edit:\n\(refusal.output.summary)")
+      throw CommandError.failed("\(module.name) does not compile even without edits:\n\(refusal.output.summary)")
     }
   }
 
-  /// The command that compiles one file, without the place of its object. The compiler's driver is asked once for the
-  /// commands that it gives: it takes as long as a small file.
+  /// The command that compiles one file, without its output path. The driver's commands are cached, because querying it
+  /// takes as long as compiling a small file.
   private mutating func command(for source: String, of module: CompilePlan.Module) throws -> [String] {
     if let known = commands[source] { return known }
     let list = folder.appending(path: "commands.txt")
@@ -158,7 +157,7 @@ extension ModuleCompiler {
       commands[words[file + 1]] = words
     }
     guard let command = commands[source] else {
-      throw CommandError.environment("the compiler does not say how it compiles \(source)")
+      throw CommandError.environment("the compiler driver did not report a command for \(source)")
     }
     return command
   }
@@ -167,7 +166,7 @@ extension ModuleCompiler {
 // MARK: A whole module
 
 extension ModuleCompiler {
-  /// Compiles a module, and returns the path of its object. Other modules that are compiled now see this one.
+  /// Compiles a module and returns its object file's path. Modules that are compiled later import this version.
   private func compile(_ module: CompilePlan.Module, replacing replacements: [String: String]) throws -> String {
     let object = products.appending(path: "\(module.name).o").path
     try run(
@@ -181,7 +180,7 @@ extension ModuleCompiler {
   private func run(_ command: [String]) throws {
     let command = command.filter { !allowsWarnings || $0 != "-warnings-as-errors" }
     let log = folder.appending(path: "compiler.txt")
-    // What the compiler's processes leave for each other is in a folder that no other process cleans up.
+    // Give the compiler a private temporary folder, which no other process cleans up.
     let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": temporaries.path]) { $1 }
     let compiler = Child(
       program: URL(filePath: command[0]), arguments: Array(command.dropFirst()), environment: environment,
@@ -190,10 +189,10 @@ extension ModuleCompiler {
     throw Refusal(output: CompilerOutput((try? String(contentsOf: log, encoding: .utf8)) ?? "", of: edits.path))
   }
 
-  /// The arguments of a command that say how to compile, without those about files and about what is compiled when.
+  /// Extracts the compiler settings from a command, dropping the arguments about files and incremental builds.
   ///
-  /// Nothing is optimized: what other files see of optimized code changes with every edit, so that all of them would
-  /// have to be compiled again.
+  /// Optimization is disabled, because the interface of optimized code changes with every edit, which would force all
+  /// other files to be recompiled.
   static func settings(of command: [String]) -> [String] {
     let withValue: Set = [
       "-emit-module-path", "-output-file-map", "-index-store-path", "-emit-objc-header-path", "-o", "-num-threads",
@@ -208,7 +207,7 @@ extension ModuleCompiler {
     var words = command.dropFirst()
     while let word = words.popFirst() {
       if word.hasPrefix("-X"), let value = words.popFirst() {
-        // A word for another program, which the compiler hands on.
+        // The compiler forwards this argument to another tool.
         settings += [word, value]
       } else if withValue.contains(word) {
         words = words.dropFirst()

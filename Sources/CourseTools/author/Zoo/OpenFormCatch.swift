@@ -2,11 +2,11 @@ import Console
 import Course
 import KnownBugs
 
-/// How many bugs the tests of a lesson's open form catch, which know no part of the solution.
+/// Counts the bugs that the open form's tests catch. Those tests check only a server's external behavior.
 struct OpenFormCatch {
-  /// How many bugs count: all but those that are marked as visible in a part only.
+  /// The number of bugs, excluding those that only a component test can detect.
   let all: Int
-  /// Those of them that no such test notices.
+  /// The IDs of the bugs that no open-form test catches.
   let missed: [String]
 
   init(_ reports: [BugReport], tests: Set<String>) {
@@ -15,11 +15,11 @@ struct OpenFormCatch {
     missed = outside.filter { $0.failing.isDisjoint(with: tests) }.map(\.bug.id)
   }
 
-  /// The figure, and what is missing.
+  /// The count, followed by the missed bugs.
   var text: String {
     let caught = all - missed.count
     let share = all == 0 ? 100 : 100 * caught / all
-    let rest = missed.isEmpty ? "" : "\nNot noticed: \(missed.joined(separator: ", "))."
-    return "The tests of the open form catch \(caught) of \(counted(all, "bug")) (\(share) %).\(rest)"
+    let rest = missed.isEmpty ? "" : "\nNot caught: \(missed.joined(separator: ", "))."
+    return "The open form's tests catch \(caught) of \(counted(all, "bug")) (\(share) %).\(rest)"
   }
 }

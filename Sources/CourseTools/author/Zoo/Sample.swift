@@ -1,7 +1,7 @@
 import Console
 
-/// A part of a list: every `every`th element, from one of the first on. The parts from 0, 1, and so on are together the
-/// whole.
+/// Selects every `every`th element of a list, starting at offset `from`. The samples for all offsets together cover the
+/// whole list.
 struct Sample: Equatable {
   let every: Int
   let from: Int
@@ -11,7 +11,7 @@ struct Sample: Equatable {
     self.from = from
   }
 
-  /// The sample that is written `10`, or `10:3`; nil if it is none.
+  /// Parses `10` or `10:3`; nil if the text is invalid.
   init?(parsing text: String) {
     let words = text.split(separator: ":", omittingEmptySubsequences: false)
     guard words.count <= 2, let every = Int(words[0]), every > 0 else { return nil }
@@ -25,12 +25,12 @@ struct Sample: Equatable {
 }
 
 extension Arguments {
-  /// The part of a list that `--sample` chooses.
+  /// The value of `--sample`.
   func sample(of thing: String) throws -> Sample? {
     try text("--sample").map { text in
       guard let sample = Sample(parsing: text) else {
         throw CommandError.usage(
-          "--sample is K for every Kth \(thing), or K:k to begin with k, which is less, not \"\(text)\"")
+          "--sample must be K (every Kth \(thing)) or K:k (starting at offset k, where k < K), not \"\(text)\"")
       }
       return sample
     }

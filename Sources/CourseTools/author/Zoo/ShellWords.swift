@@ -1,5 +1,5 @@
 extension StringProtocol {
-  /// The words of a command line as a shell reads them: quotes and backslashes keep a word together.
+  /// Splits a command line into arguments as a shell does, honoring quotes and backslashes.
   var shellWords: [String] {
     var words: [String] = []
     var word: String?

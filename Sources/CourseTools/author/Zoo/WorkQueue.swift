@@ -2,12 +2,12 @@ import Course
 import Foundation
 import Synchronization
 
-/// A list of things that several workers go through together. The results are told in the order of the list.
+/// Distributes a list of jobs among several workers, and reports the results in list order.
 final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
   private struct State {
     var next = 0
     var results: [Int: Result] = [:]
-    /// How many results were told.
+    /// The number of results reported so far.
     var told = 0
     var hasFailed = false
   }
@@ -21,9 +21,9 @@ final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
     self.tell = tell
   }
 
-  /// Lets each worker take one thing after the other, in a thread of its own, and returns all results in order.
+  /// Runs each worker on its own thread until the list is exhausted, and returns all results in order.
   ///
-  /// - Throws: the first problem of a worker, when all have ended; or `Interrupted`.
+  /// - Throws: the first error from a worker, after all workers have stopped, or `Interrupted`.
   func run<Worker: Sendable>(
     with workers: [Worker], _ body: @escaping @Sendable (inout Worker, Thing) throws -> Result
   ) throws -> [Result] {
@@ -48,7 +48,7 @@ final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
     }
   }
 
-  /// Keeps a result, and tells those whose turn it is.
+  /// Stores a result, and reports every result whose predecessors have been reported.
   private func note(_ result: Result, _ number: Int) throws {
     try state.withLock { state in
       state.results[number] = result

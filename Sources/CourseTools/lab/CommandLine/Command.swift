@@ -1,19 +1,19 @@
 import Course
 
-/// What a command line asks for, with its words understood. A command of `lab` is a type.
+/// A subcommand of `lab`. An instance is a parsed command line.
 protocol Command: Equatable, Sendable {
-  /// The word that names the command.
+  /// The name of the subcommand.
   static var name: String { get }
-  /// How to call it, after `swift run lab`.
+  /// A sample invocation for the help overview, without `swift run lab`.
   static var example: String { get }
-  /// What it is for, in half a line.
+  /// A summary for the help overview, at most 58 characters long.
   static var purpose: String { get }
-  /// How to call it, what its options do, and examples.
+  /// The help text: usage, options and examples.
   static var help: String { get }
 
-  /// Reads the words after the command's name, or says what is accepted.
+  /// Parses the arguments after the command's name, and throws a usage error if they are invalid.
   init(parsing words: ArraySlice<String>) throws
 
-  /// Does what is asked for, and returns whether all is well.
+  /// Runs the command and returns whether it succeeded.
   func run(in context: Context) throws -> Bool
 }

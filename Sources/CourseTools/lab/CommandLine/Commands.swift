@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// The commands of a checkout, and which of them a command line names.
+/// The commands that are available in a checkout, and the parser that selects one of them.
 struct Commands {
   /// A command of `lab`, or a program that `lab` builds and runs.
   enum Entry {
@@ -18,7 +18,7 @@ struct Commands {
     }
   }
 
-  /// What a command line asks for.
+  /// A parsed command line.
   enum Invocation {
     case help(String)
     case command(any Command)
@@ -26,7 +26,7 @@ struct Commands {
     case initialize(InitCommand)
   }
 
-  /// The commands of students, in the order in which students meet them.
+  /// The commands for students, in the order in which students need them.
   private static let forStudents: [Entry] = [
     .command(MapCommand.self), .tool(.demo), .command(StartCommand.self), .command(ResetCommand.self),
     .command(TestCommand.self), .command(WatchCommand.self), .command(HintCommand.self), .command(ReplayCommand.self),
@@ -34,7 +34,7 @@ struct Commands {
     .tool(.cluster), .tool(.quiz), .tool(.book), .tool(.hunt), .initialize,
   ]
 
-  /// The commands of instructors, of readers of recorded histories, and of the authors of the course.
+  /// The commands for instructors and course authors, and the history checker.
   private static let forInstructors: [Entry] = [
     .tool(.handout), .tool(.grade), .tool(.bugs), .tool(.mutate), .tool(.history), .tool(.bench), .tool(.cut),
     .tool(.steps),
@@ -42,10 +42,10 @@ struct Commands {
 
   private let checkout: Checkout?
 
-  /// The commands of a checkout: it may lack some programs. Without a checkout there are no programs at all.
+  /// The commands of a checkout, which may lack some tools. Outside a checkout, no tools are available.
   init(in checkout: Checkout?) { self.checkout = checkout }
 
-  /// All commands that work here.
+  /// All available commands.
   var all: [Entry] { here(Self.forStudents) + here(Self.forInstructors) }
 
   private var hasSolutions: Bool { checkout.map { !Lesson.all.allSatisfy($0.withholds) } ?? true }
@@ -60,15 +60,15 @@ struct Commands {
     }
   }
 
-  /// What the words of a command line ask for. The program's own name is not among them.
+  /// Parses a command line, excluding the program name.
   func invocation(of words: [String]) throws -> Invocation {
     guard let name = words.first else { return .command(MapCommand()) }
     let rest = words.dropFirst()
     if name == "help" || Program.asksForHelp(name) { return .help(try help(about: Array(rest))) }
-    // The map needs no name, also with options.
+    // The map is the default command, even if options are given.
     guard !name.hasPrefix("-") || name == "-" else { return .command(try MapCommand(parsing: words[...])) }
     let entry = try named(name) { suggestion in
-      "there is no command \"\(name)\"; commands are \(names), help, or nothing for the map\(suggestion)"
+      "unknown command \"\(name)\"; the commands are \(names) and help\(suggestion)"
     }
     if rest.contains(where: Program.asksForHelp) { return .help(try help(about: entry)) }
     switch entry {
@@ -80,7 +80,7 @@ struct Commands {
 
   private var names: String { all.map(\.name).joined(separator: ", ") }
 
-  /// The entry of this name.
+  /// Looks up a command by name.
   private func named(_ name: String, orSay message: (_ suggestion: String) -> String) throws -> Entry {
     if let entry = (Self.forStudents + Self.forInstructors).first(where: { $0.name == name }) {
       if case .tool(let tool) = entry, let checkout, !tool.isHere(checkout) { throw tool.absence }
@@ -96,7 +96,7 @@ extension Commands {
   private func help(about words: [String]) throws -> String {
     guard let word = words.first else { return overview }
     func message(_ suggestion: String) -> String {
-      "there is no help about \"\(words.joined(separator: " "))\"; there is about \(names)\(suggestion)"
+      "no help for \"\(words.joined(separator: " "))\"; the commands are \(names)\(suggestion)"
     }
     guard words.count == 1 else { throw CommandError.usage(message("")) }
     return try help(about: named(word, orSay: message))
@@ -114,7 +114,7 @@ extension Commands {
     return hasSolutions ? text : Self.withoutSolutions(text)
   }
 
-  /// A help without the options that choose between the student's code and the solutions, and without their examples.
+  /// Removes the options that need the reference solution, and their examples, from a help text.
   private static func withoutSolutions(_ help: String) -> String {
     let choice = #/\[--mine( \| --reference)?\] | \[--mine( \| --reference)?\]|--compare \| /#
     return help.replacing(choice, with: "").lines.filter { !$0.contains(/--(mine|reference|compare)/) }
@@ -122,12 +122,15 @@ extension Commands {
   }
 
   private var overview: String {
-    let help = Self.row("help COMMAND", "more about a command")
-    let version = Self.row("--version", "the version of the course")
+    let help = Self.row("help COMMAND", "show a command's options and examples")
+    let version = Self.row("--version", "print the version of the course")
     let others =
-      checkout == nil ? ["  These commands are listed inside a checkout."] : here(Self.forInstructors).map(\.row)
+      checkout == nil
+      ? ["  Run `lab help` inside a checkout to list these commands."] : here(Self.forInstructors).map(\.row)
     return """
-      The Raft course. Type `swift run lab` and one of these:
+      RaftLabs, a course on the Raft consensus algorithm.
+
+      Usage: swift run lab COMMAND
 
       \((here(Self.forStudents).map(\.row) + [help, version]).joined(separator: "\n"))
 
@@ -135,8 +138,8 @@ extension Commands {
 
       \(others.joined(separator: "\n"))
 
-      Exit codes: 0 all is well, 1 a test or a check failed, 64 the command line is
-      not understood, 70 something outside the command is missing or fails.
+      Exit codes: 0 success; 1 a test or check failed; 64 invalid command line;
+      70 an environment error, such as a missing tool or a full disk.
       """
   }
 

@@ -2,29 +2,29 @@ import Console
 import Course
 import Foundation
 
-/// A run of the demo that was written down: there is something to see before the first server is written.
+/// A recording of the demo, for students who have not written a server yet.
 struct RecordedRun {
-  /// The file, which is the output of `swift run lab demo --plain`.
+  /// The recording, which is the output of `swift run lab demo --plain`.
   static let path = "\(Layout.folder(of: "Generated"))/demo-run.txt"
 
-  /// How many times as slowly as the servers the run is played.
+  /// The factor by which playback is slower than simulated time.
   private static let slowness = 10.0
-  /// The longest time before a line, in seconds.
+  /// The maximum pause before a line, in seconds.
   private static let maxPause = 2.0
 
   private let context: Context
 
   init(_ context: Context) { self.context = context }
 
-  /// Plays the run, at a reader's speed if there is one. The reason says why no servers of this checkout play.
+  /// Plays the recording, at reading speed on a terminal. `reason` explains why the demo cannot run live.
   func play(because reason: String) throws -> ExitCode {
     let terminal = context.terminal
     let beginning = reason.prefix(1).uppercased() + reason.dropFirst()
-    terminal.note("\(beginning), so this is a run of the course's own servers, written down.\n")
+    terminal.note("\(beginning), so this is a recording of the reference solution.\n")
     var last = 0.0
     for line in try context.checkout.text(of: Self.path).split(separator: "\n", omittingEmptySubsequences: false) {
       if let time = Self.time(of: line) {
-        // The verdict at the end begins with a number that is no time.
+        // The final verdict also starts with a number, which is not a timestamp.
         let pause = min(max(0, time - last) * Self.slowness / 1000, Self.maxPause)
         if isatty(1) == 1 { usleep(UInt32(pause * 1_000_000)) }
         last = time
@@ -34,7 +34,7 @@ struct RecordedRun {
     return ExitCode(isGood: true)
   }
 
-  /// The milliseconds at the beginning of a line.
+  /// The timestamp at the start of a line, in milliseconds.
   private static func time(of line: Substring) -> Double? {
     line.prefix(11).split(separator: " ").first.flatMap { Double($0) }
   }

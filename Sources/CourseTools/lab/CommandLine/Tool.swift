@@ -3,63 +3,63 @@ import Course
 import Digest
 import Foundation
 
-/// A program of this package that `lab` builds and runs when it is asked for: most students never need it, or it is
-/// built from the lessons, and a mistake in a lesson must not take `lab` away.
+/// An executable that `lab` builds and runs on demand. A tool is separate from `lab` either because most students never
+/// need it, or because it links the lessons, and a compile error in a lesson must not break `lab`.
 struct Tool: Equatable, Sendable {
-  /// The command of `lab`.
+  /// The `lab` subcommand that runs the tool.
   let name: String
   /// The target in `Sources/`.
   let target: String
-  /// How to call it, after `swift run lab`.
+  /// A sample invocation for the help overview, without `swift run lab`.
   let example: String
-  /// What it is for, in half a line.
+  /// A summary for the help overview, at most 58 characters long.
   let purpose: String
-  /// Whether speed is worth a slower build.
+  /// Whether the tool is built in release mode.
   var isOptimized = false
   /// Whether it draws on the terminal and reads keys.
   var usesTerminal = false
-  /// Whether it runs the servers of lessons.
+  /// Whether it links the lessons' servers.
   var needsLessons = false
-  /// Whether the program has several commands, and is told which one is meant.
+  /// Whether the executable has several subcommands, and takes `name` as its first argument.
   var isOneOfSeveral = false
 
   static let demo = Tool(
-    name: "demo", target: "demo", example: "demo", purpose: "a cluster and its clients, played in the terminal",
+    name: "demo", target: "demo", example: "demo", purpose: "watch a simulated cluster in the terminal",
     usesTerminal: true, needsLessons: true)
   static let cluster = Tool(
     name: "cluster", target: "raft", example: "cluster",
-    purpose: "real servers on this machine, for any Redis client", isOptimized: true, needsLessons: true)
+    purpose: "run a real local cluster that Redis clients can use", isOptimized: true, needsLessons: true)
   static let grade = Tool(
     name: "grade", target: "grader", example: "grade FILE …",
-    purpose: "grade submissions: archives, or folders")
+    purpose: "grade submitted archives or folders")
   static let history = Tool(
     name: "history", target: "history", example: "history FILE …",
-    purpose: "are recorded histories of clients linearizable?", isOptimized: true)
+    purpose: "check recorded client histories for linearizability", isOptimized: true)
   static let bench = Tool(
-    name: "bench", target: "bench", example: "bench", purpose: "how fast the simulator and the servers are",
+    name: "bench", target: "bench", example: "bench", purpose: "benchmark the simulator and the servers",
     isOptimized: true)
 
   static let handout = author(
-    "handout", example: "handout DIR", purpose: "a repository for students, without solutions")
+    "handout", example: "handout DIR", purpose: "generate a student repository without the solutions")
   static let bugs = author(
-    "bugs", example: "bugs 1", purpose: "does the suite of lesson 1 catch known bugs?")
+    "bugs", example: "bugs 1", purpose: "check that lesson 1's tests catch the known bugs")
   static let mutate = author(
-    "mutate", example: "mutate 1", purpose: "which mechanical edits of lesson 1 does its suite miss?")
+    "mutate", example: "mutate 1", purpose: "run mutation testing on lesson 1")
   static let cut = author("cut", example: "cut", purpose: "generate Labs/ from Sources/")
-  static let steps = author("steps", example: "steps 1", purpose: "does each hole of lesson 1 make a test pass?")
+  static let steps = author("steps", example: "steps 1", purpose: "check that each hole in lesson 1 makes a test pass")
 
   static let hunt = author(
-    "hunt", example: "hunt 1", purpose: "find the bug that was put into the solution of lesson 1",
+    "hunt", example: "hunt 1", purpose: "find a bug planted in lesson 1's reference solution",
     usesTerminal: true)
 
   static let book = Tool(
-    name: "book", target: "book", example: "book", purpose: "for readers: the annotated source as a site")
+    name: "book", target: "book", example: "book", purpose: "generate a website of the notes and annotated source")
 
   static let quiz = Tool(
-    name: "quiz", target: "quiz", example: "quiz 1", purpose: "a run stops: what happens next?", usesTerminal: true,
-    needsLessons: true)
+    name: "quiz", target: "quiz", example: "quiz 1", purpose: "predict what a server does next in a simulated run",
+    usesTerminal: true, needsLessons: true)
 
-  /// A command of the program for those who maintain the course.
+  /// A subcommand of the `author` executable.
   private static func author(
     _ name: String, example: String, purpose: String, usesTerminal: Bool = false
   ) -> Tool {
@@ -72,8 +72,8 @@ struct Tool: Equatable, Sendable {
 
   func isHere(_ checkout: Checkout) -> Bool { checkout.exists(folder) }
 
-  /// The problem of a command whose program is not in this checkout.
-  var absence: CommandError { .environment("`lab \(name)` is not part of this checkout (\(folder) is not here)") }
+  /// The error for a tool that is not in this checkout.
+  var absence: CommandError { .environment("`lab \(name)` is not available in this checkout (\(folder) is missing)") }
 
   func help(in checkout: Checkout) throws -> String {
     try checkout.text(of: "\(folder)/\(isOneOfSeveral ? "Help/\(name)" : "help").txt").trimmed
@@ -81,12 +81,12 @@ struct Tool: Equatable, Sendable {
 }
 
 extension Tool {
-  /// Builds it and runs it to its end. Its exit code is that of the command.
+  /// Builds the tool, runs it, and returns its exit code.
   func run(_ words: [String], in context: Context) throws -> ExitCode {
     try needsLessons ? runWithLessons(words, in: context) : launch(words, with: nil, in: context)
   }
 
-  /// Builds it with these servers, or with the course's own of all lessons, and runs it.
+  /// Builds and runs the tool with the selected servers, or with the reference solutions if `selection` is nil.
   func launch(
     _ words: [String], with selection: LessonSelection?, from source: CodeSource = .labs, in context: Context
   ) throws -> ExitCode {
@@ -101,11 +101,11 @@ extension Tool {
     case .exited(let code): return ExitCode(code)
     case .signalled(let signal):
       if let settings { try restore(settings, on: context.terminal) }
-      throw CommandError.environment("\(target) was ended by signal \(signal); did it use too much memory?")
+      throw CommandError.environment("\(target) was killed by signal \(signal); it may have run out of memory")
     }
   }
 
-  /// The environment in which it is built with these servers.
+  /// The build environment that selects these servers.
   private func environment(for selection: LessonSelection?) -> [String: String] {
     func list(_ lessons: [Lesson]) -> String { lessons.map { "\($0.number)" }.joined(separator: ",") }
     var environment = PackageBuild.inheritedEnvironment
@@ -115,7 +115,7 @@ extension Tool {
     return environment
   }
 
-  /// Builds it. If it does not compile, prints the errors and returns nil.
+  /// Builds the tool. If it does not compile, prints the errors and returns nil.
   private func build(with selection: LessonSelection?, in context: Context) throws -> URL? {
     let terminal = context.terminal
     let folder = BuildFolder(
@@ -149,7 +149,7 @@ extension Tool {
     return isatty(1) == 1 && tcgetattr(0, &settings) == 0 ? settings : nil
   }
 
-  /// Restores the terminal after a program that was killed: the settings, the screen, the cursor.
+  /// Restores the terminal's settings, screen and cursor after a tool was killed.
   private func restore(_ settings: termios, on terminal: Terminal) throws {
     var settings = settings
     tcsetattr(0, TCSANOW, &settings)

@@ -1,12 +1,12 @@
 import Console
 import Course
 
-/// A comparison as a person reads it: side by side where the terminal is wide enough, one after the other where not.
+/// Formats a comparison side by side on a wide terminal, and as a unified diff otherwise.
 struct ComparisonText {
   let comparison: SolutionComparison
   let terminal: Terminal
 
-  /// The number of columns from which two texts fit beside each other.
+  /// The minimum terminal width for the side-by-side format.
   private static let wide = 120
 
   var text: String { comparison.passages.map(text(of:)).joined(separator: "\n\n") }
@@ -35,10 +35,10 @@ struct ComparisonText {
     lines.map { terminal.paint($0.isEmpty ? sign : "\(sign) \($0)", colour) }
   }
 
-  /// The student's lines left, the solution's right. Long lines are wrapped.
+  /// Puts the student's lines on the left and the solution's on the right. Long lines are wrapped.
   private func sideBySide(_ rows: [Alignment.Row]) -> [String] {
     let width = (terminal.columns - 3) / 2
-    let heading = terminal.paint("yours".padded(to: width) + " │ the solution", .faint)
+    let heading = terminal.paint("yours".padded(to: width) + " │ reference solution", .faint)
     return [heading] + blocks(of: rows).flatMap { pairs(in: $0, width: width) }
   }
 
@@ -53,7 +53,7 @@ struct ComparisonText {
     }
   }
 
-  /// Rows that belong together: one that is the same on both sides, or all that stand between two such.
+  /// Either one unchanged row, or a sequence of consecutive changed rows.
   private struct Block {
     var left: [String] = []
     var right: [String] = []
@@ -75,7 +75,7 @@ struct ComparisonText {
 }
 
 extension String {
-  /// The text in pieces of at most this many columns.
+  /// Splits the text into pieces of at most `width` columns.
   fileprivate func folded(to width: Int) -> [String] {
     guard count > width else { return [self] }
     return [String(prefix(width))] + String(dropFirst(width)).folded(to: width)

@@ -1,16 +1,16 @@
 import Console
 import Course
 
-/// `lab diff`: the student's files of a lesson beside the course's own solution.
+/// `lab diff`: compares the student's files for a lesson with the reference solution.
 struct DiffCommand: Command {
   static let name = "diff"
   static let example = "diff 1"
-  static let purpose = "compare your solution of lesson 1 with the course's own"
+  static let purpose = "compare your lesson 1 with the reference solution"
 
   let lesson: Lesson
-  /// The later lesson whose page is compared with that of `lesson`; nil to compare the student's files.
+  /// The lesson whose server type is compared with that of `lesson`; nil to compare the student's files.
   var later: Lesson?
-  /// The hole or the file that is compared; nil for all.
+  /// The hole or file to compare; nil for all.
   var only: String?
   var spoil = false
   var format = OutputFormat.text
@@ -25,8 +25,8 @@ struct DiffCommand: Command {
     try context.require(lesson, from: .labs)
     guard context.checkout.form(of: lesson) == .guided else {
       throw CommandError.failed(
-        "your server of lesson \(lesson.number) is of your own design, and its lines do not match any solution's;"
-          + " the course's design is in \(lesson.sourceFolder), and \(lesson.note) explains it")
+        "you are solving lesson \(lesson.number) in open form, so a line-by-line comparison is not possible. The"
+          + " reference design is in \(lesson.sourceFolder), and \(lesson.note) explains it")
     }
     if !spoil { try requireAllPassed(in: context.checkout) }
     let comparison = try SolutionComparison(of: lesson, in: context.checkout, only: only)
@@ -35,15 +35,15 @@ struct DiffCommand: Command {
     return true
   }
 
-  /// A handout has no solutions.
+  /// Throws in a student repository that does not include the solution.
   private func requireSolution(in checkout: Checkout) throws {
     guard checkout.files(in: lesson.sourceFolder, endingIn: ".swift").isEmpty else { return }
     throw CommandError.environment(
-      "the solution of lesson \(lesson.number) is not in this checkout (it would be in \(lesson.sourceFolder)), so"
-        + " there is nothing to compare with")
+      "this checkout does not include the reference solution for lesson \(lesson.number)"
+        + " (\(lesson.sourceFolder)), so there is nothing to compare with")
   }
 
-  /// A student whose tests do not all pass yet sees how many do, and not the solution.
+  /// Throws unless all tests passed in the last run, so that students do not see the solution by accident.
   private func requireAllPassed(in checkout: Checkout) throws {
     let tests = try checkout.testNames(of: lesson).names
     let passed = Set(try checkout.currentResults(of: lesson).filter(\.passed).map(\.test))
@@ -51,13 +51,13 @@ struct DiffCommand: Command {
     guard !missing.isEmpty else { return }
     let count = "\(tests.count - missing.count) of \(counted(tests.count, "test"))"
     throw CommandError.failed(
-      "\(count) of lesson \(lesson.number) passed in your last run; the solution is shown when all do, or now with"
-        + " --spoil")
+      "\(count) for lesson \(lesson.number) passed in your last run. The solution is hidden until they all pass;"
+        + " add --spoil to see it anyway")
   }
 
   private var sameness: String {
     let what = only.map { $0.first?.isNumber == true ? "Hole \($0)" : $0 } ?? "Lesson \(lesson.number)"
-    return "\(what): no line differs from the solution."
+    return "\(what) is identical to the reference solution."
   }
 }
 
@@ -77,15 +77,15 @@ extension DiffCommand {
     swift run lab diff N [HOLE|FILE] [--spoil] [--format text|json]
     swift run lab diff N M [--format text|json]
 
-    Compares your files of lesson N with the course's own solution: only what differs, hole by hole. On a terminal of
-    120 columns or more the two stand side by side; on others your lines are marked with - and the solution's with +.
-    It works once all tests of the lesson have passed.
+    Shows how your files for lesson N differ from the reference solution, hole by hole. All of the lesson's tests must
+    have passed first. A terminal with at least 120 columns shows the two versions side by side. A narrower one marks
+    your lines with - and the solution's lines with +.
 
-    With two lessons it compares their server pages: what lesson M adds to lesson N. The pages are the course's own, or
-    yours where these are not here.
+    With two lesson numbers, compares their server types to show what lesson M adds to lesson N. This uses the reference
+    solutions if the checkout includes them, and your files otherwise.
 
-      --spoil          shows the solution before that
-      --format json    prints one JSON document
+      --spoil          show the solution even if some tests have not passed
+      --format json    print the result as JSON
 
     Examples:
       swift run lab diff 1

@@ -1,23 +1,23 @@
 import Console
 import Course
 
-/// A place where the student's file and the solution differ: what the one says, and what the other.
+/// A range of lines in which the student's file differs from the solution.
 struct Passage: Equatable, Encodable {
   /// The student's file, relative to the package.
   let file: String
-  /// The line of it where the passage begins, counted from 1.
+  /// The 1-based line in that file at which the passage starts.
   let line: Int
-  /// The holes that it fills; none if it stands outside of all holes. Several, if what was between them is gone.
+  /// The holes that the passage covers. It is empty outside the holes, and has several elements if the student removed
+  /// the provided code between them.
   let holes: [String]
   let own: [String]
   let solution: [String]
 }
 
 extension Passage {
-  /// Where a student's file differs from its solution, in the order of the solution.
+  /// Finds the differences between a student's file and its solution, in file order.
   ///
-  /// What is given in both holds the two together: a passage is what stands between two given lines that follow each
-  /// other.
+  /// The provided lines that both files share serve as anchors. A passage is the text between two consecutive anchors.
   static func passages(in own: String, solution: String, file: String) -> [Passage] {
     let marked = MarkedLines(solution)
     var comparison = Comparison(file: file, marked: marked)
@@ -33,16 +33,16 @@ extension Passage {
   }
 }
 
-/// A solution without its marks: the given lines, and what fills the holes between them.
+/// A solution split at its hole markers into the provided lines and the solution of each hole.
 private struct MarkedLines {
-  /// What fills a hole.
+  /// The solution of one hole.
   struct Filling {
     let hole: String
     let lines: [String]
   }
 
   private(set) var given: [String] = []
-  /// The fillings, by the number of the given line before which they stand.
+  /// The solutions of the holes, keyed by the index of the provided line that follows them.
   private(set) var fillings: [Int: [Filling]] = [:]
 
   init(_ text: String) {
@@ -58,7 +58,7 @@ private struct MarkedLines {
   }
 }
 
-/// Walks through a file and its solution, and gathers what stands between the lines in which they meet.
+/// Walks through a file and its solution together, and collects the text between their common lines.
 private struct Comparison {
   let file: String
   let marked: MarkedLines
@@ -67,7 +67,7 @@ private struct Comparison {
   private var holes: [String] = []
   private var solution: [String] = []
   private var own: [String] = []
-  /// The next given line, and the next line of the file.
+  /// The indexes of the next provided line and of the next line in the student's file.
   private var (given, line) = (0, 0)
 
   init(file: String, marked: MarkedLines) {
@@ -75,7 +75,7 @@ private struct Comparison {
     self.marked = marked
   }
 
-  /// The next given line stands in the file, too.
+  /// Consumes a provided line that the student's file also contains.
   mutating func meet() {
     fill()
     close()
@@ -83,14 +83,14 @@ private struct Comparison {
     line += 1
   }
 
-  /// The next given line is not in the file.
+  /// Consumes a provided line that is missing from the student's file.
   mutating func passGiven() {
     fill()
     solution.append(marked.given[given])
     given += 1
   }
 
-  /// The next line of the file is not given.
+  /// Consumes a line that the student wrote.
   mutating func passOwn(_ text: String) {
     own.append(text)
     line += 1

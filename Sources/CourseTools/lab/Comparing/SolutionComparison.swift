@@ -1,13 +1,13 @@
 import Console
 import Course
 
-/// The student's files of a lesson beside the course's own solution: only what differs, first the holes in the order of
-/// their numbers, then what stands outside of them.
+/// The differences between the student's files for a lesson and the reference solution. Holes come first, in numerical
+/// order, followed by changes outside the holes.
 struct SolutionComparison: Encodable {
   let lesson: Int
   let passages: [Passage]
 
-  /// Compares what a word of the command line names, a hole or a file; all without a word.
+  /// Compares the hole or file that `word` names, or the whole lesson if `word` is nil.
   init(of lesson: Lesson, in checkout: Checkout, only word: String? = nil) throws {
     self.lesson = lesson.number
     let folders = [lesson.sourceFolder, lesson.labFolder]
@@ -19,8 +19,8 @@ struct SolutionComparison: Encodable {
     let holes = solutions.flatMap { Marks(in: $0.text).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
     if let word, !names.contains(word), !holes.contains(word) {
       throw CommandError.usage(
-        "\"\(word)\" is neither a hole nor a file of lesson \(lesson.number); there are \(holes.first ?? "none") to"
-          + " \(holes.last ?? "none"), and \(listed(names))")
+        "lesson \(lesson.number) has no hole or file \"\(word)\"; its holes are \(holes.first ?? "none") to"
+          + " \(holes.last ?? "none"), and its files are \(listed(names))")
     }
     let passages = try solutions.flatMap { name, solution in
       Passage.passages(

@@ -1,6 +1,6 @@
 import Course
 
-/// The map for a program.
+/// The JSON output of the course map.
 extension CourseMap {
   var document: Document {
     Document(
@@ -8,7 +8,7 @@ extension CourseMap {
       totals: totals, missing: losses.map(\.folder), next: next)
   }
 
-  /// The map as it is written in JSON.
+  /// The JSON representation of the map.
   struct Document: Encodable {
     struct Part: Encodable {
       struct Test: Encodable {
@@ -23,18 +23,19 @@ extension CourseMap {
       let teaches: String
       let state: LessonStatus.State
       let form: Form
-      /// Whether the student's files are there.
+      /// Whether the student's files exist.
       let isHere: Bool
       let holes: Int?
       let openHoles: [String]
-      /// How many hints were shown, for each hole for which some were.
+      /// The number of hints shown for each hole. Holes with none are omitted.
       let hints: [String: Int]
-      /// How many tests there are, how many of them passed when they were run last, and what they are worth.
+      /// The number of tests. The next three fields are the tests passed, points earned and maximum points in the last
+      /// run.
       let tests: Int
       let passed: Int
       let points: Int
       let of: Int
-      /// Whether the files have changed since.
+      /// Whether the files have changed since the last run.
       let hasChanged: Bool
       /// The tests that were run.
       let results: [Test]
@@ -42,7 +43,7 @@ extension CourseMap {
 
     let lessons: [Part]
     let totals: Totals
-    /// The folders that should be here, and are not.
+    /// The expected folders that do not exist.
     let missing: [String]
     let next: String
   }

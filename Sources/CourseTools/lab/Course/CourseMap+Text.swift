@@ -1,6 +1,6 @@
 import Console
 
-/// The map for a person, on 80 columns.
+/// The text output of the course map, which fits in 80 columns.
 extension CourseMap {
   func text(on terminal: Terminal) -> String {
     let heading = terminal.paint("Raft, one layer at a time", .bold)
@@ -10,7 +10,7 @@ extension CourseMap {
     return ([heading, table.joined(separator: "\n")] + paragraphs).joined(separator: "\n\n")
   }
 
-  /// A lesson in two lines: how far it is done, and what it teaches.
+  /// Formats a lesson as two lines: the student's progress, and the lesson's topic.
   private func row(of place: Place, on terminal: Terminal) -> String {
     let (lesson, standing) = place
     let title = "\(lesson.number)  \(lesson.title)"
@@ -19,7 +19,7 @@ extension CourseMap {
     let first = Self.row(title, cells)
     let painted = terminal.paint(String(first.prefix(Self.titleWidth)), .bold) + first.dropFirst(Self.titleWidth)
     let rest = terminal.paint("     \(lesson.teaches)", .faint)
-    return "\(painted)  \(terminal.paint(state.rawValue, state.colour))\n\(rest)"
+    return "\(painted)  \(terminal.paint(state.label, state.colour))\n\(rest)"
   }
 
   private static func cells(_ standing: LessonStatus) -> [String] {
@@ -33,7 +33,7 @@ extension CourseMap {
   private var totalRow: String {
     let totals = totals
     return Self.row(
-      "   in all",
+      "   total",
       [
         totals.holes == 0 ? "" : "\(totals.filled) of \(totals.holes)", "\(totals.passed) of \(totals.tests)",
         "\(totals.points) of \(totals.of)",
@@ -48,7 +48,7 @@ extension CourseMap {
 }
 
 extension LessonStatus {
-  /// How far a lesson is, in a word.
+  /// The progress of a lesson. The raw values are part of the JSON output.
   enum State: String, Encodable {
     case lost = "files missing"
     case given = "given"
@@ -58,6 +58,9 @@ extension LessonStatus {
     case changed = "untested edits"
     case outdated = "tests changed"
     case done = "done"
+
+    /// The state as the text output shows it.
+    var label: String { self == .begun ? "in progress" : rawValue }
 
     var colour: Terminal.Colour {
       switch self {

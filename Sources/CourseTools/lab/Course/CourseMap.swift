@@ -1,13 +1,13 @@
 import Course
 
-/// The lessons, what is done, and the one thing to do next.
+/// An overview of the lessons, the student's progress, and the next step.
 struct CourseMap {
-  /// A lesson, and how far the student is with it; nil if its files are lost.
+  /// A lesson and its status, which is nil if the lesson's files are missing.
   typealias Place = (lesson: Lesson, standing: LessonStatus?)
 
   let checkout: Checkout
   let progress: Progress
-  /// What is lost, in the order of the lessons.
+  /// The missing folders, in lesson order.
   let losses: [MissingFiles]
   let places: [Place]
 
@@ -21,36 +21,36 @@ struct CourseMap {
     }
   }
 
-  /// The standing in the lesson to work on: the first that is asked for, and not done.
+  /// The status of the first assigned lesson that is not done.
   var current: LessonStatus? { places.filter { !isGiven($0) }.compactMap(\.standing).first { !$0.isDone } }
 
-  /// The one thing to do next.
+  /// The next step for the student.
   var next: String {
     for (lesson, standing) in places.filter({ !isGiven($0) }) {
       guard let standing else {
-        return "restore the files of lesson \(lesson.number): `swift run lab start \(lesson.number)`"
+        return "restore the files for lesson \(lesson.number) with `swift run lab start \(lesson.number)`"
       }
       if let step = standing.next { return step }
     }
-    return "nothing is left to do"
+    return "all lessons are complete"
   }
 
-  /// Whether nothing is asked for in a lesson: the handout contains its solution, and the student has not begun it all
-  /// the same.
+  /// Whether a lesson is not assigned: the student repository includes its solution, and the student has not started it
+  /// anyway.
   private func isGiven(_ place: Place) -> Bool {
     checkout.gives(place.lesson) && place.standing?.hasBegun != true
   }
 
-  /// How far a lesson is, in a word.
+  /// The state to show for a lesson.
   func state(of place: Place) -> LessonStatus.State {
     if isGiven(place) { return .given }
     return place.standing?.state ?? .lost
   }
 
-  /// All lessons together that are asked for.
+  /// The totals of all assigned lessons.
   var totals: Totals { Totals(of: places.filter { !isGiven($0) }.compactMap(\.standing)) }
 
-  /// The sums of several lessons.
+  /// Holes, tests and points, summed over several lessons.
   struct Totals: Encodable, Equatable {
     let holes: Int
     let filled: Int

@@ -1,59 +1,59 @@
 import Course
 
-/// How far a student is with a lesson.
+/// A student's progress in one lesson.
 struct LessonStatus {
   let lesson: Lesson
-  /// The form in which it is solved.
+  /// The form in which the student is solving the lesson.
   var form = Form.guided
   let open: [OpenHole]
-  /// How many holes there are in all, if the handout says so. A server of one's own design has none.
+  /// The total number of holes that the handout lists; nil in open form or without a handout.
   let holes: Int?
-  /// The tests that are known: those that were run.
+  /// The recorded results of the tests that have run.
   let tests: [Progress.Test]
-  /// What the lesson's suite asks for.
+  /// The number of tests and points in the lesson's suite.
   var suite = SuiteSize()
-  /// Whether the lesson was begun, or has something filled in.
+  /// Whether the student has started the lesson or filled any hole.
   var hasBegun = true
-  /// Whether some of the tests were run on other files than those that are here.
+  /// Whether the student's files have changed since some of the tests ran.
   var hasChanged = false
-  /// Whether some results were earned on other tests than the present ones. They are not counted.
+  /// Whether some results come from an older version of the tests. Those results are not counted.
   var hasOutdatedResults = false
-  /// Whether it is known that the files do not compile.
+  /// Whether the current files are known not to compile.
   var isBroken = false
-  /// The files that are not there any more. The holes in them are not filled.
+  /// The files that have been deleted. Their holes do not count as filled.
   var missing: [String] = []
 
   /// How many holes are filled; nil if that is unknown.
   var filled: Int? { missing.isEmpty && hasBegun ? holes.map { max(0, $0 - open.count) } : nil }
   var passed: [Progress.Test] { tests.filter(\.passed) }
   var earned: Int { passed.reduce(0) { $0 + $1.points } }
-  /// How many tests there are.
+  /// The total number of tests.
   var testCount: Int { max(suite.tests, tests.count) }
-  /// What there is to earn.
+  /// The maximum number of points.
   var points: Int { max(suite.points, tests.reduce(0) { $0 + $1.points }) }
 
   var isDone: Bool { next == nil }
 
-  /// What to do next in this lesson; nil if it is done.
+  /// The next step in this lesson; nil if the lesson is done.
   var next: String? {
     let command = "`swift run lab test \(lesson.number)`"
-    guard hasBegun else { return "begin lesson \(lesson.number) with `swift run lab start \(lesson.number)`" }
+    guard hasBegun else { return "start lesson \(lesson.number) with `swift run lab start \(lesson.number)`" }
     if let file = missing.first {
-      return "\(file) is missing; `swift run lab start \(lesson.number)` restores the original"
+      return "\(file) is missing; restore the original with `swift run lab start \(lesson.number)`"
     }
-    if isBroken { return "see what the compiler says: \(command)" }
+    if isBroken { return "run \(command) to see the compile errors" }
     if let hole = open.first {
       let first = tests.isEmpty && filled == 0 ? "read \(lesson.handout), then " : ""
-      return "\(first)fill hole \(hole.number), \(hole.place), then \(command)"
+      return "\(first)fill hole \(hole.number) (\(hole.place)) and run \(command)"
     }
-    if hasOutdatedResults { return "the tests have changed since you ran them: \(command)" }
-    if form == .open && tests.isEmpty { return "write your server in \(lesson.openFolder), then \(command)" }
+    if hasOutdatedResults { return "run \(command) again, because the tests have changed" }
+    if form == .open && tests.isEmpty { return "write your server in \(lesson.openFolder), then run \(command)" }
     if let failing = tests.first(where: { !$0.passed }) {
       let option = failing.source?.option ?? ""
-      return "fix \(failing.test): `swift run lab test \(lesson.number) --only \(failing.test)\(option)`"
+      return "fix \(failing.test), then run `swift run lab test \(lesson.number) --only \(failing.test)\(option)`"
     }
-    if hasChanged { return "your files have changed since they passed: \(command)" }
-    return tests.isEmpty || tests.count < testCount ? "all tests of lesson \(lesson.number): \(command)" : nil
+    if hasChanged { return "run \(command) again, because your files have changed" }
+    return tests.isEmpty || tests.count < testCount ? "run the full test suite with \(command)" : nil
   }
 }
 

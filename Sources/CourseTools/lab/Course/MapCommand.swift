@@ -1,11 +1,11 @@
 import Console
 import Course
 
-/// `lab`: the lessons, and the one thing to do next.
+/// `lab`: shows the student's progress and the next step.
 struct MapCommand: Command {
   static let name = "map"
   static let example = "map"
-  static let purpose = "the lessons, what is done, and what to do next"
+  static let purpose = "show your progress and what to do next"
 
   var format = OutputFormat.text
 
@@ -30,11 +30,13 @@ extension MapCommand {
   static let help = """
     swift run lab [map] [--format text|json]
 
-    Shows the lessons, how many holes are filled, how many tests passed in the last run and what they are worth, and
-    the one thing to do next. "Untested edits" means that the files have changed since the last run. "Tests
-    changed" means that the last run used other tests, so its points are not counted.
+    Lists the lessons with the holes that you have filled, and the tests passed and points earned in the last run. Then
+    it suggests the next step.
 
-      --format json    prints one JSON document
+    The status "untested edits" means that your files have changed since the last run. The status "tests changed" means
+    that the last run used an older version of the tests, so its points no longer count.
+
+      --format json    print the result as JSON
 
     Examples:
       swift run lab

@@ -1,61 +1,63 @@
 import Course
 
-/// What to do when tests of a lesson pass: there is always a next thing.
+/// Suggests what to do after a test run in which every test passed.
 struct NextSteps {
   let lesson: Lesson
   let checkout: Checkout
-  /// Which code passed.
+  /// The code that was tested.
   var source = CodeSource.labs
-  /// Whether all tests of the lesson were run.
+  /// Whether the lesson's full suite ran.
   let areAll: Bool
-  /// Whether they were run with other seeds than their own.
+  /// Whether the run used seeds other than the default ones.
   let areOtherSeeds: Bool
   /// The holes that are still open.
   var openHoles: [OpenHole] = []
-  /// What is known to be left to do in the lesson: a hole, or a test that failed when it was run last.
+  /// The remaining work in the lesson, if any is known: an open hole, or a test that failed in its last run.
   var unfinished: String?
 
-  /// The steps, in lines.
+  /// The suggestions, one per line.
   var text: String {
-    guard areAll else { return "Next: \(unfinished ?? "all tests of the lesson, `\(command)`")" }
+    guard areAll else { return "Next: \(unfinished ?? "run the full test suite with `\(command)`")" }
     if let hole = openHoles.first {
-      return "Next: hole \(hole.number) is still open, \(hole.place); no test reached it"
+      return "Next: fill hole \(hole.number) (\(hole.place)). No test reached it, but it is still open."
     }
     let steps = seeds + stack + demo + note + following
     let isLast = lesson == Lesson.all.last
-    let title = "Lesson \(lesson.number) is done\(isLast ? ", and you have built Raft. You can also" : ". Next"):"
+    let title = "Lesson \(lesson.number) is done\(isLast ? ", and you have built Raft. You can also" : ". Next steps"):"
     return ([title] + steps.map { "  - \($0)" } + questions).joined(separator: "\n")
   }
 
-  /// What the handout asks at its end: a line before them, and the lines of the questions.
+  /// The closing questions of the handout, with a line that introduces them.
   private var questions: [String] {
     guard let handout = try? checkout.text(of: lesson.handout) else { return [] }
     let lines = handout.lines.drop { !$0.hasSuffix("in a few sentences each:") }.dropFirst()
     let asked = lines.prefix { $0.hasPrefix("  ") }.map { String($0) }
-    return asked.isEmpty ? [] : ["", "And answer these, in a few sentences each:"] + asked
+    return asked.isEmpty ? [] : ["", "Answer these questions, in a few sentences each:"] + asked
   }
 
   private var command: String { "swift run lab test \(lesson.number)\(source.option)" }
 
-  private var seeds: [String] { areOtherSeeds ? [] : ["other seeds: \(command) --seeds 50 --seed-base 1000"] }
+  private var seeds: [String] {
+    areOtherSeeds ? [] : ["Test with more random seeds: \(command) --seeds 50 --seed-base 1000"]
+  }
 
-  /// The same on the student's own earlier lessons, which the course's own solutions stood in for.
+  /// Suggests `--mine` if the run used the reference solutions for earlier lessons that the student has finished.
   private var stack: [String] {
     let below = CodeSource.ownStack.ownLessons(for: lesson).dropLast()
     let isWhole = checkout.ownLessons(for: lesson, source) == lesson.stack
     guard !isWhole, below.allSatisfy(checkout.holds), below.allSatisfy(isWritten),
       checkout.ownLessons(for: lesson, .ownStack) == lesson.stack
     else { return [] }
-    return ["on your own earlier lessons: \(command)\(CodeSource.ownStack.option)"]
+    return ["Test on top of your own earlier lessons: \(command)\(CodeSource.ownStack.option)"]
   }
 
-  /// The student's servers at work.
+  /// Suggests ways to watch the student's servers run.
   private var demo: [String] {
     guard Tool.demo.isHere(checkout) else { return [] }
     let servers = "\(lesson.number)\(source.option)"
     return [
-      "see your servers at work, and crash them: swift run lab demo \(servers)",
-      "the same in a browser: swift run lab play \(servers)",
+      "Watch your servers run, and try crashing them: swift run lab demo \(servers)",
+      "Explore them in a browser: swift run lab play \(servers)",
     ]
   }
 
@@ -66,14 +68,13 @@ struct NextSteps {
   }
 
   private var note: [String] {
-    let note = checkout.exists(lesson.note) ? ["read \(lesson.note)"] : []
+    let note = checkout.exists(lesson.note) ? ["Read the lecture note, \(lesson.note)"] : []
     let comparison =
       isOpen
-      ? "compare your design with the course's, in \(lesson.sourceFolder)"
-      : "compare your files with the solution: swift run lab diff \(lesson.number)"
+      ? "Compare your design with the reference solution in \(lesson.sourceFolder)"
+      : "Compare your code with the reference solution: swift run lab diff \(lesson.number)"
     let solution = checkout.exists(lesson.sourceFolder) ? [comparison] : []
-    let steps = (note + solution).joined(separator: ", and ")
-    return steps.isEmpty ? [] : [steps]
+    return note + solution
   }
 
   private var following: [String] {
@@ -81,6 +82,6 @@ struct NextSteps {
       return []
     }
     let option = checkout.missingParts(for: next, .labs) == nil ? "" : " --open"
-    return ["lesson \(next.number), \(next.title.lowercased()): swift run lab start \(next.number)\(option)"]
+    return ["Start lesson \(next.number) (\(next.title.lowercased())): swift run lab start \(next.number)\(option)"]
   }
 }

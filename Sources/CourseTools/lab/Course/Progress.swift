@@ -2,17 +2,16 @@ import Console
 import Course
 import Foundation
 
-/// What the student's files achieved when they were last graded, and the hints that were asked for, kept in a file that
-/// git ignores.
+/// The student's latest test results and the hints shown so far. They are stored in a file that git ignores.
 struct Progress: Codable, Equatable {
   struct Test: Codable, Equatable {
     let test: String
     let points: Int
     let passed: Bool
-    /// The run that failed last.
+    /// The most recent failing run.
     var run: Run?
-    /// Which code it was: the student's on the course's own solutions, or on the student's own earlier lessons. Nil in
-    /// files of older versions.
+    /// Whether the earlier lessons were built from the reference solutions or from the student's code. Nil in files
+    /// from older versions.
     var source: CodeSource?
     /// The checksum of the lesson's files that were tested; nil in files of older versions.
     var files: UInt32?
@@ -21,18 +20,18 @@ struct Progress: Codable, Equatable {
   }
 
   private var courseVersion = CourseVersion.current
-  /// The tests of each lesson that was begun, by its number.
+  /// The test results of each started lesson, keyed by lesson number.
   private var lessons: [String: [Test]] = [:]
-  /// How many hints were shown for a hole, by its number.
+  /// The number of hints shown, keyed by hole number.
   private var hints: [String: Int] = [:]
-  /// The checksum of a lesson's files that did not compile when they were tested last, by its number.
+  /// The checksum of the files that failed to compile in a lesson's last run, keyed by lesson number.
   private var broken: [String: UInt32] = [:]
 
   static let file = ".progress.json"
 
   init() {}
 
-  /// Reads a file of this or an older version. A part that is missing is empty.
+  /// Decodes a file from this or an older version. Missing fields default to empty.
   init(from decoder: any Decoder) throws {
     let values = try decoder.container(keyedBy: CodingKeys.self)
     lessons = try values.decodeIfPresent([String: [Test]].self, forKey: .lessons) ?? [:]
@@ -50,13 +49,13 @@ extension Progress {
 
   mutating func begin(_ lesson: Lesson) { lessons["\(lesson.number)", default: []] += [] }
 
-  /// Begins a lesson again: nothing is known of the files that are there now.
+  /// Restarts a lesson and discards its results.
   mutating func beginAnew(_ lesson: Lesson) {
     lessons["\(lesson.number)"] = []
     broken["\(lesson.number)"] = nil
   }
 
-  /// Records new results. The results of the other tests stay as they are.
+  /// Records new results. Unless `areAll` is true, the results of other tests are kept.
   mutating func record(
     _ results: [TestResult], of lesson: Lesson, from source: CodeSource = .labs, areAll: Bool, files: UInt32? = nil,
     suite: UInt32? = nil
@@ -72,13 +71,13 @@ extension Progress {
     broken["\(lesson.number)"] = nil
   }
 
-  /// Records that files of a lesson do not compile. The results of earlier files stay.
+  /// Records that a lesson's files do not compile. Earlier test results are kept.
   mutating func recordBroken(_ lesson: Lesson, files: UInt32) {
     begin(lesson)
     broken["\(lesson.number)"] = files
   }
 
-  /// Whether it is known that these files of a lesson do not compile.
+  /// Whether the files with this checksum are known not to compile.
   func isBroken(_ lesson: Lesson, files: UInt32) -> Bool { broken["\(lesson.number)"] == files }
 }
 
@@ -87,7 +86,7 @@ extension Progress {
 extension Progress {
   func hintsShown(for hole: String) -> Int { max(0, hints[hole] ?? 0) }
 
-  /// The holes of a lesson for which hints were shown, and how many.
+  /// The number of hints shown for each hole in a lesson. Holes with none are omitted.
   func hintsShown(in lesson: Lesson) -> [String: Int] { hints.filter { $0.key.hasPrefix("\(lesson.number).") } }
 
   mutating func recordHints(shown: Int, for hole: String) { hints[hole] = max(shown, hintsShown(for: hole)) }
@@ -110,7 +109,7 @@ extension Checkout {
     return try? JSONDecoder().decode(Progress.self, from: data)
   }
 
-  /// The recorded results of a lesson, without those that were earned on other tests than the present ones.
+  /// A lesson's recorded results, excluding those from an older version of the tests.
   func currentResults(of lesson: Lesson) throws -> [Progress.Test] {
     let results = try progress.tests(of: lesson)
     guard !results.isEmpty else { return [] }
@@ -121,10 +120,10 @@ extension Checkout {
     return results.filter { $0.suite.map { $0 == suite } ?? olderMatch }
   }
 
-  /// A number that changes when the student's files of a lesson do.
+  /// The checksum of the student's files for a lesson.
   func checksum(of lesson: Lesson) throws -> UInt32 { try checksum(of: lesson.labFolder, [".swift"]) }
 
-  /// A number that changes when the tests of a lesson or their points do.
+  /// The checksum of a lesson's tests and points tables.
   func suiteChecksum(of lesson: Lesson) throws -> UInt32 { try checksum(of: lesson.testFolder, [".swift", ".txt"]) }
 
   private func checksum(of folder: String, _ suffixes: [String]) throws -> UInt32 {
@@ -155,6 +154,6 @@ extension Context {
     let folder = checkout.newBackupFolder(named: "progress")
     let file = try checkout.makeFolder(folder).appending(path: Progress.file)
     try FileManager.default.moveItem(at: checkout.url(Progress.file), to: file)
-    terminal.note("\(Progress.file) is damaged. It was moved to \(folder), and a new one is started.")
+    terminal.note("\(Progress.file) is damaged. It was moved to \(folder) and replaced with a new file.")
   }
 }

@@ -1,40 +1,42 @@
 import Console
 import Course
 
-/// The hints for a hole that are shown, and what can be done after that.
+/// The output of `lab hint` for one hole: the hints revealed so far, and where to get more help.
 struct HintAnswer {
   let hints: Hints
-  /// How many of them are shown, the first ones.
+  /// The number of hints to show.
   let shown: Int
   let lesson: Lesson
-  /// Where the hole is; nil if it is filled.
+  /// The location of the hole; nil if it is filled.
   let place: OpenHole?
   /// Whether there is a solution to compare with.
   let hasSolution: Bool
-  /// Whether files of the lesson are missing: then it is unknown whether the hole is filled.
+  /// Whether some of the lesson's files are missing, in which case the hole may or may not be filled.
   var isLost = false
-  /// The form in which the student solves the lesson. The open one has no holes.
+  /// The form in which the student is solving the lesson. The open form has no holes.
   var form = Form.guided
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.paint("Hole \(hints.hole): \(hints.about)", .bold)
-    let absent = isLost ? "Files are missing; `swift run lab start \(lesson.number)` restores them." : nil
-    let filled = form == .guided ? "It is filled." : "You solve this lesson in open form; the rule is the same."
+    let absent = isLost ? "Some files are missing. Restore them with `swift run lab start \(lesson.number)`." : nil
+    let filled =
+      form == .guided
+      ? "You have already filled this hole." : "The open form has no holes, but the same rule applies to your server."
     let state = place?.place ?? absent ?? filled
     return [title + "\n" + state, hints.text(through: shown), further].joined(separator: "\n\n")
   }
 
-  /// What to do when this did not help.
+  /// Where to get more help.
   private var further: String {
     guard shown == Hints.count else {
-      return "Hint \(shown) of \(Hints.count). The next: `swift run lab hint \(hints.hole)`".wrapped()
+      return "Hint \(shown) of \(Hints.count). For the next hint, run `swift run lab hint \(hints.hole)`.".wrapped()
     }
-    let solution = hasSolution ? ", or compare with the solution: `swift run lab diff \(lesson.number) --spoil`" : ""
+    let solution = hasSolution ? ", or view the solution with `swift run lab diff \(lesson.number) --spoil`" : ""
     guard place != nil else { return "That was the last hint." }
-    return "That was the last hint. If it does not help: \(lesson.note) explains the whole lesson\(solution).".wrapped()
+    return "That was the last hint. If you are still stuck, read \(lesson.note)\(solution).".wrapped()
   }
 
-  /// The same for a program.
+  /// The JSON output.
   var document: Document {
     Document(
       hole: hints.hole, about: hints.about, isOpen: place != nil, shown: shown, of: Hints.count,

@@ -1,30 +1,30 @@
 import Console
 import Course
 
-/// `lab hint`: shows the hints for a hole, one more each time.
+/// `lab hint`: reveals the hints for a hole, one per invocation.
 struct HintCommand: Command {
   static let name = "hint"
   static let example = "hint 1.3"
-  static let purpose = "help with hole 1.3, one more hint each time"
+  static let purpose = "show the next hint for hole 1.3"
 
-  /// What the hints are about.
+  /// The hole or lesson that the user selected.
   enum Subject: Equatable {
     /// The hole to fill next.
     case next
-    /// All holes of a lesson: a list of them.
+    /// Lists the holes in a lesson.
     case lesson(Lesson)
     case hole(String, of: Lesson)
   }
 
   /// How many hints are shown.
   enum Extent: Equatable {
-    /// One more than the last time.
+    /// One more hint than last time.
     case further
-    /// As many as the last time.
+    /// The same hints as last time.
     case again
     case all
 
-    /// How many hints are shown to a reader who has seen `seen` of them.
+    /// The number of hints to show to a user who has already seen `seen` of them.
     func shown(after seen: Int) -> Int {
       switch self {
       case .further: min(seen + 1, Hints.count)
@@ -49,20 +49,21 @@ struct HintCommand: Command {
     return true
   }
 
-  /// The hole that the map says to fill next.
+  /// The next hole to fill, according to the course map.
   private func nextHole(in checkout: Checkout) throws -> (String, Lesson) {
     guard let standing = try CourseMap(of: checkout).current else {
-      throw CommandError.failed("all lessons are done; `swift run lab hint 1` lists the holes of lesson 1")
+      throw CommandError.failed(
+        "all lessons are complete; to reread hints, name a lesson, as in `swift run lab hint 1`")
     }
     if standing.form == .open, standing.open.isEmpty {
       throw CommandError.failed(
-        "you solve lesson \(standing.lesson.number) in open form, which has no holes; what the hints of the guided form"
-          + " say about the rules is true all the same: `swift run lab hint \(standing.lesson.number)` lists them")
+        "you are solving lesson \(standing.lesson.number) in open form, which has no holes. The hints for the"
+          + " guided form explain the same rules; list them with `swift run lab hint \(standing.lesson.number)`")
     }
     guard let hole = standing.open.first else {
       throw CommandError.failed(
-        "all holes of lesson \(standing.lesson.number) are filled, and hints are about holes;"
-          + " `swift run lab hint \(standing.lesson.number)` lists them")
+        "you have filled every hole in lesson \(standing.lesson.number); to choose a hole anyway, list them with"
+          + " `swift run lab hint \(standing.lesson.number)`")
     }
     return (hole.number, standing.lesson)
   }
@@ -74,11 +75,12 @@ struct HintCommand: Command {
     let page = try checkout.hints(of: lesson)
     guard let hints = page.hints(for: hole) else {
       let last = page.holes.last?.hole ?? ""
-      throw CommandError.usage("lesson \(lesson.number) has the holes \(lesson.number).1 to \(last), not \(hole)")
+      throw CommandError.usage(
+        "there is no hole \(hole); lesson \(lesson.number) has holes \(lesson.number).1 to \(last)")
     }
     let shown = extent.shown(after: try checkout.progress.hintsShown(for: hole))
     guard shown > 0 else {
-      throw CommandError.failed("you have seen no hint for hole \(hole) yet; without --again you see the first")
+      throw CommandError.failed("you have not seen any hints for hole \(hole) yet; omit --again to see the first one")
     }
     if try !checkout.pagesToCome(of: lesson).isEmpty { try context.require(lesson, from: .labs) }
     record(shown, for: hole, in: context)
@@ -90,13 +92,13 @@ struct HintCommand: Command {
     try context.show(format, text: text, document: answer.document)
   }
 
-  /// Records the hints that are shown. Where nothing can be written, the reader still sees them.
+  /// Records how many hints were shown. A failed write only prints a warning, so hints work in a read-only checkout.
   private func record(_ shown: Int, for hole: String, in context: Context) {
     do {
       try context.updateProgress { $0.recordHints(shown: shown, for: hole) }
     } catch {
       let reason = (error as? CommandError)?.message ?? error.localizedDescription
-      context.terminal.note("lab: \(reason); this hint is not recorded, so give --all to see more")
+      context.terminal.note("lab: \(reason); this hint was not recorded, so use --all to see the remaining hints")
     }
   }
 
@@ -125,28 +127,29 @@ extension HintCommand {
     format = try arguments.format()
     switch (arguments.has("--again"), arguments.has("--all")) {
     case (true, true):
-      throw CommandError.usage(
-        "--again shows the hints that you have seen, --all shows all of them; give one of the two")
+      throw CommandError.usage("--again and --all cannot be combined")
     case (true, false): extent = .again
     case (false, true): extent = .all
     case (false, false): extent = .further
     }
     if case .lesson(let lesson) = subject, extent != .further {
       throw CommandError.usage(
-        "--again and --all are for one hole, as in `swift run lab hint \(lesson.number).1 --all`")
+        "--again and --all require a single hole, as in `swift run lab hint \(lesson.number).1 --all`")
     }
   }
 
   static let help = """
     swift run lab hint [N.H | N] [--again | --all] [--format text|json]
 
-    Helps with hole H of lesson N, one step at a time: first a question, then a pointer into the paper, then nearly the
-    answer. Without a number it is about the hole to fill next; the number of a lesson lists its holes. The file
-    .progress.json keeps how many hints you have seen.
+    Shows the hints for hole H in lesson N. A hole is a function body that you fill in. Each hole has three hints: a
+    question, a pointer to the paper, and an outline of the answer. Each invocation reveals one more, and .progress.json
+    records how many you have seen.
 
-      --again          shows only the hints that you have seen
-      --all            shows all three
-      --format json    prints one JSON document
+    Without an argument, shows a hint for the next hole to fill. With only a lesson number, lists that lesson's holes.
+
+      --again          repeat the hints that you have seen, without revealing another
+      --all            show all three hints
+      --format json    print the result as JSON
 
     Examples:
       swift run lab hint 1.3
@@ -156,12 +159,12 @@ extension HintCommand {
 }
 
 extension HintCommand.Subject {
-  /// What a word of the command line names.
+  /// Parses a hole number or a lesson number.
   init(naming word: String) throws {
     let numbers = word.split(separator: ".", omittingEmptySubsequences: false)
     guard numbers.count == 2, let hole = Int(numbers[1]), hole > 0 else {
       guard numbers.count == 1, Int(word) != nil else {
-        throw CommandError.usage("hint takes a hole such as 1.3, or a lesson such as 1, not \"\(word)\"")
+        throw CommandError.usage("expected a hole such as 1.3 or a lesson such as 1, not \"\(word)\"")
       }
       self = .lesson(try .named(word))
       return

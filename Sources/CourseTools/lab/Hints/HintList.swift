@@ -1,12 +1,12 @@
 import Console
 import Course
 
-/// The holes of a lesson: what each is about, and how much help was asked for.
+/// A table of the holes in a lesson, with the topic of each and the number of hints shown.
 struct HintList: Encodable {
   struct Row: Encodable {
     let hole: String
     let about: String
-    /// Whether it is still to be filled. Nil in open form, which has no holes.
+    /// Whether the hole is unfilled. Nil in open form, which has no holes.
     let isOpen: Bool?
     /// How many of its hints were shown.
     let shown: Int
@@ -21,7 +21,7 @@ struct HintList: Encodable {
   }
 
   func text(on terminal: Terminal) -> String {
-    let heading = terminal.paint("The holes of lesson \(lesson), \(title.lowercased())", .bold)
+    let heading = terminal.paint("Holes in lesson \(lesson): \(title.lowercased())", .bold)
     let width = holes.map(\.about.count).max() ?? 0
     let rows = holes.map { row in
       let shown = row.shown == 0 ? "" : "\(row.shown) of \(Hints.count) hints seen"
@@ -34,6 +34,6 @@ struct HintList: Encodable {
 
   private var footer: String {
     let hole = holes.first { $0.isOpen == true }?.hole ?? holes.first?.hole ?? "\(lesson).1"
-    return "Help with one of them, one more hint each time: `swift run lab hint \(hole)`"
+    return "To get a hint, name a hole: `swift run lab hint \(hole)`"
   }
 }

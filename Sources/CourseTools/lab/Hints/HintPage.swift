@@ -1,21 +1,21 @@
 import Console
 import Course
 
-/// A file of hints, one lesson's:
+/// The parsed hint file of one lesson. The format is:
 ///
 ///     # Hints for lesson 1: leader election
 ///
 ///     ## 1.1 What a majority is
 ///
 ///     1. A question …
-///        that goes on in the next line.
-///     2. A pointer into the paper …
-///     3. Nearly the answer:
+///        that continues on the next line.
+///     2. A pointer to the paper …
+///     3. An outline of the answer:
 ///
 ///            code
 struct HintPage: Equatable {
   private(set) var holes: [Hints] = []
-  /// What is wrong with the file, and where.
+  /// The format errors in the file, with their locations.
   private(set) var faults: [String] = []
 
   init(_ text: String) {
@@ -24,7 +24,7 @@ struct HintPage: Equatable {
     }
     for place in holes.indices { holes[place].steps = holes[place].steps.map { $0.withoutTrailingSpace } }
     faults += holes.filter { $0.steps.count != Hints.count }.map {
-      "hole \($0.hole) has \(counted($0.steps.count, "hint")), and needs \(Hints.count)"
+      "hole \($0.hole) has \(counted($0.steps.count, "hint")), but needs \(Hints.count)"
     }
   }
 
@@ -37,11 +37,11 @@ struct HintPage: Equatable {
       if Int(item.1) != hints.steps.count + 1 { faults.append("line \(number): hint \(item.1) is out of order") }
       holes[holes.count - 1].steps.append(String(item.2))
     } else if !goOn(with: line) {
-      faults.append("line \(number): \"\(line.shortened(to: 40))\" belongs to no hint")
+      faults.append("line \(number): \"\(line.shortened(to: 40))\" is not part of a hint")
     }
   }
 
-  /// Adds a line to the hint that was begun last. Says whether it can belong to one.
+  /// Appends a continuation line to the current hint. Returns false if the line cannot be part of a hint.
   private mutating func goOn(with line: Substring) -> Bool {
     guard !line.trimmed.isEmpty else {
       if let last = holes.last?.steps.indices.last { holes[holes.count - 1].steps[last] += "\n" }
@@ -58,11 +58,11 @@ extension Checkout {
   func hints(of lesson: Lesson) throws -> HintPage {
     guard exists(lesson.hints) else {
       throw CommandError.environment(
-        "\(lesson.hints) is missing, so there are no hints for lesson \(lesson.number);"
-          + " `git restore \(lesson.hints)` brings it back if it was here")
+        "\(lesson.hints) is missing, so there are no hints for lesson \(lesson.number). If you deleted it,"
+          + " restore it with `git restore \(lesson.hints)`")
     }
     let page = HintPage(try text(of: lesson.hints))
-    if let fault = page.faults.first { throw CommandError.environment("\(lesson.hints) cannot be read: \(fault)") }
+    if let fault = page.faults.first { throw CommandError.environment("cannot parse \(lesson.hints): \(fault)") }
     return page
   }
 }

@@ -1,17 +1,17 @@
 import Console
 
-/// The hints for one hole: a question, a pointer into the paper, and nearly the answer.
+/// The hints for one hole: a question, a pointer to the paper, and an outline of the answer.
 struct Hints: Equatable {
   static let count = 3
 
   /// The number of the hole, as in `1.3`.
   let hole: String
-  /// What the hole is about, in a few words that give nothing away.
+  /// A short title that does not reveal the answer.
   let about: String
-  /// The hints in their order, in lines as they were written. Code stands four columns to the right.
+  /// The hints in order, with their original line breaks. Code is indented by four spaces.
   var steps: [String] = []
 
-  /// The first hints, numbered, for a screen of 80 columns.
+  /// Formats the first `step` hints as a numbered list, 80 columns wide.
   func text(through step: Int) -> String {
     steps.prefix(step).enumerated()
       .map { place, hint in Self.screenText(hint, after: "  \(place + 1). ") }
@@ -28,7 +28,7 @@ struct Hints: Equatable {
     return paragraphs.joined(separator: "\n\n")
   }
 
-  /// The lines of each paragraph: it ends where a line is empty, or where code begins or ends.
+  /// Splits a hint into paragraphs at blank lines and at the boundaries between prose and code.
   private static func paragraphs(of hint: String) -> [[Substring]] {
     var paragraphs: [[Substring]] = [[]]
     for line in hint.lines {

@@ -2,13 +2,13 @@ import Console
 import Course
 import Foundation
 
-/// Changes the form in which a lesson is solved. Each form has files of its own: those of the other one are put aside,
-/// and come back with it.
+/// Switches a lesson between the guided and open forms. Each form has its own files. Those of the inactive form are
+/// moved aside, and restored when the student switches back.
 struct FormChange {
   let lesson: Lesson
   let checkout: Checkout
 
-  /// Puts the files of this form in place. Returns the folder with the others; nil if there are none.
+  /// Switches to a form. Returns the folder to which the previous form's files were moved; nil if there were none.
   @discardableResult
   func make(_ form: Form) throws -> String? {
     let former = checkout.form(of: lesson)
@@ -19,7 +19,7 @@ struct FormChange {
     let files = names(in: lesson.labFolder).filter { !lesson.has($0, in: form) }
     let shelf = lesson.shelf(of: form)
     let returning = names(in: shelf)
-    // Nothing is moved unless everything can be.
+    // Check for conflicts first, so that either all files move or none do.
     try expectRoom(for: files, from: lesson.labFolder, in: lesson.shelf(of: former))
     try expectRoom(for: returning, from: shelf, in: lesson.labFolder, without: files)
     try move(files, from: lesson.labFolder, to: lesson.shelf(of: former))
@@ -32,17 +32,18 @@ struct FormChange {
     return files.isEmpty ? nil : lesson.shelf(of: former)
   }
 
-  /// The files below a folder, relative to it. An editor's backup may hold work, so it moves with the others.
+  /// The files below a folder, relative to it. Editor backups are included, because they may contain work.
   private func names(in folder: String) -> [String] {
     checkout.entries(in: folder).filter { !checkout.isFolder("\(folder)/\($0)") && !$0.contains(".#") }
   }
 
-  /// Throws if a file is in the way of one that is to be moved. Those that leave the folder before are not.
+  /// Throws if a move would overwrite a file. Files in `leaving` are moved away first, so they do not conflict.
   private func expectRoom(
     for files: [String], from folder: String, in other: String, without leaving: [String] = []
   ) throws {
     if let file = files.first(where: { !leaving.contains($0) && checkout.exists("\(other)/\($0)") }) {
-      throw CommandError.failed("\(other)/\(file) is in the way of \(folder)/\(file); move one of them away")
+      throw CommandError.failed(
+        "cannot move \(folder)/\(file), because \(other)/\(file) already exists; rename or delete one of them")
     }
   }
 

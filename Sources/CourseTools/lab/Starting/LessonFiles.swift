@@ -1,15 +1,15 @@
 import Console
 import Course
 
-/// The student's files of a lesson, and their first texts: those before the student changed anything.
+/// The student's files for a lesson, together with their original contents.
 struct LessonFiles {
-  /// Whose work a file is.
+  /// How a file compares with its original.
   enum State: String, Encodable {
-    /// The file should be there, and is not.
+    /// The file has been deleted or was never created.
     case missing
-    /// The course's, as in the handout.
+    /// The file is identical to the original.
     case untouched
-    /// The student's, or its first text is unknown.
+    /// The student has edited or created the file, or its original is unknown.
     case yours
   }
 
@@ -17,11 +17,11 @@ struct LessonFiles {
     /// The path, relative to the package.
     let path: String
     let state: State
-    /// Its first text; nil if that is unknown.
+    /// The original contents; nil if they are unknown.
     let text: String?
   }
 
-  /// The files, in alphabetical order. The handout is one of them where git knows it.
+  /// The files in alphabetical order, including the handout if git tracks it.
   let files: [File]
 
   init(of lesson: Lesson, in checkout: Checkout) throws {
@@ -34,28 +34,28 @@ struct LessonFiles {
     }
   }
 
-  /// Makes those that are missing, as they were at first.
+  /// Recreates the missing files from their originals.
   func bringMissing(to checkout: Checkout) throws {
     for file in files where file.state == .missing {
       if let text = file.text { try checkout.write(text, to: file.path) }
     }
   }
 
-  /// Whether there is any code in them, or will be once they are made.
+  /// Whether there are any Swift files, counting the missing ones.
   var haveCode: Bool { files.contains { $0.path.hasSuffix(".swift") } }
 
-  /// Whether there is anything in them that the course did not put there.
+  /// Whether the student has edited or created any Swift file.
   var haveWork: Bool { files.contains { $0.state == .yours && $0.path.hasSuffix(".swift") } }
 }
 
 extension Checkout {
-  /// The Swift files of a lesson that were handed out, and are not there any more.
+  /// The lesson's original Swift files that have been deleted.
   func missingFiles(of lesson: Lesson) throws -> [String] {
     try LessonFiles(of: lesson, in: self).files.filter { $0.state == .missing && $0.path.hasSuffix(".swift") }.map(
       \.path)
   }
 
-  /// Copies the student's texts into a folder of their own, and returns it; nil if there is nothing to keep.
+  /// Backs up the student's edited files to a new folder and returns its path; nil if there is nothing to back up.
   func keep(_ files: [LessonFiles.File], of lesson: Lesson) throws -> String? {
     let own = files.filter { $0.state == .yours }
     guard !own.isEmpty else { return nil }
@@ -67,13 +67,13 @@ extension Checkout {
   }
 }
 
-/// What the files of a lesson were at first: cut from the solution if it is here, and otherwise as the handout's record
-/// or git has them.
+/// Finds the original contents of a lesson's files. They are generated from the reference solution if the checkout has
+/// it, and otherwise read from `.handout.json` or git.
 private struct FirstTexts {
   let lesson: Lesson
   let checkout: Checkout
 
-  /// The texts by their paths; none if they are unknown.
+  /// The contents keyed by path; empty if they are unknown.
   func texts() throws -> [String: String] {
     let form = checkout.form(of: lesson)
     var texts = (checkout.exists(lesson.sourceFolder) ? try cut() : try handedOut()).filter { path, _ in
@@ -86,7 +86,7 @@ private struct FirstTexts {
       }
     }
     if form == .open { texts.merge(try checkout.emptyServer(of: lesson)) { $1 } }
-    // Nothing is to be written into the handout, and it gets better: the newest is the best.
+    // Students do not edit the handout, and it may receive corrections, so use the latest committed version.
     texts[lesson.handout] = try git?.text(answering: ["show", "HEAD:./\(lesson.handout)"])
     return texts
   }
@@ -96,12 +96,12 @@ private struct FirstTexts {
   private func cut() throws -> [String: String] {
     let lab = LabFiles(lesson: lesson, checkout: checkout)
     if let fault = try lab.faults().first {
-      throw CommandError.failed("nothing can be cut out of \(fault.file), line \(fault.line): \(fault.message)")
+      throw CommandError.failed("cannot generate the lab from \(fault.file), line \(fault.line): \(fault.message)")
     }
     return Dictionary(uniqueKeysWithValues: try lab.cuts())
   }
 
-  /// The files in the handout's record, or else those of the first commit that had this lesson.
+  /// The originals from `.handout.json`, or else from the first commit that contains this lesson.
   private func handedOut() throws -> [String: String] {
     if let originals = try HandoutRecord(in: checkout)?.originals(of: lesson), !originals.isEmpty { return originals }
     let folder = lesson.labFolder

@@ -2,14 +2,14 @@ import Console
 import Course
 import Foundation
 
-/// `lab reset`: puts files of a lesson back to what they were at first, and keeps what it replaces.
+/// `lab reset`: restores a lesson's original files, after backing up the student's versions.
 struct ResetCommand: Command {
   static let name = "reset"
   static let example = "reset 1"
-  static let purpose = "begin lesson 1 again; what you have written is kept"
+  static let purpose = "back up your work on lesson 1 and start over"
 
   let lesson: Lesson
-  /// The names of the files; all files of the lesson if none is named.
+  /// The files to reset; empty for all files in the lesson.
   var names: [String] = []
 
   func run(in context: Context) throws -> Bool {
@@ -17,25 +17,25 @@ struct ResetCommand: Command {
     let files = try LessonFiles(of: lesson, in: checkout).files.filter { $0.path.hasSuffix(".swift") }
     guard files.contains(where: { $0.text != nil }) else {
       throw CommandError.environment(
-        "the original files of lesson \(lesson.number) are unknown: there is no \(lesson.sourceFolder), no"
-          + " \(HandoutRecord.file) and no git history of \(lesson.labFolder); download the course again")
+        "cannot find the original files for lesson \(lesson.number) in \(lesson.sourceFolder),"
+          + " \(HandoutRecord.file) or the git history of \(lesson.labFolder); download the course again")
     }
     let changed = try chosen(from: files).filter { $0.state != .untouched }
     guard !changed.isEmpty else {
-      try context.terminal.say("Nothing to reset: the files are as they were at first.")
+      try context.terminal.say("Nothing to reset: the files already match the originals.")
       return true
     }
     let folder = try checkout.keep(changed, of: lesson)
     for file in changed {
       if let text = file.text {
         try checkout.write(text, to: file.path)
-        try context.terminal.say("as at first  \(file.path)")
+        try context.terminal.say("restored  \(file.path)")
       } else {
         try FileManager.default.removeItem(at: checkout.url(file.path))
-        try context.terminal.say("taken away   \(file.path)")
+        try context.terminal.say("removed   \(file.path)")
       }
     }
-    if let folder { try context.terminal.say("\nWhat was there before is in \(folder).") }
+    if let folder { try context.terminal.say("\nYour previous files were saved in \(folder).") }
     return true
   }
 
@@ -46,7 +46,7 @@ struct ResetCommand: Command {
         guard let file = files.first(where: { $0.path == name || $0.path.hasSuffix("/\(name)") }) else {
           let known = files.map { String($0.path.dropFirst(lesson.labFolder.count + 1)) }
           throw CommandError.usage(
-            "lesson \(lesson.number) has no file \"\(name)\"; it has \(known.joined(separator: ", "))"
+            "lesson \(lesson.number) has no file \"\(name)\"; its files are \(known.joined(separator: ", "))"
               + Spelling.suggestion(for: name, among: known))
         }
         return file
@@ -64,8 +64,8 @@ extension ResetCommand {
   static let help = """
     swift run lab reset N [FILE ...]
 
-    Puts the files of lesson N, or those that you name, back to what they were at first. What you have written is kept
-    in the folder .replaced, which git ignores.
+    Restores the original versions of the named files, or of all files in lesson N. Files that you added are removed.
+    Your versions are saved first in the folder .replaced, which git ignores.
 
     Examples:
       swift run lab reset 1

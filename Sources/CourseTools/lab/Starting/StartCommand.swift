@@ -1,16 +1,16 @@
 import Console
 import Course
 
-/// `lab start`: brings the files of a lesson, and says where to begin.
+/// `lab start`: sets up a lesson's files and explains where to begin.
 struct StartCommand: Command {
   static let name = "start"
   static let example = "start 1"
-  static let purpose = "begin lesson 1, or restore its files"
+  static let purpose = "start lesson 1, or restore its missing files"
 
   let lesson: Lesson
-  /// The form in which the lesson is to be solved; nil leaves it as it is.
+  /// The form to switch to; nil to keep the current one.
   var form: Form?
-  /// Whether a lesson is begun although earlier ones are not done.
+  /// Whether to start the lesson even if earlier lessons are unfinished.
   var isEarly = false
   var format = OutputFormat.text
 
@@ -20,8 +20,8 @@ struct StartCommand: Command {
     _ = try checkout.progress
     if checkout.gives(lesson), let first = Lesson.all.first(where: checkout.withholds) {
       throw CommandError.failed(
-        "lesson \(lesson.number) is given, with its solution in \(lesson.sourceFolder); the first that you solve is"
-          + " lesson \(first.number): `swift run lab start \(first.number)`")
+        "lesson \(lesson.number) is not assigned, and its solution is in \(lesson.sourceFolder); begin with"
+          + " `swift run lab start \(first.number)`")
     }
     let shelf = try form.flatMap { try change(to: $0, in: context) }
     try context.requireParts(for: lesson)
@@ -29,8 +29,8 @@ struct StartCommand: Command {
     let files = try LessonFiles(of: lesson, in: checkout)
     guard files.haveCode else {
       throw CommandError.environment(
-        "the files of lesson \(lesson.number) are not in \(lesson.labFolder), not in git, and \(lesson.sourceFolder) is"
-          + " not here; clone the course again")
+        "cannot find the files for lesson \(lesson.number) in \(lesson.labFolder), \(lesson.sourceFolder) or the"
+          + " git history; clone the course again")
     }
     try files.bringMissing(to: checkout)
     try context.updateProgress { $0.begin(lesson) }
@@ -43,8 +43,8 @@ struct StartCommand: Command {
     return true
   }
 
-  /// Brings the servers that a handout hides because they repeat what earlier lessons ask for: that of this lesson, and
-  /// those that it builds on.
+  /// Replaces the placeholder servers of this lesson and its prerequisites with the real files. A student repository
+  /// hides those files because they contain answers to earlier lessons.
   private func bringPages(in context: Context) throws {
     let checkout = context.checkout
     for own in checkout.ownLessons(for: lesson, .labs) {
@@ -53,10 +53,10 @@ struct StartCommand: Command {
       if !isEarly { try requireEarlierLessons(in: context) }
       let standIns = try LessonFiles(of: own, in: checkout).files.filter { pages[$0.path] != nil }
       if let folder = try checkout.keep(standIns, of: own) {
-        context.terminal.note("What you wrote into the empty server of lesson \(own.number) is in \(folder).")
+        context.terminal.note("Your edits to lesson \(own.number)'s placeholder file were saved in \(folder).")
       }
       for (path, text) in pages { try checkout.write(text, to: path) }
-      context.terminal.note("New, with holes to fill: \(listed(pages.keys.sorted())).".wrapped())
+      context.terminal.note("Unlocked \(listed(pages.keys.sorted())).".wrapped())
     }
   }
 
@@ -68,7 +68,7 @@ struct StartCommand: Command {
       // The progress file stays on one computer, so a solved lesson may have no results here.
       let isWritten = standing.hasBegun && standing.open.isEmpty && standing.missing.isEmpty && !standing.isBroken
       if isWritten, standing.hasChanged || standing.tests.count < standing.testCount {
-        context.terminal.note("Lesson \(earlier.number) has no results for your present files, so its tests run first.")
+        context.terminal.note("Testing lesson \(earlier.number) first, because its current files have no results.")
         if try TestRun(TestCommand(lesson: earlier), in: context).run().isGood { continue }
         standing = try LessonStatus(of: earlier, in: checkout)
       }
@@ -76,15 +76,16 @@ struct StartCommand: Command {
         standing.isBroken
         ? "it does not compile"
         : standing.tests.isEmpty || standing.hasChanged
-          ? "your present files are not tested yet"
+          ? "your current files have not been tested"
           : "\(standing.passed.count) of \(counted(standing.testCount, "test")) passed in the last run"
       throw CommandError.failed(
-        "lesson \(earlier.number) comes first: \(state) (`swift run lab test \(earlier.number)`). The files of lesson"
-          + " \(lesson.number) show parts of its solution; --early brings them now")
+        "finish lesson \(earlier.number) first: \(state). Run `swift run lab test \(earlier.number)`, or add"
+          + " --early to start anyway. The files for lesson \(lesson.number) reveal part of the solution to lesson"
+          + " \(earlier.number)")
     }
   }
 
-  /// Changes the form, and returns the folder with the files of the other one, if there are any.
+  /// Switches to a form, and returns the folder to which the previous form's files were moved, if any.
   private func change(to form: Form, in context: Context) throws -> String? {
     guard form != context.checkout.form(of: lesson) else { return nil }
     let shelf = try FormChange(lesson: lesson, checkout: context.checkout).make(form)
@@ -99,7 +100,7 @@ extension StartCommand {
     lesson = try arguments.lesson(for: Self.name)
     try arguments.refuseOperands(after: 1)
     guard !arguments.has("--open") || !arguments.has("--guided") else {
-      throw CommandError.usage("a lesson is solved in one form at a time: give --open or --guided")
+      throw CommandError.usage("--open and --guided cannot be combined")
     }
     form = arguments.has("--open") ? .open : arguments.has("--guided") ? .guided : nil
     isEarly = arguments.has("--early")
@@ -109,17 +110,17 @@ extension StartCommand {
   static let help = """
     swift run lab start N [--open | --guided] [--early] [--format text|json]
 
-    Puts the files of lesson N into Labs/, and says what the lesson teaches, what to read, and where to begin. A file
-    that is there stays as it is; a file that you deleted comes back as it was at first.
+    Sets up lesson N in Labs/, and shows its topic, the required reading and the first step. Your existing work is not
+    changed. Files that you deleted are restored to their original versions.
 
-    A lesson has two forms. In guided form, the first one, you fill holes in the course's design. In open form you get
-    an empty server, and design the rest; the tests see only what the server does. Each form keeps its files when you
-    go to the other one.
+    You can solve a lesson in two forms. In the guided form (the default), you fill in missing function bodies, called
+    holes. In the open form, you design the whole server, and the tests check only its behavior. You can switch at any
+    time without losing your work in either form.
 
-      --open           goes to the open form
-      --guided         goes back to the guided form
-      --early          begins the lesson although earlier ones are not done: its files show parts of their solutions
-      --format json    prints one JSON document
+      --open           switch to the open form
+      --guided         switch back to the guided form
+      --early          start before finishing the earlier lessons; the new files reveal part of their solutions
+      --format json    print the result as JSON
 
     Examples:
       swift run lab start 1

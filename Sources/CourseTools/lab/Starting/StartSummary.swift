@@ -5,22 +5,22 @@ import Course
 struct StartSummary {
   let lesson: Lesson
   var form = Form.guided
-  /// Where the files of the other form are, if the form was changed.
+  /// The folder with the previous form's files, if the form was switched.
   var shelf: String?
-  /// The files as they were found. Those that were missing have been made.
+  /// The files in the state in which the command found them. Missing files have since been created.
   let files: [LessonFiles.File]
   let open: [OpenHole]
-  /// The holes that are open in the student's own lessons on which this one builds.
+  /// The open holes in the earlier lessons that this one depends on.
   var below: [OpenHole] = []
   let hasHandout: Bool
-  /// The one thing to do; nil if the lesson is done.
+  /// The next step; nil if the lesson is done.
   let next: String?
 
-  /// The words for a person.
+  /// The text output.
   func text(on terminal: Terminal) -> String {
     let form = form == .open ? ", in open form" : ""
     let title = terminal.paint("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
-    let next = (foundation ?? next ?? "nothing is left to do in this lesson").wrapped(after: "Next: ")
+    let next = (foundation ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
     let work = self.form == .open ? design : holes
     let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, next]
     return parts.joined(separator: "\n\n").reflowed(to: terminal.reportColumns)
@@ -28,50 +28,52 @@ struct StartSummary {
 
   private var fileTable: String {
     let words: [LessonFiles.State: String] = [
-      .missing: "made       ", .untouched: "untouched  ", .yours: "yours      ",
+      .missing: "created    ", .untouched: "untouched  ", .yours: "yours      ",
     ]
     let hasWork = files.contains { $0.state == .yours }
-    // Without its first text it is unknown whether the student has changed a file.
+    // Without the original, there is no way to tell whether the student has changed a file.
     let rows = files.map { "  \($0.text == nil ? "kept       " : words[$0.state] ?? "")\($0.path)" }
-    let kept = shelf.map { "The files of the other form are in \($0), and come back with it.".wrapped() }
+    let kept = shelf.map {
+      "Your files for the other form are saved in \($0), and will be restored if you switch back.".wrapped()
+    }
     let remark = kept ?? (hasWork ? "Your own files were not changed." : nil)
     return ([rows.joined(separator: "\n")] + [remark].compactMap(\.self)).joined(separator: "\n\n")
   }
 
   private var reading: String {
-    let part = form == .open ? "; what it says about holes, and the files they are in, is for the guided form" : ""
+    let part = form == .open ? " (skip the instructions about holes, which are for the guided form)" : ""
     let handout = hasHandout ? [(lesson.handout + part).wrapped(after: "  - ")] : []
     let text = "\(lesson.text.title) (\(lesson.text.address)): \(lesson.reading)"
     return (["Read first:"] + handout + [text.wrapped(after: "  - ")]).joined(separator: "\n")
   }
 
-  /// What a server of the student's own design is asked for.
+  /// The instructions for the open form.
   private var design: String {
     let files = files.map(\.path).filter { $0.hasPrefix(lesson.openFolder) }
     return """
-      The server is yours to design. The tests call what is declared in \(listed(files)), and nothing else: \
-      the comments there say what each function must do. \(Layout.folder(of: "Vocabulary")) has the messages and \
-      the effects. Add types and files as you like.
+      In the open form, you design the server yourself. The tests call only the API declared in \(listed(files)), \
+      where comments specify each function. The message and effect types are in \
+      \(Layout.folder(of: "Vocabulary")). You can add any types and files that you need.
       """.wrapped()
   }
 
-  /// What to do first where the lesson builds on holes; nil if it does not.
+  /// The next step if an earlier lesson that this one depends on has open holes; nil otherwise.
   private var foundation: String? {
     guard let first = below.first, let number = first.number.split(separator: ".").first else { return nil }
     let count = below.count { $0.number.hasPrefix("\(number).") }
     let are = count == 1 ? "is" : "are"
     return """
-      this lesson builds on your lesson \(number), where \(counted(count, "hole")) \(are) open: fill hole \
-      \(first.number) first, \(first.place), then `swift run lab test \(number)`
+      this lesson depends on your code for lesson \(number), where \(counted(count, "hole")) \(are) still open. \
+      Fill hole \(first.number) (\(first.place)) first, then run `swift run lab test \(number)`
       """
   }
 
-  /// How many holes there are to fill, and where.
+  /// The number of open holes in each file.
   private var holes: String {
-    guard let first = open.first else { return "No hole is open." }
+    guard let first = open.first else { return "All holes are filled." }
     let are = open.count == 1 ? "is" : "are"
     let places = holesByFile.map { "\($0.count) in \($0.file)" }.joined(separator: ", ")
-    let help = "Help with the first: `swift run lab hint \(first.number)`"
+    let help = "For a hint, run `swift run lab hint \(first.number)`."
     return "\(counted(open.count, "hole")) \(are) open: \(places). \(help)".wrapped()
   }
 
@@ -86,7 +88,7 @@ struct StartSummary {
 }
 
 extension StartSummary {
-  /// The same for a program.
+  /// The JSON output.
   var document: Document {
     Document(
       lesson: lesson.number, form: form, title: lesson.title, teaches: lesson.teaches, reading: lesson.reading,

@@ -2,13 +2,13 @@ import Console
 import Course
 import Foundation
 
-/// What a student hands in: one zip archive, the same bytes for the same files.
+/// The zip archive that a student submits. The same files always produce the same bytes.
 struct SubmissionArchive {
-  /// What the archive says about itself, in its first file.
+  /// The archive's metadata, which is stored as its first file.
   struct Manifest: Codable, Equatable {
     var course = Self.course
     var courseVersion = CourseVersion.current
-    /// The commit that last changed what grades the files; nil if git does not know.
+    /// The last commit that changed the package manifest, sources or tests; nil without git history.
     let version: String?
     let lessons: [Int]
     let files: [String]
@@ -42,24 +42,24 @@ struct SubmissionArchive {
     return zip.archive
   }
 
-  /// Whether a file is an archive that was written here: its first file is a manifest of this course.
+  /// Whether a file is a submission archive, which starts with a RaftLabs manifest.
   static func wrote(_ bytes: [UInt8]) -> Bool {
     let beginning = String(decoding: bytes.prefix(200), as: UTF8.self)
     return beginning.hasPrefix("PK\u{3}\u{4}") && beginning.contains(Manifest.file + "{")
       && beginning.contains("\"course\" : \"\(Manifest.course)\"")
   }
 
-  /// Writes it into a file, which is a new one, or an earlier submission, or may be overwritten anyway.
+  /// Writes the archive. An existing file is overwritten only if it is an earlier submission, or if `force` is set.
   func write(to file: URL, force: Bool) throws {
     var isFolder = ObjCBool(false)
     let exists = FileManager.default.fileExists(atPath: file.path, isDirectory: &isFolder)
     if isFolder.boolValue {
       throw CommandError.usage(
-        "\(file.relativePath) is a folder; --output is a file, as in \(file.relativePath)/mine.zip")
+        "\(file.relativePath) is a folder; --output needs a file name, such as \(file.relativePath)/mine.zip")
     }
     if exists, !force, !Self.wrote((try? Array(Data(contentsOf: file))) ?? []) {
       throw CommandError.failed(
-        "\(file.relativePath) exists, and is not a submission; choose another name, or add --force")
+        "\(file.relativePath) already exists and is not a submission; choose another name, or add --force")
     }
     let bytes = try zip()
     do {

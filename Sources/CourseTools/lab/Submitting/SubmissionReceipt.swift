@@ -5,7 +5,7 @@ import Course
 struct SubmissionReceipt {
   let archive: String
   let manifest: SubmissionArchive.Manifest
-  /// How far the student is with the lessons in it.
+  /// The status of each submitted lesson.
   let standings: [LessonStatus]
 
   func text(on terminal: Terminal) -> String {
@@ -13,19 +13,19 @@ struct SubmissionReceipt {
     let files = manifest.files.map { "  \($0)" }.joined(separator: "\n")
     let results = standings.map(\.lastResult).joined(separator: "\n")
     let advice = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
-    let look = terminal.paint("Check this before you hand it in:", .yellow)
+    let look = terminal.paint("Check these before you submit:", .yellow)
     return ([title, files, results, Self.scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"]))
       .joined(separator: "\n\n")
   }
 
   private static let scoring = """
-    By default, the grader leaves out the tests of individual functions, so its maximum for a lab is below 100. \
-    Passing every test earns full marks either way.
+    By default, the grader skips the component tests, so it reports a maximum below 100 points per lab. Passing \
+    every test earns full marks either way.
     """
 
   private var warnings: [String] { standings.flatMap(\.warnings) }
 
-  /// The same for a program.
+  /// The JSON output.
   var document: Document {
     Document(
       archive: archive, version: manifest.version, files: manifest.files,
@@ -56,29 +56,29 @@ struct SubmissionReceipt {
 }
 
 extension LessonStatus {
-  /// What the tests said when they were run last.
+  /// A summary of the last test run.
   fileprivate var lastResult: String {
     let name = "Lesson \(lesson.number), \(lesson.title.lowercased())"
     guard !tests.isEmpty else { return "\(name): not tested yet" }
-    return "\(name): \(passed.count) of \(counted(testCount, "test")), \(earned) of \(counted(points, "point"))"
+    return "\(name): \(passed.count) of \(counted(testCount, "test")) passed, \(earned) of \(counted(points, "point"))"
   }
 
-  /// What speaks against handing the lesson in as it is.
+  /// The reasons why the lesson may not be ready to submit.
   fileprivate var warnings: [String] {
     let test = "`swift run lab test \(lesson.number)`"
     let holes = open.first.map { hole in
-      let others = open.count > 1 ? ", and \(counted(open.count - 1, "other"))" : ""
-      return ["lesson \(lesson.number): hole \(hole.number) is open\(others)"]
+      let others = open.count > 1 ? ", along with \(counted(open.count - 1, "other"))" : ""
+      return ["lesson \(lesson.number): hole \(hole.number) is still open\(others)"]
     }
-    return (holes ?? []) + (staleness.map { ["lesson \(lesson.number) \($0): \(test)"] } ?? [])
+    return (holes ?? []) + (staleness.map { ["lesson \(lesson.number) \($0); run \(test)"] } ?? [])
   }
 
-  /// Why the points are not those of these files, if they are not.
+  /// The reason why the recorded points may not apply to the current files, if there is one.
   private var staleness: String? {
     if isBroken { return "does not compile" }
-    if hasOutdatedResults { return "was tested before its tests changed" }
-    if tests.isEmpty { return "was not tested" }
+    if hasOutdatedResults { return "was tested with an older version of the tests" }
+    if tests.isEmpty { return "has not been tested" }
     if hasChanged { return "has changed since it was tested" }
-    return tests.count < testCount ? "was tested in part only" : nil
+    return tests.count < testCount ? "has been only partly tested" : nil
   }
 }

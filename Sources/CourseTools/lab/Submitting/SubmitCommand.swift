@@ -2,21 +2,21 @@ import Console
 import Course
 import Foundation
 
-/// `lab submit`: writes the archive that a student hands in.
+/// `lab submit`: creates the archive that a student submits.
 struct SubmitCommand: Command {
   static let name = "submit"
   static let example = "submit"
-  static let purpose = "put your files into one archive, to hand it in"
+  static let purpose = "pack your work into a zip archive for submission"
 
-  /// The lessons that the command line names, in their order; none for all lessons with work in them.
+  /// The lessons to submit, in ascending order; empty for every lesson that the student has worked on.
   var lessons: [Lesson] = []
-  /// The file for the archive, as seen from the folder that the command was started in.
+  /// The archive's path, relative to the working directory.
   var output: String?
   var force = false
   var format = OutputFormat.text
 
-  /// The archive's name if the command line gives none. Named lessons are part of it: one archive does not replace
-  /// another.
+  /// The default archive name. It includes the selected lessons, so that archives for different lessons do not
+  /// overwrite each other.
   private var usualName: String { "submission\(lessons.map { "-\($0.number)" }.joined()).zip" }
 
   func run(in context: Context) throws -> Bool {
@@ -39,7 +39,7 @@ struct SubmitCommand: Command {
     let worked = try Lesson.all.filter { try LessonFiles(of: $0, in: context.checkout).haveWork }
     guard !worked.isEmpty else {
       throw CommandError.failed(
-        "no lesson has work of yours in it; `swift run lab submit 1` submits lesson 1 anyway")
+        "you have not changed any lesson's files; to submit one anyway, name it, as in `swift run lab submit 1`")
     }
     return worked
   }
@@ -58,13 +58,13 @@ extension SubmitCommand {
   static let help = """
     swift run lab submit [N …] [--output FILE] [--force] [--format text|json]
 
-    Puts your files of these lessons, or of all lessons with work of yours in them, into one zip archive, and says what
-    is in it and what it was worth in the last test. Open holes, and files that have changed since the last test, are
-    named and submitted.
+    Packs your files for the given lessons into a zip archive. By default, it includes every lesson that you have worked
+    on. It then lists the archive's contents and your latest test results. Open holes and untested edits produce a
+    warning, but the files are still included.
 
-      --output FILE    the archive; without it submission.zip (or submission-1-2.zip) beside Package.swift
-      --force          overwrites a file that is not an earlier submission
-      --format json    prints one JSON document
+      --output FILE    the archive to write (default: submission.zip, or submission-1-2.zip, next to Package.swift)
+      --force          overwrite FILE even if it is not an earlier submission
+      --format json    print the result as JSON
 
     Examples:
       swift run lab submit

@@ -1,9 +1,10 @@
 import Console
 import Course
 
-/// With how many servers a test fails, and how often, in words.
+/// Describes the cluster sizes and seeds for which a test fails.
 extension TestResult {
-  /// The sizes of the clusters in which it fails, smallest first. Where open holes are not to blame, only these count.
+  /// The failing cluster sizes, in ascending order. Failures that reached an open hole count only if there are no
+  /// others.
   private var failingSizes: [Int] {
     let shown = isJudged ? failures.filter(\.holes.isEmpty) : failures
     return Set(shown.compactMap(\.run?.servers)).sorted()
@@ -11,7 +12,7 @@ extension TestResult {
 
   private var passedSizes: [Int] { sizes.subtracting(failures.compactMap(\.run?.servers)).sorted() }
 
-  /// When the failure that is shown happens, if it does not always: `with 5 servers, on 2 of 20 seeds`.
+  /// The conditions of the reported failure, such as `with 5 servers, on 2 of 20 seeds`; nil if the test always fails.
   var occasion: String? {
     guard let failure = shownFailure, death == nil else { return nil }
     let sizes = passedSizes.isEmpty || failingSizes.isEmpty ? [] : ["with \(Self.servers(failingSizes))"]
@@ -20,17 +21,17 @@ extension TestResult {
     return parts.isEmpty ? nil : parts.joined(separator: ", ")
   }
 
-  /// What became of its other cases, in a sentence. Nothing if there are none.
+  /// A sentence about the test's other cases; nil if there is nothing to report.
   var otherCases: String? {
     guard death == nil, sizes.count > 1, !failingSizes.isEmpty else {
       let more = failures.count - 1
-      return more > 0 ? "\(counted(more, "other case")) of it failed, too." : nil
+      return more > 0 ? "\(counted(more, "other case")) of this test also failed." : nil
     }
     let passed = passedSizes.isEmpty ? "" : ", and passes with \(listed(passedSizes))"
-    return "It fails with \(Self.servers(failingSizes))\(passed)."
+    return "This test fails with \(Self.servers(failingSizes))\(passed)."
   }
 
-  /// What went wrong in one line, and when.
+  /// A one-line description of the failure and its conditions.
   var summary: String {
     let words = headline?.lines.first.map(String.init) ?? ""
     return occasion.map { "\($0): \(words)" } ?? words

@@ -1,12 +1,12 @@
 import Course
 
-/// Open holes and failed tests in lines like those of a compiler: an editor puts them into its list of problems.
+/// Formats open holes and failed tests as compiler diagnostics, which editors show in their list of problems.
 struct EditorProblems {
   let grade: Grade
-  /// What is known about the failing test that is shown, if it ended its process.
+  /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
 
-  /// A line for each; nothing if there is none.
+  /// One diagnostic per line; empty if there are none.
   var text: String { (holes + traps + failures).joined(separator: "\n") }
 
   private var holes: [String] { grade.openHoles.map { "\($0.place):1: warning: hole \($0.number) is open" } }

@@ -1,6 +1,6 @@
 import Course
 
-/// The results of a lesson's suite, counted.
+/// The results and totals of a lesson's suite.
 struct Grade {
   let lesson: Lesson
   let source: CodeSource
@@ -8,7 +8,7 @@ struct Grade {
   let own: [Lesson]
   /// The results in the order of the lesson's chapters.
   let results: [TestResult]
-  /// The student's holes, where the student's files are graded.
+  /// The open holes in the student's code; empty when the reference solution is tested.
   let openHoles: [OpenHole]
 
   init(
@@ -26,7 +26,8 @@ struct Grade {
   var points: Int { results.reduce(0) { $0 + $1.points } }
   var failing: [TestResult] { results.filter { !$0.passed } }
 
-  /// The hole to fill first: the first that is open in an earlier lesson, or the lowest that a failing run reached.
+  /// The hole to fill next: the first open hole in an earlier lesson, or else the lowest one that a failing run
+  /// reached.
   var nextHole: String? {
     guard let reached = lowestReachedHole else { return nil }
     return openHoles.first { !$0.number.hasPrefix("\(lesson.number).") }?.number ?? reached
@@ -34,16 +35,16 @@ struct Grade {
 
   private var lowestReachedHole: String? { failing.flatMap(\.holes).min(by: OpenHole.precedes) }
 
-  /// The failing test to look at: the one that points most closely at what is wrong, whatever holes are open; if all
-  /// reached open holes, the one that is about little else than the lowest of them.
+  /// The failing test to report in full. This is the most informative failure that did not reach an open hole. If every
+  /// failure reached one, it is the test that depends on the lowest hole and on the fewest others.
   var focus: TestResult? {
     let judged = lowestReachedHole == nil ? failing : failing.filter(\.isJudged)
     guard judged.isEmpty, let hole = lowestReachedHole else { return judged.closest }
-    // Which holes a process reached before it ended is unknown. But tests come in the order of the holes, so the first
-    // that fails is about code that is written.
+    // A crashed process does not report which holes it reached. However, tests are ordered like the holes, so the first
+    // failing test exercises code that the student has written.
     if let first = failing.first, first.death != nil { return first }
     let candidates = failing.filter { $0.holes.contains(hole) }
-    // A broken invariant shows what the hole is for.
+    // Prefer a test that violated an invariant, because it shows why the hole matters.
     let telling = candidates.filter { $0.shownFailure?.isUnjudged == false }
     return (telling.isEmpty ? candidates : telling).min {
       ($0.holes.count, $0.closeness) < ($1.holes.count, $1.closeness)

@@ -1,6 +1,6 @@
 import Course
 
-/// A grade for a program to read: one JSON document.
+/// The JSON output of `lab test`.
 struct GradeDocument: Encodable {
   struct Test: Encodable {
     let test: String
@@ -13,18 +13,18 @@ struct GradeDocument: Encodable {
     let seeds: Int
     let seconds: Double
     let failures: [Failure]
-    /// How the test ended its process, if it did.
+    /// How the test terminated its process, if it did.
     let died: String?
   }
 
   let lesson: Int
   let source: String
-  /// The lessons that were built from `Labs/`, as far as they were asked for.
+  /// The lessons that were built from `Labs/`.
   let mine: [Int]
   let tests: [Test]
   let points: Int
   let of: Int
-  /// What the compiler says, if the code does not compile.
+  /// The compiler's errors, if the build failed.
   var compiler: String?
 
   init(_ grade: Grade, compiler: String? = nil) {

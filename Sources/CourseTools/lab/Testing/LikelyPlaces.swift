@@ -1,13 +1,13 @@
 import Console
 import Course
 
-/// The functions in which a mistake probably is: those of known mistakes with similar failures.
+/// The functions most likely to contain the student's bug, based on known mistakes that fail similar tests.
 struct LikelyPlaces: Equatable {
   /// The functions, each with its file and line.
   private let places: [String]
 
-  /// The places for the failures of a whole suite. There are none while holes are open, which explain most failures,
-  /// and where the student's files have no function of that name.
+  /// Finds the likely functions after a run of the full suite. The list is empty while holes are open, because they
+  /// explain most failures. Functions that do not exist in the student's files are omitted.
   init(of grade: Grade, in checkout: Checkout) {
     guard grade.source.isOwn, grade.openHoles.isEmpty, !grade.failing.isEmpty,
       let known = try? KnownMistakes(of: grade.lesson, in: checkout)
@@ -21,20 +21,23 @@ struct LikelyPlaces: Equatable {
     }
   }
 
-  /// The places, a line each; nothing if there are none.
+  /// One location per line; empty if there are none.
   var text: String {
     guard !places.isEmpty else { return "" }
-    return (["Known mistakes that fail similar tests are in:"] + places.map { "  \($0)" }).joined(separator: "\n")
+    let heading = "Check these functions. Known bugs in them fail similar tests:"
+    return ([heading] + places.map { "  \($0)" }).joined(separator: "\n")
   }
 }
 
 extension KnownMistakes.Place {
-  /// Where the function begins: `Labs/1-LeaderElection/Election.swift:41: receiveRequestVote`.
+  /// The location of the function's declaration, such as `Labs/1-LeaderElection/Election.swift:41: receiveRequestVote`.
   fileprivate func line(in path: String, of checkout: Checkout) -> String? {
     guard checkout.exists(path), let text = try? checkout.text(of: path) else { return nil }
     // Several functions may have that name.
     let numbers = zip(1..., text.lines).filter { Self.name(declaredIn: $1) == function }.map(\.0)
-    let others = numbers.count > 1 ? " (also at \(listed(Array(numbers.dropFirst()))))" : ""
+    let others =
+      numbers.count > 1
+      ? " (also declared at line\(numbers.count > 2 ? "s" : "") \(listed(Array(numbers.dropFirst()))))" : ""
     return numbers.first.map { "\(path):\($0): \(function)\(others)" }
   }
 }

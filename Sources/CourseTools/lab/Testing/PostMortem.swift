@@ -2,13 +2,14 @@ import Console
 import Course
 import Foundation
 
-/// What a second play of a test shows that ended its process.
+/// Diagnostics from rerunning a test that crashed, hung or exited its process.
 struct PostMortem: Equatable {
-  /// What the test did the second time.
+  /// The outcome of the rerun.
   enum Repeat: Equatable {
-    /// It ended the process again, after this trace. There is no trace where the test calls the student's code itself.
+    /// The process terminated again, after this trace. The trace is empty if the test calls the student's code
+    /// directly.
     case died(trace: [String])
-    /// It ended as it should.
+    /// The test ran to completion.
     case ended
   }
 
@@ -16,21 +17,21 @@ struct PostMortem: Equatable {
   let lesson: Int
   let source: CodeSource
   let again: Repeat
-  /// The calls in which the process ended, if that is known.
+  /// The backtrace of the crash, if there is one.
   var stack = CallStack()
-  /// How the test made the call.
+  /// The statement in the test that called the student's code.
   var testCall = TestCall()
-  /// The end of what the student's code printed before.
+  /// The last output of the student's code.
   var printed: [String] = []
 
-  /// How many lines of the trace are shown, and of what was printed.
+  /// The maximum number of trace lines and output lines to show.
   private static let lines = 25
   private static let printedLines = 12
 
-  /// What to print about it.
+  /// The text output.
   var text: String {
     let words = result.death?.words ?? ""
-    let run = result.lastRun.map { " of \(counted($0.servers, "server")) with seed \($0.seed)" } ?? ""
+    let run = result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? ""
     return (["The run\(run) \(words)"] + details).joined(separator: "\n\n")
   }
 
@@ -38,20 +39,20 @@ struct PostMortem: Equatable {
     switch again {
     case .ended:
       [
-        "The same run ended normally when it was repeated: the code is not deterministic (a clock,"
-          + " random numbers, or the order of a Set or Dictionary)."
+        "The same run finished normally when it was repeated, so the code is not deterministic. Check whether it"
+          + " depends on a clock, random numbers, or the iteration order of a Set or Dictionary."
       ]
     case .died(let trace):
       place + output + (result.lastRun == nil ? [] : traceText(trace)) + replay
     }
   }
 
-  /// Where it was, and which call of the test led there. In a run it was an event.
+  /// The location of the crash and, for a direct call, the statement in the test that caused it.
   private var place: [String] {
     guard let call = stack.inLesson else { return [] }
-    let place = "It was in \(call.function), \(call.place)"
+    let place = "Location: \(call.function) at \(call.place)"
     guard result.lastRun == nil, let test = stack.inTest else { return [place] }
-    return ["\(place)\nThe test called it in \(test.place):\n\n\(testCall.text)"]
+    return ["\(place)\nCalled from the test at \(test.place):\n\n\(testCall.text)"]
   }
 
   private var output: [String] {
@@ -59,34 +60,34 @@ struct PostMortem: Equatable {
       ? [] : ["Your code printed:\n" + printed.suffix(Self.printedLines).map { "  \($0)" }.joined(separator: "\n")]
   }
 
-  /// The end of the trace, below its first line, which names the servers.
+  /// The last events of the trace, under its header line of server names.
   private func traceText(_ trace: [String]) -> [String] {
     let events = trace.dropFirst()
     guard let names = trace.first, let last = events.last else {
-      return ["It had not begun to handle its first event."]
+      return ["The run stopped before its first event."]
     }
     let shown = events.suffix(Self.lines).map { "  \($0)" }
-    let omitted = events.count > shown.count ? ["  … \(events.count - shown.count) lines before"] : []
+    let omitted = events.count > shown.count ? ["  … \(events.count - shown.count) earlier lines omitted"] : []
     return [
-      "Its last events:\n\n" + (["  \(names)"] + omitted + shown).joined(separator: "\n"),
-      "It was handling this event:\n\n  \(last)",
+      "The last events were:\n\n" + (["  \(names)"] + omitted + shown).joined(separator: "\n"),
+      "The run stopped during this event:\n\n  \(last)",
     ]
   }
 
   private var replay: [String] {
     guard let run = result.lastRun else { return [] }
     let command = "swift run lab replay \(lesson) \(result.test) --servers \(run.servers) --seed \(run.seed)"
-    return ["Play it again:\n\n  \(command)\(source.option)"]
+    return ["To replay this run:\n\n  \(command)\(source.option)"]
   }
 }
 
 extension SuiteRunner {
-  /// Plays the run that ended its process again, with a trace. Nil if the test did not end its process.
+  /// Reruns a test with tracing enabled. Nil if the test did not terminate its process.
   func postMortem(of result: TestResult) throws -> PostMortem? {
     guard result.death != nil else { return nil }
     defer { terminal.endProgress() }
     let trace = try emptyTrace()
-    let round = try play(Choice(only: result.test, run: result.lastRun, trace: trace))
+    let round = try runProcess(Choice(only: result.test, run: result.lastRun, trace: trace))
     var postMortem = PostMortem(
       result: result, lesson: build.lesson.number, source: build.source,
       again: round.died ? .died(trace: try Trace.lines(of: trace)) : .ended)
@@ -100,7 +101,7 @@ extension SuiteRunner {
     return postMortem
   }
 
-  /// A file for the trace, without what an earlier run left in it.
+  /// Creates an empty trace file, and removes the leftovers of an earlier run.
   func emptyTrace() throws -> URL {
     let trace = build.scratch.appending(path: "trace.txt")
     try? FileManager.default.removeItem(atPath: trace.path + ".cases")
@@ -111,12 +112,12 @@ extension SuiteRunner {
   }
 }
 
-/// What happened in a run, a line an event, as the suite wrote it down.
+/// Reads the trace files that a suite writes. A trace has one line per event.
 enum Trace {
   /// The lines that the student's code printed in that run.
   static func printed(during file: URL) -> [String] { notes(in: file.path + ".printed") }
 
-  /// The cases at which the loops of the test were when it ended.
+  /// The values of the test's loop variables when the process terminated.
   static func cases(during file: URL) -> [String] { notes(in: file.path + ".cases") }
 
   private static func notes(in path: String) -> [String] {
@@ -125,7 +126,7 @@ enum Trace {
   }
 
   static func lines(of file: URL) throws -> [String] {
-    // The last line may be cut short anywhere, also inside a letter.
+    // The last line may be truncated anywhere, even within a UTF-8 sequence.
     guard let data = FileManager.default.contents(atPath: file.path) else {
       throw CommandError.environment("cannot read the trace of the run")
     }

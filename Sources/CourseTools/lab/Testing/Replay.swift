@@ -1,16 +1,16 @@
 import Console
 import Course
 
-/// A run that was played again: everything that happened, and what is to be said about it.
+/// The trace and verdict of a replayed run.
 struct Replay: Encodable {
   let lesson: Int
   let test: String
-  /// Nil if the test calls the student's code itself.
+  /// Nil if the test calls the student's code directly.
   let run: Run?
   let passed: Bool
-  /// Whether something is wrong with the run, and not only with what is still to be written.
+  /// Whether the run failed for a reason other than an open hole.
   let breaksRule: Bool
-  /// What happened, a line an event, below a line that names the servers.
+  /// A header line of server names, followed by one line per event.
   let trace: [String]
   /// What the student's code printed in the run.
   let printed: [String]
@@ -23,17 +23,17 @@ struct Replay: Encodable {
     passed = result.passed
     breaksRule = result.verdict == .failed
     self.trace = trace
-    // Where there is no run, the report has it.
+    // For a direct call, the failure report already includes the output.
     self.printed = run == nil ? [] : printed
     verdict = Self.verdict(on: result)
   }
 
   private static func verdict(on result: TestResult) -> String {
-    let run = "The run" + (result.lastRun.map { " of \(counted($0.servers, "server")) with seed \($0.seed)" } ?? "")
-    if let death = result.death { return "\(run) \(death.words), while it was handling the last event" }
+    let run = "The run" + (result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? "")
+    if let death = result.death { return "\(run) \(death.words) (during the last event above)" }
     guard let failure = result.shownFailure else { return "\(run) passed." }
     guard failure.run != nil else { return failure.report }
-    if failure.isUnjudged { return "\(run) broke no invariant. \(failure.headline)" }
+    if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }
     return "\(run) failed: \(failure.property) (\(failure.section)): \(failure.headline)"
   }
 }

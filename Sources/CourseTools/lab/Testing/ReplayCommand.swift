@@ -2,20 +2,20 @@ import Console
 import Course
 import Foundation
 
-/// `lab replay`: plays one run of one test again, and prints everything that happens in it.
+/// `lab replay`: repeats one run of a test and prints every event.
 struct ReplayCommand: Command {
   static let name = "replay"
   static let example = "replay 1 TEST …"
-  static let purpose = "play one run of a test again, with every event"
+  static let purpose = "repeat one run of a test and print every event"
 
   let lesson: Lesson
   let test: String
   var run: Run?
-  /// Whether the solution plays the run, too, and the page shows both.
+  /// Whether to repeat the run with the reference solution too, and show both on the web page.
   var isCompared = false
-  /// Whether a person plays with the run, instead of reading it.
+  /// Whether to open the run in the interactive player instead of printing it.
   var isPlayed = false
-  /// Which lines are shown to a person.
+  /// Selects the lines of the text output.
   var filter = TraceFilter()
   var source = CodeSource.labs
   var format = OutputFormat.text
@@ -23,13 +23,13 @@ struct ReplayCommand: Command {
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: source)
     try requireOneTest(in: context.checkout)
-    guard let played = try play(run ?? lastFailure(in: context.checkout), from: source, in: context) else {
+    guard let played = try simulate(run ?? lastFailure(in: context.checkout), from: source, in: context) else {
       return false
     }
     if isPlayed { return try open(played.replay, in: context) }
     if isCompared {
       try context.require(lesson, from: .reference)
-      guard let solution = try play(played.replay.run, from: .reference, in: context) else { return false }
+      guard let solution = try simulate(played.replay.run, from: .reference, in: context) else { return false }
       try played.page?.write(besides: solution.page, in: context.checkout)
     } else {
       try played.page?.write(in: context.checkout)
@@ -43,8 +43,8 @@ struct ReplayCommand: Command {
     return played.replay.passed
   }
 
-  /// Plays a run with the servers of one source. Nil if they do not compile, which is said.
-  private func play(
+  /// Builds the given source and simulates a run. If the build fails, prints the errors and returns nil.
+  private func simulate(
     _ run: Run?, from source: CodeSource, in context: Context
   ) throws -> (replay: Replay, page: RunPage?)? {
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
@@ -56,21 +56,22 @@ struct ReplayCommand: Command {
         try context.show(format, text: outcome.text, document: outcome.document)
         return nil
       }
-      return try play(run, with: SuiteRunner(build: build, terminal: context.terminal))
+      return try simulate(run, with: SuiteRunner(build: build, terminal: context.terminal))
     }
   }
 
-  private func play(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
+  private func simulate(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
     var trace = try runner.emptyTrace()
-    let round = try runner.play(SuiteRunner.Choice(only: test, run: run, trace: trace))
+    let round = try runner.runProcess(SuiteRunner.Choice(only: test, run: run, trace: trace))
     runner.terminal.endProgress()
     guard var result = round.results.first else {
-      throw CommandError.environment("the suite ended before its first test; its last output:\n\(round.lastWords)")
+      throw CommandError.environment(
+        "the test process exited before its first test. Its last output was:\n\(round.lastWords)")
     }
     try refuseNoRun(result, wanted: run)
-    // Other runs may have followed the one that failed. The suite keeps the trace of each failure, under its number.
+    // Other runs may have followed the failing one, so use the numbered trace that the suite keeps for each failure.
     if result.death == nil, let failure = result.shownFailure, let number = result.failures.firstIndex(of: failure) {
-      if run == nil, let failed = failure.run { return try play(failed, with: runner) }
+      if run == nil, let failed = failure.run { return try simulate(failed, with: runner) }
       trace.appendPathExtension("\(number)")
       result.lastRun = failure.run
     }
@@ -81,10 +82,10 @@ struct ReplayCommand: Command {
     )
   }
 
-  /// Opens the run at the terminal, where a person can stop it after any event, and take over.
+  /// Opens the run in the terminal player, where the user can pause after any event and take control.
   private func open(_ replay: Replay, in context: Context) throws -> Bool {
     guard let run = replay.run else {
-      throw CommandError.usage("\(test) plays no simulated run, so there is nothing to play with")
+      throw CommandError.usage("\(test) does not use the simulator, so it has no run to open with --play")
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
@@ -93,11 +94,11 @@ struct ReplayCommand: Command {
     let ending = try runner.open(SuiteRunner.Choice(only: test, run: run), isFailing: replay.breaksRule)
     if ending != .exited(0) {
       if isTerminal {
-        // The player had no time to give back the keyboard, the cursor and the screen.
+        // The player died before it could restore the terminal's input mode, cursor and screen.
         tcsetattr(STDOUT_FILENO, TCSAFLUSH, &modes)
         try context.terminal.write("\u{1B}[?25h\u{1B}[?1047l")
       }
-      try context.terminal.say("\n\nThe code under test trapped, or did not come to an end. \(replay.verdict)")
+      try context.terminal.say("\n\nThe code under test crashed or hung. \(replay.verdict)")
     }
     return replay.passed
   }
@@ -105,21 +106,21 @@ struct ReplayCommand: Command {
   private func requireOneTest(in checkout: Checkout) throws {
     let tests = try checkout.tests(of: lesson, in: checkout.form(of: lesson, from: source), chosenBy: test)
     guard !tests.contains(test), let first = tests.first else { return }
-    throw CommandError.usage("\(test) is a group of tests; name one of them, as in \(first)")
+    throw CommandError.usage("\(test) is a test suite; name a single test, such as \(first)")
   }
 
-  /// The run of the test that failed last.
+  /// The test's most recent failing run.
   private func lastFailure(in checkout: Checkout) -> Run? {
     (try? checkout.progress)?.tests(of: lesson).first { $0.test == test }?.run
   }
 
-  /// A replay that played nothing must not look like a run that passed.
+  /// Throws if nothing was simulated, which would otherwise look like a passing run.
   private func refuseNoRun(_ result: TestResult, wanted run: Run?) throws {
     guard result.lastRun == nil, result.passed else { return }
     if let run {
-      throw CommandError.usage("\(test) has no run of \(counted(run.servers, "server")) with seed \(run.seed)")
+      throw CommandError.usage("\(test) has no run with \(counted(run.servers, "server")) and seed \(run.seed)")
     }
-    throw CommandError.usage("\(test) plays no simulated run, so there is nothing to replay")
+    throw CommandError.usage("\(test) does not use the simulator, so it has no run to replay")
   }
 }
 
@@ -140,18 +141,19 @@ extension ReplayCommand {
     case (nil, nil): run = nil
     case (let servers?, let seed?): run = Run(servers: servers, seed: seed)
     default:
-      throw CommandError.usage("--servers and --seed name one run together; give both, or none for the last failure")
+      throw CommandError.usage("--servers and --seed must be used together; omit both to replay the last failure")
     }
     filter = try TraceFilter(arguments)
     source = try arguments.source()
     isCompared = arguments.has("--compare")
     guard !isCompared || source.isOwn else {
-      throw CommandError.usage("--compare shows the solution beside your servers; leave --reference out")
+      throw CommandError.usage(
+        "--compare already includes the reference solution, so it cannot be combined with --reference")
     }
     format = try arguments.format()
     isPlayed = arguments.has("--play")
     guard !isPlayed || !isCompared && format == .text else {
-      throw CommandError.usage("--play is for a person at a terminal; leave out --compare and --format")
+      throw CommandError.usage("--play is interactive, so it cannot be combined with --compare or --format json")
     }
   }
 
@@ -159,20 +161,20 @@ extension ReplayCommand {
     swift run lab replay N TEST [--servers K --seed S] [--from MS] [--to MS] [--server NAME] [--kind WORD]
                          [--mine | --reference] [--compare | --play] [--format text|json]
 
-    Plays one run of one test again, and prints every event. Without --servers and --seed it is the
-    run that failed last. The run is also a page for a browser, with every server's state after every event.
+    Repeats one run of a test and prints every event. Without --servers and --seed, it replays the test's most recent
+    failure. It also writes a web page that shows each server's state after every event.
 
-      --servers K      the run with K servers
-      --seed S         the run on this seed
-      --from, --to     only what happens in these milliseconds of the run
-      --server S2      only what happens at S2, or is sent to it
-      --kind WORD      only lines with this word: RequestVote, timer, crash
-      --mine           builds your own files of the earlier lessons, too, as `swift run lab test N --mine` does
-      --reference      plays it with the solution in Sources/
-      --compare        plays it with the solution, too: the page shows both, and where they differ first
-      --play           opens the run in the demo's player. After any event you can take over: crash a server, cut
-                       links, have the leader stand still, propose a command; and go back to try another way
-      --format json    prints one JSON document
+      --servers K      replay the run with K servers
+      --seed S         replay the run with seed S
+      --from, --to     show only events in this time range, in milliseconds
+      --server S2      show only events that involve S2
+      --kind WORD      show only lines that contain WORD, such as RequestVote, timer or crash
+      --mine           use your own code for the earlier lessons too
+      --reference      replay with the reference solution in Sources/
+      --compare        also run the reference solution; the web page shows where the two runs first differ
+      --play           open the run in the interactive player. After any event, you can crash a server, cut
+                       links, pause the leader or propose a command, and then rewind to try something else
+      --format json    print the result as JSON
 
     Examples:
       swift run lab replay 1 FirstLeader/isElected

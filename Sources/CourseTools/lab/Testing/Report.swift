@@ -1,20 +1,20 @@
 import Console
 import Course
 
-/// A grade for a person: a table, and one failure in full.
+/// The text output of `lab test`: a table of results, followed by one failure in full.
 struct Report {
   let grade: Grade
-  /// Where the run of a failure can be seen in a browser.
+  /// The line that points to the web page of the failing run.
   var invitation: String?
-  /// What is known about the failing test that is shown, if it ended its process.
+  /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
-  /// Where the mistake probably is.
+  /// The functions most likely to contain the bug.
   var places: LikelyPlaces?
-  /// How many tests were not run, because others did not end.
+  /// The number of tests that were skipped because too many others timed out.
   var missing = 0
-  /// What to do if all is well.
+  /// The next steps to suggest if every test passed.
   var next: String?
-  /// The last output of a suite that failed although no test of it did.
+  /// The last output of a test process that failed even though all of its tests passed.
   var unexplained: String?
   let terminal: Terminal
 
@@ -24,7 +24,7 @@ struct Report {
   /// The whole report.
   var text: String { paragraphs([heading, table] + printouts + [total] + advice) }
 
-  /// The one thing to do, and the count: the report that `lab watch` prints after every save.
+  /// The short report that `lab watch` prints after every save: the next thing to fix, and the totals.
   var gist: String { paragraphs(firstThing + [total]) }
 
   var isGood: Bool { grade.failing.isEmpty && unexplained == nil }
@@ -43,15 +43,16 @@ struct Report {
     let points = "\(grade.earned) of \(counted(grade.points, "point"))"
     let counts = ([passed] + rest.map { "\($0) \($1)" } + [points]).joined(separator: ", ") + "."
     guard missing > 0 else { return counts }
-    return counts + "\n\(counted(missing, "other test was", "other tests were")) not run: too many did not end."
+    return counts
+      + "\n\(counted(missing, "other test was", "other tests were")) not run, because too many tests timed out."
   }
 
   // MARK: The table
 
-  /// Whether there is space for more than points, names and titles.
+  /// Whether the table has room for the seeds and time columns.
   private var isWide: Bool { terminal.reportColumns >= 100 }
 
-  /// The tests under the names of their suites.
+  /// The results, grouped by suite.
   private var table: String {
     let width = grade.results.map(\.shortName.count).max() ?? 0
     var lines = [terminal.paint("        points  \(isWide ? "seeds    time  " : "")test", .faint)]
@@ -82,16 +83,17 @@ struct Report {
     }
   }
 
-  /// What the student's code has printed in tests that pass. A failure has that in its own report.
+  /// The output of the student's code in passing tests. A failing test includes the output in its own report.
   private var printouts: [String] {
     let printing = grade.results.filter { $0.passed && !$0.printed.isEmpty }
     guard printing.count <= Self.maxPrintouts else {
       let words =
-        "Your code printed in \(printing.count) tests that pass. To read it, add `--only \(printing[0].test)`."
+        "Your code printed output in \(printing.count) passing tests. To see it, select one test with"
+        + " `--only \(printing[0].test)`."
       return [words.wrapped(to: terminal.reportColumns)]
     }
     return printing.map { result in
-      (["In \(result.test) your code printed:"] + result.printed.lines.map { "  \($0)" }).joined(separator: "\n")
+      (["In \(result.test), your code printed:"] + result.printed.lines.map { "  \($0)" }).joined(separator: "\n")
     }
   }
 
@@ -101,21 +103,20 @@ struct Report {
     (grade.focus.map { [others(than: $0)] } ?? []) + firstThing
   }
 
-  /// The failure that points most closely at what is wrong, with the hole to fill before or after; what comes next, if
-  /// there is none.
+  /// The most informative failure and the next hole to fill, or the next steps if every test passed.
   private var firstThing: [String] {
     guard let focus = grade.focus else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
-    return focus.verdict == .failed ? [story(of: focus), hole("after that")] : [hole("first"), story(of: focus)]
+    return focus.verdict == .failed ? [details(of: focus), hole("after that")] : [hole("first"), details(of: focus)]
   }
 
-  /// Which hole to fill, and where it is.
+  /// Names the next hole to fill and its location.
   private func hole(_ when: String) -> String {
     guard let number = grade.nextHole else { return "" }
-    let place = grade.openHoles.first { $0.number == number }.map { ", \($0.place)" } ?? ""
+    let place = grade.openHoles.first { $0.number == number }.map { " (\($0.place))" } ?? ""
     return terminal.paint("Fill hole \(number) \(when)\(place)", .bold)
   }
 
-  private func story(of result: TestResult) -> String {
+  private func details(of result: TestResult) -> String {
     let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let title = mark(of: result.verdict) + "  " + terminal.paint(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
@@ -124,8 +125,8 @@ struct Report {
     return paragraphs([title, report, others, death, invitation ?? "", places?.text ?? ""])
   }
 
-  /// The other failures, a line each, as many as leave the reader's screen to the one in full. Those that reached
-  /// open holes are only counted.
+  /// Summarizes the other failures in one line each, up to a limit that keeps the full report on the screen. Tests that
+  /// reached open holes are only counted.
   private func others(than focus: TestResult) -> String {
     let others = grade.failing.filter { $0.test != focus.test }
     let judged = others.filter { $0.verdict == .failed }
@@ -133,8 +134,8 @@ struct Report {
     let width = shown.map(\.test.count).max() ?? 0
     let lines = shown.map { "  \($0.test.padded(to: width))  \($0.summary)".shortened(to: terminal.reportColumns) }
     let more = judged.count - shown.count
-    let rest = more > 0 ? ["  … and \(more) more in the table"] : []
-    let list = judged.isEmpty ? [] : ["Failing, besides the one below:"] + lines + rest
+    let rest = more > 0 ? ["  … and \(more) more (see the table above)"] : []
+    let list = judged.isEmpty ? [] : ["Other failures:"] + lines + rest
     return ([list.joined(separator: "\n")] + waiting(others.count - judged.count))
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
@@ -142,7 +143,7 @@ struct Report {
   private func waiting(_ count: Int) -> [String] {
     guard count > 0 else { return [] }
     return [
-      "\(counted(count, "other test")) reached open holes, and cannot be judged yet.".wrapped(
+      "\(counted(count, "other test")) reached an open hole and cannot be evaluated yet.".wrapped(
         to: terminal.reportColumns)
     ]
   }

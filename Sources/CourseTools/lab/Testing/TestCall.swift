@@ -1,10 +1,10 @@
 import Console
 
-/// The statement by which a test has called the student's code, and what the names in it stood for.
+/// The statement in a test that called the student's code, and the values of the variables that it uses.
 struct TestCall: Equatable {
-  /// The lines of the statement, after those that declare its names.
+  /// The statement's lines, preceded by the declarations of its variables.
   var lines: [String] = []
-  /// What the variables of the test's loops were, as in `index = 3`.
+  /// The values of the test's loop variables, such as `index = 3`.
   var values: [String] = []
 
   var text: String {
@@ -16,11 +16,11 @@ struct TestCall: Equatable {
 extension TestCall {
   private static let maxValueLength = 240
 
-  /// The call in a line of a text, counted from 1.
+  /// Extracts the call that starts at a 1-based line of a source file.
   ///
   /// - Parameters:
-  ///   - cases: what the suite has noted of its loops (`Noted`).
-  ///   - read: the text of a file that these name.
+  ///   - cases: the loop values that the suite recorded with `Noted`.
+  ///   - read: returns the contents of a file that `cases` refers to.
   init(at line: Int, in text: String, cases: [String], read: (String) -> String?) {
     let all = text.lines.map(String.init)
     guard all.indices.contains(line - 1) else {
@@ -38,7 +38,7 @@ extension TestCall {
       values: cases.flatMap { Self.values(of: $0, read) })
   }
 
-  /// The first line, and those that close its brackets.
+  /// The first line, and any further lines up to the end of its brackets.
   private static func statement(in lines: ArraySlice<String>) -> [String] {
     var (statement, depth) = ([String](), 0)
     for line in lines.prefix(4) {
@@ -53,7 +53,7 @@ extension TestCall {
     code.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init)
   }
 
-  /// The variables of a loop. The suite knows their values, and the line of the loop has their names.
+  /// Pairs the values that the suite recorded for a loop with the variable names in the loop's source line.
   private static func values(of note: String, _ read: (String) -> String?) -> [String] {
     let fields = note.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
     guard fields.count >= 3, let line = Int(fields[1]), line > 0,

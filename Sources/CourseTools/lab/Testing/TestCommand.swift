@@ -5,7 +5,7 @@ import Course
 struct TestCommand: Command {
   static let name = "test"
   static let example = "test 1"
-  static let purpose = "grade your files of lesson 1"
+  static let purpose = "test your code for lesson 1"
 
   let lesson: Lesson
   var source = CodeSource.labs
@@ -14,10 +14,10 @@ struct TestCommand: Command {
   var seedBase: UInt64?
   var release = false
   var format = OutputFormat.text
-  /// Whether the result is told to an editor, too.
+  /// Whether to print the result as compiler diagnostics too.
   var tellsEditor = false
 
-  /// Whether it plays a single seed, which does not count as progress.
+  /// Whether only a single seed runs, in which case the result is not recorded as progress.
   var isLook: Bool { seeds == 1 }
 
   func run(in context: Context) throws -> Bool {
@@ -25,12 +25,12 @@ struct TestCommand: Command {
     try context.show(format, text: outcome.text, document: outcome.document)
     try tellEditor(of: outcome, on: context.terminal)
     if case .graded(let report) = outcome, let words = report.unexplained {
-      context.terminal.note("lab: the tests failed without a record of the reason; their last output:\n\(words)")
+      context.terminal.note("lab: the test process failed without reporting a reason. Its last output was:\n\(words)")
     }
     return outcome.isGood
   }
 
-  /// Prints what an editor lists, if it is asked for. Compilers print their errors so without being asked.
+  /// Prints the editor diagnostics if `--problems` was given. Compile errors already have that format.
   func tellEditor(of outcome: TestRun.Outcome, on terminal: Terminal) throws {
     guard tellsEditor, format == .text, case .graded(let report) = outcome else { return }
     let problems = EditorProblems(grade: report.grade, postMortem: report.postMortem).text
@@ -70,20 +70,20 @@ extension TestCommand {
     swift run lab test N [--mine | --reference] [--only TEST] [--seeds K] [--seed-base S] [--seed S] [--release]
                          [--problems] [--format text|json]
 
-    Builds lesson N from your files in Labs/, runs the tests that grade it, and shows the failure that points most
-    closely at what is wrong.
+    Builds your code for lesson N in Labs/ and runs the lesson's tests. If any fail, it shows the failure that is most
+    likely to lead you to the bug.
 
-      --mine           builds your own files of the earlier lessons, too, in place of their solutions
-      --reference      grades the solution in Sources/ instead
-      --only TEST      runs one test (FirstLeader/isElected) or one group of tests (FirstLeader)
-      --seeds K        how many seeds a randomized test takes
-      --seed-base S    the first of these seeds
-      --seed S         plays every randomized test on this one seed; the result does not count as progress
-      --release        builds with optimization: slower to build, faster to run
-      --problems       prints open holes and failed tests once more, as editors read them
-      --format json    prints one JSON document
+      --mine           use your own code for the earlier lessons too, instead of the reference solutions
+      --reference      test the reference solution in Sources/ instead of your code
+      --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)
+      --seeds K        run each randomized test with K seeds
+      --seed-base S    start at seed S
+      --seed S         run each randomized test with seed S only; the result is not recorded as progress
+      --release        build with optimizations (slower to build, faster to run)
+      --problems       also print open holes and failed tests as compiler diagnostics, for editors
+      --format json    print the result as JSON
 
-    The output of your code goes to .build/lab/suites/tests.txt.
+    Anything that your code prints is saved in .build/lab/suites/tests.txt.
 
     Examples:
       swift run lab test 1

@@ -1,21 +1,21 @@
 import Console
 import Course
 
-/// One attempt at a lesson: build it, run its tests, record the progress.
+/// Builds a lesson, runs its tests, and records the student's progress.
 struct TestRun {
   enum Outcome {
     case broken(BrokenBuild)
     case graded(Report)
   }
 
-  /// Where so many tests do not end, hardly another one does, and each takes seconds.
+  /// After this many tests hang, the rest are skipped. They would probably hang too, and each timeout takes seconds.
   private static let maxHangs = 3
 
   private let command: TestCommand
   private let context: Context
   private let build: SuiteBuild
   private let tests: [String]
-  /// All tests of the lesson, with their points in the form in which it is solved.
+  /// All of the lesson's tests, with their points in the student's chosen form.
   private let suite: PointsTable
 
   private var lesson: Lesson { command.lesson }
@@ -48,7 +48,7 @@ struct TestRun {
           missing: command.source.isOwn ? try context.checkout.missingFiles(of: lesson) : [],
           version: command.source.isOwn ? labVersion : .current, columns: context.terminal.reportColumns))
     }
-    // The files may change during the tests: the result is about the files that were built.
+    // The student may edit files while the tests run, so take the checksum of the files that were built.
     let files = try context.checkout.checksum(of: lesson)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
     var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
@@ -63,7 +63,7 @@ struct TestRun {
     if !command.isLook, isAboutThisLesson(grade) {
       let suite = try context.checkout.suiteChecksum(of: lesson)
       try record {
-        // What comes next for a student is no exercise.
+        // Optional exercises are worth no points, and must not be suggested as the next step.
         let graded = grade.results.filter { $0.points > 0 }
         $0.record(graded, of: lesson, from: command.source, areAll: isWhole, files: files, suite: suite)
       }
@@ -90,25 +90,25 @@ struct TestRun {
     return try build.own.flatMap { try context.checkout.openHoles(of: $0) }
   }
 
-  /// Whether the result says something about this lesson. With holes in earlier lessons of one's own, hardly any test
-  /// passes.
+  /// Whether the result reflects the work on this lesson. Almost every test fails if an earlier lesson has open holes.
   private func isAboutThisLesson(_ grade: Grade) -> Bool {
     command.source != .ownStack || grade.openHoles.allSatisfy { $0.number.hasPrefix("\(lesson.number).") }
   }
 
-  /// A suite that ran no test has not passed.
+  /// Throws if no test ran, which must not count as passing.
   private func refuseNothing(_ outcome: SuiteRunner.Outcome) throws {
     guard outcome.results.isEmpty else { return }
-    let words = outcome.unexplained.map { "ended before its first test; its last output:\n\($0)" } ?? "ran no test"
-    throw CommandError.environment("the suite of lesson \(lesson.number) \(words)")
+    let words =
+      outcome.unexplained.map { "exited before its first test. Its last output was:\n\($0)" } ?? "ran no tests"
+    throw CommandError.environment("the test process for lesson \(lesson.number) \(words)")
   }
 
-  /// Records a result about the student's files.
+  /// Updates the progress file, unless the reference solution was tested.
   private func record(_ change: (inout Progress) -> Void) throws {
     if command.source.isOwn { try context.updateProgress(change) }
   }
 
-  /// What comes next for a student. The course's own solution has no next step.
+  /// The next steps for the student; nil if the reference solution was tested.
   private func nextSteps(after grade: Grade) throws -> NextSteps? {
     guard command.source.isOwn else { return nil }
     return NextSteps(
@@ -128,7 +128,7 @@ extension TestRun.Outcome {
     }
   }
 
-  /// All of it for a person.
+  /// The full text output.
   var text: String {
     switch self {
     case .broken(let build): build.text
@@ -136,7 +136,7 @@ extension TestRun.Outcome {
     }
   }
 
-  /// The one thing to do, and the count.
+  /// The short output for `lab watch`.
   var gist: String {
     switch self {
     case .broken(let build): build.text
@@ -144,7 +144,7 @@ extension TestRun.Outcome {
     }
   }
 
-  /// All of it for a program.
+  /// The JSON output.
   var document: GradeDocument {
     switch self {
     case .broken(let broken):
@@ -156,7 +156,7 @@ extension TestRun.Outcome {
 }
 
 extension Context {
-  /// Says what is built, because it may take a while.
+  /// Prints what is being built, because the build may take a while.
   func announce(_ build: SuiteBuild) {
     terminal.note("Building lesson \(build.lesson.number): \(build.source.words(for: build.lesson, own: build.own)) …")
   }

@@ -1,16 +1,16 @@
 import Console
 
-/// Which lines of a trace are shown: a long run has thousands.
+/// Selects lines from a trace, which has thousands of them in a long run.
 struct TraceFilter: Equatable {
-  /// The first and the last millisecond.
+  /// The inclusive time range, in milliseconds.
   var from: Double?
   var to: Double?
-  /// The server or client that the lines are about, as in `S2`.
+  /// The server or client that a line must mention, such as `S2`.
   var server: String?
-  /// What the lines are about, as in `RequestVote`.
+  /// The text that a line must contain, such as `RequestVote`.
   var kind: String?
 
-  /// The lines that are asked for, below the one with the servers' names.
+  /// Returns the trace's header line and the matching events.
   func lines(of trace: [String]) -> [String] {
     guard self != TraceFilter(), let header = trace.first else { return trace }
     return [header] + trace.dropFirst().filter(shows)
@@ -19,7 +19,7 @@ struct TraceFilter: Equatable {
   private func shows(_ line: String) -> Bool {
     let words = line.split(separator: " ")
     guard let time = words.first.flatMap({ Double($0) }) else { return false }
-    // The servers' columns stand between the time and the sentence.
+    // Skip the diagram columns between the timestamp and the description.
     let sentence = words.dropFirst().drop { !$0.contains(where: { $0.isLetter || $0.isNumber }) }
     return time >= from ?? 0 && time <= to ?? .infinity
       && (server.map { name in sentence.contains { Self.names($0).contains(name) } } ?? true)
@@ -45,7 +45,7 @@ extension TraceFilter {
   private static func milliseconds(_ option: String, _ arguments: Arguments) throws -> Double? {
     try arguments.text(option).map { text in
       guard let number = Double(text), number >= 0 else {
-        throw CommandError.usage("\(option) is a time of the run in milliseconds, as in \(option) 250, not \"\(text)\"")
+        throw CommandError.usage("\(option) must be a time in milliseconds, as in \(option) 250, not \"\(text)\"")
       }
       return number
     }

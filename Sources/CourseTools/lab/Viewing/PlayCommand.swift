@@ -2,31 +2,31 @@ import Console
 import Course
 import Foundation
 
-/// `lab play`: makes a page in which the servers of a lesson run, or those of all lessons, for a person to play with.
+/// `lab play`: generates an interactive web page that runs the servers of one lesson, or of all lessons.
 struct PlayCommand: Command {
   static let name = "play"
   static let example = "play 1"
-  static let purpose = "your servers in a page: crash them, lose their messages"
+  static let purpose = "run your servers in a browser and inject faults"
 
-  /// Nil: all lessons, in one page.
+  /// Nil to include all lessons in one page.
   let lesson: Lesson?
   var servers = 5
   var seed: UInt64 = 1
   var source = CodeSource.labs
-  /// Where the page goes, if it is not its usual place.
+  /// The page's path; nil for the default.
   var output: URL?
 
   private static let path = ".build/lab/play.html"
 
   func run(in context: Context) throws -> Bool {
     guard lesson != nil || !Lesson.all.contains(where: context.checkout.withholds) else {
-      throw CommandError.usage("play needs the number of a lesson, as in `swift run lab play 1`")
+      throw CommandError.usage("play needs a lesson number, as in `swift run lab play 1`")
     }
     let lessons = lesson.map { [$0] } ?? Lesson.all
     for lesson in lessons { try context.require(lesson, from: source) }
     var scenes = Scenes(count: servers, seed: "\(seed)", stories: try stories(in: context.checkout))
     for lesson in lessons {
-      context.terminal.note("Building lesson \(lesson.number) for a browser …")
+      context.terminal.note("Building lesson \(lesson.number) for the browser …")
       let module = try ServersModule(of: lesson, from: source, in: context.checkout)
       let (bytes, problems) = try module.build(on: context.terminal)
       guard let bytes else {
@@ -36,26 +36,26 @@ struct PlayCommand: Command {
       scenes.lessons.append(
         Scenes.Servers(number: lesson.number, title: lesson.title.lowercased(), module: bytes.base64EncodedString()))
     }
-    let title = "Raft, \(subject): \(source.isOwn ? "your" : "the course’s") servers"
+    let title = "Raft, \(subject): \(source.isOwn ? "your" : "reference") servers"
     let place = output ?? context.checkout.url(Self.path)
     try ViewerPage(title: title, content: .servers(scenes.json())).write(to: place, in: context.checkout)
-    try context.terminal.say("Open it in a browser: \(output?.path ?? Self.path)")
+    try context.terminal.say("Open this page in a browser: \(output?.path ?? Self.path)")
     return true
   }
 
   private var subject: String { lesson.map { "lesson \($0.number)" } ?? "all lessons" }
 
-  /// The stories that the servers can play: `Notes/stories`.
+  /// The annotated runs in `Notes/stories`, which the page can play.
   private func stories(in checkout: Checkout) throws -> [String] {
     try checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().map { try checkout.text(of: $0) }
   }
 
-  /// What can be played in the page.
+  /// The data that is embedded in the page.
   private struct Scenes: Encodable {
     struct Servers: Encodable {
       let number: Int
       let title: String
-      /// The servers, in base 64.
+      /// The WebAssembly module, in Base64.
       let module: String
     }
 
@@ -66,8 +66,8 @@ struct PlayCommand: Command {
   }
 
   private static let restriction = """
-    A page takes Embedded Swift: no `any`, no `as?`, no key paths, no Foundation, and `throws` with a type. Take
-    closures, and generics.
+    The browser build uses Embedded Swift, which does not support `any`, `as?`, key paths, Foundation or untyped
+    `throws`. Use generics, closures and typed throws instead.
     """
 }
 
@@ -78,7 +78,7 @@ extension PlayCommand {
     lesson = arguments.operands.isEmpty ? nil : try arguments.lesson(for: Self.name)
     try arguments.refuseOperands(after: 1)
     guard lesson != nil || !arguments.has("--mine") else {
-      throw CommandError.usage("--mine plays the servers of one lesson; name it, as in `swift run lab play 1 --mine`")
+      throw CommandError.usage("--mine requires a lesson number, as in `swift run lab play 1 --mine`")
     }
     source = lesson == nil ? .reference : try arguments.source()
     servers = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? servers
@@ -89,18 +89,18 @@ extension PlayCommand {
   static let help = """
     swift run lab play [N] [--mine | --reference] [--servers K] [--seed S] [--output FILE]
 
-    Makes a page in which your servers of lesson N run. Open it in any browser; it needs no network. The next event
-    happens when you ask for it. You can also deliver, lose or repeat any message, make a timer run out, crash a server
-    or cut it off, go back, and try another way from there. After every event all rules are checked. The link in the
-    address bar is the run: keep it, or send it with the file.
+    Generates a web page that runs your servers for lesson N. The page works offline. You can step through events,
+    deliver, drop or duplicate any message, expire a timer, crash or partition a server, and rewind to try something
+    else. The page checks Raft's invariants after every event. Its URL encodes the run, so you can bookmark the run or
+    share it along with the file.
 
-    The page also tells the stories of `Notes/stories`, such as the paper's Figure 8, with these servers.
+    The page can also play the stories in `Notes/stories`, such as Figure 8 of the Raft paper, with your servers.
 
-      --mine           builds your own files of the earlier lessons, too, in place of their solutions
-      --reference      takes the solution in Sources/ instead; without N the page has those of all lessons
-      --servers K      how many servers there are, 1 to 9; 5 unless you say otherwise
-      --seed S         what decides chance
-      --output FILE    another place for the page
+      --mine           use your own code for the earlier lessons too, instead of the reference solutions
+      --reference      use the reference solution in Sources/; without N, the page includes all lessons
+      --servers K      the number of servers, from 1 to 9 (default: 5)
+      --seed S         the random seed (default: 1)
+      --output FILE    where to write the page (default: .build/lab/play.html)
 
     Examples:
       swift run lab play 1

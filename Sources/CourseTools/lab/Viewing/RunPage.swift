@@ -2,11 +2,11 @@ import Course
 import Foundation
 
 extension RunPage {
-  /// The page of the failure that a report shows. If that is about no run, it is of another test that fails; nil if no
-  /// failure is about a run.
+  /// The page for the reported failure. If that test has no simulated run, the page shows another failing test. Nil if
+  /// no failure has a recording.
   init?(of grade: Grade) {
     guard let focus = grade.focus else { return nil }
-    // While a hole is open, what happens in other tests says nothing.
+    // If the reported failure is caused by an open hole, other failures are not informative.
     let failing = [focus] + (focus.isJudged ? grade.failing.filter(\.isJudged) : [])
     guard let result = failing.first(where: { $0.shownFailure?.recording != nil }),
       let recording = result.shownFailure?.recording
@@ -15,14 +15,16 @@ extension RunPage {
       title: "Lesson \(grade.lesson.number), \(result.test): \(result.title)",
       recordedIn: URL(fileURLWithPath: recording))
     if result.test != focus.test {
-      invitation = "\(result.test) fails in a run; see it in a browser: \(Self.path)"
+      invitation = "\(result.test) also fails. View its run in a browser: \(Self.path)"
     }
   }
 
-  /// Writes a page with this run and the solution's beside it.
+  /// Writes a page that shows this run next to the reference solution's.
   func write(besides other: RunPage?, in checkout: Checkout) throws {
-    let runs = [Side(title: "Your servers", lines: lines), Side(title: "The solution", lines: other?.lines ?? "")]
-    // As in a recording, no `<` may stand in the page.
+    let runs = [
+      Side(title: "Your servers", lines: lines), Side(title: "Reference solution", lines: other?.lines ?? ""),
+    ]
+    // Escape `<`, as recordings do, because the JSON is embedded in a script element.
     let text = try runs.json().replacing("<", with: "\\u003c")
     try ViewerPage(title: title, content: .comparison(text)).write(to: checkout.url(Self.path), in: checkout)
   }

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// The servers of a lesson as a WebAssembly module, with the simulator and the rules: it runs in a page.
+/// Builds a lesson's servers, the simulator and the checkers into a WebAssembly module for `lab play`.
 struct ServersModule {
   private let lesson: Lesson
   private let own: [Lesson]
@@ -10,14 +10,14 @@ struct ServersModule {
   private let folder: URL
 
   private static let exports = "begin order obey recorded recorded_length"
-  /// The modules that do not depend on a lesson, lowest first.
+  /// The modules that do not depend on a lesson, in dependency order.
   private static let surroundings = ["Vocabulary", "Bytes", "Holes", "Simulator", "Checkers", "Playground"]
   private static let playgrounds = Layout.folder(of: "LessonPlaygrounds")
   private static let script = "\(Layout.folder(of: "WebAssembly"))/build"
-  /// The exit status of the build where the toolchain cannot make such modules.
+  /// The build script's exit status if the toolchain cannot target WebAssembly.
   private static let missingPart: Int32 = 3
 
-  /// The servers of a lesson, made from this code.
+  /// Prepares to build a lesson's servers from the given source.
   init(of lesson: Lesson, from source: CodeSource, in checkout: Checkout) throws {
     self.lesson = lesson
     self.checkout = checkout
@@ -25,11 +25,11 @@ struct ServersModule {
     folder = try checkout.makeFolder(".build/lab/web")
   }
 
-  /// Builds the module, and returns its bytes. Nil if the code does not compile: the output says why.
+  /// Builds the module and returns its bytes, or nil and the compiler's errors if the build fails.
   func build(on terminal: Terminal) throws -> (module: Data?, output: CompilerOutput) {
     try FolderLock.hold(folder, on: terminal) {
       let log = folder.appending(path: "build.txt")
-      // An archive, and a repository that was made from one, may have lost the file's right to be executed.
+      // Run the script through bash, because an archive may not have preserved its executable bit.
       let script = Child(
         program: URL(filePath: "/usr/bin/env"),
         arguments: ["bash", checkout.url(Self.script).path, folder.path, Self.exports] + modules,
@@ -43,7 +43,7 @@ struct ServersModule {
     }
   }
 
-  /// The modules with their sources, each after those that it imports.
+  /// The modules and their sources, in dependency order.
   private var modules: [String] {
     let lessons = lesson.stack.map {
       "\($0.name)=\(own.contains($0) ? $0.labFolder : $0.sourceFolder)"

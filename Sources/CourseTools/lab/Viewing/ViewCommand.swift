@@ -2,14 +2,14 @@ import Console
 import Course
 import Foundation
 
-/// `lab view`: makes a page of a run that was recorded.
+/// `lab view`: generates a web page from a recorded run.
 struct ViewCommand: Command {
   static let name = "view"
   static let example = "view FILE"
-  static let purpose = "a run that was recorded, in a browser"
+  static let purpose = "view a recorded run in a browser"
 
   let recording: String
-  /// Where the page goes, if it is not its usual place.
+  /// The page's path; nil for the default.
   var output: URL?
 
   /// The first line of a recording.
@@ -20,7 +20,8 @@ struct ViewCommand: Command {
   func run(in context: Context) throws -> Bool {
     let file = URL(fileURLWithPath: recording)
     guard let page = RunPage(title: file.lastPathComponent, recordedIn: file) else {
-      throw CommandError.usage("\(recording) is no recording; `swift run lab demo --plain --record FILE` records a run")
+      throw CommandError.usage(
+        "\(recording) is not a recording; create one with `swift run lab demo --plain --record FILE`")
     }
     let header = try? JSONDecoder().decode(Header.self, from: Data(page.lines.prefix { $0 != "\n" }.utf8))
     if let format = header?.format, format > 1 {
@@ -28,7 +29,7 @@ struct ViewCommand: Command {
         "\(recording) is from a newer version of RaftLabs (recording format \(format)). Update the course to use it")
     }
     try page.write(to: output, in: context.checkout)
-    try context.terminal.say("Open it in a browser: \(output?.path ?? RunPage.path)")
+    try context.terminal.say("Open this page in a browser: \(output?.path ?? RunPage.path)")
     return true
   }
 }
@@ -37,7 +38,7 @@ extension ViewCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(words, of: Self.name, values: ["--output"])
     guard let file = arguments.operands.first else {
-      throw CommandError.usage("name the recording: `swift run lab view FILE`")
+      throw CommandError.usage("view needs a recording, as in `swift run lab view run.jsonl`")
     }
     try arguments.refuseOperands(after: 1)
     recording = file
@@ -47,10 +48,10 @@ extension ViewCommand {
   static let help = """
     swift run lab view FILE [--output PAGE]
 
-    Makes a page of a run that was recorded, as `lab demo --record FILE` does. Open it in any browser; it needs no
-    network. `Notes/reference/pages.md` says how to read it, and what is in a recording.
+    Generates a web page from a recorded run, such as one from `lab demo --record FILE`. The page works offline.
+    `Notes/reference/pages.md` describes the page and the recording format.
 
-      --output PAGE    another place for the page
+      --output PAGE    where to write the page (default: .build/lab/run.html)
 
     Examples:
       swift run lab demo --plain --record run.jsonl

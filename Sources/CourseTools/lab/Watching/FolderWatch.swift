@@ -1,11 +1,11 @@
-/// Waits for saves. It looks again and again, and takes saves that follow closely on each other for one: an editor that
-/// saves all its files does not do so at once, and one that saves by renaming takes a file away first.
+/// Polls for saved files. Changes in quick succession are reported together, because an editor writes several files one
+/// at a time, and may briefly remove a file when it saves by renaming.
 struct FolderWatch {
-  /// How the files stand now.
+  /// Takes a snapshot of the files.
   let look: () -> FolderState
-  /// Lets a moment pass; false if there is nothing more to wait for.
+  /// Sleeps for one polling interval. Returns false to stop watching.
   let wait: () -> Bool
-  /// How the files stood when they were looked at last.
+  /// The latest snapshot.
   private var known: FolderState
 
   init(look: @escaping () -> FolderState, wait: @escaping () -> Bool) {
@@ -14,7 +14,7 @@ struct FolderWatch {
     known = look()
   }
 
-  /// The files that were saved since this was asked last; waits until there are some. Nil if waiting ends.
+  /// Waits until files have changed since the last call, and returns them. Nil if watching was stopped.
   mutating func nextChanges() -> [String]? {
     while true {
       guard let state = settled() else { return nil }
@@ -25,7 +25,7 @@ struct FolderWatch {
     }
   }
 
-  /// How the files stand once they have not changed for a moment. Where nothing changed there is no need to wait.
+  /// Returns a snapshot once the files have been stable for one interval, or immediately if nothing has changed.
   private func settled() -> FolderState? {
     var state = look()
     guard state != known else { return state }

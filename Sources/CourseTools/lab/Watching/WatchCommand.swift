@@ -2,19 +2,19 @@ import Console
 import Course
 import Foundation
 
-/// `lab watch`: tests a lesson now, and at every save, until the user interrupts it.
+/// `lab watch`: tests a lesson at startup and after every save, until the user interrupts it.
 struct WatchCommand: Command {
   static let name = "watch"
   static let example = "watch 1"
-  static let purpose = "test lesson 1 whenever you save a file of it"
+  static let purpose = "rerun lesson 1's tests whenever you save a file"
 
-  /// What is done at every save.
+  /// The test command to run after every save.
   let test: TestCommand
-  /// The page with the servers, which is made again, too.
+  /// The command that regenerates the interactive page, if `--play` was given.
   var page: PlayCommand?
 
-  /// The time between two looks in microseconds: less than a person notices, more than there is between two saves of
-  /// one command.
+  /// The polling interval in microseconds. It is too short for a user to notice, but longer than the gap between the
+  /// writes of a "save all".
   private static let interval: UInt32 = 150_000
 
   func run(in context: Context) throws -> Bool {
@@ -25,19 +25,19 @@ struct WatchCommand: Command {
     var changes: [String]? = []
     var isGood = false
     while let changed = changes {
-      isGood = try play(attempt, after: changed, on: context.terminal)
+      isGood = try runTests(attempt, after: changed, on: context.terminal)
       try tolerate(on: context.terminal) {
         if try page?.run(in: context) == true {
-          context.terminal.note("Reload it: the same run goes on with these files.")
+          context.terminal.note("Reload the page to continue the same run with your new code.")
         }
       }
-      context.terminal.note("\nWaiting for the next save; Ctrl-C ends this.")
+      context.terminal.note("\nWaiting for the next save. Press Ctrl-C to stop.")
       changes = watch.nextChanges()
     }
     return isGood
   }
 
-  private func play(_ attempt: TestRun, after changed: [String], on terminal: Terminal) throws -> Bool {
+  private func runTests(_ attempt: TestRun, after changed: [String], on terminal: Terminal) throws -> Bool {
     terminal.clear()
     if !changed.isEmpty { terminal.note("\(listed(changed.map(fileName))) changed") }
     guard let outcome = try tolerate(on: terminal, attempt.run) else { return false }
@@ -45,7 +45,7 @@ struct WatchCommand: Command {
     return outcome.isGood
   }
 
-  /// Does something that may fail, and says why: the next save may solve the problem.
+  /// Runs an action and prints its error instead of throwing it, because the next save may fix the problem.
   @discardableResult
   private func tolerate<Result>(on terminal: Terminal, _ action: () throws -> Result) throws -> Result? {
     do {
@@ -66,9 +66,9 @@ struct WatchCommand: Command {
 
   private func fileName(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
 
-  /// What is printed about each attempt, for a program.
+  /// The JSON output for one test run.
   private struct Document: Encodable {
-    /// The files that were saved; none the first time.
+    /// The files that were saved; empty for the first run.
     let changed: [String]
     let grade: GradeDocument
   }
@@ -86,18 +86,18 @@ extension WatchCommand {
     swift run lab watch N [--mine] [--only TEST] [--seeds K] [--seed-base S] [--seed S] [--release]
                           [--play] [--problems] [--format text|json]
 
-    Builds and tests lesson N now, and again whenever you save one of its Swift files in Labs/. It shows the first thing
-    to do, and the count. Ctrl-C ends it.
+    Builds and tests lesson N, and repeats this whenever you save one of its Swift files in Labs/. After each run, it
+    shows the next thing to fix and your score. Press Ctrl-C to stop.
 
-      --mine           builds your own files of the earlier lessons, too, and watches them
-      --only TEST      runs one test (FirstLeader/isElected) or one group of tests (FirstLeader)
-      --seeds K        how many seeds a randomized test takes
-      --seed-base S    the first of these seeds
-      --seed S         plays every randomized test on this one seed; the result does not count as progress
-      --release        builds with optimization: slower to build, faster to run
-      --play           makes the page of `lab play` again, too
-      --problems       prints open holes and failed tests once more, as editors read them
-      --format json    prints one JSON document for each attempt, in a line
+      --mine           use and watch your own code for the earlier lessons too
+      --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)
+      --seeds K        run each randomized test with K seeds
+      --seed-base S    start at seed S
+      --seed S         run each randomized test with seed S only; the result is not recorded as progress
+      --release        build with optimizations (slower to build, faster to run)
+      --play           also regenerate the web page of `lab play`
+      --problems       also print open holes and failed tests as compiler diagnostics, for editors
+      --format json    print one line of JSON per run
 
     Examples:
       swift run lab watch 1

@@ -73,7 +73,7 @@ extension CourseSource {
     guard location.hasPrefix("/"), let git = Git(of: Checkout(root: URL(filePath: location))),
       try git.text(answering: ["--no-optional-locks", "status", "--porcelain"])?.isEmpty == false
     else { return }
-    terminal.note("\(name) has uncommitted changes. The workspace holds its last commit, without them.")
+    terminal.note("\(name) has uncommitted changes. The workspace contains only its last commit.")
   }
 
   private func copy(to folder: URL) throws {

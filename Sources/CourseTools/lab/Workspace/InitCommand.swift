@@ -74,11 +74,11 @@ extension InitCommand {
 
     Creates a workspace for the course in DIR, which must be new or empty. An installed `lab` can run this in any folder.
 
-    SOURCE is the course, or an instructor's handout of it, in one of these forms:
+    SOURCE is the course, or a student repository from your instructor, in one of these forms:
 
-      a git URL        is cloned
-      a folder         is cloned if it is a git repository, and copied otherwise
-      an archive       is unpacked: .zip (needs unzip), .tar, .tar.gz or .tgz
+      a git URL        the repository is cloned
+      a folder         the folder is cloned if it is a git repository, and copied otherwise
+      an archive       the archive is extracted: .zip (requires unzip), .tar, .tar.gz or .tgz
 
     Build products and progress are left out. A copy or an archive becomes a new git repository, from which `lab reset`
     restores the original files.

@@ -11,10 +11,10 @@ extension Context {
     // Only a mix of two versions builds a `lab` that differs from its manifest. Running it again would never end.
     guard !executable.hasPrefix(checkout.url(".build").resolvingSymlinksInPath().path + "/") else {
       throw CommandError.environment(
-        "Package.swift is of version \(version), but this lab was built from version \(CourseVersion.current); finish"
-          + " updating the checkout, then use `swift run lab`")
+        "Package.swift is version \(version), but this `lab` was built from version \(CourseVersion.current);"
+          + " finish updating the checkout, then use `swift run lab`")
     }
-    terminal.note("This checkout is version \(version) of RaftLabs, so `swift run lab` runs the command.")
+    terminal.note("This checkout is version \(version) of RaftLabs, so the command is forwarded to `swift run lab`.")
     let arguments = ["run", "--package-path", checkout.root.path, "lab"] + words
     let child = Child(program: try Toolchain.find().swift, arguments: arguments, output: .terminal)
     guard case .exited(let code) = try child.run() else { throw Interrupted() }

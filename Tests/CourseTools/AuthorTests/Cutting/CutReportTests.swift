@@ -18,15 +18,14 @@ struct CutReportTests {
     #expect(CutReport(isCheck: false, faults: [fault]).text == "A.swift:3: no end")
   }
 
-  @Test("the report names the files that were written, and those that were not")
+  @Test("the report lists the files that were written and skipped")
   func tells() {
     #expect(
       CutReport(isCheck: false, differences: [changed, stranger]).text
-        == "wrote Labs/A.swift\nleft alone: Labs/B.swift: why?")
-    #expect(CutReport(isCheck: false).text == "Labs/ matches Sources/ already.")
+        == "wrote Labs/A.swift\nskipped Labs/B.swift: why?")
+    #expect(CutReport(isCheck: false).text == "Labs/ already matches Sources/.")
     #expect(
       CutReport(isCheck: true, differences: [stranger]).text.hasSuffix(
-        "1 file in Labs/ out of date; "
-          + "`swift run lab cut` updates them."))
+        "Found 1 outdated file in Labs/. Run `swift run lab cut` to regenerate the labs."))
   }
 }

@@ -4,11 +4,11 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("Cutting labs out of solutions")
+@Suite("Generating labs from solutions")
 struct CutterTests {
   private let cutter = Cutter(lesson: 1)
 
-  @Test("a solution becomes a call of hole, with its harmless value and its indentation")
+  @Test("a solution becomes a call to hole, with its placeholder value and indentation")
   func cutsValue() {
     let source = """
       func wins() -> Bool {
@@ -33,7 +33,7 @@ struct CutterTests {
     #expect(Cutter.cut("  // hole 1.2\n  x()\n  // end of hole 1.2\n") == "  hole(\"1.2\")\n")
   }
 
-  @Test("all solutions of a file are cut, and all else is copied to the letter")
+  @Test("every solution in a file is removed, and everything else is copied verbatim")
   func copiesTheRest() {
     let source = "a\n\n// hole 1.1\nx\n// end of hole 1.1\n\tb\n// hole 1.2: return 3\ny\nz\n// end of hole 1.2\nc"
     #expect(Cutter.cut(source) == "a\n\nhole(\"1.1\")\n\tb\nreturn hole(\"1.2\", 3)\nc")
@@ -41,7 +41,7 @@ struct CutterTests {
     #expect(Cutter.cut("") == "")
   }
 
-  @Test("a file with a hole imports what declares holes, in alphabetical order")
+  @Test("a file with a hole imports Holes, in alphabetical order")
   func importsHoles() {
     let hole = "// hole 1.1\nx\n// end of hole 1.1\n"
     #expect(
@@ -52,17 +52,17 @@ struct CutterTests {
   }
 
   @Test(
-    "a mark that is wrong is named with its line",
+    "an invalid marker is reported with its line number",
     arguments: [
       ("// hole 1.1\nx\n", 1, "has no \"// end of hole 1.1\""),
-      ("x\n// end of hole 1.1\n", 2, "what is open is none"),
-      ("// hole 1.1\nx\n// end of hole 1.2\n", 3, "what is open is hole 1.1"),
+      ("x\n// end of hole 1.1\n", 2, "no hole is open"),
+      ("// hole 1.1\nx\n// end of hole 1.2\n", 3, "but hole 1.1 is open"),
       ("// hole 1.1\nx\n// hole 1.2\n", 3, "begins before hole 1.1 ends"),
-      ("// hole 1.1\n// end of hole 1.1\n", 1, "is unused"),
-      ("// hole 1.1: false\nx\n// end of hole 1.1\n", 1, "is no mark"),
-      ("// Hole 1.1\nx\n// end of hole 1.1\n", 1, "is no mark"),
-      ("// hole 2.1\nx\n// end of hole 2.1\n", 1, "not one of this lesson's"),
-      ("// hole 1.0\nx\n// end of hole 1.0\n", 1, "not one of this lesson's"),
+      ("// hole 1.1\n// end of hole 1.1\n", 1, "is empty"),
+      ("// hole 1.1: false\nx\n// end of hole 1.1\n", 1, "is not a valid marker"),
+      ("// Hole 1.1\nx\n// end of hole 1.1\n", 1, "is not a valid marker"),
+      ("// hole 2.1\nx\n// end of hole 2.1\n", 1, "not a valid number in this lesson"),
+      ("// hole 1.0\nx\n// end of hole 1.0\n", 1, "not a valid number in this lesson"),
       ("// hole 1.2\nx\n// end of hole 1.2\n", 1, "no hole 1.1"),
     ])
   func namesFault(text: String, line: Int, words: String) {
@@ -70,27 +70,27 @@ struct CutterTests {
     #expect(faults.contains { $0.file == "A.swift" && $0.line == line && $0.message.contains(words) }, "\(faults)")
   }
 
-  @Test("a number is given once, over all files of a lesson")
+  @Test("hole numbers are unique across a lesson's files")
   func findsDuplicates() {
     let text = "// hole 1.1\nx\n// end of hole 1.1\n"
     let faults = cutter.faults(in: [("A.swift", text), ("B.swift", text)])
     #expect(faults.map(\.file) == ["B.swift"])
-    #expect(faults.first?.message == "hole 1.1 is already at A.swift:1; holes need different numbers")
+    #expect(faults.first?.message == "hole 1.1 is already at A.swift:1; hole numbers must be unique")
   }
 
-  @Test("words about holes are no marks")
+  @Test("comments that mention holes are not markers")
   func leavesProseAlone() {
     #expect(Marks(in: "// hole in the log\n/// A hole is 1.2 lines long\n// the end of hole\n") == Marks(in: ""))
   }
 
-  @Test("holes are in any order in a file, for files are read in the order of ideas")
+  @Test("holes may appear in any order within a file")
   func acceptsAnyOrder() {
     let text = "// hole 1.2\nx\n// end of hole 1.2\n// hole 1.1\nx\n// end of hole 1.1\n"
     #expect(cutter.faults(in: [("A.swift", text)]) == [])
   }
 }
 
-@Suite("Holes that are open")
+@Suite("Open holes")
 struct OpenHoleTests {
   @Test("a hole is open where it is called, not where a comment mentions it")
   func findsCalls() {

@@ -3,7 +3,7 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("What filling a hole gains")
+@Suite("The effect of filling a hole")
 struct LabStepTests {
   private func step(from before: Set<String>, to after: Set<String>) -> LabStep {
     func results(_ passing: Set<String>) -> [TestResult] {
@@ -16,10 +16,12 @@ struct LabStepTests {
     return LabStep(filling: "2.1", from: results(before), to: results(after), in: handout)
   }
 
-  @Test("a hole has to make a test pass, and those that the handout names for it")
+  @Test("filling a hole must make at least one test pass, including those that the handout lists")
   func verdicts() {
     #expect(step(from: [], to: ["a", "b"]).isGood)
     #expect(!step(from: ["a", "b"], to: ["a", "b"]).isGood)
-    #expect(step(from: [], to: ["a"]).text == "2.1   Logs/a\n      Logs/b fails, although the handout names it here")
+    #expect(
+      step(from: [], to: ["a"]).text == "2.1   Logs/a\n      Logs/b still fails, but the handout lists it for this hole"
+    )
   }
 }

@@ -7,11 +7,11 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("One lab at a time")
+@Suite("Releasing one lab at a time")
 struct HandoutByLabTests {
   private static let course = Checkout.own
 
-  @Test("no lab of a handout shows what an earlier one asks for", arguments: [0, 2])
+  @Test("no lab in a student repository reveals answers to an earlier one", arguments: [0, 2])
   func givesNothingAway(through: Int) throws {
     let handout = try Handout(of: Self.course, through: through)
     for lesson in handout.withheld {
@@ -23,7 +23,7 @@ struct HandoutByLabTests {
     }
   }
 
-  /// A handout of the first lessons, as a checkout of its own, for as long as the body runs.
+  /// Runs the body with a temporary student repository that contains the given lessons.
   private func withHandout(of lessons: String, _ body: (Checkout, Context) throws -> Void) throws {
     try withCheckout(of: []) { place in
       let folder = place.root.appending(path: "handout")
@@ -33,7 +33,7 @@ struct HandoutByLabTests {
     }
   }
 
-  @Test("a server that repeats earlier lessons comes when these are done, or when it is asked for all the same")
+  @Test("a hidden server is unlocked once the earlier lessons are done, or with --early")
   func comesLater() throws {
     try withHandout(of: "1-2") { handout, context in
       let (first, second) = (Lesson.all[0], Lesson.all[1])
@@ -42,7 +42,7 @@ struct HandoutByLabTests {
       #expect(try handout.text(of: page) != whole)
       #expect(throws: CommandError.self) { try context.require(second, from: .labs) }
       let problem = try #require(throws: CommandError.self) { try StartCommand(lesson: second).run(in: context) }
-      #expect(problem.message.hasPrefix("lesson 1 comes first: your present files are not tested yet"))
+      #expect(problem.message.hasPrefix("finish lesson 1 first: your current files have not been tested"))
 
       let tests = try handout.testNames(of: first).names.map { TestResult(test: $0, title: "", points: 1, section: "") }
       let suite = try handout.suiteChecksum(of: first)
@@ -57,7 +57,7 @@ struct HandoutByLabTests {
     }
   }
 
-  @Test("an update adds one lesson, and a solution only if that is asked for")
+  @Test("an update adds one lesson, and adds a solution only on request")
   func updatesByOne() throws {
     try withHandout(of: "1") { handout, _ in
       func update(_ words: String...) throws -> HandoutUpdate {
@@ -70,7 +70,7 @@ struct HandoutByLabTests {
     }
   }
 
-  @Test("an empty server that is deleted or edited neither brings the real one early nor keeps it away")
+  @Test("deleting or editing a placeholder does not affect when the real server is unlocked")
   func standIn() throws {
     try withHandout(of: "1-2") { handout, context in
       let second = Lesson.all[1]
@@ -85,7 +85,7 @@ struct HandoutByLabTests {
     }
   }
 
-  @Test("lessons that are none are refused", arguments: ["0", "2-1", "1-99", "a", "1-2-3", ""])
+  @Test("invalid lesson ranges are rejected", arguments: ["0", "2-1", "1-99", "a", "1-2-3", ""])
   func refuses(word: String) throws {
     #expect(throws: CommandError.self) { try HandoutCommand(parsing: ["new", "--labs", word]) }
   }

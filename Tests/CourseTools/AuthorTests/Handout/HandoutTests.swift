@@ -7,10 +7,10 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("The handout")
+@Suite("The student repository")
 struct HandoutTests {
   private static let course = Checkout.own
-  /// It takes a while to make one, so all stories are about the same.
+  /// Generating a repository is slow, so the tests share one.
   private static let handout = Result { try Handout(of: course, through: 2) }
 
   private func handout() throws -> Handout { try Self.handout.get() }
@@ -19,7 +19,7 @@ struct HandoutTests {
     try #require(handout.files.first { $0.path == path }, "\(path) is not handed out").text
   }
 
-  @Test("a handout holds the labs, their tests, and the modules that these use")
+  @Test("a student repository contains the labs, their tests, and their dependencies")
   func gives() throws {
     let paths = Set(try handout().files.map(\.path))
     for path in [
@@ -35,7 +35,7 @@ struct HandoutTests {
     #expect(paths.count == (try handout().files.count), "a file occurs twice")
   }
 
-  @Test("a handout holds no solution, no grader, and nothing that only authors use")
+  @Test("a student repository contains no withheld solution, grader or author tool")
   func withholds() throws {
     let folders = [
       "Sources/3-Persistence/", "Sources/4-Snapshots/", "Sources/5-Membership/", "Sources/6-KeyValue/",
@@ -53,7 +53,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("labs are cut out of the solutions, whatever is in Labs/")
+  @Test("labs are generated from the solutions, regardless of the contents of Labs/")
   func cutsLabs() throws {
     try withCourse { course in
       try course.write("my work", to: "Labs/1-LeaderElection/Code.swift")
@@ -64,7 +64,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("a file that git does not keep is not in the handout")
+  @Test("untracked files are omitted")
   func leavesUnkept() throws {
     try withCourse { course in
       let git = try #require(Git(of: course))
@@ -76,7 +76,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("where git keeps nothing, files are not in the handout whose names it would ignore")
+  @Test("outside a git repository, files that match .gitignore are omitted")
   func leavesIgnored() throws {
     try withCourse { course in
       try course.write(".build/\nsubmission*.zip\n", to: ".gitignore")
@@ -87,7 +87,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("no file shows a solution that is withheld", arguments: [0, 5])
+  @Test("no file reveals a withheld solution", arguments: [0, 5])
   func showsNoSolution(through: Int) throws {
     let handout = try Handout(of: Self.course, through: through)
     let sources = try handout.withheld.flatMap { lesson in
@@ -100,7 +100,7 @@ struct HandoutTests {
 
   // MARK: Texts
 
-  @Test("no text and no help names a command, an option or a place that is not there", arguments: [2, 8])
+  @Test("no document or help text mentions an unavailable command, option or path", arguments: [2, 8])
   func textsAreTrue(last: Int) throws {
     let files = try Handout(of: Self.course, through: 0, last: last).files
     try withCheckout(of: []) { checkout in
@@ -141,13 +141,13 @@ struct HandoutTests {
 
   // MARK: The folder
 
-  @Test("a handout is written into a new folder, and says what it holds")
+  @Test("the repository is written to a new folder, and its contents are reported")
   func writes() throws {
     try withCourse { course in
       let folder = course.root.appending(path: ".build/out").path
       let report = try course.handOut(to: folder)
-      #expect(report.text.contains("  1  Leader election    to be solved in Labs/1-LeaderElection\n"))
-      #expect(report.text.contains("the solutions of \(Lesson.all.count) holes in all files: none is quoted"))
+      #expect(report.text.contains("  1  Leader election    assigned in Labs/1-LeaderElection\n"))
+      #expect(report.text.contains("the solutions to \(Lesson.all.count) holes, and found no leaks"))
       #expect(report.text.contains("cd \(report.folder)\n"))
       let handout = Checkout(root: URL(fileURLWithPath: folder))
       #expect(handout.exists("Labs/1-LeaderElection/Code.swift"))
@@ -168,14 +168,14 @@ struct HandoutTests {
     }
   }
 
-  @Test("where a note shows a solution, nothing is written")
+  @Test("nothing is written if a note reveals a solution")
   func refusesLeaks() throws {
     try withCourse { course in
       let solution = try course.text(of: "Sources/1-LeaderElection/Code.swift").lines[2].trimmed
       try course.write("```swift\n\(solution)\n```\n", to: "Notes/1-leader-election.md")
       let folder = course.root.appending(path: ".build/out").path
       let report = try course.handOut(to: folder)
-      #expect(report.text.hasPrefix("Notes/1-leader-election.md:2: shows the solution of hole 1.1: \(solution)\n"))
+      #expect(report.text.hasPrefix("Notes/1-leader-election.md:2: reveals the solution to hole 1.1: \(solution)\n"))
       #expect(report.text.contains("so nothing was written"))
       #expect(!course.exists(".build/out"))
       let leaks = try course.handOut(to: folder, through: 1).leaks
@@ -183,7 +183,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("marks that are wrong, and solutions that are missing, are named before anything is made")
+  @Test("invalid markers and missing solutions are reported before anything is written")
   func refusesFaults() throws {
     try withCourse { course in
       let out = course.root.appending(path: ".build/out").path
@@ -197,7 +197,7 @@ struct HandoutTests {
     }
   }
 
-  // MARK: The student's first look
+  // MARK: The student's first steps
 
   @Test("a lab's handout has a row for each of its holes", arguments: Lesson.all)
   func countsHoles(lesson: Lesson) throws {
@@ -212,11 +212,11 @@ struct HandoutTests {
       _ = try course.handOut(to: folder.path, through: 2)
       let map = try CourseMap(of: Checkout(root: folder))
       #expect(map.losses.isEmpty)
-      #expect(map.next == "begin lesson 3 with `swift run lab start 3`")
+      #expect(map.next == "start lesson 3 with `swift run lab start 3`")
     }
   }
 
-  @Test("the workflow needs no secret, and finds its figures in what `lab test --format json` prints")
+  @Test("the workflow needs no secret, and can parse the output of `lab test --format json`")
   func workflow() throws {
     #expect(!ClassroomWorkflow.text.contains("secrets"))
     let pattern = try #require(ClassroomWorkflow.text.firstMatch(of: /grep -qs '\^(.*?)'/)).1
@@ -229,7 +229,7 @@ struct HandoutTests {
   }
 }
 
-/// A small course, for as long as the body runs: six lessons of one hole each.
+/// Runs the body with a small temporary course that has one hole per lesson.
 private func withCourse(_ body: (Checkout) throws -> Void) throws {
   try withCheckout(of: ["Package.swift", ".swift-format"]) { course in
     for lesson in Lesson.all {
@@ -250,7 +250,7 @@ private func withCourse(_ body: (Checkout) throws -> Void) throws {
 }
 
 extension Checkout {
-  /// Makes a handout, and says what became of it.
+  /// Generates a student repository and returns the report.
   fileprivate func handOut(to folder: String, through: Int = 0) throws -> HandoutReport {
     try HandoutCommand(folder: folder, through: through).make(from: self)
   }

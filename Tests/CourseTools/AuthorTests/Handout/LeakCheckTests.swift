@@ -4,7 +4,7 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("Solutions that are shown")
+@Suite("Detecting leaked solutions")
 struct LeakCheckTests {
   private let solution = """
     func vote() {
@@ -24,20 +24,20 @@ struct LeakCheckTests {
       .leaks(in: Handout.File(path: "Note.md", text: text))
   }
 
-  @Test("a long line is found, and named with its place")
+  @Test("a long line is reported with its location")
   func findsLine() {
     let found = leaks(in: "One\n\n    let hasMoreThanHalfOfAllTheVotesThatThereAre  =  2 * votes > members\n")
     #expect(
       found.map(\.message) == [
         """
-        Note.md:3: shows the solution of hole 1.1: \
+        Note.md:3: reveals the solution to hole 1.1: \
         let hasMoreThanHalfOfAllTheVotesThatThereAre = 2 * votes > members
         """
       ])
   }
 
   @Test(
-    "lines in succession that are long together are found, in whatever they are wrapped",
+    "consecutive lines that exceed the limit together are found in any markup",
     arguments: [
       "let isFree = vote == nil\nvote = candidate",
       "\tlet isFree = vote == nil\n\n\n  vote  = candidate  ",
@@ -52,14 +52,14 @@ struct LeakCheckTests {
   func findsWhole() { #expect(leaks(in: solution).count == 1) }
 
   @Test(
-    "lines that say little are left alone",
+    "short lines are not leaks",
     arguments: [
       "let isFree = vote == nil", "vote = candidate\nlet isFree = vote == nil", "return []", "// A vote is given once.",
       "`let isFree = vote == nil` is one line, `return []` another.", "",
     ])
   func leavesAlone(text: String) { #expect(leaks(in: text).isEmpty) }
 
-  @Test("lines of the untouched labs show no solution")
+  @Test("lines from the starter files are not leaks")
   func leavesGiven() {
     let line = "let hasMoreThanHalfOfAllTheVotesThatThereAre = 2 * votes > members"
     #expect(leaks(in: line, given: "func other() {\n  \(line)\n}").isEmpty)

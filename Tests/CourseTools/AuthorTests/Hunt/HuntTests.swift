@@ -5,7 +5,7 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
-@Suite("Bug hunts")
+@Suite("lab hunt")
 struct HuntTests {
   private let original = """
     struct Election {
@@ -27,7 +27,7 @@ struct HuntTests {
       edits: [KnownBugs.Bug.Edit(file: "Election.swift", find: find, replacement: replacement)])
   }
 
-  @Test("a hunt knows the lines that are wrong, and the function")
+  @Test("a hunt records the faulty lines and their function")
   func lines() throws {
     let changed = try #require(
       Hunt(bug("    term = term.next\n    vote = id\n", "    term = term.next\n    vote = nil\n"), in: original))
@@ -38,7 +38,7 @@ struct HuntTests {
     #expect(Hunt(bug("not there", ""), in: original) == nil)
   }
 
-  @Test("each answer is judged, and each miss is a hint")
+  @Test("a guess is evaluated by file, function and line")
   func judges() throws {
     let hunt = try #require(Hunt(bug("    vote == nil\n", "    true\n"), in: original))
     #expect(hunt.lines == 8...8)
@@ -49,7 +49,7 @@ struct HuntTests {
     #expect(hunt.judge("8") == nil && hunt.judge("Election.swift:x") == nil && hunt.judge("") == nil)
   }
 
-  @Test("after three tries the bug is explained, and after a right answer too")
+  @Test("the bug is explained after three wrong guesses or one correct guess")
   func asks() throws {
     let hunt = try #require(Hunt(bug("    vote == nil\n", "    true\n"), in: original))
     let command = HuntCommand(lesson: Lesson.all[0])
@@ -60,7 +60,7 @@ struct HuntTests {
       return (isFound, printed.results)
     }
     let good = try play(["?", "Quorum.swift:1", "Election.swift:8"])
-    #expect(good.isFound && good.text.contains("It is not there. Look at Election.swift."))
+    #expect(good.isFound && good.text.contains("That is the wrong file. Look at Election.swift."))
     #expect(good.text.contains("Election.swift:8: A candidate has no vote.\nIt is not set."))
     let bad = try play(["Election.swift:1", "Election.swift:2", "Election.swift:3", "Election.swift:8"])
     #expect(!bad.isFound && bad.text.contains("A candidate has no vote"))

@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("The figures of the bug zoo")
+@Suite("The table of known bugs")
 struct BugFigureTests {
   private let rows = [
     BugFigures.Row(lesson: 1, bugs: 122, caught: 121, rare: 3, equivalent: 1),
@@ -20,7 +20,7 @@ struct BugFigureTests {
 
     """
 
-  @Test("figures that are written are read again, and nothing else of the text changes")
+  @Test("a written table can be parsed again, and the rest of the document is unchanged")
   func writes() throws {
     let text = try BugFigures(rows: rows).written(to: frame)
     let read = try BugFigures(in: text)
@@ -30,7 +30,7 @@ struct BugFigureTests {
     #expect(again == text)
   }
 
-  @Test("the figures of one lesson take the place of its own, and of no other's")
+  @Test("updating a lesson's row leaves the other rows unchanged")
   func replaces() {
     var figures = BugFigures(rows: rows)
     let new = BugFigures.Row(lesson: 2, bugs: 1, caught: 1, rare: 0, equivalent: 0)
@@ -39,12 +39,12 @@ struct BugFigureTests {
     #expect(figures.rows == [rows[0], new, rows[1]])
   }
 
-  @Test("a text without marks is refused")
+  @Test("a document without the markers is rejected")
   func refuses() {
     #expect(throws: CommandError.self) { _ = try BugFigures(in: "# A\n") }
   }
 
-  @Test("Notes/guides/grading.md speaks of as many bugs of a lesson as there are files in its zoo")
+  @Test("the table in Notes/reference/benchmarks.md counts every bug file of each lesson")
   func areAll() throws {
     let checkout = Checkout.own
     let figures = try BugFigures(in: try checkout.text(of: BugFigures.file))
@@ -52,7 +52,7 @@ struct BugFigureTests {
       let lesson = try Lesson.named("\(row.lesson)")
       let files = checkout.files(in: lesson.zooFolder, endingIn: ".bug").count
       #expect(
-        row.bugs + row.equivalent == files, "play lesson \(row.lesson): `swift run lab bugs \(row.lesson) --write`")
+        row.bugs + row.equivalent == files, "run `swift run lab bugs \(row.lesson) --write`")
     }
   }
 }

@@ -41,13 +41,13 @@ struct BugTests {
       ])
   }
 
-  @Test("every edit of every bug finds its place in the sources", arguments: Lesson.all)
+  @Test("every bug applies to the current sources", arguments: Lesson.all)
   func fits(lesson: Lesson) throws {
     let zoo = Zoo(lesson: lesson, checkout: Checkout.own)
     #expect(try zoo.bugs().count >= 50)
   }
 
-  @Test("every bug names rules under which a failure can be reported", arguments: Lesson.all)
+  @Test("every bug lists only rules that the tests can report", arguments: Lesson.all)
   func names(lesson: Lesson) throws {
     let checkout = Checkout.own
     var known: Set = ["Trap", "Exit", "Termination"]
@@ -63,7 +63,7 @@ struct BugTests {
     }
   }
 
-  @Test("a file that does not fit the sources, and two bugs of one name, are faults of their files")
+  @Test("a bug that does not apply, and a duplicate ID, are errors in their files")
   func entries() throws {
     let lesson = Lesson.all[0]
     try withCheckout(of: []) { checkout in
@@ -84,30 +84,30 @@ struct BugTests {
     }
   }
 
-  @Test("an edit that cannot be told from correct code says so")
+  @Test("an edit can be marked as equivalent to correct code")
   func readsEquivalence() throws {
     let text = "E02: A\nproperty: P\nfile: A.swift\nwhy: equivalent: because\n---- find\na\n---- replace\nb"
     #expect(try Bug(parsing: text).equivalence == "because")
   }
 
   @Test(
-    "a bug that cannot be read is refused",
+    "a malformed bug file is rejected",
     arguments: [
       ("", "ends before"),
-      ("no title\n", "begins with its name"),
-      ("E01: A\nfile: A.swift\n---- find\na\n---- replace\nb", "no property"),
-      ("E01: A\nproperty: P\n---- find\na\n---- replace\nb", "no file"),
+      ("no title\n", "must start with an ID and a title"),
+      ("E01: A\nfile: A.swift\n---- find\na\n---- replace\nb", "the property: line is missing"),
+      ("E01: A\nproperty: P\n---- find\na\n---- replace\nb", "a file: line must precede"),
       ("E01: A\nproperty: P\nfile: A.swift\n---- replace\nb", "out of order"),
       ("E01: A\nproperty: P\nfile: A.swift\n---- find\na", "ends before"),
-      ("E01: A\nproperty: P\nfile: A.swift\n---- find\n---- replace\nb", "nothing to find"),
-      ("E01: A\nproprety: P\n", "is none of"),
+      ("E01: A\nproperty: P\nfile: A.swift\n---- find\n---- replace\nb", "a ---- find section is empty"),
+      ("E01: A\nproprety: P\n", "expected property:, file:"),
     ])
   func refuses(text: String, words: String) throws {
     let problem = try #require(throws: CommandError.self) { try Bug(parsing: text) }
     #expect(problem.message.contains(words), "\(problem.message)")
   }
 
-  @Test("an edit fits in exactly one place", arguments: [("x", 0), ("a a", 2)])
+  @Test("an edit must match exactly once", arguments: [("x", 0), ("a a", 2)])
   func refusesManyPlaces(text: String, count: Int) throws {
     let edit = Bug.Edit(file: "A.swift", find: "a", replacement: "b")
     let problem = try #require(throws: CommandError.self) { try edit.applied(to: text) }
@@ -115,14 +115,14 @@ struct BugTests {
     #expect(try edit.applied(to: "c a c") == "c b c")
   }
 
-  @Test("the samples of a list are together the list, and each is there once", arguments: [1, 2, 3, 10, 20])
+  @Test("the samples partition the list", arguments: [1, 2, 3, 10, 20])
   func samples(every: Int) {
     let list = Array(0..<12)
     let parts = (0..<every).map { Sample(every: every, from: $0).of(list) }
     #expect(parts.flatMap { $0 }.sorted() == list)
     #expect(Sample(every: 5, from: 1).of(list) == [1, 6, 11])
   }
-  @Test("a file that is edited is dated ahead, so that no build takes it for built; one that is not is left alone")
+  @Test("an edited file gets a future modification time to force a rebuild, and an unchanged file is not touched")
   func datesAhead() throws {
     try withCheckout(of: ["A.swift"]) { checkout in
       func date() throws -> Date {

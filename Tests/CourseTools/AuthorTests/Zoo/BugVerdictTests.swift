@@ -18,7 +18,7 @@ struct BugVerdictTests {
 
   private let passing = TestResult(test: "A/b", title: "", points: 1, section: "")
 
-  @Test("a bug is caught when a failing test calls it by one of its names")
+  @Test("a bug is caught when a failing test reports one of its rules")
   func judges() throws {
     #expect(BugVerdict(of: bug, from: [passing], areAll: true) == .notCaught)
     let caught = BugVerdict(of: bug, from: [passing, failing("liveness (bounded)")], areAll: false)
@@ -30,19 +30,19 @@ struct BugVerdictTests {
     #expect(!misnamed.isRight)
   }
 
-  @Test("of several tests the one counts that fails on the largest share of its seeds")
+  @Test("the test that fails on the largest share of its seeds is chosen")
   func shares() throws {
     let results = [
       failing("Liveness", on: 1, of: 20), failing("Pace", test: "B/a"),
       failing("Election Safety", test: "C/a", on: 3, of: 7),
     ]
     let verdict = BugVerdict(of: bug, from: results, areAll: true)
-    #expect(verdict.text == "caught by 3 tests, best by C/a: Election Safety (§5.2), on 3 of 7 seeds")
+    #expect(verdict.text == "caught by 3 tests, most reliably by C/a: Election Safety (§5.2), on 3 of 7 seeds")
     #expect(verdict.isRare)
     #expect(!BugVerdict(of: bug, from: results + [failing("Liveness", on: 1, of: 2)], areAll: true).isRare)
   }
 
-  @Test("a test that takes the process with it on its fourth seed has caught the bug on one seed of four")
+  @Test("a test that crashes on its fourth seed counts as failing on one of four seeds")
   func deaths() throws {
     let bug = Bug(id: "E01", name: "A", properties: ["Trap"], edits: [])
     var result = passing
@@ -52,7 +52,7 @@ struct BugVerdictTests {
     #expect((best.failing, best.played) == (1, 4))
   }
 
-  @Test("the other tests need not be run when one names the bug on half of its seeds")
+  @Test("the verdict is settled once a test reports the bug on half of its seeds")
   func settles() {
     #expect(bug.isSettled(by: failing("Liveness")))
     #expect(bug.isSettled(by: failing("Liveness", on: 3, of: 6)))
@@ -60,7 +60,7 @@ struct BugVerdictTests {
     #expect(!bug.isSettled(by: failing("Pace")))
   }
 
-  @Test("a test that passes never ends the suite, whatever is enough")
+  @Test("a passing test never stops the suite early")
   func passingIsNeverEnough() {
     let choice = SuiteRunner.Choice(isEnough: { _ in true })
     #expect(!choice.ends(with: [passing]))
@@ -68,7 +68,7 @@ struct BugVerdictTests {
     #expect(!SuiteRunner.Choice().ends(with: [failing("Pace")]))
   }
 
-  @Test("an equivalent edit is right unless a test fails")
+  @Test("an equivalent edit is accepted unless a test fails")
   func judgesEquivalents() throws {
     let bug = Bug(id: "E", name: "", properties: ["P"], equivalence: "because", edits: [])
     #expect(BugVerdict(of: bug, from: [passing], areAll: true) == .equivalent("because"))

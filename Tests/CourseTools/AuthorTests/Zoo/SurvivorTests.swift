@@ -25,7 +25,7 @@ struct SurvivorTests {
     why: nothing depends on it
     """
 
-  @Test("each entry says which lines change in which file, and why no test can tell")
+  @Test("an entry has a file, an edit and an explanation")
   func reads() throws {
     let survivors = try Survivors(parsing: text)
     #expect(
@@ -35,7 +35,7 @@ struct SurvivorTests {
       ])
   }
 
-  @Test("an entry without a reason, or with a line that means nothing, is refused")
+  @Test("an entry with no explanation or with an unknown line is rejected")
   func refuses() {
     #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n+ b\n") }
     #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n* b\nwhy: c\n") }
@@ -49,7 +49,7 @@ struct SurvivorTests {
     #expect(survivors.reason(for: mutation, in: "B.swift") == nil)
   }
 
-  @Test("all is well when each survivor is explained, and each explanation is about a survivor")
+  @Test("the run succeeds only if every survivor is explained and no explanation is stale")
   func compares() throws {
     let survivors = try Survivors(parsing: text)
     func report(_ fates: [MutantFate], areAll: Bool = true) -> MutationReport {
@@ -58,7 +58,7 @@ struct SurvivorTests {
     try #require(mutants.count == 2)
     let good = report([.survived, .survived])
     #expect(good.isGood)
-    #expect(good.text.contains("0 of 2 edits noticed, 2 survivors, 2 explained"))
+    #expect(good.text.contains("0 of 2 edits caught, 2 survivors, 2 explained"))
     let stale = report([.killed(by: "A/a"), .survived])
     #expect(!stale.isGood)
     #expect(stale.document.stale == ["A.swift: b(c < d)"])

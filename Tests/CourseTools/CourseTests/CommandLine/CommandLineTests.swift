@@ -52,7 +52,7 @@ struct CommandLineTests {
 
   private let commands = Commands(in: .own)
 
-  @Test("a command line is read", arguments: understood)
+  @Test("a valid command line is parsed", arguments: understood)
   func understands(line: String, wanted: any Command) throws {
     guard case .command(let command) = try commands.invocation(of: words(line)) else {
       Issue.record("\(line) is no command")
@@ -62,7 +62,7 @@ struct CommandLineTests {
   }
 
   @Test(
-    "help is printed for the option --help, too",
+    "--help prints the help too",
     arguments: [
       ("help", "help"), ("--help", "help"), ("help cut", "cut"), ("test 1 --help", "test"), ("grade -h", "grade"),
     ])
@@ -71,10 +71,10 @@ struct CommandLineTests {
       Issue.record("\(line) prints no help")
       return
     }
-    #expect(text.hasPrefix(subject == "help" ? "The Raft course." : "swift run lab \(subject) "))
+    #expect(text.hasPrefix(subject == "help" ? "RaftLabs, a course on" : "swift run lab \(subject) "))
   }
 
-  @Test("a program gets its words as they are")
+  @Test("a tool receives its arguments unchanged")
   func passesOn() throws {
     guard case .tool(let tool, let words) = try commands.invocation(of: words("grade a.zip --output g --seeds 3"))
     else {
@@ -85,68 +85,70 @@ struct CommandLineTests {
   }
 
   @Test(
-    "other words are refused in one line that says what is accepted",
+    "invalid arguments produce a one-line usage error",
     arguments: [
       ("tset 1", "commands are map, demo, start, reset, test, "),
       ("tset 1", "; did you mean test?"),
       ("hlep", "; did you mean help?"),
-      ("--version", "map does not take \"--version\""),
-      ("help tset", "there is about map, demo, start, reset, test, "),
+      ("--version", "map does not accept \"--version\""),
+      ("help tset", "the commands are map, demo, start, reset, test, "),
       ("help tset", "; did you mean test?"),
-      ("help test 1", "there is no help about"),
-      ("start", "needs the number of a lesson"),
+      ("help test 1", "no help for"),
+      ("start", "needs a lesson number"),
       ("start 99", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("start 1 2", "does not know what to do with \"2\""),
+      ("start 1 2", "unexpected argument \"2\""),
       ("strat 1", "; did you mean start?"),
       ("hint 99", "lessons are numbered 1 to \(Lesson.all.count)"),
       ("hint 99.1", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("hint 1.0", "a hole such as 1.3, or a lesson such as 1, not \"1.0\""),
+      ("hint 1.0", "a hole such as 1.3 or a lesson such as 1, not \"1.0\""),
       ("hint 1.3.1", "a hole such as 1.3"),
       ("hint one", "a hole such as 1.3"),
-      ("hint 1.3 1.4", "does not know what to do with \"1.4\""),
-      ("hint 1.3 --again --all", "give one of the two"),
+      ("hint 1.3 1.4", "unexpected argument \"1.4\""),
+      ("hint 1.3 --again --all", "--again and --all cannot be combined"),
       ("hint 1 --all", "as in `swift run lab hint 1.1 --all`"),
       ("submit 99", "lessons are numbered 1 to \(Lesson.all.count)"),
       ("submit --ouput a.zip", "; did you mean --output?"),
       ("submit --output", "--output needs a value"),
       ("submit --format zip", "text or json"),
-      ("test", "needs the number of a lesson"),
+      ("test", "needs a lesson number"),
       ("test 0", "lessons are numbered 1 to \(Lesson.all.count)"),
       ("test 99", "lessons are numbered 1 to \(Lesson.all.count)"),
       ("test one", "there is no lesson \"one\""),
-      ("test 1 2", "does not know what to do with \"2\""),
-      ("test 1 --refrence", "it takes --reference, --mine, --release, --problems"),
+      ("test 1 2", "unexpected argument \"2\""),
+      ("test 1 --refrence", "it accepts --reference, --mine, --release, --problems"),
       ("test 1 --refrence", "; did you mean --reference?"),
       ("test 1 --sedes 3", "; did you mean --seeds?"),
-      ("test 1 --seed -1", "from 0 on"),
+      ("test 1 --seed -1", "of at least 0"),
       ("test 1 --seed 3 --seeds 2", "--seed is a single seed"),
       ("test 1 --seed 3 --seed-base 2", "--seed is a single seed"),
-      ("test 1 --mine --reference", "give one of them"),
-      ("watch", "watch needs the number of a lesson"),
-      ("watch 1 --reference", "watch does not take \"--reference\"; it takes --mine, --release, --problems, --play"),
-      ("watch 1 2", "does not know what to do with \"2\""),
-      ("diff", "diff needs the number of a lesson"),
-      ("diff 1 1.4 1.5", "does not know what to do with \"1.5\""),
+      ("test 1 --mine --reference", "--mine and --reference cannot be combined"),
+      ("watch", "watch needs a lesson number"),
+      (
+        "watch 1 --reference", "watch does not accept \"--reference\"; it accepts --mine, --release, --problems, --play"
+      ),
+      ("watch 1 2", "unexpected argument \"2\""),
+      ("diff", "diff needs a lesson number"),
+      ("diff 1 1.4 1.5", "unexpected argument \"1.5\""),
       ("diff 1 --spiol", "; did you mean --spoil?"),
-      ("replay 1 A/b --mine --reference", "give one of them"),
+      ("replay 1 A/b --mine --reference", "--mine and --reference cannot be combined"),
       ("replay 1 A/b --format xml", "text or json"),
       ("test 1 --ony=A", "; did you mean --only?"),
-      ("test 1 --reference=yes", "does not take"),
+      ("test 1 --reference=yes", "does not accept"),
       ("test 1 --only", "--only needs a value"),
       ("test 1 --only=", "--only needs a value"),
-      ("test 1 --only A --only B", "given twice"),
-      ("test 1 --release --release", "given twice"),
+      ("test 1 --only A --only B", "given more than once"),
+      ("test 1 --release --release", "given more than once"),
       ("test 1 --seeds 0", "from 1 to 1000000, not \"0\""),
-      ("test 1 --seeds many", "a whole number"),
-      ("test 1 --seed-base -1", "from 0 on"),
-      ("test 1 --seed-base 18446744073709551616", "a whole number"),
+      ("test 1 --seeds many", "an integer"),
+      ("test 1 --seed-base -1", "of at least 0"),
+      ("test 1 --seed-base 18446744073709551616", "an integer"),
       ("test 1 --format xml", "text or json"),
-      ("replay", "needs the number of a lesson"),
+      ("replay", "needs a lesson number"),
       ("replay 1", "needs the name of a test"),
-      ("replay 1 A/b c", "does not know what to do with \"c\""),
-      ("replay 1 A/b --seed 3", "give both"),
-      ("replay 1 A/b --servers 3", "give both"),
-      ("replay 1 A/b --servers 0 --seed 3", "from 1 on"),
+      ("replay 1 A/b c", "unexpected argument \"c\""),
+      ("replay 1 A/b --seed 3", "must be used together"),
+      ("replay 1 A/b --servers 3", "must be used together"),
+      ("replay 1 A/b --servers 0 --seed 3", "of at least 1"),
       ("test 1 --seeds 1000001", "from 1 to 1000000"),
       ("histroy a", "; did you mean history?"),
     ])
@@ -157,7 +159,7 @@ struct CommandLineTests {
     #expect(!problem.message.contains("\n"))
   }
 
-  @Test("there is help with an example about every command", arguments: Commands(in: .own).all.map(\.name))
+  @Test("every command has help with an example", arguments: Commands(in: .own).all.map(\.name))
   func helps(name: String) throws {
     let text = try #require(try commands.invocation(of: ["help", name]).help)
     let overview = try #require(try commands.invocation(of: ["help"]).help)
@@ -168,7 +170,7 @@ struct CommandLineTests {
     #expect(overview.lines.allSatisfy { $0.count <= 80 })
   }
 
-  @Test("every command that the README and the notes name is here")
+  @Test("every command that the README and the notes mention exists")
   func named() throws {
     let known = Set(commands.all.map(\.name) + ["help"])
     for path in ["README.md"] + Checkout.own.files(below: "Notes").filter({ $0.hasSuffix(".md") }) {
@@ -177,7 +179,7 @@ struct CommandLineTests {
     }
   }
 
-  @Test("before the first server is written, the demo plays a run that was written down, and says what is to be done")
+  @Test("before the first server is written, the demo plays a recording and explains why")
   func playsRecordedRun() throws {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
       try checkout.write("    0.000  S1 starts\n   20.000  S1 leads\n", to: RecordedRun.path)
@@ -186,15 +188,15 @@ struct CommandLineTests {
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try Tool.demo.run([], in: context) == ExitCode(isGood: true))
       #expect(printed.results.contains("0.000  S1 starts\n   20.000  S1 leads"))
-      #expect(printed.notes.contains("Your server of lesson 1 is not written yet"))
+      #expect(printed.notes.contains("You have not written the server for lesson 1 yet"))
       #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isGood: true))
-      #expect(printed.notes.contains("Your server of lesson 2 is not written yet"))
+      #expect(printed.notes.contains("You have not written the server for lesson 2 yet"))
       let problem = try #require(throws: CommandError.self) { try Tool.quiz.run(["1"], in: context) }
       #expect(problem.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
     }
   }
 
-  @Test("a program that is not in the checkout is not listed, and one line says that it is not here")
+  @Test("a tool that is not in the checkout is not listed, and running it gives a one-line error")
   func missesPrograms() throws {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
       let commands = Commands(in: checkout)
@@ -204,7 +206,7 @@ struct CommandLineTests {
       #expect(!overview.contains("\n  grade"))
       for line in ["grade a --output b", "grade --help", "help grade"] {
         let problem = try #require(throws: CommandError.self) { try commands.invocation(of: words(line)) }
-        #expect(problem.message == "`lab grade` is not part of this checkout (Sources/Grading/grader is not here)")
+        #expect(problem.message == "`lab grade` is not available in this checkout (Sources/Grading/grader is missing)")
         #expect(problem.kind == .environment)
       }
     }

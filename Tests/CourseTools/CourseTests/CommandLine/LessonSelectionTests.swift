@@ -4,33 +4,33 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Whose servers the demo plays")
+@Suite("Selecting the servers for the demo")
 struct LessonSelectionTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]
   private let story = Lesson.all[5]
   private let solutions = Lesson.all.map { "\($0.sourceFolder)/A.swift" }
 
-  /// Makes a lab with two holes, of which this many are open.
+  /// Creates a lab with two holes, of which `open` are unfilled.
   private func leave(_ open: Int, of lesson: Lesson, in checkout: Checkout) throws {
     let holes = ["\(lesson.number).1", "\(lesson.number).2"]
     try checkout.write(holes.map { "| \($0) | |\n" }.joined(), to: lesson.handout)
     try checkout.write(holes.suffix(open).map { "hole(\"\($0)\")\n" }.joined(), to: "\(lesson.labFolder)/A.swift")
   }
 
-  @Test("the student's lesson takes the place of the solution from the first filled hole on")
+  @Test("the student's code replaces the solution once a hole is filled")
   func ownLesson() throws {
     try withCheckout(of: solutions) { checkout in
       try leave(2, of: first, in: checkout)
       #expect(try LessonSelection(asFarAsWritten: first, in: checkout)?.own == [])
       try leave(1, of: first, in: checkout)
       let selection = try #require(try LessonSelection(asFarAsWritten: first, in: checkout))
-      #expect(selection.words == "These servers are built from your lesson 1.")
+      #expect(selection.words == "These servers run your code for lesson 1.")
       #expect(try selection.gap(in: checkout)?.hasPrefix("hole 1.2 is still open") == true)
     }
   }
 
-  @Test("the story has the student's finished lessons in it, and the solutions of the others")
+  @Test("the demo uses the student's finished lessons, and the reference solutions for the rest")
   func mixed() throws {
     try withCheckout(of: solutions) { checkout in
       try leave(0, of: first, in: checkout)
@@ -39,7 +39,7 @@ struct LessonSelectionTests {
     }
   }
 
-  @Test("a handout of two labs plays the last one that is finished")
+  @Test("a repository with two labs runs the latest finished one")
   func handout() throws {
     try withCheckout(of: []) { checkout in
       for lesson in [first, second] { try leave(2, of: lesson, in: checkout) }
@@ -50,7 +50,7 @@ struct LessonSelectionTests {
     }
   }
 
-  @Test("a server of one's own design plays its lesson, and no solution builds on it")
+  @Test("an open-form server runs its own lesson, and no reference solution builds on it")
   func openForm() throws {
     let server = "\(first.openFolder)/A.swift"
     try withCheckout(of: solutions + [server, "\(first.emptyServerFolder)/A.swift"]) { checkout in

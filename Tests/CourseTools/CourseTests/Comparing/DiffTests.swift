@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("A solution beside another")
+@Suite("Comparing with the reference solution")
 struct DiffTests {
   private let solution = """
     struct A {
@@ -32,13 +32,13 @@ struct DiffTests {
     "struct A {\n  func one() -> Int {\n\(one)\n  }\n\n  func two() {\n\(two)\n  }\n\(more)}\n"
   }
 
-  @Test("lines that are the same are left out")
+  @Test("identical lines are omitted")
   func leavesOut() {
     #expect(passages(file(one: "    let a = 1\n    return a")) == [])
     #expect(passages(file(one: "    return 1")).map(\.holes) == [["1.1"]])
   }
 
-  @Test("a hole is what stands between the lines that are given, braces of its own included")
+  @Test("a hole's passage is everything between the provided lines, including braces")
   func findsHoles() {
     let own = "    if true {\n      return 1\n    }\n    return 2"
     #expect(
@@ -51,7 +51,7 @@ struct DiffTests {
       ])
   }
 
-  @Test("functions of one's own stand outside the holes")
+  @Test("the student's own functions are reported outside the holes")
   func findsAdditions() {
     let more = "\n  private func help() {\n    work()\n  }\n"
     let found = passages(file(one: "    let a = 1\n    return a", more: more))
@@ -60,7 +60,7 @@ struct DiffTests {
     #expect(found.first?.solution == [])
   }
 
-  @Test("holes are shown together if nothing given is left between them")
+  @Test("holes are merged if the provided code between them was removed")
   func joinsHoles() {
     let found = passages("struct A {\n  func one() -> Int {\n    return 1\n  }\n}\n")
     #expect(found.flatMap(\.holes) == ["1.1", "1.2"])
@@ -85,7 +85,7 @@ struct DiffTests {
     }
   }
 
-  @Test("in a narrow terminal the lines stand below each other")
+  @Test("a narrow terminal shows a unified diff")
   func writesNarrow() throws {
     #expect(
       try text(columns: 119) == """
@@ -96,7 +96,7 @@ struct DiffTests {
         """)
   }
 
-  @Test("in a wide terminal they stand side by side, and long lines go on in the next")
+  @Test("a wide terminal shows both versions side by side, and wraps long lines")
   func writesWide() throws {
     let lines = try text(columns: 121).lines
     try #require(lines.count == 4)
@@ -104,7 +104,7 @@ struct DiffTests {
     #expect(lines.allSatisfy { $0.count <= 121 })
   }
 
-  @Test("a hole or a file may be named; any other word is refused with a list of them")
+  @Test("a hole or a file can be selected, and any other name is rejected")
   func chooses() throws {
     try withLesson(own: file(one: "    return 1", two: "")) { checkout in
       func count(_ word: String) throws -> Int {
@@ -113,7 +113,8 @@ struct DiffTests {
       #expect(try count("1.2") == 1)
       #expect(try count("A.swift") == 2)
       let problem = try #require(throws: CommandError.self) { try count("1.3") }
-      #expect(problem.message == "\"1.3\" is neither a hole nor a file of lesson 1; there are 1.1 to 1.2, and A.swift")
+      #expect(
+        problem.message == "lesson 1 has no hole or file \"1.3\"; its holes are 1.1 to 1.2, and its files are A.swift")
       #expect(problem.kind == .usage)
     }
   }
@@ -123,7 +124,7 @@ struct DiffTests {
     return try DiffCommand(lesson: Lesson.all[0], spoil: spoil).run(in: context)
   }
 
-  @Test("a student whose tests do not all pass sees how many do, and no solution")
+  @Test("the solution is hidden until all tests pass")
   func refuses() throws {
     try withLesson(own: file(one: "    let a = 1\n    return a")) { checkout in
       try checkout.write("S/a 1\nS/b 1\n", to: "Tests/1-LeaderElection/points.txt")
@@ -133,7 +134,7 @@ struct DiffTests {
       try checkout.save(progress)
       let problem = try #require(throws: CommandError.self) { try diff(spoil: false, in: checkout) }
       #expect(problem.kind == .failed)
-      #expect(problem.message.hasPrefix("1 of 2 tests of lesson 1 passed"))
+      #expect(problem.message.hasPrefix("1 of 2 tests for lesson 1 passed"))
       #expect(try diff(spoil: true, in: checkout))
       progress.record(passed, of: Lesson.all[0], areAll: true)
       try checkout.save(progress)
@@ -141,7 +142,7 @@ struct DiffTests {
     }
   }
 
-  @Test("holes stand in the order of their numbers, and before what is outside of them, such as a file of one's own")
+  @Test("holes are listed in numerical order, before changes outside the holes")
   func orders() throws {
     try withLesson(own: file(one: "    return 1", two: "", more: "  let more = 1\n")) { checkout in
       try checkout.write("// hole 1.10\nwork()\n// end of hole 1.10\n", to: "Sources/1-LeaderElection/1.swift")
@@ -152,7 +153,7 @@ struct DiffTests {
     }
   }
 
-  @Test("where there is no solution, there is nothing to compare with")
+  @Test("the command fails if the checkout has no solution")
   func missesSolution() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/A.swift"]) { checkout in
       let problem = try #require(throws: CommandError.self) { try diff(spoil: true, in: checkout) }

@@ -5,21 +5,21 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Names that are nearly right")
+@Suite("Suggestions for misspelled names")
 struct SpellingTests {
   private var names = PointsTable()
 
   init() throws { try names.add("Rules/counts 1\nRules/countsNoOthers 1\nVotes/late 1\nSplitVotes/ends 1", from: "") }
 
   @Test(
-    "letters that are put in, left out, replaced or exchanged are counted",
+    "the distance counts insertions, deletions, substitutions and transpositions",
     arguments: [("", "", 0), ("abc", "", 3), ("tset", "test", 1), ("tes", "test", 1), ("kitten", "sitting", 3)])
   func measures(one: String, other: String, distance: Int) {
     #expect(Spelling.distance(from: one, to: other) == distance)
     #expect(Spelling.distance(from: other, to: one) == distance)
   }
 
-  @Test("the nearest name is found, the first of several, and none that is far")
+  @Test("the first of the closest names is suggested, unless it is too different")
   func finds() {
     #expect(Spelling.nearest(to: "tset", among: ["replay", "test", "rest"]) == "test")
     #expect(Spelling.nearest(to: "TEST", among: ["test"]) == "test")
@@ -30,7 +30,7 @@ struct SpellingTests {
   }
 
   @Test(
-    "a test is meant by its whole name, its suite, or its own name",
+    "a test can be matched by its full name, its suite, or its short name",
     arguments: [
       ("Votes/lat", "Votes/late"), ("votes/late", "Votes/late"), ("Vote", "Votes"), ("rules", "Rules"),
       ("late", "Votes/late"), ("count", "Rules/counts"), ("SplitVote/ends", "SplitVotes/ends"),
@@ -40,7 +40,7 @@ struct SpellingTests {
     #expect(names.nearest(to: word) == name)
   }
 
-  @Test("a word chooses a test or a suite; any other is refused with the nearest name")
+  @Test("a name selects a test or suite, and an unknown name gets a suggestion")
   func chooses() throws {
     #expect(names.chosen(by: "Rules") == ["Rules/counts", "Rules/countsNoOthers"])
     #expect(names.chosen(by: "Rules/counts") == ["Rules/counts"])
@@ -49,6 +49,6 @@ struct SpellingTests {
       try checkout.tests(of: Lesson.all[0], chosenBy: "Votes/lat")
     }
     #expect(problem.kind == .usage)
-    #expect(problem.message.hasSuffix("`swift run lab test 1` lists them; did you mean Votes/late?"))
+    #expect(problem.message.hasSuffix("`swift run lab test 1` lists the tests; did you mean Votes/late?"))
   }
 }

@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("How far a lesson is")
+@Suite("The status of a lesson")
 struct StandingTests {
   private let hole = OpenHole(number: "1.1", file: "A.swift", line: 31)
 
@@ -19,27 +19,27 @@ struct StandingTests {
       suite: suite, hasBegun: hasBegun, hasChanged: hasChanged, isBroken: isBroken)
   }
 
-  @Test("first it is begun, then come the holes, then the tests, then the next lesson")
+  @Test("the next step is to start the lesson, then fill the holes, then pass the tests")
   func givesOneStep() {
     let test = "`swift run lab test 1`"
-    let fill = "fill hole 1.1, A.swift:31, then \(test)"
-    #expect(standing(open: [hole], hasBegun: false).next == "begin lesson 1 with `swift run lab start 1`")
+    let fill = "fill hole 1.1 (A.swift:31) and run \(test)"
+    #expect(standing(open: [hole], hasBegun: false).next == "start lesson 1 with `swift run lab start 1`")
     #expect(standing(open: [hole]).next == "read Labs/1-LeaderElection/README.md, then \(fill)")
     #expect(standing(open: [hole], passed: [true]).next == fill)
-    #expect(standing(open: [hole], passed: [true], isBroken: true).next == "see what the compiler says: \(test)")
-    #expect(standing().next == "all tests of lesson 1: \(test)")
-    #expect(standing(passed: [true, false]).next == "fix A/t1: `swift run lab test 1 --only A/t1`")
-    #expect(standing(passed: [true], hasChanged: true).next == "your files have changed since they passed: \(test)")
+    #expect(standing(open: [hole], passed: [true], isBroken: true).next == "run \(test) to see the compile errors")
+    #expect(standing().next == "run the full test suite with \(test)")
+    #expect(standing(passed: [true, false]).next == "fix A/t1, then run `swift run lab test 1 --only A/t1`")
+    #expect(standing(passed: [true], hasChanged: true).next == "run \(test) again, because your files have changed")
     #expect(standing(passed: [true, true]).next == nil)
   }
 
-  @Test("a test that fails on one's own earlier lessons is repeated on them")
+  @Test("a test that failed with --mine is suggested with --mine")
   func namesStack() {
     let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .ownStack)
     let standing = LessonStatus(
       lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasBegun: true,
       hasChanged: false, isBroken: false)
-    #expect(standing.next == "fix A/t: `swift run lab test 2 --only A/t --mine`")
+    #expect(standing.next == "fix A/t, then run `swift run lab test 2 --only A/t --mine`")
   }
 
   @Test("missing files come first, and their holes are not filled")
@@ -47,14 +47,15 @@ struct StandingTests {
     var standing = standing(open: [hole], passed: [true])
     standing.missing = ["Labs/1-LeaderElection/Election.swift"]
     #expect(
-      standing.next?.hasPrefix("Labs/1-LeaderElection/Election.swift is missing; `swift run lab start 1`") == true)
+      standing.next?.hasPrefix(
+        "Labs/1-LeaderElection/Election.swift is missing; restore the original with `swift run lab start 1`") == true)
     #expect(standing.filled == nil)
   }
 
-  @Test("a lesson of which a part was tested is not done")
+  @Test("a partly tested lesson is not done")
   func asksForTheRest() {
     let part = standing(passed: [true], suite: SuiteSize(tests: 2, points: 5))
-    #expect(part.next == "all tests of lesson 1: `swift run lab test 1`")
+    #expect(part.next == "run the full test suite with `swift run lab test 1`")
     #expect(part.state == .begun)
     #expect((part.earned, part.points) == (2, 5))
   }
@@ -64,8 +65,7 @@ struct StandingTests {
 struct CourseMapTests {
   private let solution = "// hole 1.1\nx\n// end of hole 1.1\n// hole 1.2\ny\n// end of hole 1.2\n"
 
-  /// A checkout with a lesson of two holes and two tests, and these files of the student's. The solutions of later
-  /// lessons may be withheld.
+  /// Runs the body with a checkout whose lesson has two holes, two tests, and the given student file.
   private func withLesson<Result>(
     _ student: String, withholdsOthers: Bool = false, _ body: (Checkout) throws -> Result
   ) throws -> Result {
@@ -85,24 +85,24 @@ struct CourseMapTests {
     try CourseMap(of: checkout).text(on: plain).lines.map(String.init)
   }
 
-  @Test("a lesson that is not begun says so, and comes next")
+  @Test("a lesson that has not been started is shown as such, and is suggested next")
   func beginsWithTheFirst() throws {
     try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n") { checkout in
       let lines = try lines(of: checkout)
       #expect(lines.contains("  1  Leader election          0 of 2      0 of 2      0 of 5  not started"))
       #expect(!lines.contains { $0.contains("Log replication") }, "it is not handed out yet")
-      #expect(lines.last == "Next: begin lesson 1 with `swift run lab start 1`")
+      #expect(lines.last == "Next: start lesson 1 with `swift run lab start 1`")
     }
   }
 
-  @Test("a lesson whose solution is in the handout is not asked for, unless the student begins it")
+  @Test("a lesson whose solution is provided is not assigned, unless the student starts it")
   func leavesGivenOut() throws {
     try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOthers: true) { checkout in
       try checkout.write("hole(\"2.1\")\n", to: "Labs/2-LogReplication/A.swift")
       try checkout.write("| 2.1 | a |\n", to: "Labs/2-LogReplication/README.md")
       let map = try CourseMap(of: checkout)
       #expect(map.places.prefix(2).map { map.state(of: $0) } == [.given, .notBegun])
-      #expect(map.next == "begin lesson 2 with `swift run lab start 2`")
+      #expect(map.next == "start lesson 2 with `swift run lab start 2`")
       #expect(map.totals.holes == 1)
       try checkout.write("hole(\"1.2\")\n", to: "Labs/1-LeaderElection/A.swift")
       #expect(try CourseMap(of: checkout).current?.lesson.number == 1)
@@ -118,8 +118,8 @@ struct CourseMapTests {
         files: try checkout.checksum(of: Lesson.all[0]))
       try checkout.save(progress)
       let lines = try lines(of: checkout)
-      #expect(lines.contains("  1  Leader election          1 of 2      1 of 2      3 of 5  begun"))
-      #expect(lines.contains("     in all                   1 of 2      1 of 2      3 of 5"))
+      #expect(lines.contains("  1  Leader election          1 of 2      1 of 2      3 of 5  in progress"))
+      #expect(lines.contains("     total                    1 of 2      1 of 2      3 of 5"))
       let document = try CourseMap(of: checkout).document
       #expect(document.lessons[0].openHoles == ["1.2"])
       #expect(document.totals == CourseMap.Totals(of: [try LessonStatus(of: Lesson.all[0], in: checkout)]))
@@ -127,7 +127,7 @@ struct CourseMapTests {
     }
   }
 
-  @Test("untested edits show")
+  @Test("untested edits are reported")
   func noticesEdits() throws {
     try withLesson("") { checkout in
       var progress = Progress()
@@ -142,12 +142,12 @@ struct CourseMapTests {
     }
   }
 
-  @Test("missing files are named, and start brings them back")
+  @Test("missing files are reported, with the command that restores them")
   func tellsOfLosses() throws {
     try withCheckout(of: ["Tests/1-LeaderElection/A.swift"]) { checkout in
       let lines = try lines(of: checkout)
       #expect(lines.contains { $0.hasSuffix("  files missing") })
-      #expect(lines.last == "Next: restore the files of lesson 1: `swift run lab start 1`")
+      #expect(lines.last == "Next: restore the files for lesson 1 with `swift run lab start 1`")
     }
   }
 

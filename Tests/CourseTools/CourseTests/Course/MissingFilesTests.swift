@@ -4,7 +4,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Parts of a lesson that are missing")
+@Suite("Missing lesson files")
 struct MissingFilesTests {
   private let lesson = Lesson.all[0]
 
@@ -12,13 +12,13 @@ struct MissingFilesTests {
     try withCheckout(of: files) { MissingFiles(of: lesson, in: $0) }
   }
 
-  @Test("a lesson that has not come yet misses nothing, and neither does one that is whole")
+  @Test("nothing is missing from an unreleased or complete lesson")
   func missesNothing() throws {
     #expect(try loss() == nil)
     #expect(try loss("Labs/1-LeaderElection/A.swift", "Sources/1-LeaderElection/A.swift") == nil)
   }
 
-  @Test("missing files are named, with the command that brings them back")
+  @Test("missing files are reported, with the commands that restore them")
   func namesFiles() throws {
     for loss in [
       try loss("Sources/1-LeaderElection/A.swift"), try loss("Tests/1-LeaderElection/A.swift"),
@@ -27,21 +27,21 @@ struct MissingFilesTests {
       #expect(loss?.part == .files)
       #expect(
         loss?.text == """
-          Labs/1-LeaderElection, which holds your files, is missing or has no code in it: \
-          `git restore Labs/1-LeaderElection` restores the last commit, \
-          `swift run lab start 1` the original files.
+          Your folder Labs/1-LeaderElection is missing or contains no code. \
+          Run `git restore Labs/1-LeaderElection` to recover the last commit, \
+          or `swift run lab start 1` to get the original files.
           """)
     }
   }
 
-  @Test("a missing solution is named, and does not keep a student from working")
+  @Test("a missing solution is reported, but does not block the student")
   func namesSolution() throws {
     let loss = try loss("Labs/1-LeaderElection/A.swift", "Tests/Zoo/1-LeaderElection/E01.bug")
     #expect(loss?.part == .solution)
-    #expect(loss?.text.contains("`git restore Sources/1-LeaderElection` restores the last commit") == true)
+    #expect(loss?.text.contains("`git restore Sources/1-LeaderElection` to recover the last commit") == true)
   }
 
-  @Test("a handout misses no solution")
+  @Test("a withheld solution is not reported as missing")
   func missesNoSolution() throws {
     #expect(try loss("Labs/1-LeaderElection/A.swift", "Tests/1-LeaderElection/A.swift") == nil)
   }

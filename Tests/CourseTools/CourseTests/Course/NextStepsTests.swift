@@ -18,32 +18,33 @@ struct NextStepsTests {
     }
   }
 
-  @Test("after a lesson: other seeds, the note and the solution, the next lesson")
+  @Test("a finished lesson suggests more seeds, the note, the solution and the next lesson")
   func afterLesson() throws {
     let files = ["Notes/1-leader-election.md", "Sources/1-LeaderElection/A.swift", "Labs/2-LogReplication/README.md"]
     #expect(
       try steps(files: files) == """
-        Lesson 1 is done. Next:
-          - other seeds: swift run lab test 1 --seeds 50 --seed-base 1000
-          - read Notes/1-leader-election.md, and compare your files with the solution: swift run lab diff 1
-          - lesson 2, log replication: swift run lab start 2
+        Lesson 1 is done. Next steps:
+          - Test with more random seeds: swift run lab test 1 --seeds 50 --seed-base 1000
+          - Read the lecture note, Notes/1-leader-election.md
+          - Compare your code with the reference solution: swift run lab diff 1
+          - Start lesson 2 (log replication): swift run lab start 2
         """)
   }
 
-  @Test("no step is named that is done, or whose files are not here")
+  @Test("steps that are already done or unavailable are omitted")
   func namesOnlyWhatIsThere() throws {
     #expect(
       try steps(files: ["Notes/1-leader-election.md"], areOtherSeeds: true) == """
-        Lesson 1 is done. Next:
-          - read Notes/1-leader-election.md
+        Lesson 1 is done. Next steps:
+          - Read the lecture note, Notes/1-leader-election.md
         """)
     #expect(try steps(lesson: Lesson.all.count).hasPrefix("Lesson 8 is done, and you have built Raft."))
   }
 
-  @Test("after a later lesson on the course's own solutions: the same on one's own; and that is not forgotten")
+  @Test("a later lesson suggests --mine, and later suggestions keep that option")
   func afterLaterLesson() throws {
     let files = ["Labs/1-LeaderElection/README.md", "Sources/1-LeaderElection/A.swift"]
-    let own = "- on your own earlier lessons: swift run lab test 2 --mine"
+    let own = "- Test on top of your own earlier lessons: swift run lab test 2 --mine"
     #expect(try steps(lesson: 2, files: files).contains(own))
     #expect(try !steps(lesson: 2).contains(own))
     let again = try steps(lesson: 2, files: files, source: .ownStack)
@@ -51,7 +52,7 @@ struct NextStepsTests {
     #expect(again.contains("swift run lab test 2 --mine --seeds 50"))
   }
 
-  @Test("the demo and the playground are proposed, with the code that has passed")
+  @Test("the demo and the playground are suggested for the code that passed")
   func demo() throws {
     let files = ["Sources/Visualization/demo/main.swift"]
     #expect(try steps(files: files).contains("swift run lab demo 1\n"))
@@ -59,27 +60,27 @@ struct NextStepsTests {
     #expect(try !steps().contains("lab demo"))
   }
 
-  @Test("at the end the questions of the handout are asked", arguments: Lesson.all)
+  @Test("the handout's closing questions are printed last", arguments: Lesson.all)
   func asks(lesson: Lesson) throws {
     let steps = NextSteps(lesson: lesson, checkout: .own, areAll: true, areOtherSeeds: false).text
-    #expect(steps.contains("And answer these, in a few sentences each:\n  1. "))
+    #expect(steps.contains("Answer these questions, in a few sentences each:\n  1. "))
     #expect(steps.contains("\n  2. "))
   }
 
-  @Test("after a part of the suite: the known rest, or all tests")
+  @Test("a partial run suggests the known remaining work, or the full suite")
   func afterPart() throws {
     let test = "fix Votes/late: `swift run lab test 1 --only Votes/late`"
     #expect(try steps(areAll: false, unfinished: test) == "Next: \(test)")
-    #expect(try steps(areAll: false) == "Next: all tests of the lesson, `swift run lab test 1`")
+    #expect(try steps(areAll: false) == "Next: run the full test suite with `swift run lab test 1`")
   }
 
-  @Test("a hole that no test reached is named")
+  @Test("an open hole that no test reached is reported")
   func afterUnmetHole() throws {
     let hole = OpenHole(number: "1.8", file: "A.swift", line: 3)
-    #expect(try steps(open: [hole]).hasPrefix("Next: hole 1.8 is still open, A.swift:3"))
+    #expect(try steps(open: [hole]).hasPrefix("Next: fill hole 1.8 (A.swift:3). No test reached it"))
   }
 
-  @Test("the lecture notes are where lessons look for them")
+  @Test("every lesson's lecture note exists")
   func findsNotes() {
     let checkout = Checkout.own
     let missing = Lesson.all.filter { checkout.holds($0) && !checkout.exists($0.note) }

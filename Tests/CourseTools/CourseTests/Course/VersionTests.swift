@@ -45,7 +45,7 @@ struct VersionTests {
       try checkout.write("// corrected", to: "\(lesson.testFolder)/Helper.swift")
       let standing = try LessonStatus(of: lesson, in: checkout)
       #expect(standing.earned == 0)
-      #expect(standing.next == "the tests have changed since you ran them: `swift run lab test 1`")
+      #expect(standing.next == "run `swift run lab test 1` again, because the tests have changed")
     }
   }
 

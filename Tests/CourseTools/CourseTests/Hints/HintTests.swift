@@ -30,7 +30,7 @@ struct HintTests {
     3. c
     """
 
-  @Test("a page is read")
+  @Test("a hint file is parsed")
   func reads() throws {
     let page = HintPage(Self.page)
     #expect(page.faults == [])
@@ -41,7 +41,7 @@ struct HintTests {
     #expect(hints.steps[2] == "Nearly the answer:\n\n    let x = 1\n\n    let y = 2\n\nAnd so on.")
   }
 
-  @Test("prose is wrapped for the screen, and code stays as it is")
+  @Test("prose is wrapped, and code is not")
   func shows() throws {
     let hints = try #require(HintPage(Self.page).hints(for: "1.1"))
     #expect(hints.text(through: 1) == "  1. A question, one to three sentences, that goes on.")
@@ -52,27 +52,27 @@ struct HintTests {
   }
 
   @Test(
-    "what is wrong with a page is named",
+    "format errors are reported",
     arguments: [
-      ("# Hints\nwords\n", "line 2: \"words\" belongs to no hint"),
-      ("1. a\n", "line 1: \"1. a\" belongs to no hint"),
+      ("# Hints\nwords\n", "line 2: \"words\" is not part of a hint"),
+      ("1. a\n", "line 1: \"1. a\" is not part of a hint"),
       ("## 1.1 A\n1. a\n3. b\n2. c\n", "line 3: hint 3 is out of order"),
-      ("## 1.1 A\n1. a\n2. b\n", "hole 1.1 has 2 hints, and needs 3"),
-      ("## 1.1\n", "line 1: \"## 1.1\" belongs to no hint"),
-      ("## 1.1 A\n   a\n", "line 2: \"   a\" belongs to no hint"),
+      ("## 1.1 A\n1. a\n2. b\n", "hole 1.1 has 2 hints, but needs 3"),
+      ("## 1.1\n", "line 1: \"## 1.1\" is not part of a hint"),
+      ("## 1.1 A\n   a\n", "line 2: \"   a\" is not part of a hint"),
     ])
   func namesFaults(text: String, fault: String) {
     #expect(HintPage(text).faults.contains(fault))
   }
 
-  @Test("each time one more, until there are no more")
+  @Test("each request reveals one more hint, up to the last")
   func goesFurther() {
     #expect((0...4).map { HintCommand.Extent.further.shown(after: $0) } == [1, 2, 3, 3, 3])
     #expect((0...4).map { HintCommand.Extent.again.shown(after: $0) } == [0, 1, 2, 3, 3])
     #expect((0...4).map { HintCommand.Extent.all.shown(after: $0) } == [3, 3, 3, 3, 3])
   }
 
-  @Test("after the last hint there are the note, and the solution where it is here")
+  @Test("the last hint refers to the note, and to the solution if it is available")
   func endsWithNote() throws {
     let hints = try #require(HintPage(Self.page).hints(for: "1.2"))
     let place = OpenHole(number: "1.2", file: "A.swift", line: 3)
@@ -81,18 +81,19 @@ struct HintTests {
         hints: hints, shown: shown, lesson: Lesson.all[0], place: place, hasSolution: hasSolution, isLost: isLost
       ).text(on: Terminal())
     }
-    #expect(text(shown: 2, hasSolution: true).hasSuffix("Hint 2 of 3. The next: `swift run lab hint 1.2`"))
+    #expect(
+      text(shown: 2, hasSolution: true).hasSuffix("Hint 2 of 3. For the next hint, run `swift run lab hint 1.2`."))
     let last = text(shown: 3, hasSolution: true)
     #expect(last.contains("That was the last hint."))
     #expect(last.contains("Notes/1-leader-election.md"))
     #expect(last.contains("`swift run lab diff 1 --spoil`"))
     #expect(!text(shown: 3, hasSolution: false).contains("diff"))
     #expect(text(shown: 3, hasSolution: true, place: nil).hasSuffix("That was the last hint."))
-    #expect(text(shown: 1, hasSolution: true, place: nil).contains("It is filled."))
+    #expect(text(shown: 1, hasSolution: true, place: nil).contains("You have already filled this hole."))
     #expect(text(shown: 1, hasSolution: true, place: nil, isLost: true).contains("`swift run lab start 1`"))
   }
 
-  @Test("a lesson without hints says which file is missing")
+  @Test("a missing hint file is reported by name")
   func namesMissingPage() throws {
     try withCheckout(of: []) { checkout in
       let problem = try #require(throws: CommandError.self) { try checkout.hints(of: Lesson.all[0]) }

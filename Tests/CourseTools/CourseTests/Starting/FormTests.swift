@@ -52,18 +52,18 @@ struct FormTests {
     }
   }
 
-  @Test("a file that is in the way is not overwritten")
+  @Test("a conflicting file is not overwritten")
   func overwritesNothing() throws {
     try withLessons { checkout, context in
       try checkout.write("from another time", to: "Labs/.guided/1-LeaderElection/A.swift")
       let problem = try #require(throws: CommandError.self) { try start(lesson, in: .open, context) }
-      #expect(problem.message.contains("Labs/.guided/1-LeaderElection/A.swift is in the way"))
+      #expect(problem.message.contains("Labs/.guided/1-LeaderElection/A.swift already exists"))
       #expect(try checkout.text(of: "Labs/.guided/1-LeaderElection/A.swift") == "from another time")
       #expect(checkout.form(of: lesson) == .guided)
     }
   }
 
-  @Test("if a file is in the way of the others' return, all stay where they are")
+  @Test("if any file conflicts, no file is moved")
   func movesAllOrNothing() throws {
     try withLessons { checkout, context in
       try start(lesson, in: .open, context)
@@ -79,7 +79,7 @@ struct FormTests {
     }
   }
 
-  @Test("a guided lesson stands on the solution of one in open form; without the solution it cannot be built")
+  @Test("a guided lesson needs the reference solution of an earlier open-form lesson")
   func standsOnParts() throws {
     try withLessons { checkout, context in
       let second = Lesson.all[1]
@@ -106,7 +106,7 @@ struct FormTests {
     }
   }
 
-  @Test("the behaviour tests of a lesson are worth 100 points", arguments: Lesson.all)
+  @Test("the behavior tests of a lesson are worth 100 points", arguments: Lesson.all)
   func areHundred(lesson: Lesson) throws {
     let tests = try Checkout.own.testNames(of: lesson, in: .open)
     #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)

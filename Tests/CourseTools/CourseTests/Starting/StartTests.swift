@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Beginning a lesson")
+@Suite("Starting a lesson")
 struct StartTests {
   private let lesson = Lesson.all[0]
   private let solution = "func a() {\n  // hole 1.1\n  work()\n  // end of hole 1.1\n}\n"
@@ -42,7 +42,7 @@ struct StartTests {
     }
   }
 
-  @Test("a server that stands in for a hidden one until its lesson begins is not the student's work")
+  @Test("a placeholder does not count as the student's work")
   func standIn() throws {
     try withCheckout(of: []) { checkout in
       let server = "\(lesson.labFolder)/AServer.swift"
@@ -57,7 +57,7 @@ struct StartTests {
     }
   }
 
-  @Test("missing files are cut out of the solution, and those that are there stay as they are")
+  @Test("missing files are generated from the solution, and existing files are unchanged")
   func cuts() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("the course's", to: "Sources/1-LeaderElection/A.swift")
@@ -80,7 +80,7 @@ struct StartTests {
     }
   }
 
-  @Test("a reset puts files back to what they were at first, and keeps what it replaces")
+  @Test("a reset restores the original files and backs up the student's versions")
   func resets() throws {
     try withRepository { checkout in
       let printed = Printed()
@@ -94,17 +94,17 @@ struct StartTests {
       #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/Mine.swift") == "mine")
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/A.swift") == "again")
-      #expect(printed.results.contains("What was there before is in .replaced/1-LeaderElection/2."))
+      #expect(printed.results.contains("Your previous files were saved in .replaced/1-LeaderElection/2."))
       #expect(try ResetCommand(lesson: lesson).run(in: context))
       #expect(printed.results.contains("Nothing to reset"))
       let problem = try #require(throws: CommandError.self) {
         try ResetCommand(lesson: lesson, names: ["B.swift"]).run(in: context)
       }
-      #expect(problem.message.contains("lesson 1 has no file \"B.swift\"; it has A.swift"))
+      #expect(problem.message.contains("lesson 1 has no file \"B.swift\"; its files are A.swift"))
     }
   }
 
-  @Test("a reset refuses where it is not known what the files were at first")
+  @Test("a reset fails if the original files are unknown")
   func refusesReset() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("mine", to: "Labs/1-LeaderElection/A.swift")
@@ -115,7 +115,7 @@ struct StartTests {
     }
   }
 
-  @Test("nothing is cut out of a solution whose marks are wrong")
+  @Test("no lab is generated from a solution with invalid markers")
   func refusesFaults() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("// hole 1.1\nx\n", to: "Sources/1-LeaderElection/A.swift")
@@ -124,7 +124,7 @@ struct StartTests {
     }
   }
 
-  @Test("without a solution, files come back as they were in the handout", .enabled(if: hasGit))
+  @Test("without a solution, files are restored from git", .enabled(if: hasGit))
   func takesFromGit() throws {
     try withRepository { checkout in
       #expect(
@@ -136,12 +136,12 @@ struct StartTests {
       try LessonFiles(of: lesson, in: checkout).bringMissing(to: checkout)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/README.md") == "read")
-      // What the student made is the student's, also when it is gone.
+      // Files that the student created are not restored.
       #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
     }
   }
 
-  @Test("files whose first text is unknown are not made")
+  @Test("files with an unknown original are not created")
   func makesNothingUp() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/README.md"]) { checkout in
       let files = try LessonFiles(of: lesson, in: checkout)
@@ -149,7 +149,7 @@ struct StartTests {
     }
   }
 
-  @Test("start says what to read, how many holes there are and where, and what to do first")
+  @Test("start prints the reading list, the open holes and the next step")
   func tells() throws {
     let holes = [("1.1", "B"), ("1.2", "A"), ("1.3", "A")].map {
       OpenHole(number: $0, file: "Labs/1-LeaderElection/\($1).swift", line: 3)
@@ -161,9 +161,9 @@ struct StartTests {
     let beginning = StartSummary(lesson: lesson, files: files, open: holes, hasHandout: true, next: "read")
     let text = beginning.text(on: Terminal())
     for line in [
-      "  yours      Labs/1-LeaderElection/A.swift", "  made       Labs/1-LeaderElection/B.swift",
-      "  - Labs/1-LeaderElection/README.md", "3 holes are open: 1 in B.swift, 2 in A.swift. Help with the first:",
-      "`swift run lab hint 1.1`",
+      "  yours      Labs/1-LeaderElection/A.swift", "  created    Labs/1-LeaderElection/B.swift",
+      "  - Labs/1-LeaderElection/README.md", "3 holes are open: 1 in B.swift, 2 in A.swift. For a hint, run",
+      "`swift run lab hint 1.1`.",
       "Next: read",
     ] {
       #expect(text.lines.contains(line[...]), "\(text)")

@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Handing in")
+@Suite("Submitting")
 struct SubmissionArchiveTests {
   private let lesson = Lesson.all[0]
   private let files = ["Labs/1-LeaderElection/A.swift", "Labs/1-LeaderElection/Deep/B.swift"]
@@ -24,7 +24,7 @@ struct SubmissionArchiveTests {
     #expect(CRC32.of([]) == 0)
   }
 
-  @Test("an archive holds the code of the lessons, and says so")
+  @Test("the archive contains the lessons' code and a manifest")
   func holdsCode() throws {
     try withWork { checkout in
       let archive = try SubmissionArchive(of: [lesson], in: checkout)
@@ -35,7 +35,7 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("the same files make the same bytes, and other files others")
+  @Test("the archive's bytes depend only on its files")
   func isReproducible() throws {
     let one = try withWork { try SubmissionArchive(of: [lesson], in: $0).zip() }
     let two = try withWork { try SubmissionArchive(of: [lesson], in: $0).zip() }
@@ -79,7 +79,7 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("the receipt names open holes and untested edits, and nothing else")
+  @Test("the receipt warns only about open holes and untested code")
   func warns() throws {
     let hole = OpenHole(number: "1.3", file: "A.swift", line: 1)
     let test = Progress.Test(test: "A/a", points: 2, passed: true)
@@ -93,9 +93,9 @@ struct SubmissionArchiveTests {
     }
     let command = "`swift run lab test 1`"
     #expect(warnings([], [test]) == [])
-    #expect(warnings([hole, hole], [test]) == ["lesson 1: hole 1.3 is open, and 1 other"])
-    #expect(warnings([], []) == ["lesson 1 was not tested: \(command)"])
-    #expect(warnings([], [test], changed: true) == ["lesson 1 has changed since it was tested: \(command)"])
-    #expect(warnings([], [test], broken: true) == ["lesson 1 does not compile: \(command)"])
+    #expect(warnings([hole, hole], [test]) == ["lesson 1: hole 1.3 is still open, along with 1 other"])
+    #expect(warnings([], []) == ["lesson 1 has not been tested; run \(command)"])
+    #expect(warnings([], [test], changed: true) == ["lesson 1 has changed since it was tested; run \(command)"])
+    #expect(warnings([], [test], broken: true) == ["lesson 1 does not compile; run \(command)"])
   }
 }

@@ -7,9 +7,9 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Two commands at a time")
+@Suite("Concurrent commands")
 struct LockTests {
-  @Test("the second waits for the first, and says so once")
+  @Test("the second command prints one message and waits for the first")
   func waits() throws {
     try withCheckout(of: []) { checkout in
       let folder = try checkout.makeFolder(".build/lab")
@@ -26,12 +26,12 @@ struct LockTests {
       }
       let isSecond = try FolderLock.hold(folder, on: terminal) { isReleased.withLock { $0 } }
       #expect(isSecond)
-      #expect(printed.notes.lines.count == 1 && printed.notes.hasPrefix("Another `lab` works in \(folder.path);"))
+      #expect(printed.notes.lines == ["Waiting for another `lab` command that is using \(folder.path) …"])
       #expect(try FolderLock(folder) != nil, "the lock is released at the end")
     }
   }
 
-  @Test("the lock of a build's folder does not depend on SwiftPM's own file in it")
+  @Test("the lock does not depend on SwiftPM's lock file")
   func isNotSwiftPMs() throws {
     try withCheckout(of: [".build/lab/.lock"]) { checkout in
       let lock = try #require(try FolderLock(checkout.url(".build/lab")))
@@ -42,7 +42,7 @@ struct LockTests {
     }
   }
 
-  @Test("changes of the progress that come at the same time are all kept")
+  @Test("concurrent progress updates are all kept")
   func keepsProgress() throws {
     try withCheckout(of: []) { checkout throws in
       let context = Context(checkout: checkout, terminal: Printed().terminal)

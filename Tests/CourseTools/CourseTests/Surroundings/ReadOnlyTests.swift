@@ -6,12 +6,12 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("A checkout in which nothing can be written")
+@Suite("A read-only checkout")
 struct ReadOnlyTests {
   private let lesson = Lesson.all[0]
 
-  /// A checkout in which files stand where the commands would make folders, and a folder where they would write a file:
-  /// the user that runs the tests may have the right to write everywhere else.
+  /// Simulates a read-only checkout with files in place of folders and a folder in place of a file. Permissions would
+  /// not work, because the tests may run as root.
   private func withReadOnlyCheckout(_ body: (Context, Printed) throws -> Void) throws {
     let zoo = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
     try withCheckout(of: [".build", "\(Progress.file)/.keep"] + zoo) { checkout in
@@ -36,13 +36,13 @@ struct ReadOnlyTests {
     }
   }
 
-  @Test("a hint is shown, and a note says that it is not recorded")
+  @Test("a hint is shown, with a warning that it was not recorded")
   func showsHint() throws {
     try withReadOnlyCheckout { context, printed in
       let isGood = try HintCommand(subject: .hole("1.1", of: lesson)).run(in: context)
       #expect(isGood)
       #expect(printed.results.contains("  1. a\n"))
-      #expect(printed.notes.contains("this hint is not recorded"))
+      #expect(printed.notes.contains("this hint was not recorded"))
       #expect(try HintCommand(subject: .lesson(lesson)).run(in: context))
     }
   }
@@ -57,7 +57,7 @@ struct ReadOnlyTests {
     }
   }
 
-  @Test("a command that must write says what it cannot write")
+  @Test("a command that needs to write reports the path that it cannot write")
   func refusesToStart() throws {
     try withReadOnlyCheckout { context, _ in
       let problem = try #require(throws: CommandError.self) { try StartCommand(lesson: lesson).run(in: context) }

@@ -4,7 +4,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("From a ledger to verdicts")
+@Suite("From test events to verdicts")
 struct EventStreamTests {
   private let trap = Termination(kind: .trapped, words: "trapped")
 
@@ -35,14 +35,14 @@ struct EventStreamTests {
     #expect(results[0].sizes == [3])
   }
 
-  @Test("the seeds of a test are those of the case with most of them, none if it did not get to their end")
+  @Test("a test's seed count is that of its largest case, or zero if it did not finish")
   func countsSeeds() throws {
     func played(_ seeds: Int) -> String { #"{"event":"played","test":"A/a","seeds":\#(seeds),"digest":"d"}"# }
     #expect(try results(began("A/a"), played(20), ended("A/a"), began("A/a"), played(5), ended("A/a"))[0].seeds == 20)
     #expect(try results(began("A/a"), run("A/a", seed: 7))[0].seeds == 0)
   }
 
-  @Test("while a suite runs, the progress line shows the test that runs, and how many there are")
+  @Test("the progress line shows the running test and the total")
   func countsWhileRunning() {
     var count = TestProcessMonitor.Count(done: 3, of: 40)
     let entries = [began("A/a"), ended("A/a"), began("A/a"), ended("A/a"), began("A/b"), run("A/b", seed: 1)].map {
@@ -54,7 +54,7 @@ struct EventStreamTests {
   }
 
   @Test(
-    "a number that no suite writes is not taken in: the code under test may have written it",
+    "out-of-range numbers are rejected, because the code under test may have written them",
     arguments: [
       #"{"event":"ended","test":"A/a","seconds":1.7e308}"#, #"{"event":"ended","test":"A/a","seconds":-1}"#,
       #"{"event":"played","test":"A/a","seeds":9223372036854775807,"digest":"d"}"#,
@@ -81,7 +81,7 @@ struct EventStreamTests {
     #expect(results[0].failures[0].played == 20)
   }
 
-  @Test("a test that did not end is the one during which the process died")
+  @Test("a test that started but did not end is blamed for the crash")
   func findsTheDead() throws {
     let results = try results(
       began("A/a"), ended("A/a"), began("A/b"), ended("A/b"), began("A/b"), run("A/b", seed: 8), run("A/b", seed: 9))
@@ -90,7 +90,7 @@ struct EventStreamTests {
     #expect(results[1].lastRun == Run(servers: 3, seed: 9))
   }
 
-  @Test("the watchdog's words go before a guess")
+  @Test("the watchdog's reason takes precedence over the inferred one")
   func believesTheWatchdog() throws {
     for kind in [Termination.Kind.endless, .memory, .exited] {
       let stopped = #"{"event":"stopped","kind":"\#(kind.rawValue)","test":"A/a","why":"did what it did"}"#
@@ -98,13 +98,13 @@ struct EventStreamTests {
     }
   }
 
-  @Test("a run of no servers is no simulated run: the test calls the student's code itself")
+  @Test("a run with zero servers means that the test calls the student's code directly")
   func knowsDirectCalls() throws {
     let none = #"{"event":"run","test":"A/a","servers":0,"seed":0}"#
     #expect(try results(began("A/a"), none)[0].lastRun == nil)
   }
 
-  @Test("a last line that is cut short is left out, and any other bad line is a problem")
+  @Test("a truncated last line is ignored, and any other invalid line is an error")
   func readsWhatIsThere() throws {
     let cut = began("A/a") + "\n" + #"{"event":"run","te"#
     #expect(try EventStreamText(cut).events().count == 1)
@@ -113,7 +113,7 @@ struct EventStreamTests {
   }
 
   @Test(
-    "the cause of a death is read off what the process printed",
+    "the cause of a crash is parsed from the process's output",
     arguments: [
       ("exited with unexpected signal code 4", "trapped: signal 4"),
       (
@@ -124,7 +124,7 @@ struct EventStreamTests {
         "Swift/ArrayBuffer.swift:692: Fatal error: Index out of range\nexited with unexpected signal code 4",
         "trapped: Index out of range"
       ),
-      ("exited with unexpected signal code 11", "endless recursion"),
+      ("exited with unexpected signal code 11", "infinite recursion"),
       ("nothing unusual", "called exit"),
     ])
   func tellsTheCause(output: String, words: String) {
@@ -133,7 +133,7 @@ struct EventStreamTests {
     #expect(cause.contains(words), "\(cause)")
   }
 
-  @Test("a process that the command ended ran for too long, or used too much memory")
+  @Test("a process that the monitor terminated reports the exceeded limit")
   func tellsItsOwnStops() {
     let silent = TestProcessResult(events: [], ending: .signalled(9), output: "", stop: .silent(seconds: 70))
     let hungry = TestProcessResult(events: [], ending: .signalled(9), output: "", stop: .memory(mebibytes: 5))
@@ -141,7 +141,7 @@ struct EventStreamTests {
     #expect(hungry.cause?.words == "used more than 5 MiB of memory")
   }
 
-  @Test("tests are named exactly, also if a name has characters with a meaning in regular expressions")
+  @Test("test names are matched exactly, even if they contain regular expression syntax")
   func escapesNames() throws {
     let exact = try Regex(TestPattern.exactly(["A/is+b", "B/c"], in: "ALab"))
     #expect("ALab.A/is+b(servers:)".contains(exact))

@@ -22,24 +22,24 @@ struct KnownMistakesTests {
       ], kinds: ["Quorums/half": .direct, "Runs/chance": .random, "Quorums/chance": .random])
   }
 
-  @Test("the function comes first whose mistakes fail the most similar tests")
+  @Test("the function whose mistakes fail the most similar tests comes first")
   func places() {
     #expect(known.places(of: ["Votes/late", "Runs/faults"]) == [votes, start])
     #expect(known.places(of: ["Elections/start"]) == [start])
     #expect(known.places(of: ["Runs/faults"]) == [start, votes])
-    // Where no test is the same, one of the same suite says something.
+    // If no test matches, a test in the same suite still counts.
     #expect(known.places(of: ["Votes/new"]) == [votes])
     #expect(known.places(of: ["Others/new"]) == [])
   }
 
-  @Test("a test that fails by chance counts only where no other test fails, and one that calls the code counts most")
+  @Test("randomized tests count only if no other test fails, and direct calls count most")
   func weighs() {
     #expect(known.places(of: ["Elections/start", "Runs/chance"]) == [start])
     #expect(known.places(of: ["Quorums/chance"]) == [quorum])
     #expect(known.places(of: ["Elections/start", "Quorums/half"]) == [quorum, start])
   }
 
-  @Test("a line belongs to the member of a type in which it is, whatever is declared within that")
+  @Test("a line belongs to the outermost member that contains it")
   func functions() {
     let text = """
       struct Log {
@@ -63,7 +63,7 @@ struct KnownMistakesTests {
     #expect(functions[12...] == ["last", nil])
   }
 
-  @Test("without itself a mistake is found by the others only")
+  @Test("leave-one-out evaluation uses only the other mistakes")
   func excludes() {
     let failing: Set = ["Votes/late", "Votes/twice", "Runs/faults", "Runs/chance"]
     let late = KnownMistakes.Mistake(place: votes, failing: failing)
@@ -71,7 +71,8 @@ struct KnownMistakesTests {
     #expect(known.without(.init(place: votes, failing: ["Votes/late"])) == known)
   }
 
-  @Test("the mistakes of a lesson are read as they were written", arguments: Lesson.all, KnownMistakes.Origin.allCases)
+  @Test(
+    "the mistakes files are unchanged by parsing and printing", arguments: Lesson.all, KnownMistakes.Origin.allCases)
   func files(lesson: Lesson, origin: KnownMistakes.Origin) throws {
     #expect(KnownMistakes(parsing: known.text).text == known.text)
     let file = KnownMistakes.file(of: lesson, from: origin)
@@ -100,7 +101,7 @@ struct KnownMistakesTests {
       let grade = Grade(lesson: lesson, source: .labs, results: [result])
       #expect(
         LikelyPlaces(of: grade, in: checkout).text == """
-          Known mistakes that fail similar tests are in:
+          Check these functions. Known bugs in them fail similar tests:
             Labs/1-LeaderElection/Election.swift:3: receiveRequestVote
           """)
       let hole = OpenHole(number: "1.2", file: "A.swift", line: 1)

@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Tests that end their process")
+@Suite("Tests that terminate their process")
 struct PostMortemTests {
   private let output = """
     Swift/ContiguousArrayBuffer.swift:692: Fatal error: Index out of range
@@ -27,7 +27,7 @@ struct PostMortemTests {
       death: Termination(kind: .trapped, words: "trapped: Index out of range"))
   }
 
-  @Test("the calls are those in files of the package: the innermost in a lesson, and the statement of the test")
+  @Test("the backtrace gives the innermost lesson frame and the test's statement")
   func findsCalls() {
     let stack = CallStack(in: output, of: URL(filePath: "/p"))
     #expect(stack.calls.count == 6)
@@ -39,7 +39,7 @@ struct PostMortemTests {
     #expect(CallStack(in: "nothing of the kind", of: URL(filePath: "/p")).inLesson == nil)
   }
 
-  @Test("a test that calls the code itself tells the place, the call, and what was printed")
+  @Test("a direct call reports the location, the calling statement and the output")
   func tellsOfDirectCalls() {
     var postMortem = PostMortem(result: dead(nil), lesson: 2, source: .labs, again: .died(trace: []))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
@@ -49,8 +49,8 @@ struct PostMortemTests {
       postMortem.text == """
         The run trapped: Index out of range
 
-        It was in Log.receive(_:into:), Labs/2-LogReplication/Log.swift:88
-        The test called it in Tests/2-LogReplication/Logs.swift:212:
+        Location: Log.receive(_:into:) at Labs/2-LogReplication/Log.swift:88
+        Called from the test at Tests/2-LogReplication/Logs.swift:212:
 
           let received = request(&log)
 
@@ -59,7 +59,7 @@ struct PostMortemTests {
         """)
   }
 
-  @Test("a call is shown whole, with the declarations of its names and the values of its loops")
+  @Test("a call is shown in full, with its variables' declarations and loop values")
   func tellsArguments() {
     let text = """
         func stores() {
@@ -77,16 +77,17 @@ struct PostMortemTests {
     #expect(TestCall(at: 0, in: text, cases: []) { _ in nil } == TestCall())
   }
 
-  @Test("of a run the event is told, and not how the test made it happen")
+  @Test("a simulated run reports the event instead of the test's statement")
   func tellsOfRuns() {
     var postMortem = PostMortem(
       result: dead(Run(servers: 3, seed: 7)), lesson: 2, source: .labs, again: .died(trace: ["names", "an event"]))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
-    #expect(postMortem.text.contains("It was in Log.receive(_:into:), Labs/2-LogReplication/Log.swift:88\n\nIts last"))
-    #expect(postMortem.text.contains("It was handling this event:\n\n  an event"))
+    #expect(
+      postMortem.text.contains("Location: Log.receive(_:into:) at Labs/2-LogReplication/Log.swift:88\n\nThe last"))
+    #expect(postMortem.text.contains("The run stopped during this event:\n\n  an event"))
   }
 
-  @Test("an editor is told of open holes, of the trap, and of failed tests, in the words of a compiler")
+  @Test("open holes, crashes and failed tests are printed as compiler diagnostics")
   func tellsEditors() {
     var bad = dead(nil)
     bad.place = "Logs.swift:199"

@@ -4,7 +4,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("The report for a person")
+@Suite("The text report")
 struct ReportTests {
   private let lesson = Lesson.all[0]
   private let plain = Terminal(columns: 120)
@@ -19,18 +19,18 @@ struct ReportTests {
     Failure(property: "Election Safety", section: "§5.2", holes: holes, headline: headline, report: "REPORT")
   }
 
-  @Test("what the code printed in a test that passes stands under that test's name, unless many have printed")
+  @Test("the output of passing tests is shown, unless many tests printed something")
   func showsPrintouts() {
     func text(of count: Int) -> String {
       var results = (1...count).map { result("A/t\($0)") }
       for place in results.indices { results[place].printed = "one\ntwo" }
       return Report(grade: Grade(lesson: lesson, source: .labs, results: results), terminal: plain).text
     }
-    #expect(text(of: 1).contains("In A/t1 your code printed:\n  one\n  two"))
-    #expect(text(of: 4).contains("in 4 tests that pass. To read it, add `--only A/t1`."))
+    #expect(text(of: 1).contains("In A/t1, your code printed:\n  one\n  two"))
+    #expect(text(of: 4).contains("in 4 passing tests. To see it, select one test with `--only A/t1`."))
   }
 
-  @Test("all results, the other failures in a line each, and the one about the first hole in full")
+  @Test("the report has all results, a summary of other failures, and the first hole's failure in full")
   func showsFirstFailure() {
     var good = result("A/good")
     good.seeds = 20
@@ -54,9 +54,9 @@ struct ReportTests {
 
         1 of 3 tests passed, 2 open, 5 of 15 points.
 
-        1 other test reached open holes, and cannot be judged yet.
+        1 other test reached an open hole and cannot be evaluated yet.
 
-        Fill hole 1.9 first, A.swift:3
+        Fill hole 1.9 first (A.swift:3)
 
         open  B/worse: a title
 
@@ -70,7 +70,7 @@ struct ReportTests {
     #expect(!Report(grade: grade, terminal: plain).text.contains("not run"))
     #expect(
       Report(grade: grade, missing: 2, terminal: plain).text.contains(
-        "\n2 other tests were not run: too many did not end."))
+        "\n2 other tests were not run, because too many tests timed out."))
   }
 
   @Test("an open hole of an earlier lesson comes first, whichever holes the tests reached")
@@ -82,10 +82,10 @@ struct ReportTests {
         OpenHole(number: "1.1", file: "A.swift", line: 3), OpenHole(number: "1.7", file: "B.swift", line: 5),
         OpenHole(number: "2.3", file: "C.swift", line: 7),
       ])
-    #expect(Report(grade: grade, terminal: plain).text.contains("Fill hole 1.1 first, A.swift:3"))
+    #expect(Report(grade: grade, terminal: plain).text.contains("Fill hole 1.1 first (A.swift:3)"))
   }
 
-  @Test("after a save, the report is the first thing to do and the count")
+  @Test("the short report has the next thing to fix and the totals")
   func tellsTheGist() {
     let bad = result("A/bad", failures: [failure("two leaders", holes: [])])
     let open = result("B/open", failures: [failure("no leader", holes: ["1.9"])])
@@ -102,7 +102,7 @@ struct ReportTests {
         """)
   }
 
-  @Test("a test that ends its process has failed, whatever holes it reached before")
+  @Test("a test that terminates its process fails, even if it reached an open hole")
   func judgesDeaths() {
     let dead = result(
       "A/dies", failures: [failure("x", holes: ["1.1"])], death: Termination(kind: .trapped, words: "trapped"))
@@ -111,7 +111,7 @@ struct ReportTests {
     #expect(result("A/good").verdict == .passed)
   }
 
-  @Test("the heading names the files under test and the own lessons below them")
+  @Test("the heading names the tested files and the student's earlier lessons")
   func namesStack() {
     let third = Lesson.all[2]
     func heading(_ source: CodeSource) -> String {
@@ -119,7 +119,7 @@ struct ReportTests {
       return String(Report(grade: grade, terminal: plain).text.lines[0])
     }
     #expect(heading(.labs) == "Lesson 3, persistence: your files in Labs/3-Persistence")
-    #expect(heading(.ownStack) == heading(.labs) + ", on your own lessons 1 and 2")
+    #expect(heading(.ownStack) == heading(.labs) + ", with your own lessons 1 and 2")
     #expect(CodeSource.ownStack.words(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
   }
 
@@ -129,7 +129,7 @@ struct ReportTests {
       headline: headline, report: "REPORT")
   }
 
-  @Test("the other failures stand in a line each, with the sizes and seeds on which they fail, if not on all")
+  @Test("each other failure takes one line, with the cluster sizes and seeds for which it fails")
   func listsOthers() {
     var some = result("B/some", failures: [failure(5, failing: 2, of: 20, "no leader")])
     some.sizes = [1, 3, 5]
@@ -144,34 +144,34 @@ struct ReportTests {
     #expect(
       text.contains(
         """
-        Failing, besides the one below:
+        Other failures:
           B/some  with 5 servers, on 2 of 20 seeds: no leader
           C/all   two leaders
           D/long  \(cut)…
 
-        1 other test reached open holes, and cannot be judged yet.
+        1 other test reached an open hole and cannot be evaluated yet.
 
         FAIL  A/bad
         """), "\(text)")
     #expect(text.hasSuffix("REPORT\n\nFill hole 1.2 after that"))
   }
 
-  @Test("the failure in full says with how many servers the test fails, and with how many it passes")
+  @Test("the full failure lists the cluster sizes that fail and pass")
   func tellsOfSizes() {
     var result = result("A/bad", failures: [failure(3, "bad"), failure(5, "bad")])
-    #expect(result.otherCases == "1 other case of it failed, too.")
+    #expect(result.otherCases == "1 other case of this test also failed.")
     result.sizes = [3, 5]
-    #expect(result.otherCases == "It fails with 3 and 5 servers.")
+    #expect(result.otherCases == "This test fails with 3 and 5 servers.")
     result.sizes = [1, 2, 3, 4, 5]
-    #expect(result.otherCases == "It fails with 3 and 5 servers, and passes with 1, 2 and 4.")
+    #expect(result.otherCases == "This test fails with 3 and 5 servers, and passes with 1, 2 and 4.")
     result.failures = [failure(3, failing: 1, of: 20, "bad"), failure(5, failing: 2, of: 20, "bad")]
     #expect(result.occasion == "with 3 and 5 servers, on some seeds")
     result.failures = [failure(1, "bad")]
-    #expect(result.otherCases == "It fails with 1 server, and passes with 2, 3, 4 and 5.")
+    #expect(result.otherCases == "This test fails with 1 server, and passes with 2, 3, 4 and 5.")
     #expect(self.result("A/bad", failures: [failure(1, "bad")]).otherCases == nil)
   }
 
-  @Test("tests stand in the order of the lesson's chapters, and of the suite within them")
+  @Test("tests are sorted by chapter, and keep their order within a chapter")
   func ordersByChapter() {
     let results = ["Timers/b", "Timers/a", "Unknown/x", "Quorums/c", "Rules/d"].map { result($0) }
     let grade = Grade(lesson: lesson, source: .labs, results: results)
@@ -184,31 +184,31 @@ struct ReportTests {
     let text = Report(grade: grade, terminal: plain).text
     #expect(text.hasSuffix("1 of 1 test passed, 5 of 5 points."))
     #expect(Report(grade: grade, next: "NEXT", terminal: plain).text == text + "\n\nNEXT")
-    #expect(text.hasPrefix("Lesson 1, leader election: the solution in Sources/1-LeaderElection"))
+    #expect(text.hasPrefix("Lesson 1, leader election: the reference solution in Sources/1-LeaderElection"))
   }
 
-  @Test("the end of a process is reported with the event that it handled and the command that plays the run again")
+  @Test("a crash is reported with its last event and the command that replays it")
   func tellsOfDeath() {
     let dead = result("A/dies", death: Termination(kind: .trapped, words: "trapped"))
     let trace = ["names"] + (1...30).map { "event \($0)" }
     let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .died(trace: trace)).text
-    #expect(text.contains("The run of 3 servers with seed 7 trapped"))
-    #expect(text.contains("\n\n  names\n  … 5 lines before\n  event 6\n"))
-    #expect(text.contains("It was handling this event:\n\n  event 30"))
+    #expect(text.contains("The run with 3 servers and seed 7 trapped"))
+    #expect(text.contains("\n\n  names\n  … 5 earlier lines omitted\n  event 6\n"))
+    #expect(text.contains("The run stopped during this event:\n\n  event 30"))
     #expect(text.hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
     #expect(
       PostMortem(result: dead, lesson: 2, source: .ownStack, again: .died(trace: trace)).text.hasSuffix(
         "--seed 7 --mine"))
   }
 
-  @Test("a process that does not end again when the run is repeated ran code that is not deterministic")
+  @Test("a crash that does not recur in the same run is reported as nondeterminism")
   func tellsOfChance() {
     let dead = result("A/dies", death: Termination(kind: .exited, words: "called exit"))
     let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .ended).text
     #expect(text.contains("the code is not deterministic"))
   }
 
-  @Test("the student's errors come first, and no error comes twice")
+  @Test("errors in the student's files come first, without duplicates")
   func sortsCompilerOutput() {
     let output = """
       [3/6] Compiling LeaderElection Quorum.swift
@@ -243,34 +243,34 @@ struct ReportTests {
     #expect(!CompilerOutput("/p/Labs/A.swift:1:1: \(killed)", of: "/p").saysToolWasKilled)
   }
 
-  /// What the compiler says about errors in these places, a line each.
+  /// Compiler output with one error at each of these locations.
   private func errors(in places: [String]) -> CompilerOutput {
     CompilerOutput(places.map { "/p/\($0): error: wrong\n 1 | wrong\n\n" }.joined(), of: "/p")
   }
 
-  @Test("of many errors a screenful is shown, and the others are counted")
+  @Test("one screenful of errors is shown, and the rest are counted")
   func limitsCompilerOutput() {
     let many = errors(in: (1...30).map { "Labs/1-LeaderElection/A.swift:\($0):1" })
     #expect(many.screenful.lines.count <= 45)
-    #expect(many.screenful.hasSuffix("A.swift:13:1: error: wrong\n 1 | wrong\n\n… and 17 errors more"))
+    #expect(many.screenful.hasSuffix("A.swift:13:1: error: wrong\n 1 | wrong\n\n… and 17 more errors"))
     #expect(errors(in: ["Labs/A.swift:1:1"]).screenful == "Labs/A.swift:1:1: error: wrong\n 1 | wrong")
   }
 
-  @Test("of a flood of errors only the beginning is read: the rest would take minutes")
+  @Test("only the beginning of a huge compiler output is parsed")
   func endsFloods() {
     let flood = errors(in: (1...40_000).map { "Labs/1-LeaderElection/A.swift:\($0):1" })
     #expect(flood.summary.hasPrefix("Labs/1-LeaderElection/A.swift:1:1: error: wrong"))
     #expect(flood.summary.utf8.count < 1 << 20)
   }
 
-  @Test("a missing file is named, with the command that brings it back")
+  @Test("a missing file is reported, with the command that restores it")
   func tellsWhatIsMissing() {
     let broken = BrokenBuild(
       output: errors(in: ["Labs/1-LeaderElection/B.swift:1:1"]), lesson: Lesson.all[0], source: .labs,
       missing: ["Labs/1-LeaderElection/Election.swift"])
     #expect(
       broken.text.lines.last?.hasPrefix(
-        "Labs/1-LeaderElection/Election.swift is missing: `swift run lab start 1` restores the original") == true)
+        "Labs/1-LeaderElection/Election.swift is missing. Run `swift run lab start 1` to restore the original") == true)
   }
 
   @Test("the verdict names the lesson whose files do not compile")
@@ -280,17 +280,18 @@ struct ReportTests {
       return String(broken.text.lines.last ?? "")
     }
     let (first, second) = ("Labs/1-LeaderElection/A.swift:1:1", "Labs/2-LogReplication/A.swift:1:1")
-    #expect(verdict(on: [second]) == "Your files of lesson 2 do not compile yet.")
+    #expect(verdict(on: [second]) == "Your code for lesson 2 does not compile yet.")
     #expect(
       verdict(on: [second, first])
-        == "Your files of lesson 1, on which lesson 2 builds, do not compile: see `swift run lab test 1`.")
-    #expect(verdict(on: ["Tests/2-LogReplication/A.swift:1:1"]).hasPrefix("The errors are in code that uses"))
+        == "Lesson 2 depends on your code for lesson 1, which does not compile. Run `swift run lab test 1` and fix"
+        + " that lesson first.")
+    #expect(verdict(on: ["Tests/2-LogReplication/A.swift:1:1"]).hasPrefix("The errors are in code that calls yours"))
     #expect(verdict(on: [], .labs) == "The code does not compile yet.")
-    #expect(verdict(on: [first], .reference) == "The solution of lesson 2 does not compile.")
+    #expect(verdict(on: [first], .reference) == "The reference solution for lesson 2 does not compile.")
   }
 
   @Test(
-    "times are written with a point and two digits",
+    "times have two decimal places",
     arguments: [(0, "0.00"), (0.004, "0.00"), (0.129, "0.13"), (1.999, "2.00"), (12.5, "12.50")])
   func writesTimes(seconds: Double, text: String) {
     #expect(seconds.twoDecimals == text)

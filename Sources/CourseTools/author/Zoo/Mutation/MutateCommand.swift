@@ -3,7 +3,7 @@ import Course
 import Foundation
 import KnownBugs
 
-/// `lab mutate`: which mechanical edits of a lesson's solution does its suite miss?
+/// `lab mutate`: runs mutation testing on a lesson's reference solution.
 struct MutateCommand {
   let request: MutateRequest
   let context: Context
@@ -20,7 +20,7 @@ struct MutateCommand {
     var function: String?
   }
 
-  /// Lists the mutations, and plays none.
+  /// Lists the mutations without testing them.
   func list() throws -> Bool {
     let mutants = try mutants()
     for mutant in mutants { try terminal.say(Self.text(of: mutant)) }
@@ -31,7 +31,7 @@ struct MutateCommand {
   func run() throws -> Bool {
     let mutants = try mutants()
     let survivors = try context.checkout.survivors(of: request.lesson)
-    let results = zip(mutants, try play(mutants, survivors)).filter { isJudged($0.0) }
+    let results = zip(mutants, try runMutants(mutants, survivors)).filter { isJudged($0.0) }
     let report = MutationReport(
       lesson: request.lesson, mutants: results.map(\.0), fates: results.map(\.1), survivors: survivors,
       areAll: request.sample == nil && request.kind == nil && request.files.isEmpty)
@@ -42,16 +42,16 @@ struct MutateCommand {
     return report.isGood
   }
 
-  /// Whether the tests should notice a mutation. What they miss in the files of earlier lessons is not their business,
-  /// unless it is asked for.
+  /// Whether a mutation counts toward the result. With `--write`, mutations in earlier lessons' files are only
+  /// recorded.
   private func isJudged(_ mutant: Mutant) -> Bool { !request.writes || !mutant.file.hasPrefix("../") }
 
-  /// The mutations that are asked for, in the order of files and lines.
+  /// The selected mutations, sorted by file and line.
   private func mutants() throws -> [Mutant] {
     let folder = request.lesson.sourceFolder
     let all = context.checkout.files(in: folder, endingIn: ".swift")
     for file in request.files where !context.checkout.exists(zoo.path(of: file)) {
-      throw CommandError.usage("there is no \(file) in \(folder); there are \(all.joined(separator: ", "))")
+      throw CommandError.usage("\(folder) has no file \(file); its files are \(all.joined(separator: ", "))")
     }
     let files = request.files.isEmpty ? all + (request.writes ? try earlierFiles() : []) : request.files
     let mutants = try files.flatMap { file in
@@ -65,7 +65,7 @@ struct MutateCommand {
     return request.sample?.of(mutants) ?? mutants
   }
 
-  /// The files of earlier lessons in which this lesson has known bugs. Its students can make mistakes there, too.
+  /// The files of earlier lessons that this lesson's known bugs edit. Students can make mistakes in those files too.
   private func earlierFiles() throws -> [String] {
     let edited = try zoo.entries().flatMap { try $0.bug.get().edits.map(\.file) }
     return Set(edited).sorted().filter { file in
@@ -73,38 +73,40 @@ struct MutateCommand {
     }
   }
 
-  /// What came of a mutation.
+  /// The result of testing one mutation.
   private struct Played {
     let fate: MutantFate
-    /// What is known from it about mistakes in the same function.
+    /// The mutation as a known mistake, if it was caught and is inside a function.
     var mistake: KnownMistakes.Mistake?
   }
 
-  private func play(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantFate] {
+  private func runMutants(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantFate] {
     terminal.note("Building the package for lesson \(request.lesson.number) …")
     let base = try ZooBase(zoo, on: terminal)
-    let players = try base.players(request.jobs, terminal)
+    let runners = try base.runners(request.jobs, terminal)
     let catchers = KillingTestCache(of: "mutations", in: request.lesson, of: context.checkout)
-    // What was found out is of use also if a later edit cannot be played.
+    // Save the cache even if a later edit throws an error.
     defer { try? catchers.save() }
     let queue = WorkQueue<Mutant, Played>(mutants) { try show($0, $1.fate, survivors) }
-    let played = try queue.run(with: players) { (player: inout BugRunner, mutant) in
-      try play(mutant, with: &player, catchers)
+    let played = try queue.run(with: runners) { (runner: inout BugRunner, mutant) in
+      try runMutant(mutant, with: &runner, catchers)
     }
     terminal.endProgress()
     if request.writes {
-      let known = KnownMistakes(played.compactMap(\.mistake), kinds: players[0].tests)
+      let known = KnownMistakes(played.compactMap(\.mistake), kinds: runners[0].tests)
       try context.checkout.write(known.text, to: KnownMistakes.file(of: request.lesson, from: .edits))
     }
     return played.map(\.fate)
   }
 
-  private func play(_ mutant: Mutant, with player: inout BugRunner, _ catchers: KillingTestCache) throws -> Played {
+  private func runMutant(
+    _ mutant: Mutant, with runner: inout BugRunner, _ catchers: KillingTestCache
+  ) throws -> Played {
     let (file, edit) = (mutant.file, "\(mutant.file):\n\(mutant.mutation.edit)")
     let texts = [zoo.path(of: file): mutant.mutation.text]
     let likely = catchers.likely(for: edit, in: file)
     let extent = request.writes ? BugRunner.Extent.allScripts : .untilEnough
-    switch try player.play(texts, on: extent, likely: likely, until: { _ in true }) {
+    switch try runner.runTests(texts, on: extent, likely: likely, until: { _ in true }) {
     case .doesNotCompile: return Played(fate: .doesNotCompile)
     case .played(let results):
       let failing = results.filter { !$0.passed }.map(\.test)
@@ -116,7 +118,7 @@ struct MutateCommand {
     }
   }
 
-  /// Shows a survivor that is not explained.
+  /// Updates the progress line, and prints the mutation if it is an unexplained survivor.
   private func show(_ mutant: Mutant, _ fate: MutantFate, _ survivors: Survivors) throws {
     terminal.progress("\(mutant.file):\(mutant.mutation.line)  \(mutant.mutation.kind)")
     let isExplained = survivors.reason(for: mutant.mutation, in: mutant.file) != nil
@@ -130,7 +132,7 @@ struct MutateCommand {
   }
 }
 
-/// What became of a mutation.
+/// The outcome of testing a mutation.
 enum MutantFate: Equatable, Sendable {
   case doesNotCompile
   case killed(by: String)

@@ -1,19 +1,19 @@
 import Console
 import Course
 
-/// `lab mutate`
+/// The parsed command line of `lab mutate`.
 struct MutateRequest: Equatable {
   static let name = "mutate"
 
   let lesson: Lesson
-  /// The files whose mutations are played; all files of the lesson if none is named.
+  /// The files to mutate; empty for all files in the lesson.
   var files: [String] = []
   var sample: Sample?
-  /// The kind of the edits; all kinds if none is named.
+  /// The kind of mutation; nil for all kinds.
   var kind: String?
-  /// Whether the mutations are listed, and not played.
+  /// Whether to list the mutations instead of testing them.
   var isList = false
-  /// Whether all tests are run on each mutation, and what fails is written into Sources/CourseTools/Generated/mistakes.
+  /// Whether to run all non-randomized tests on each mutation, and save the failures as known mistakes.
   var writes = false
   var jobs = BugsRequest.processors
   var format = OutputFormat.text
@@ -28,19 +28,20 @@ extension MutateRequest {
     sample = try arguments.sample(of: "mutation")
     kind = arguments.text("--kind")
     guard kind.map(Mutator.kinds.contains) ?? true else {
-      throw CommandError.usage("--kind is one of \(Mutator.kinds.joined(separator: ", "))")
+      throw CommandError.usage("--kind must be one of \(Mutator.kinds.joined(separator: ", "))")
     }
     isList = arguments.has("--list")
     writes = arguments.has("--write")
     guard !writes || files.isEmpty && sample == nil && kind == nil && !isList else {
-      throw CommandError.usage("--write needs the results of all edits, so it cannot be combined with a choice of them")
+      throw CommandError.usage(
+        "--write needs the results of all edits, so it cannot be combined with files, --sample, --kind or --list")
     }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? BugsRequest.processors
     format = try arguments.format()
   }
 
   func run(in context: Context) throws -> Bool {
-    // An interrupt ends the children of all workers first, and then the command.
+    // On an interrupt, terminate the workers' child processes before exiting.
     let interrupts = Interrupts.hold()
     defer { interrupts.release() }
     try context.require(lesson, from: .reference)

@@ -1,15 +1,15 @@
 import Console
 
-/// One mechanical edit of a file: a condition negated, a statement dropped, a bound shifted.
+/// One small edit to a file, such as a negated condition, a deleted statement or a shifted bound.
 struct Mutation: Equatable, Sendable {
-  /// What kind of edit it is, in a word or two.
+  /// One of `Mutator.kinds`.
   let kind: String
-  /// The line that it begins in, counted from 1.
+  /// The 1-based line on which the edit starts.
   let line: Int
-  /// The lines that it changes, without the white space around them, before and after.
+  /// The affected lines before and after the edit, without surrounding white space.
   let before: [String]
   let after: [String]
-  /// The whole file when it is made.
+  /// The whole file with the edit applied.
   let text: String
 
   /// The file with this range replaced.
@@ -25,6 +25,6 @@ struct Mutation: Equatable, Sendable {
 
   private static func lines(of text: String) -> [String] { text.lines.map { $0.trimmed }.filter { !$0.isEmpty } }
 
-  /// The edit in words: lines that go begin with `-`, lines that come with `+`.
+  /// The edit in diff format.
   var edit: String { (before.map { "- \($0)" } + after.map { "+ \($0)" }).joined(separator: "\n") }
 }

@@ -1,20 +1,20 @@
 import Console
 import Course
 
-/// What the suite of a lesson made of all mutations.
+/// The results of mutation testing for one lesson.
 struct MutationReport {
-  /// A mutation that no test noticed.
+  /// A mutation that no test caught.
   struct Survivor: Equatable, Encodable {
     let file: String
     let line: Int
     let kind: String
     let before: [String]
     let after: [String]
-    /// Why it cannot be told from the solution, if that is explained.
+    /// The explanation from `survivors.txt`, if there is one.
     let why: String?
   }
 
-  /// The report for a program to read.
+  /// The JSON output.
   struct Document: Equatable, Encodable {
     let lesson: Int
     let played: Int
@@ -27,11 +27,11 @@ struct MutationReport {
   let document: Document
   private let lesson: Lesson
 
-  /// Whether all survivors are explained, and every explanation is about a survivor.
+  /// Whether every survivor has an explanation, and no explanation is stale.
   var isGood: Bool { document.survivors.allSatisfy { $0.why != nil } && document.stale.isEmpty }
 
-  /// - Parameter areAll: whether these are all mutations of the lesson. Else nothing is known about an explanation
-  ///   whose edit is not among them.
+  /// - Parameter areAll: whether `mutants` contains all of the lesson's mutations. If not, an explanation for an
+  ///   untested edit is not considered stale.
   init(lesson: Lesson, mutants: [MutateCommand.Mutant], fates: [MutantFate], survivors: Survivors, areAll: Bool) {
     self.lesson = lesson
     let pairs = Array(zip(mutants, fates))
@@ -51,15 +51,15 @@ struct MutationReport {
       stale: stale.map { "\($0.file): \($0.before.first ?? "")" })
   }
 
-  /// The counts, and the explanations that are about nothing. The survivors were shown when they were played.
+  /// The totals and the stale explanations. The survivors have already been printed.
   var text: String {
     let explained = document.survivors.count { $0.why != nil }
     let count = counted(document.survivors.count, "survivor")
     var lines = [
-      "\n\(document.killed) of \(counted(document.played, "edit")) noticed, \(count), \(explained) explained in"
+      "\n\(document.killed) of \(counted(document.played, "edit")) caught, \(count), \(explained) explained in"
         + " \(lesson.survivors)"
     ]
-    lines += document.stale.map { "explained, but no survivor: \($0)" }
+    lines += document.stale.map { "stale explanation (the edit no longer survives): \($0)" }
     return lines.joined(separator: "\n")
   }
 }

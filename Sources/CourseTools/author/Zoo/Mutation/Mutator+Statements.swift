@@ -1,7 +1,7 @@
 import Console
 import Course
 
-// Statements are dropped, results replaced, arguments swapped.
+// Mutations that delete statements, replace return values and swap arguments.
 
 extension Mutator {
   private static let declarations: Set = [
@@ -12,14 +12,14 @@ extension Mutator {
 
   // MARK: Statements
 
-  /// Each statement is dropped. What declares something is none.
+  /// Deletes each statement, except declarations.
   var statements: [Mutation] {
     codeBlocks.flatMap { block in
       starts(in: block).flatMap { drop(from: $0, in: block) }
     }
   }
 
-  /// The opening brackets of blocks that hold statements: bodies of functions, of `if`, of closures, and so on.
+  /// The opening braces of code blocks, such as the bodies of functions, `if` statements and closures.
   private var codeBlocks: [Int] {
     var blocks: [Int] = []
     var isType = false
@@ -32,7 +32,7 @@ extension Mutator {
     return blocks
   }
 
-  /// The first tokens of the statements of a block: those that begin a line, or follow the label of a case.
+  /// The first token of each statement in a block. A statement starts a line or follows a case label.
   private func starts(in block: Int) -> [Int] {
     guard let end = partner[block] else { return [] }
     var starts: [Int] = []
@@ -44,14 +44,14 @@ extension Mutator {
     return starts.flatMap { ["case", "default"].contains(tokens[$0].text) ? labelEnd(after: $0, before: end) : [$0] }
   }
 
-  /// The token behind a label, if a statement stands there in the same line.
+  /// The token after a case label, if a statement follows on the same line.
   private func labelEnd(after start: Int, before end: Int) -> [Int] {
     var place = start
     while place < end, tokens[place] != ":" { place = next(after: place) }
     return place + 1 < end && !isLineEnd(after: place) ? [place + 1] : []
   }
 
-  /// Whether the line that a token ends goes on in the next one.
+  /// Whether the statement continues on the next line after this token.
   private func isOpen(after place: Int) -> Bool {
     let token = tokens[place]
     return token.kind == .sign && token.hasSpaceBefore || token == "," || token == "else"
@@ -66,14 +66,15 @@ extension Mutator {
       place = last + 1
       if isLineEnd(after: last), place < end, !isContinued(at: place), !isOpen(after: last) { break }
     }
-    // The label of a case needs a statement.
+    // A case must contain at least one statement.
     let follows = tokens[start - 1] == ":"
     return [mutation("statement", range(start, last), follows ? "break" : "")]
   }
 
   // MARK: Results
 
-  /// The body of what returns a truth value, or a list, returns a constant; so does each `return` of the former.
+  /// Replaces the body of each function that returns a Boolean or an array with a constant. In Boolean functions, also
+  /// replaces each returned value.
   var returns: [Mutation] {
     codeBlocks.flatMap { block -> [Mutation] in
       guard let end = partner[block], end > block + 1 else { return [] }
@@ -101,8 +102,8 @@ extension Mutator {
 
   // MARK: Calls
 
-  /// Two arguments of a call that follow each other change places; their labels stay. To `max` and `min` their order
-  /// makes no difference.
+  /// Swaps each pair of adjacent arguments in a call, keeping the labels in place. `max` and `min` are skipped, because
+  /// they are commutative.
   var calls: [Mutation] {
     tokens.indices.flatMap { place -> [Mutation] in
       guard tokens[place] == "(", let end = partner[place], end > place, isCall(at: place) else { return [] }
@@ -122,7 +123,7 @@ extension Mutator {
     return !isDeclared && !["init", "subscript", "#selector", "max", "min"].contains(name.text)
   }
 
-  /// The first and last tokens of the values between brackets.
+  /// The first and last token of each argument value in a call.
   private func arguments(from start: Int, to end: Int) -> [(first: Int, last: Int)] {
     var values: [(first: Int, last: Int)] = []
     var first = start

@@ -2,11 +2,11 @@ import Course
 
 /// Finds all mutations of a file.
 ///
-/// It goes by tokens and knows no types, so it proposes edits that do not compile; the compiler sorts these out.
+/// It works on tokens without type information, so some of its edits do not compile. The compiler filters those out.
 struct Mutator {
   let code: String
   let tokens: [Token]
-  /// The place of the bracket that belongs to the bracket at a place, in both directions.
+  /// Maps the index of each bracket token to the index of its matching bracket.
   let partner: [Int: Int]
 
   init(_ code: String) {
@@ -23,10 +23,10 @@ struct Mutator {
     self.partner = partner
   }
 
-  /// What kinds of mutations there are.
+  /// The kinds of mutation.
   static let kinds = ["arguments", "bound", "condition", "constant", "name", "operator", "statement"]
 
-  /// All mutations, in the order of their places, each edit once.
+  /// All distinct mutations, in source order.
   var mutations: [Mutation] {
     let all = operators + conditions + returns + statements + calls
     var known: Set<String> = []
@@ -45,13 +45,13 @@ struct Mutator {
 
   func text(_ first: Int, _ last: Int) -> Substring { code[range(first, last)] }
 
-  /// Whether a line ends between two tokens that follow each other.
+  /// Whether a line break follows a token.
   func isLineEnd(after place: Int) -> Bool {
     guard place + 1 < tokens.count else { return true }
     return code[tokens[place].range.upperBound..<tokens[place + 1].range.lowerBound].contains("\n")
   }
 
-  /// The place behind the token at a place, or behind the bracket that it opens.
+  /// The index after a token or, for an opening bracket, after its matching bracket.
   func next(after place: Int) -> Int {
     guard tokens[place].kind == .mark, let end = partner[place], end > place else { return place + 1 }
     return end + 1
@@ -68,15 +68,15 @@ extension Mutator {
     "+=": ("operator", ["-="]), "-=": ("operator", ["+="]),
   ]
 
-  /// Names that are taken for one another.
+  /// Pairs of names that are easily confused.
   private static let siblings: [(String, String)] = [
     (".voters", ".members"), (".learners", ".voters"), (".matchIndex", ".nextIndex"), (".commitIndex", ".last.index"),
     (".first", ".last"), (".prefix", ".suffix"), (".dropFirst", ".dropLast"), (".removeFirst", ".removeLast"),
     (".lowerBound", ".upperBound"), (".union", ".intersection"), (".election", ".heartbeat"),
   ]
 
-  /// A comparison, a range, an arithmetic or logical operator is replaced; a number is one more; `+ 1` and `.next` are
-  /// dropped; a constant is the other one; a `!` is dropped; a name is taken for another one.
+  /// Replaces operators, increments numbers, removes `+ 1`, `.next` and `!`, flips Boolean literals, and substitutes
+  /// similar names.
   fileprivate var operators: [Mutation] { tokens.indices.flatMap { operators(at: $0) } }
 
   private func operators(at place: Int) -> [Mutation] {
@@ -132,7 +132,7 @@ extension Mutator {
 // MARK: Conditions
 
 extension Mutator {
-  /// Each condition of `if`, `guard` and `while`, and each one before a `?`, is negated.
+  /// Negates each condition of an `if`, `guard`, `while` or ternary expression.
   fileprivate var conditions: [Mutation] { tokens.indices.flatMap { clauses(at: $0) + choice(at: $0) } }
 
   private func clauses(at place: Int) -> [Mutation] {
@@ -158,7 +158,7 @@ extension Mutator {
     return [mutation("condition", range(first, last), "!(\(text(first, last)))")]
   }
 
-  /// `a ? b : c` with the condition negated. It begins behind whatever binds less than it does.
+  /// Negates the condition of `a ? b : c`. The condition starts after the nearest token with lower precedence.
   private func choice(at place: Int) -> [Mutation] {
     guard tokens[place] == "?", tokens[place].isInfix, place > 0 else { return [] }
     var start = place
@@ -176,7 +176,7 @@ extension Mutator {
     return start < place ? negation(start, place - 1) : []
   }
 
-  /// Whether the token at a place goes on with what the line before began.
+  /// Whether a token continues the expression on the previous line.
   func isContinued(at place: Int) -> Bool {
     tokens[place].isInfix || tokens[place].text.hasPrefix(".")
   }

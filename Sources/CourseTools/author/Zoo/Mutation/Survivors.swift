@@ -1,12 +1,12 @@
 import Console
 import Course
 
-/// The mutations of a lesson that no test tells from the solution, each with the reason why that is right.
+/// The mutations in a lesson that no test catches, each with an explanation of why that is acceptable.
 ///
 ///     file: Log.swift
 ///     - guard index > base.index else { return }
 ///     + guard index >= base.index else { return }
-///     why: the base is never asked for: `entries(after:)` is the only caller.
+///     why: the only caller, `entries(after:)`, never passes the base index.
 ///
 /// An entry whose only edit is `- *` explains all survivors in its file.
 struct Survivors: Equatable {
@@ -26,7 +26,7 @@ struct Survivors: Equatable {
 
   init(entries: [Entry]) { self.entries = entries }
 
-  /// Reads the text of a file: entries with an empty line between them. A line that begins with `#` is a remark.
+  /// Parses a file of entries separated by blank lines. Lines that start with `#` are comments.
   init(parsing text: String) throws {
     var entries: [Entry] = []
     var block: [(number: Int, line: Substring)] = []
@@ -57,23 +57,24 @@ struct Survivors: Equatable {
       } else if !why.isEmpty {
         why += " " + line.trimmed
       } else {
-        throw CommandError.failed("line \(number): \"\(line)\" is none of file:, -, + and why:")
+        throw CommandError.failed("line \(number): expected file:, -, + or why:, not \"\(line)\"")
       }
     }
     guard !file.isEmpty, !before.isEmpty, !why.isEmpty else {
-      throw CommandError.failed("line \(block[0].number): an entry needs file:, lines that begin with -, and why:")
+      throw CommandError.failed(
+        "line \(block[0].number): an entry needs a file: line, at least one - line, and a why: line")
     }
     return Entry(file: file, before: before, after: after, why: why)
   }
 
-  /// The reason why no test tells this mutation from the solution, if there is one.
+  /// The explanation for a surviving mutation, if there is one.
   func reason(for mutation: Mutation, in file: String) -> String? {
     entries.first { $0.explains(mutation, in: file) }?.why
   }
 }
 
 extension Checkout {
-  /// The explained survivors of a lesson; none where there is no file.
+  /// A lesson's explained survivors; empty if it has no `survivors.txt`.
   func survivors(of lesson: Lesson) throws -> Survivors {
     let path = lesson.survivors
     guard exists(path) else { return Survivors(entries: []) }
@@ -86,6 +87,6 @@ extension Checkout {
 }
 
 extension Lesson {
-  /// The file that explains the mutations which no test tells from the solution.
+  /// The file that explains the lesson's surviving mutations.
   var survivors: String { "\(zooFolder)/survivors.txt" }
 }
