@@ -8,13 +8,13 @@ import Vocabulary
   import Glibc
 #endif
 
-/// An open file or folder. It is closed when nothing refers to it any more.
+/// An open file or folder. It is closed when it is deallocated.
 final class Descriptor: Sendable {
   let number: Int32
   private let path: String
   private let calls: SystemCalls
 
-  /// Opens what has this name in a folder. The path is for error messages.
+  /// Opens `name` relative to a folder. `path` is used only in error messages.
   init(
     opening name: String, in folder: Int32, path: String, _ flags: Int32, _ calls: SystemCalls
   ) throws(DiskFailure) {
@@ -25,19 +25,19 @@ final class Descriptor: Sendable {
 
   deinit { calls.release(number) }
 
-  /// Writes all of the bytes, however often the system takes only a part of them.
+  /// Writes all of the bytes, continuing after short writes.
   func write(_ bytes: [UInt8], at offset: Int) throws(DiskFailure) {
     var written = 0
     while written < bytes.count {
       let count = try attempt(to: "write to", path) { () throws(SystemError) in
         try calls.write(number, bytes[written...], offset + written)
       }
-      guard count > 0 else { throw DiskFailure("cannot write to \(path): the system takes no more bytes") }
+      guard count > 0 else { throw DiskFailure("cannot write to \(path): the write made no progress") }
       written += count
     }
   }
 
-  /// Reads from the beginning to the end, however often the system returns only a part of the bytes.
+  /// Reads the whole file, continuing after short reads.
   func readAll() throws(DiskFailure) -> [UInt8] {
     let size = try size()
     var bytes: [UInt8] = []
@@ -50,40 +50,40 @@ final class Descriptor: Sendable {
     }
     guard bytes.count >= size else {
       throw DiskFailure(
-        "cannot read \(path): it has \(size) bytes, and only \(bytes.count) of them can be read. Check the device.")
+        "cannot read \(path): its size is \(size) bytes, but only \(bytes.count) could be read. Check the device.")
     }
     return bytes
   }
 
-  /// Makes the file end after this many bytes, if it is longer.
+  /// Truncates the file to `length` bytes, if it is longer.
   func cut(to length: Int) throws(DiskFailure) {
     guard try size() > length else { return }
-    try attempt(to: "cut", path) { () throws(SystemError) in try calls.resize(number, length) }
+    try attempt(to: "truncate", path) { () throws(SystemError) in try calls.resize(number, length) }
   }
 
-  /// Brings everything to the device.
+  /// Flushes the file to stable storage.
   func sync() throws(DiskFailure) {
     try attempt(to: "sync", path) { () throws(SystemError) in
       guard let syncDevice = calls.syncDevice else { return try calls.sync(number) }
       do throws(SystemError) {
         try syncDevice(number)
       } catch {
-        // Any other failure is one of the device, and `sync` would not see it.
+        // Any other error comes from the device, and falling back to `sync` would hide it.
         guard error.saysNotSupported else { throw error }
         try calls.sync(number)
       }
     }
   }
 
-  /// Makes the next read come from the device, as far as the system allows it.
+  /// Evicts the file from the page cache where possible, so that the next read comes from the device.
   func dropCache() { calls.dropCache?(number) }
 
   private func size() throws(DiskFailure) -> Int {
-    try attempt(to: "find the size of", path) { () throws(SystemError) in try calls.size(number) }
+    try attempt(to: "get the size of", path) { () throws(SystemError) in try calls.size(number) }
   }
 }
 
-/// Makes a system call, and makes it again while it is interrupted. Its failure is put in words.
+/// Makes a system call, retrying on `EINTR`, and converts any other error into a `DiskFailure`.
 @discardableResult
 func attempt<Result>(
   to action: String, _ path: String, _ call: () throws(SystemError) -> Result
@@ -98,22 +98,22 @@ func attempt<Result>(
 }
 
 extension SystemError: CustomStringConvertible {
-  /// The system's own words.
+  /// The message from `strerror`.
   package var description: String { String(cString: strerror(code)) }
 
-  /// What a person can do about it.
+  /// Advice for the operator.
   fileprivate var remedy: String {
     switch code {
-    case EACCES, EPERM: "Give the server's user the right to do that."
-    case ENOSPC, EDQUOT: "Make room, and start the server again."
-    case EROFS: "Make the file system writable, and start the server again."
-    case EMFILE, ENFILE: "Raise the limit of open files, and start the server again."
-    case ENOENT, ENOTDIR, ELOOP, ENAMETOOLONG, EISDIR: "Check the path of the server's folder, and what is in it."
-    default: "Check the device and its file system, and start the server again."
+    case EACCES, EPERM: "Check the permissions of the user that runs the server."
+    case ENOSPC, EDQUOT: "Free some disk space and restart the server."
+    case EROFS: "Make the file system writable and restart the server."
+    case EMFILE, ENFILE: "Raise the open file limit and restart the server."
+    case ENOENT, ENOTDIR, ELOOP, ENAMETOOLONG, EISDIR: "Check the path and contents of the data folder."
+    default: "Check the device and its file system, then restart the server."
     }
   }
 
-  /// Whether the file system does not know `F_FULLFSYNC`. The file systems of macOS say so in three ways: SMB and NTFS
-  /// with ENOTSUP, WebDAV with EINVAL, ZFS with ENOTTY.
+  /// Whether the error means that the file system does not support `F_FULLFSYNC`. On macOS, SMB and NTFS return
+  /// ENOTSUP, WebDAV returns EINVAL, and ZFS returns ENOTTY.
   fileprivate var saysNotSupported: Bool { [ENOTSUP, EINVAL, ENOTTY].contains(code) }
 }

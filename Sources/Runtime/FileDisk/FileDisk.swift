@@ -8,20 +8,21 @@ import Vocabulary
   import Glibc
 #endif
 
-/// A server's files in a folder of a real file system.
+/// A `Disk` that stores a server's files in a folder of the file system.
 ///
-/// What is synced outlives the process and the machine: a file's bytes are brought to the device, and so is the folder
-/// itself where a file was made, renamed or removed, because a file whose name is lost is lost too.
+/// Synced changes survive both a process crash and a power failure. `sync` flushes each changed file, and also the
+/// folder if a file was created, renamed or removed, because losing a file's directory entry loses the file.
 ///
-/// 1. The descriptor by which a file is changed is held until the file is synced by it. The system reports a failed
-///    write-back to the descriptors that are open then; one that is opened later reports success for lost bytes.
-/// 2. A disk that has failed once is not used again. After a failed `fsync` the system may take pages for clean that
-///    never came to the device, so that a second try succeeds and reports nothing (Rebello et al., "Can Applications
-///    Recover from fsync Failures?", USENIX ATC 2020).
-/// 3. A file that cannot be read is an error, and never absent: a server that finds no files starts as a new one, and
-///    can vote a second time in a term.
+/// The implementation follows three rules:
+///
+/// 1. A file is synced through the descriptor that wrote it. The kernel reports a failed write-back to the descriptors
+///    that are open at the time; a descriptor opened later can report success for lost data.
+/// 2. After one failure, every operation fails. When `fsync` fails, the kernel may mark unwritten pages as clean, so a
+///    retry would falsely succeed (Rebello et al., "Can Applications Recover from fsync Failures?", USENIX ATC 2020).
+/// 3. An unreadable file is an error and is never treated as missing. A server that finds no files starts with an empty
+///    state and could vote twice in a term.
 public struct FileDisk: Disk, Sendable {
-  /// A file that stays as long as this value.
+  /// Keeps a file open for as long as this value exists.
   package struct HeldFile: Sendable {
     fileprivate let file: Descriptor
   }
@@ -31,26 +32,26 @@ public struct FileDisk: Disk, Sendable {
 
   private let place: Folder
   private let lock: FolderLock
-  /// The files that are open for changes, and whether each was changed since the last sync.
+  /// The files open for writing, and whether each has changed since the last sync.
   private var opened: [(name: String, file: Descriptor, isChanged: Bool)] = []
   /// Whether the folder itself was changed since the last sync.
   private var isFolderChanged = false
-  /// The first failure. All later calls end with it too.
+  /// The first failure, which every later call throws again.
   private var failure: DiskFailure?
 
-  /// How many files are held open at most. One more, and one of them is closed, after an early sync if it needs one.
+  /// The maximum number of open files. Opening another one closes one of them, after syncing it if necessary.
   package static let maxHeldFiles = 16
 
-  /// The disk in a folder, which is made if it is not there.
+  /// Opens and locks a folder, creating it if necessary. Its parent folder must exist.
   ///
-  /// - Throws: `DiskFailure` if the folder cannot be used, or if another process uses it.
+  /// - Throws: `DiskFailure` if the folder cannot be used or another process has locked it.
   public init(folder: String) throws(DiskFailure) { try self.init(folder: folder, calls: .posix) }
 
   package init(folder: String, calls: SystemCalls) throws(DiskFailure) {
     place = try Folder(path: folder, calls)
     lock = try FolderLock(of: place, calls)
-    // What a killed process left may be in memory only, and a server that reads it relies on it. What it failed to
-    // sync may still be in the system's cache, and nowhere else: it must not be read.
+    // A killed process may have left data only in the page cache, so sync it before the server relies on it. Then drop
+    // the cache, which may still contain data from a failed sync that never reached the device.
     for name in try place.namesOfFiles() {
       let file = try place.open(name, O_RDONLY)
       try file.sync()
@@ -59,7 +60,7 @@ public struct FileDisk: Disk, Sendable {
     try place.sync()
   }
 
-  /// All files of the folder, by name.
+  /// Returns the contents of the server's files, by name.
   public func files() throws(DiskFailure) -> [String: [UInt8]] {
     if let failure { throw failure }
     var files: [String: [UInt8]] = [:]
@@ -67,19 +68,20 @@ public struct FileDisk: Disk, Sendable {
     return files
   }
 
-  /// Keeps what a file holds now, also if another file takes its place, until nothing refers to the returned value.
+  /// Keeps a file's contents allocated until the returned value is released, even if the file is replaced.
   ///
-  /// To free a large file takes the system long, and the thread that lets go of it last has to wait.
+  /// Freeing a large file is slow and blocks the thread that closes it last, so this lets the caller choose that
+  /// thread.
   package func hold(_ name: String) throws(DiskFailure) -> HeldFile { HeldFile(file: try place.open(name, O_RDONLY)) }
 
-  /// The same folder, for another thread. That one does not keep the files open that this value has open.
+  /// A disk for the same folder, for use on another thread. It does not share this value's open files.
   package var forAnotherThread: FileDisk {
     var copy = self
     copy.opened = []
     return copy
   }
 
-  /// Makes a change.
+  /// Performs a write. The change is not guaranteed to be durable until `sync` returns.
   public mutating func perform(_ write: DiskWrite) throws(DiskFailure) {
     try unlessFailed { disk throws(DiskFailure) in
       try write.check()
@@ -92,7 +94,7 @@ public struct FileDisk: Disk, Sendable {
     }
   }
 
-  /// Makes all changes before it durable.
+  /// Makes all earlier changes durable.
   public mutating func sync() throws(DiskFailure) {
     try unlessFailed { disk throws(DiskFailure) in
       for position in disk.opened.indices { try disk.syncFile(at: position) }
@@ -115,7 +117,7 @@ public struct FileDisk: Disk, Sendable {
     guard name != other, try place.hasFile(name) else { return }
     _ = try place.hasFile(other)
     try place.rename(name, to: other)
-    // The file is synced under its new name. The file that had this name is gone, and need not be synced.
+    // The file will be synced under its new name. The file that it replaced is gone and needs no sync.
     forget(other)
     if let position = position(of: name) { opened[position].name = other }
     isFolderChanged = true
@@ -130,7 +132,7 @@ public struct FileDisk: Disk, Sendable {
 
   // MARK: Descriptors
 
-  /// The file's descriptor, for a change. It stays open for the next one. Nil if there is no such file.
+  /// Returns a cached descriptor for writing to a file, or nil if the file does not exist and `orMake` is false.
   private mutating func open(_ name: String, orMake: Bool) throws(DiskFailure) -> Descriptor? {
     if let position = position(of: name) {
       opened[position].isChanged = true
@@ -161,7 +163,7 @@ public struct FileDisk: Disk, Sendable {
     if let position = position(of: name) { opened.remove(at: position) }
   }
 
-  /// Does something, unless something has failed before.
+  /// Runs `action` and records its failure, unless an earlier operation has failed.
   private mutating func unlessFailed(_ action: (inout FileDisk) throws(DiskFailure) -> Void) throws(DiskFailure) {
     if let failure { throw failure }
     do throws(DiskFailure) {

@@ -8,20 +8,20 @@ import Vocabulary
   import Glibc
 #endif
 
-/// A folder that is held open, so that all of its files are found in the very folder that was locked, even if its path
-/// leads elsewhere meanwhile.
+/// An open folder. Files are accessed relative to its descriptor, so they always come from the folder that was locked,
+/// even if its path changes.
 ///
-/// What cannot be looked up is never taken to be absent: absent is what the system says is not there.
+/// A file counts as missing only if the lookup returns `ENOENT`. Any other error is thrown.
 struct Folder: Sendable {
   let path: String
   private let calls: SystemCalls
   private let descriptor: Descriptor
 
-  /// Opens the folder, which is made if it is not there.
+  /// Opens the folder, creating it if necessary.
   init(path: String, _ calls: SystemCalls) throws(DiskFailure) {
     self.path = path
     self.calls = calls
-    try attempt(to: "make the folder", path) { () throws(SystemError) in
+    try attempt(to: "create the folder", path) { () throws(SystemError) in
       do throws(SystemError) {
         try calls.makeFolder(path)
       } catch {
@@ -29,29 +29,30 @@ struct Folder: Sendable {
       }
     }
     descriptor = try Descriptor(opening: path, in: AT_FDCWD, path: path, O_RDONLY | O_DIRECTORY, calls)
-    // Also if the folder was there: the process that made it may have been killed before it came to this line.
+    // Sync the parent even if the folder existed, because the process that created it may have been killed first.
     let parent = path + "/.."
     try Descriptor(opening: "..", in: descriptor.number, path: parent, O_RDONLY | O_DIRECTORY, calls).sync()
   }
 
-  /// Whether there is a plain file of this name.
+  /// Whether a regular file with this name exists.
   ///
-  /// - Throws: `DiskFailure` if the name is taken by something else, or if it cannot be looked up.
+  /// - Throws: `DiskFailure` if the name refers to something else or the lookup fails.
   func hasFile(_ name: String) throws(DiskFailure) -> Bool {
     guard let kind = try kind(of: name) else { return false }
     guard kind == .file else {
-      throw DiskFailure("\(path)/\(name) is \(kind.rawValue), where the server keeps a file: move it elsewhere")
+      throw DiskFailure(
+        "\(path)/\(name) is \(kind.rawValue), but the server needs a regular file there: move it elsewhere")
     }
     return true
   }
 
-  /// Opens the file of this name.
+  /// Opens a file in the folder.
   func open(_ name: String, _ flags: Int32) throws(DiskFailure) -> Descriptor {
     try Descriptor(opening: name, in: descriptor.number, path: "\(path)/\(name)", flags, calls)
   }
 
-  /// The names of the server's files, in no order. Other files, folders, pipes, sockets and devices are not the
-  /// server's: an `ext4` file system, for one, keeps a folder of its own at its root, `lost+found`.
+  /// The names of the server's files, in unspecified order. Other files, folders, pipes, sockets and devices are
+  /// ignored. For example, an `ext4` file system has a `lost+found` folder at its root.
   func namesOfFiles() throws(DiskFailure) -> [String] {
     var names: [String] = []
     for name in try allNames() where DiskWrite.isNameOfFile(name) {
@@ -59,8 +60,8 @@ struct Folder: Sendable {
       case .file: names.append(name)
       case .folder, .pipe, .socket, .device: continue
       case .brokenLink:
-        throw DiskFailure("\(path)/\(name) is a symbolic link that leads nowhere: mount what it leads to, or remove it")
-      case nil: throw DiskFailure("\(path)/\(name) was listed, and is gone: let nothing else change the folder")
+        throw DiskFailure("\(path)/\(name) is a broken symbolic link: restore its target or remove the link")
+      case nil: throw DiskFailure("\(path)/\(name) disappeared: make sure that no other process changes the folder")
       }
     }
     return names
@@ -78,7 +79,7 @@ struct Folder: Sendable {
     }
   }
 
-  /// Brings the names to the device.
+  /// Makes the directory entries durable.
   func sync() throws(DiskFailure) { try descriptor.sync() }
 
   private func allNames() throws(DiskFailure) -> [String] {
@@ -89,7 +90,7 @@ struct Folder: Sendable {
     return names
   }
 
-  /// What has this name, or nil if nothing has.
+  /// The type of the named file, or nil if it does not exist.
   private func kind(of name: String) throws(DiskFailure) -> FileKind? {
     try attempt(to: "look up", "\(path)/\(name)") { () throws(SystemError) in
       do throws(SystemError) {

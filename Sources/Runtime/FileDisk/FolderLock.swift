@@ -8,15 +8,14 @@ import Vocabulary
   import Glibc
 #endif
 
-/// The lock of a folder that a server uses. It is released when nothing refers to it any more, or when the process
-/// ends.
+/// An exclusive lock on a data folder. It is released when it is deallocated or the process exits.
 final class FolderLock: Sendable {
   private let file: Descriptor
   private let calls: SystemCalls
 
   /// Locks the folder.
   ///
-  /// - Throws: `DiskFailure` if another process has locked it, or if it cannot be locked.
+  /// - Throws: `DiskFailure` if another process has the lock or locking fails.
   init(of folder: Folder, _ calls: SystemCalls) throws(DiskFailure) {
     self.calls = calls
     let (name, path) = (DiskWrite.lockFile, folder.path)
@@ -33,10 +32,10 @@ final class FolderLock: Sendable {
       }
     }
     guard isOurs else {
-      throw DiskFailure("another process uses the folder \(path): give each server one of its own")
+      throw DiskFailure("another process is using the folder \(path): give each server its own folder")
     }
   }
 
-  // A child process that is just being made may hold a copy of the descriptor: closing it is not enough.
+  // Unlock explicitly, because a newly forked child may still have a copy of the descriptor.
   deinit { calls.unlock(file.number) }
 }

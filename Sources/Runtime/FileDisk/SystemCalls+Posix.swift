@@ -7,7 +7,7 @@
 #endif
 
 extension SystemCalls {
-  /// The calls of the system itself.
+  /// The real system calls.
   package static let posix = SystemCalls(
     makeFolder: { path throws(SystemError) in try check(mkdir(path, 0o755)) },
     open: { name, folder, flags throws(SystemError) in try check(openat(folder, name, flags | O_CLOEXEC, 0o644)) },
@@ -41,7 +41,7 @@ extension SystemCalls {
     unlock: { number in _ = flock(number, LOCK_UN) })
 }
 
-/// The result of a call, or the error number that it left.
+/// Returns a call's result, or throws `errno` if the result is negative.
 @discardableResult
 private func check<Result: SignedInteger>(_ result: Result) throws(SystemError) -> Result {
   guard result >= 0 else { throw SystemError(errno) }
@@ -79,7 +79,7 @@ private func kind(of name: String, in folder: Int32) throws(SystemError) -> File
 
 @Sendable
 private func listing(of folder: Int32) throws(SystemError) -> SystemCalls.Listing {
-  // A listing closes its descriptor when it ends, and it moves through the folder: it has one of its own.
+  // A directory stream closes its descriptor and changes its offset, so it needs a descriptor of its own.
   let number = try check(openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC))
   guard let entries = fdopendir(number) else {
     let error = SystemError(errno)
@@ -88,7 +88,7 @@ private func listing(of folder: Int32) throws(SystemError) -> SystemCalls.Listin
   }
   return SystemCalls.Listing(
     next: { () throws(SystemError) in
-      // At the end `readdir` leaves the error number as it is, and that is all that tells the end from a failure.
+      // `readdir` returns nil both at the end and on an error. Only `errno` distinguishes the two.
       errno = 0
       guard let entry = readdir(entries) else {
         guard errno == 0 else { throw SystemError(errno) }

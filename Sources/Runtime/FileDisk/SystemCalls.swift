@@ -1,44 +1,42 @@
-/// The system calls that a disk in a folder makes.
+/// The system calls that `FileDisk` uses. Tests replace them to inject failures.
 ///
-/// A test replaces them to make one of them fail. Each call fails with the system's error number, and none of them is
-/// repeated here: what an interruption, a short read or an unsupported sync means is decided above, for all systems
-/// alike.
+/// Each call throws the system's error number and is never retried at this level. The callers handle interruptions,
+/// short reads and unsupported syncs in the same way on all platforms.
 package struct SystemCalls: Sendable {
-  /// Makes a folder (`mkdir`).
+  /// Creates a folder (`mkdir`).
   package var makeFolder: @Sendable (_ path: String) throws(SystemError) -> Void
   /// Opens a file or a folder by its name in an open folder (`openat`).
   package var open: @Sendable (_ name: String, _ folder: Int32, _ flags: Int32) throws(SystemError) -> Int32
   /// Closes a descriptor (`close`).
   package var release: @Sendable (Int32) -> Void
-  /// Looks up what has a name in an open folder, without opening it (`fstatat`).
+  /// Returns the type of a file in an open folder, without opening the file (`fstatat`).
   package var look: @Sendable (_ name: String, _ folder: Int32) throws(SystemError) -> FileKind
-  /// Begins to list an open folder (`fdopendir`).
+  /// Starts listing an open folder (`fdopendir`).
   package var list: @Sendable (_ folder: Int32) throws(SystemError) -> Listing
-  /// Reads up to this many bytes at an offset: at the end of the file none, before it one or more (`pread`).
+  /// Reads up to `count` bytes at an offset. The result is empty only at the end of the file (`pread`).
   package var read: @Sendable (Int32, _ count: Int, _ offset: Int) throws(SystemError) -> [UInt8]
-  /// Writes the bytes at an offset, or the first of them, and returns how many (`pwrite`).
+  /// Writes some or all of the bytes at an offset, and returns the number written (`pwrite`).
   package var write: @Sendable (Int32, ArraySlice<UInt8>, _ offset: Int) throws(SystemError) -> Int
   /// The size of an open file (`fstat`).
   package var size: @Sendable (Int32) throws(SystemError) -> Int
   /// Sets the size of an open file (`ftruncate`).
   package var resize: @Sendable (Int32, Int) throws(SystemError) -> Void
-  /// Brings the bytes of a file, or the names in a folder, to the device (`fsync`).
+  /// Flushes a file's data or a folder's entries to the device (`fsync`).
   package var sync: @Sendable (Int32) throws(SystemError) -> Void
-  /// Brings them from the device's own memory to where they stay (`F_FULLFSYNC`). Nil where `sync` does that too.
+  /// Also flushes the device's write cache (`F_FULLFSYNC`). Nil on systems where `sync` already does so.
   package var syncDevice: (@Sendable (Int32) throws(SystemError) -> Void)?
-  /// Drops what the system's cache holds of a file, as far as it can (`posix_fadvise`). Nil where there is no such
-  /// call.
+  /// Evicts a file from the page cache where possible (`posix_fadvise`). Nil on systems without that call.
   package var dropCache: (@Sendable (Int32) -> Void)?
-  /// Gives a file another name in the same folder (`renameat`).
+  /// Renames a file within a folder (`renameat`).
   package var rename: @Sendable (_ name: String, _ other: String, _ folder: Int32) throws(SystemError) -> Void
   /// Removes a file's name from a folder (`unlinkat`).
   package var remove: @Sendable (_ name: String, _ folder: Int32) throws(SystemError) -> Void
   /// Locks an open file, and fails with `EWOULDBLOCK` if it is locked (`flock`).
   package var lock: @Sendable (Int32) throws(SystemError) -> Void
-  /// Unlocks it, also for a child process that holds a copy of the descriptor (`flock`).
+  /// Unlocks a file, even if a child process has a copy of the descriptor (`flock`).
   package var unlock: @Sendable (Int32) -> Void
 
-  /// A folder that is being listed.
+  /// An open directory stream.
   package struct Listing {
     /// The next name, or nil at the end (`readdir`).
     package var next: () throws(SystemError) -> String?
@@ -61,12 +59,12 @@ package struct SystemError: Error, Hashable {
   }
 }
 
-/// What a name in a folder stands for. A symbolic link stands for what it leads to.
+/// The type of a directory entry. Symbolic links are followed.
 package enum FileKind: String, Hashable, Sendable {
-  case file = "a plain file"
+  case file = "a regular file"
   case folder = "a folder"
   case pipe = "a named pipe"
   case socket = "a socket"
   case device = "a device"
-  case brokenLink = "a symbolic link that leads nowhere"
+  case brokenLink = "a broken symbolic link"
 }

@@ -1,13 +1,13 @@
 import Cluster
 import Console
 
-/// `lab cluster status`, `add` and so on: what an administrator asks of a cluster that runs.
+/// `lab cluster status`, `add` and the other admin commands for a running cluster.
 struct Administration {
   static let orders = [
     "status", "add", "remove", "replace", "learners", "transfer", "snapshot", "settings", "set", "reset",
   ]
 
-  /// The servers that `lab cluster` starts.
+  /// The default Redis addresses of `lab cluster`.
   private static let localServers = "127.0.0.1:6401,127.0.0.1:6402,127.0.0.1:6403"
 
   private let words: [String]
@@ -36,7 +36,7 @@ struct Administration {
     try Self.report(try Administrator.execute(words, in: group, atOneOf: addresses, password: password), on: terminal)
   }
 
-  /// Prints what has become of an order. Each kind of outcome has an exit code of its own.
+  /// Prints the result of an admin command. Each kind of result has its own exit code.
   static func report(_ outcome: AdminResult, on terminal: Terminal) throws {
     switch outcome.kind {
     case .done: try terminal.say(outcome.text.trimmed)
@@ -46,16 +46,16 @@ struct Administration {
     }
   }
 
-  /// A reset can lose what was committed, and can make two clusters of one.
+  /// Asks for confirmation twice, because a reset can lose committed entries and split the cluster.
   private func askTwice(_ terminal: Terminal) throws {
     terminal.note(
       """
-      This server and those you have named will be the cluster, whatever the others hold. Entries that only lost servers
-      held are gone, and lost servers that come back can form a second cluster. Shut the others down for good first.
+      This forces the listed servers to become the whole cluster. Entries stored only on other servers will be lost, and
+      those servers can form a second cluster if they come back. Shut them down permanently before you continue.
       """)
-    for question in ["Are the other servers shut down for good? (yes)", "Reset the cluster? (yes)"] {
+    for question in ["Are the other servers permanently shut down? (yes/no)", "Reset the cluster? (yes/no)"] {
       terminal.note(question)
-      guard readLine() == "yes" else { throw CommandError.failed("nothing was changed") }
+      guard readLine() == "yes" else { throw CommandError.failed("reset canceled; nothing was changed") }
     }
   }
 }

@@ -2,25 +2,25 @@ import Cluster
 import Console
 import Foundation
 
-/// A line for each server of a cluster, which is renewed as long as the cluster runs.
+/// A live terminal display with one status line per server.
 struct LiveStatus {
   private let servers: [LocalServer]
   private let terminal: Terminal
   private var isShown = false
 
-  /// How long a server may take to say how it is. One that is stopped or busy says nothing.
+  /// The timeout for a status request. A paused or busy server does not respond in time.
   fileprivate static let patience = Duration.milliseconds(200)
 
-  /// The lines of these servers. Without a terminal there are none: see `isPossible`.
+  /// Creates the display. It prints nothing unless the output is a terminal (`isPossible`).
   init(of servers: [LocalServer], on terminal: Terminal) { (self.servers, self.terminal) = (servers, terminal) }
 
   /// Whether the output is a terminal, in which lines can be replaced.
   static func isPossible(on terminal: Terminal) -> Bool { terminal.showsProgress }
 
-  /// Shows the lines in the place of those that were shown before.
+  /// Queries the servers and redraws their lines.
   mutating func renew() { show(servers.map(\.line)) }
 
-  /// Replaces the lines by others.
+  /// Overwrites the previous lines.
   mutating func show(_ lines: [String]) {
     guard Self.isPossible(on: terminal) else { return }
     let start = isShown ? "\u{1B}[\(lines.count)A" : ""
@@ -28,13 +28,13 @@ struct LiveStatus {
     isShown = true
   }
 
-  /// How a server is: its role, its term, the last entry that is committed, and how much it has on its disk.
+  /// Formats a server's role, term, commit index and disk usage.
   static func line(of number: Int, _ status: String?, disk: Int) -> String {
     let fields = (status ?? "").split(whereSeparator: \.isNewline).map { $0.split(separator: ":", maxSplits: 1) }
     func field(_ name: String) -> String { fields.first { $0.first == name[...] }?.last.map(String.init) ?? "" }
     let name = "  S\(number)".padded(to: 7)
     let place = String(format: "disk %.1f MB", Double(disk) / 1_000_000)
-    guard status != nil else { return name + "does not reply".padded(to: 41) + place }
+    guard status != nil else { return name + "not responding".padded(to: 41) + place }
     return name + field("role").padded(to: 12) + "term \(field("term"))".padded(to: 11)
       + "commit \(field("commit_index"))".padded(to: 18) + place
   }

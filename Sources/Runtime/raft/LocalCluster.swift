@@ -4,9 +4,9 @@ import Foundation
 import Synchronization
 import Vocabulary
 
-/// `lab cluster`: some servers on this machine, each in a process of its own, until it is ended.
+/// `lab cluster`: runs a local cluster, with one process per server, until it is interrupted.
 struct LocalCluster {
-  /// How many servers there are, if that is said.
+  /// The value of `--servers`, if given.
   private let wanted: Int?
   private let groups: Int
   private let data: String?
@@ -44,7 +44,7 @@ struct LocalCluster {
       server.password = password
       server.trustsFolder = trustsFolder
       server.isJoining = joining.contains(server.number)
-      // What the servers say would stand between the lines that are renewed.
+      // Redirect the log, which would otherwise corrupt the live display.
       if LiveStatus.isPossible(on: terminal) { server.log = folder.appending(path: "S\(server.number).txt") }
       try server.start()
     }
@@ -57,40 +57,40 @@ struct LocalCluster {
   }
 
   private func announce(_ servers: [LocalServer], in folder: URL, on terminal: Terminal) throws {
-    try terminal.say("\(counted(servers.count, "server")), in \(folder.path)\n")
+    try terminal.say("\(counted(servers.count, "server")), with data in \(folder.path)\n")
     for server in servers {
       try terminal.say(
         "  S\(server.number)   redis-cli -p \(server.redisPort)   http://127.0.0.1:\(server.statusPort)"
           + "   \(server.address)")
     }
     if lesson == 1 {
-      try terminal.say("\nThe servers of lesson 1 elect a leader. They store nothing yet.")
+      try terminal.say("\nLesson 1's servers only elect a leader; they cannot store keys yet.")
     } else if password == nil {
       try terminal.say(
-        "\nA program of your own: `swift run visits \(servers[0].servers)`, or see Sources/Runtime/visits.")
+        "\nExample Swift client (Sources/Runtime/visits): swift run visits \(servers[0].servers)")
     }
-    try terminal.say("Ctrl-C ends the servers.\n")
+    try terminal.say("Press Ctrl-C to stop the cluster.\n")
   }
 
-  /// The servers to start: those of the folder that are not lost, and new ones, which join if there is a cluster.
+  /// The servers to start: those whose data folders still exist, and new ones, which join the cluster if there is one.
   private func servers(in folder: URL, _ folders: LocalFolders, _ terminal: Terminal) throws -> [LocalServer] {
     let all = try LocalServer.cluster(of: try folders.count(wanted), in: folder)
     for number in all.map(\.number) {
       if folders.isNew(number) {
         guard lesson >= 5 else {
-          throw CommandError.usage("\(folder.path) holds a smaller cluster, and before lesson 5 no server can be added")
+          throw CommandError.usage("\(folder.path) contains a smaller cluster, and adding servers requires lesson 5")
         }
         try folders.setJoining(true, number)
       } else if folders.isLost(number) {
         terminal.note(
-          "S\(number) is not started: its folder is gone, and with it its votes. To replace it, run "
-            + "`\(CommandName.raft.command) remove \(number)`, and start the cluster with one more server.")
+          "Not starting S\(number): its data folder is missing, so it has lost its votes. To replace it, run "
+            + "`\(CommandName.raft.command) remove \(number)` and restart the cluster with one more server.")
       }
     }
     return all.filter { !folders.isLost($0.number) }
   }
 
-  /// Adds the joining servers as voters. If that takes more than a minute, it goes on in the background.
+  /// Adds the joining servers as voters. After a minute, this continues in the background.
   private func add(_ joining: [Int], to servers: [LocalServer], _ folders: LocalFolders, _ terminal: Terminal) throws {
     terminal.note("Adding \(joining.map { "S\($0)" }.joined(separator: ", ")) to the existing cluster.")
     Thread.detachNewThread { [groups, addresses = servers.map(\.redisAddress), password = password?.secret] in
@@ -111,7 +111,7 @@ struct LocalCluster {
     while joining.contains(where: folders.isJoining), !isEnding.load(ordering: .relaxed) {
       try requireRunning(servers)
       guard MonotonicInstant.now < end else {
-        return terminal.note("The new servers are not voters yet. Adding them continues in the background.")
+        return terminal.note("The new servers are not voters yet. They are still being added in the background.")
       }
       Thread.sleep(forTimeInterval: 0.1)
     }
@@ -119,7 +119,7 @@ struct LocalCluster {
 
   private func requireRunning(_ servers: [LocalServer]) throws {
     guard let server = servers.first(where: \.hasEnded), !isEnding.load(ordering: .relaxed) else { return }
-    throw CommandError.failed("S\(server.number) has ended: \(server.lastWords ?? "it has said why")")
+    throw CommandError.failed("S\(server.number) exited: \(server.lastWords ?? "see its output above")")
   }
 
   private func folder() throws -> URL {
@@ -128,12 +128,12 @@ struct LocalCluster {
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
-      throw CommandError.environment("cannot make the folder \(folder.path): \(error.localizedDescription)")
+      throw CommandError.environment("cannot create the folder \(folder.path): \(error.localizedDescription)")
     }
     return folder
   }
 
-  /// Waits for the end, and kills a server now and then if that is asked for.
+  /// Runs until interrupted, periodically killing a server if `--kill-every` was given.
   private func watch(_ servers: [LocalServer], on terminal: Terminal) throws {
     var nextKill = killInterval.map { MonotonicInstant.now + .seconds($0) }
     var status = LiveStatus(of: servers, on: terminal)
@@ -142,7 +142,7 @@ struct LocalCluster {
       Thread.sleep(forTimeInterval: 0.2)
       try requireRunning(servers)
       guard let killInterval, let due = nextKill, due <= .now, let victim = servers.randomElement() else { continue }
-      if !LiveStatus.isPossible(on: terminal) { terminal.note("S\(victim.number) is killed") }
+      if !LiveStatus.isPossible(on: terminal) { terminal.note("Killing S\(victim.number)") }
       victim.kill()
       if LiveStatus.isPossible(on: terminal) { status.renew() }
       Thread.sleep(forTimeInterval: 1)
@@ -152,10 +152,10 @@ struct LocalCluster {
   }
 }
 
-/// Whether the cluster is to end.
+/// Whether SIGINT or SIGTERM has been received.
 let isEnding = Atomic(false)
 
-/// From now on, signals to end are only noted.
+/// Makes SIGINT and SIGTERM set `isEnding` instead of terminating the process.
 func noteSignals() {
   for signal in [SIGINT, SIGTERM] { Foundation.signal(signal) { _ in isEnding.store(true, ordering: .relaxed) } }
 }

@@ -2,15 +2,14 @@ import Cluster
 import Console
 import Foundation
 
-/// The folder of a local cluster, with the data folders `S1`, `S2` and so on, and what they say about which servers to
-/// start.
+/// The root folder of a local cluster. Its data folders, `S1`, `S2` and so on, determine which servers to start.
 struct LocalFolders {
   static let maxServers = 9
 
   private let root: URL
-  /// The servers that the folders have heard of, or that have a folder.
+  /// The servers that have a data folder or are recorded in one.
   private let known: Set<Int>
-  /// Whether the cluster has stored anything. If so, a new server must join it rather than found one.
+  /// Whether the cluster has stored anything. If so, a new server must join it instead of bootstrapping a cluster.
   let hasData: Bool
 
   init(in root: URL) {
@@ -27,15 +26,15 @@ struct LocalFolders {
     (self.known, self.hasData) = (known.filter { $0 <= Self.maxServers }, hasData)
   }
 
-  /// How many servers the cluster has: as many as before, unless more are wanted. Fewer may have no majority.
+  /// The number of servers. It can grow but not shrink, because fewer servers might not form a majority.
   func count(_ wanted: Int?) throws -> Int {
     guard let wanted, let kept = known.max(), wanted < kept else { return wanted ?? known.max() ?? 3 }
     throw CommandError.usage(
-      "\(root.path) has the files of \(kept) servers, and without some of them there may be no majority: leave"
-        + " --servers out, or take another folder")
+      "\(root.path) contains the data of \(kept) servers, and fewer servers might not form a majority: "
+        + "omit --servers or use another folder")
   }
 
-  /// Whether a server has been part of the cluster, and its folder is gone. It cannot come back under its number.
+  /// Whether a known server's data folder is missing. Such a server cannot return with the same ID.
   func isLost(_ number: Int) -> Bool {
     hasData && known.contains(number)
       && !FileManager.default.fileExists(atPath: root.appending(path: "S\(number)").path)
@@ -43,7 +42,7 @@ struct LocalFolders {
 
   func isNew(_ number: Int) -> Bool { hasData && !known.contains(number) }
 
-  // A file `S4.joining` exists until S4 has been added to all groups, so that an interrupted start is continued.
+  // The file `S4.joining` exists until S4 has been added to all groups, so that an interrupted join is resumed.
 
   private func marker(_ number: Int) -> URL { root.appending(path: "S\(number).joining") }
 

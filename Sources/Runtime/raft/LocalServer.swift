@@ -2,28 +2,28 @@ import Cluster
 import Console
 import Foundation
 
-/// A server of a cluster on this machine, and its process.
+/// A server of a local cluster, running in a child process.
 final class LocalServer {
   let number: Int
   let redisPort: UInt16
-  /// Where it listens for the other servers.
+  /// The address on which the server listens for peers.
   let address: String
   let statusPort: UInt16
-  /// Where all servers of the cluster listen, as in `1=127.0.0.1:7101,2=127.0.0.1:7102`.
+  /// The addresses of all servers, as in `1=127.0.0.1:7101,2=127.0.0.1:7102`.
   let servers: String
   private let folder: URL
-  /// How many groups the process has a server of.
+  /// The number of groups.
   var groups = 1
-  /// The lesson of whose servers it runs one.
+  /// The lesson whose server type to run.
   var lesson = Serving.lastLesson
-  /// Whether it waits to be added to a cluster.
+  /// Whether the server waits to be added to a cluster.
   var isJoining = false
   var trustsFolder = false
-  /// Milliseconds that entries wait for a spare follower. Local servers share a disk, so this is on by default.
+  /// The spare delay in milliseconds. It is on by default, because local servers share a disk.
   var spareDelay = defaultSpareDelay
-  /// The cluster's password, and the file that holds it.
+  /// The cluster's password and the file that contains it.
   var password: (secret: Password, file: String)?
-  /// The file for what the server says; nil for this process's own output.
+  /// The server's log file, or nil to inherit this process's standard error.
   var log: URL?
   private var process = Process()
   private var input = Pipe()
@@ -39,7 +39,7 @@ final class LocalServer {
     self.folder = folder
   }
 
-  /// The servers of a cluster, at ports that are free, each with a folder in this one.
+  /// Creates the servers of a cluster on free ports, each with a data folder inside `folder`.
   static func cluster(of count: Int, in folder: URL) throws -> [LocalServer] {
     let ports = try Address.freePorts(3 * count, from: 6401)
     let list = (1...count).map { "\($0)=127.0.0.1:\(ports[count + $0 - 1])" }.joined(separator: ",")
@@ -52,7 +52,7 @@ final class LocalServer {
 
   var redisAddress: Address { Address(host: "127.0.0.1", port: redisPort) }
 
-  /// How many bytes its files have.
+  /// The total size of the server's files.
   var bytesOnDisk: Int {
     let files = try? FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: [.fileSizeKey])
     return (files ?? []).reduce(0) { sum, file in
@@ -60,7 +60,7 @@ final class LocalServer {
     }
   }
 
-  /// The last line that the server has said, if that is in a file.
+  /// The last line of the server's log file, if it has one.
   var lastWords: String? {
     log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }?.split(separator: "\n").last.map(String.init)
   }
@@ -103,7 +103,7 @@ final class LocalServer {
     process.waitUntilExit()
   }
 
-  /// Stops the process until it is let go on: for the others it is as if it were very slow.
+  /// Suspends the process until `resume`. To its peers, the server appears very slow.
   func pause() { Foundation.kill(process.processIdentifier, SIGSTOP) }
 
   func resume() { Foundation.kill(process.processIdentifier, SIGCONT) }

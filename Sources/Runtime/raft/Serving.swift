@@ -11,13 +11,13 @@ import Reads
 import Snapshots
 import Vocabulary
 
-/// `lab cluster serve`: one server, in this process, until the process ends.
+/// `lab cluster serve`: runs a single server in this process.
 struct Serving {
   /// The last lesson that `run` has a server for, and the default for `--lesson`.
   static let lastLesson = 8
 
   private let plan: NodePlan
-  /// Whether the process ends with the one that has started it.
+  /// Whether the process exits when its parent does.
   private let endsWithParent: Bool
 
   init(_ words: [String]) throws {
@@ -31,14 +31,14 @@ struct Serving {
     try arguments.refuseOperands(after: 0)
     endsWithParent = arguments.has("--end-with-parent")
     guard let number: Int = try arguments.number("--id", atLeast: 1, atMost: 64) else {
-      throw CommandError.usage("cluster serve needs --id, the number of this server")
+      throw CommandError.usage("cluster serve requires --id, this server's ID (1 to 64)")
     }
     let lesson = try Self.lesson(in: arguments)
     let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
     let spareDelay: Int = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? 0
     let password = try arguments.password()
     guard let list = arguments.text("--servers"), let folder = arguments.text("--data") else {
-      throw CommandError.usage("cluster serve needs --servers, as in 1=host:7101,2=host:7102, and --data, a folder")
+      throw CommandError.usage("cluster serve requires --data FOLDER and --servers, as in 1=host:7101,2=host:7102")
     }
     do throws(ClusterFailure) {
       var redis: Address?
@@ -77,7 +77,7 @@ struct Serving {
     }
   }
 
-  /// Lesson 6's store on a server of an earlier lesson, or of lesson 7, and lesson 3 to keep its state.
+  /// Adds lesson 6's service and lesson 3's persistence to a server of lessons 1 to 7.
   private typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<CountingStore>, Server>>
 
   private func serve<Server: ProcessServer>(_ type: Server.Type, _ terminal: Terminal) throws {
@@ -86,7 +86,7 @@ struct Serving {
   }
 }
 
-/// Ends the process when its input ends, which is when the process at the other end of the pipe does.
+/// Exits when standard input closes, which happens when the parent process exits.
 private func endWithInput() {
   while let data = try? FileHandle.standardInput.read(upToCount: 64), !data.isEmpty {}
   exit(0)

@@ -1,7 +1,7 @@
 import Cluster
 import Console
 
-// `raft`, or `lab cluster`: servers in processes of their own, on real disks and sockets.
+// `raft`, also run as `lab cluster`: Raft servers as separate processes, with real disks and sockets.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 CommandName.raft.program(help: help).run { words, terminal in
@@ -12,7 +12,7 @@ CommandName.raft.program(help: help).run { words, terminal in
   }
 }
 
-/// Does what the words ask for, and returns whether all is well.
+/// Runs the subcommand and returns whether it succeeded.
 private func run(_ words: [String], on terminal: Terminal) throws -> Bool {
   let rest = Array(words.dropFirst())
   if words.first == "serve" {

@@ -1,16 +1,16 @@
-// A program that uses a cluster: it counts how often it was run. Start a cluster, and then, in another terminal, the
-// program, with the addresses that the first command has printed:
+// An example client that counts how often it has been run. Start a cluster, then run the program in another terminal
+// with the addresses that the cluster printed:
 //
 //     swift run lab cluster
 //     swift run visits 1=127.0.0.1:6404,2=127.0.0.1:6405,3=127.0.0.1:6406
 //
-// It also works while servers are killed: `swift run lab cluster --kill-every 3`.
+// It also works while servers are being killed: `swift run lab cluster --kill-every 3`.
 
 import Cluster
 import Foundation
 
 extension StoreClient {
-  /// Adds one to a number in the store. If another program was faster, it begins again.
+  /// Increments a counter with compare-and-swap, retrying if another client changes it first.
   func increment(_ key: String) throws -> Int {
     while true {
       let old = try get(key)
@@ -25,6 +25,6 @@ do {
   let store = try StoreClient(of: Address.list(addresses))
   print("This is visit \(try store.increment("visits")).")
 } catch {
-  print("This visit is not counted: \(error). Does the cluster run, at \(addresses)?")
+  print("Could not count this visit: \(error). Is the cluster running at \(addresses)?")
   exit(1)
 }

@@ -58,7 +58,7 @@ struct AccessTests {
     let cluster = try makeCluster(of: 1, password: try own.map { try Password($0) })
     let password = try other.map { try Password($0) }
     try cluster.start(2) { ($0.isJoining, $0.password) = (true, password) }
-    try cluster.awaitNote("S1 refuses it: ")
+    try cluster.awaitNote("rejected by S1: ")
     #expect(cluster.notes.contains { $0.contains(reason) })
     #expect(cluster.nodes[1]?.network.knows(2) == false)
   }
@@ -127,8 +127,8 @@ struct AccessTests {
     func response(to line: String) throws -> String { try cluster.http("\(line) HTTP/1.1\r\nHost: x\r\n\r\n", to: 1) }
     for (line, status, text) in [
       ("POST /", "405", "Allow: GET, HEAD\r\n"), ("GET http://x:1/metrics?a", "200", "raft_term"),
-      ("GET /status.json?x=1&group=%32&subgroup=1", "200", "\"group\": 2"), ("GET /?group=x", "400", "one number"),
-      ("GET /?group=1&group=2", "400", "one number"), ("GET /?group=3", "404", "no such group"),
+      ("GET /status.json?x=1&group=%32&subgroup=1", "200", "\"group\": 2"), ("GET /?group=x", "400", "a single number"),
+      ("GET /?group=1&group=2", "400", "a single number"), ("GET /?group=3", "404", "no such group"),
       ("GET / x", "400", "malformed"), ("GET /" + String(repeating: "x", count: 40_000), "431", "16 KiB"),
     ] {
       let found = try response(to: line)

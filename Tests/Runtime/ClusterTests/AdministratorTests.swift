@@ -25,7 +25,7 @@ struct AdministratorTests {
     #expect(try run("remove", "\(leader.number)") == .done("done, the voters are \(ServerSet(others))\n"))
     #expect(try run("remove", "9") == .problem(.failed("S9 does not vote")))
     // What is about one server is not for the next one.
-    #expect(try run("snapshot") == .problem(.environment("no server replies at \(places[0])")))
+    #expect(try run("snapshot") == .problem(.environment("no response from \(places[0])")))
   }
 
   @Test("each kind of outcome has its own exit code")

@@ -32,7 +32,7 @@ struct ClusterTests {
     ] { #expect(try cluster.reply(to: command, of: client) == reply, "\(command)") }
     _ = try cluster.reply(to: "SET a x", of: client)
     #expect(try cluster.reply(to: "INCR a", of: client).hasPrefix("-ERR value is not an integer"))
-    #expect(try cluster.reply(to: "SET a 1 EX 5", of: client).hasPrefix("-ERR SET takes NX or XX"))
+    #expect(try cluster.reply(to: "SET a 1 EX 5", of: client).hasPrefix("-ERR key expiration is not supported"))
     #expect(try cluster.reply(to: "QUIT", of: client) == "+OK")
     try cluster.run(
       until: {
@@ -67,7 +67,8 @@ struct ClusterTests {
       #expect(try cluster.reply(to: .array("SET", "a", value), of: client) == "+OK")
       #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: reader)) == value)
       #expect(
-        try cluster.reply(to: "APPEND a x", of: client) == "-ERR the value is too long: at most \(value.count) bytes")
+        try cluster.reply(to: "APPEND a x", of: client)
+          == "-ERR the value is too long: the limit is \(value.count) bytes")
       #expect(try cluster.reply(to: .array("SET", "a", ""), of: client) == "+OK")
       #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: reader)) == "")
       #expect(try cluster.reply(to: "SET a y NX", of: client) == "$-1")
@@ -107,7 +108,7 @@ struct ClusterTests {
     let client = try cluster.connect(to: 1)
     let value = String(repeating: "x", count: StoreCommand.longestValue)
     #expect(try cluster.reply(to: .array("SET", "a", value), of: client) == "+OK")
-    let tooLong = "-ERR the results together are too long: a reply has at most 16777216 bytes"
+    let tooLong = "-ERR reply is too large: the limit is 16777216 bytes"
     // Together they would have twenty gigabytes.
     let command = "MGET" + String(repeating: " a", count: 20_000)
     #expect(try cluster.reply(to: command, of: client) == tooLong)
@@ -177,7 +178,7 @@ struct ClusterTests {
     #expect(try cluster.reply(to: "SET a 2", of: client) == "+OK")
     #expect(try cluster.reply(to: "RAFT REMOVE \(first.number)", of: client).hasPrefix("done, the voters are"))
     #expect(try cluster.reply(to: "RAFT SNAPSHOT", of: client) == "OK")
-    #expect(try cluster.reply(to: "RAFT REMOVE 1 2", of: client).hasPrefix("-ERR RAFT takes STATUS, ADD id"))
+    #expect(try cluster.reply(to: "RAFT REMOVE 1 2", of: client).hasPrefix("-ERR usage: RAFT STATUS, ADD id"))
     #expect(try cluster.reply(to: "GET a", of: client) == "2")
   }
 
@@ -192,7 +193,7 @@ struct ClusterTests {
       JSONSerialization.jsonObject(with: Data(page("/status.json").utf8)) as? [String: Any])
     #expect(json["leader"] as? String == "\(leader)" && (json["match_index"] as? [String: Int])?.count == 2)
     #expect(try page("/metrics").contains("raft_is_leader{cluster=\"test\",server=\"\(leader)\",group=\"0\"} 1\n"))
-    #expect(try page("/other").contains("There are /, /status.json and /metrics."))
+    #expect(try page("/other").contains("Try /, /status.json or /metrics."))
     #expect(try page("/metrics").contains("role=\"leader\",leader=\"\(leader)\",configuration=\"{S1, S2, S3}\""))
   }
 
@@ -261,11 +262,11 @@ struct ClusterTests {
     for id in cluster.servers { try cluster.start(id) }
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "1")
     func sources(of id: ServerID) -> [String] {
-      let start = "\(id) has the configuration {S1, S2, S3}, "
+      let start = "\(id) uses the configuration {S1, S2, S3} "
       return cluster.notes.filter { $0.hasPrefix(start) }.map { String($0.dropFirst(start.count)) }
     }
-    #expect(sources(of: 1) == ["with which it was started", "from its log"])
-    #expect(sources(of: 2) == ["with which it was started", "from its snapshot"])
+    #expect(sources(of: 1) == ["from its startup options", "from its log"])
+    #expect(sources(of: 2) == ["from its startup options", "from its snapshot"])
   }
 
   @Test("a folder or a port that another server uses is refused, and says so")
@@ -276,10 +277,10 @@ struct ClusterTests {
       let plan = try NodePlan(id, of: "test", at: plan.addresses, redis: nil, folder: folder)
       return try #require(throws: ClusterFailure.self) { _ = try cluster.makeNode(plan) }.description
     }
-    #expect(try failure(1, in: plan.folder).contains("another process uses the folder"))
+    #expect(try failure(1, in: plan.folder).contains("another process is using the folder"))
     cluster.kill(1)
-    #expect(try failure(2, in: plan.folder).contains("belongs to S1 of test, not to S2 of test"))
-    #expect(try failure(2, in: plan.folder + "-new").contains("Another process uses this port"))
+    #expect(try failure(2, in: plan.folder).contains("belongs to S1 of cluster test, not to S2 of cluster test"))
+    #expect(try failure(2, in: plan.folder + "-new").contains("Stop the process that is using this port"))
   }
 }
 

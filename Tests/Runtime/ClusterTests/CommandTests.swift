@@ -15,7 +15,7 @@ struct CommandTests {
     #expect(
       LiveStatus.line(of: 1, Self.status, disk: 2_340_000)
         == "  S1   leader      term 5     commit 1234       disk 2.3 MB")
-    #expect(LiveStatus.line(of: 12, nil, disk: 0).contains("S12  does not reply"))
+    #expect(LiveStatus.line(of: 12, nil, disk: 0).contains("S12  not responding"))
   }
 
   @Test("lines are replaced in a terminal, and nothing is written elsewhere", arguments: [true, false])
@@ -39,7 +39,7 @@ struct CommandTests {
     let folders = LocalFolders(in: folder)
     #expect(try folders.count(nil) == 5 && folders.count(7) == 7)
     let problem = #expect(throws: CommandError.self) { try folders.count(4) }
-    #expect(problem?.message.contains("has the files of 5 servers") == true)
+    #expect(problem?.message.contains("contains the data of 5 servers") == true)
   }
 
   @Test("a number of seconds may say so")
@@ -62,8 +62,8 @@ struct CommandTests {
     #expect(Endurance.growth(in: [[use(10, 9)], [use(100, 20)], [use(105, 20)], [use(160, 19)]]) == nil)
     #expect(
       Endurance.growth(in: [[use(9, 9), use(100, 9)], [use(9, 9), use(200, 9)]])
-        == "S2 needs more and more memory: 100 MB, and then 200 MB")
+        == "S2's memory use grew from 100 MB to 200 MB")
     #expect(
-      Endurance.growth(in: [[use(9, 9)], [use(9, 12)]]) == "S1 has more and more open files: 9, and then 12")
+      Endurance.growth(in: [[use(9, 9)], [use(9, 12)]]) == "S1's open files grew from 9 to 12")
   }
 }

@@ -61,17 +61,17 @@ struct DataFolderTests {
       try Data(contentsOf: other.folder(of: 1).appending(path: file)).write(
         to: cluster.folder(of: 1).appending(path: file))
     }
-    #expect(try refusal(cluster).contains("has another entry at index"))
+    #expect(try refusal(cluster).contains("does not match the committed entry at index"))
   }
 
   @Test("options that contradict the folder are refused, and it still opens afterwards")
   func options() throws {
     let cluster = try usedCluster()
-    #expect(try refusal(cluster) { $0.groups = 2 }.contains("start it with --groups 3"))
+    #expect(try refusal(cluster) { $0.groups = 2 }.contains("start the server with --groups 3"))
     #expect(try refusal(cluster) { $0.lesson = 4 }.contains("--lesson 7 or later"))
-    #expect(try refusal(cluster) { $0.isJoining = true }.contains("holds a cluster of its own"))
+    #expect(try refusal(cluster) { $0.isJoining = true }.contains("already contains a single-server cluster"))
     cluster.name = "other"
-    #expect(try refusal(cluster).contains("belongs to S1 of test, not to S1 of other"))
+    #expect(try refusal(cluster).contains("belongs to S1 of cluster test, not to S1 of cluster other"))
     cluster.name = "test"
     try cluster.start(1, naming: [1, 2, 3]) { $0.groups = 4 }
     #expect(try cluster.ask(1, "GET a") == "precious")
@@ -82,7 +82,7 @@ struct DataFolderTests {
   func fixedMembers() throws {
     let cluster = try TestCluster(of: 1) { $0.lesson = 3 }
     cluster.kill(1)
-    #expect(try refusal(cluster, naming: [1, 2]).contains("before lesson 5 the members cannot change"))
+    #expect(try refusal(cluster, naming: [1, 2]).contains("membership changes require lesson 5"))
   }
 
   @Test("a folder that was never used takes new options")
@@ -171,7 +171,7 @@ struct DataFolderTests {
   @Test("a folder of format 1 is checked before it is migrated")
   func oldFolders() throws {
     let cluster = try cluster(of: 1)
-    #expect(try refusal(cluster) { $0.groups = 1 }.contains("start it with --groups 2"))
+    #expect(try refusal(cluster) { $0.groups = 1 }.contains("start the server with --groups 2"))
     #expect(try refusal(cluster) { $0.lesson = 3 }.contains("--lesson 5 or later"))
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "journal"))
     #expect(try refusal(cluster).contains("S1"))

@@ -49,7 +49,8 @@ struct DiskTests {
       _ = try cluster.reply(to: "SET a 2", of: client)
       try cluster.run(until: { false }, "S3 stops")
     }
-    #expect(failure.description.contains("the server stops: cannot write to") && "\(failure)".contains("Make room"))
+    #expect(failure.description.contains("stopping after a disk error: cannot write to"))
+    #expect(failure.description.contains("Free some disk space"))
     cluster.kill(3)
     #expect(try cluster.reply(to: "SET a 3", of: cluster.connect(to: 2)) == "+OK")
     disks[2].makeRoom()
@@ -70,7 +71,7 @@ struct DiskTests {
     }
     try cluster.start(2)
     #expect(try cluster.reasonToStop(of: 2).contains("knows it with another data folder"))
-    #expect(cluster.notes.contains { $0.contains("S2 has another folder than before") })
+    #expect(cluster.notes.contains { $0.contains("S2 has a different data folder than before") })
     let other = try cluster.connect(to: 3)
     #expect(try cluster.reply(to: "SET a 2", of: other) == "+OK")
     #expect(try cluster.reply(to: "RAFT REMOVE 2", of: other).hasPrefix("done"))
@@ -88,7 +89,7 @@ struct DiskTests {
     let cluster = try TestCluster(of: 2)
     try cluster.run(until: { cluster.leader != nil }, "a leader")
     for (name, receiver, reason) in [
-      ("other", 1, "it belongs to the cluster other"), ("test", 2, "it looks for S2 at this address"),
+      ("other", 1, "cluster name mismatch: expected test, got other"), ("test", 2, "expected S2 at this address"),
     ] {
       let address = try #require(cluster.addresses[1])
       let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))

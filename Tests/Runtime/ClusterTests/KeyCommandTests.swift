@@ -67,7 +67,7 @@ struct KeyCommandTests {
     let reads = Array(repeating: try command("GET big"), count: 16)
     let transaction = KeyCommand(transaction: reads + [try command("GETDEL big"), try command("SET big x GET")])
     let replies = try call([[transaction]])[0].replies
-    #expect(String(decoding: replies.suffix(200), as: UTF8.self).ranges(of: "-ERR the results").count == 2)
+    #expect(String(decoding: replies.suffix(200), as: UTF8.self).ranges(of: "-ERR reply is too large").count == 2)
     #expect(try run("STRLEN big") == ":1048576 ")
   }
 

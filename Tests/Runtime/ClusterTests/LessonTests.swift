@@ -21,7 +21,7 @@ struct LessonTests {
     let cluster = try LessonCluster<WithStore<WithoutTransfers<WithoutChanges<WithoutLog<ElectingServer>>>>>(lesson: 1)
     try cluster.run { cluster.leaders == 1 }
     let reply = try cluster.reply(to: "RAFT TRANSFER 2")
-    #expect(reply == "-ERR the servers are those of lesson 1, and this is a matter of lesson 7")
+    #expect(reply == "-ERR this command requires lesson 7, but the server runs lesson 1")
   }
 
   @Test("from lesson 2 on they replicate a store, which outlives all processes")

@@ -46,7 +46,7 @@ struct NetworkTests {
     let gone = Address(host: String(repeating: "x", count: 70) + ".invalid", port: 1)
     let first = try TestProcess(1, at: [1: places[0], 2: places[1], 3: gone], clock)
     let second = try TestProcess(2, at: [1: places[0], 2: places[1]], clock)
-    func isMissed() -> Bool { first.notes.contains { $0.contains("cannot find the host of S3") } }
+    func isMissed() -> Bool { first.notes.contains { $0.contains("cannot resolve the address of S3") } }
     try run(first, second) { first.connected == [2] && isMissed() }
     let later = clock.now() + .seconds(3)
     try run(first) { clock.now() > later }
@@ -103,8 +103,8 @@ struct NetworkTests {
   @Test(
     "a reply counts only if its connection leads to the same server as before, with the same disk",
     arguments: [
-      (greeting(folder: 9), "S2 has another folder"), (greeting(in: "other"), "the cluster other"),
-      (greeting(of: 3), "a greeting of S2"), (reply, "a greeting of S2"),
+      (greeting(folder: 9), "S2 has a different data folder"), (greeting(in: "other"), "got other"),
+      (greeting(of: 3), "a greeting from S2"), (reply, "a greeting from S2"),
     ])
   func otherEnds(first: PeerFrame, reason: String) throws {
     let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }

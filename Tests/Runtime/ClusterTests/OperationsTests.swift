@@ -47,7 +47,7 @@ struct OperationsTests {
     #expect(try cluster.ask(1, "SET a precious") == "+OK")
     cluster.kill(1)
     for id in [1, 2, 3] as ServerSet { try cluster.start(id, naming: [1, 2, 3]) }
-    for id in [2, 3] as ServerSet { try cluster.awaitNote("\(id) has met an existing cluster") }
+    for id in [2, 3] as ServerSet { try cluster.awaitNote("\(id) found an existing cluster") }
     cluster.kill(1)
     try run(cluster, turns: 300)
     #expect(cluster.leader == nil)
@@ -166,7 +166,7 @@ struct OperationsTests {
     #expect(cluster.leader == nil)
     try cluster.start(leader)
     for id in cluster.servers { #expect(try cluster.ask(id, "GET a") == "new") }
-    try cluster.awaitNote("\(restored) takes part in elections again")
+    try cluster.awaitNote("\(restored) has left quarantine")
   }
 
   @Test("the documented procedures: back up, replace a server, and restore a cluster from one backup")

@@ -66,7 +66,7 @@ struct ProtocolTests {
   func otherVersions(kind: UInt8) {
     let contents = [kind, 99, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3]
     let failure = #expect(throws: Undecodable.self) { try PeerFrame.first(in: PeerFrame.framed(contents)[...]) }
-    #expect(failure.map { "\($0)" }?.contains("it speaks version 99, and this process \(kind == 0 ? 9 : 8)") == true)
+    #expect(failure.map { "\($0)" }?.contains("version mismatch: expected \(kind == 0 ? 9 : 8), got 99") == true)
   }
 
   @Test("a frame that says it is longer than any is refused before it has arrived")

@@ -14,7 +14,7 @@ struct SessionTests {
     #expect(pair.commands.count == 3)
     pair.session.end(.unknown)
     let replies = try pair.reply(to: "").split(separator: "\r\n")
-    #expect(replies.count == 3 && replies.allSatisfy { $0.hasPrefix("-UNKNOWN the outcome is not known") })
+    #expect(replies.count == 3 && replies.allSatisfy { $0.hasPrefix("-UNKNOWN the outcome is unknown") })
   }
 
   @Test("the bytes of an ECHO and a PING come back as they are, by which `redis-cli --pipe` knows the end")
@@ -111,7 +111,7 @@ struct SessionTests {
     }
     let first = try order("ADD 4")
     clients.fireTimers(at: .now + .seconds(61))
-    #expect(reply().hasPrefix("-UNKNOWN there is no outcome yet"))
+    #expect(reply().hasPrefix("-UNKNOWN the command timed out"))
     let second = try order("TRANSFER")
     clients.end(.done("the voters are others"), for: first)
     clients.end(.done("another server leads"), for: second)

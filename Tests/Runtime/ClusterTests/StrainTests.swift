@@ -189,12 +189,17 @@ struct StrainTests {
     let cluster = try TestCluster(of: 1)
     let client = try cluster.connect(to: 1)
     for (order, reply) in [
-      ("SET snapshot_rate 1000", "OK"), ("SET snapshot_rate 0", "-ERR snapshot_rate is from 1 to 1000000000000, not 0"),
-      ("SET sync_delay 10001", "-ERR sync_delay is from 0 to 10000"),
-      ("SET sync_delay \(Int.max)", "-ERR sync_delay is from 0 to 10000"),
-      ("SET most_clients \(Int.max)", "-ERR most_clients is from 1 to"),
-      ("SET spare_delay 0", "OK"), ("SET spare_delay 11", "-ERR spare_delay is from 0 to 10,"),
-      ("SET heartbeat_interval 5", "-ERR only snapshot_rate, most_clients, spare_delay and sync_delay can be changed"),
+      ("SET snapshot_rate 1000", "OK"),
+      ("SET snapshot_rate 0", "-ERR snapshot_rate must be between 1 and 1000000000000, not 0"),
+      ("SET sync_delay 10001", "-ERR sync_delay must be between 0 and 10000"),
+      ("SET sync_delay \(Int.max)", "-ERR sync_delay must be between 0 and 10000"),
+      ("SET most_clients \(Int.max)", "-ERR most_clients must be between 1 and"),
+      ("SET spare_delay 0", "OK"), ("SET spare_delay 11", "-ERR spare_delay must be between 0 and 10,"),
+      (
+        "SET heartbeat_interval 5",
+        "-ERR cannot set heartbeat_interval: "
+          + "only snapshot_rate, most_clients, spare_delay and sync_delay can be changed"
+      ),
     ] { #expect(try cluster.reply(to: "RAFT \(order)", of: client).hasPrefix(reply)) }
     let status = try #require(cluster.nodes[1]?.status)
     #expect(status.settingsText.contains("snapshot_rate:1000 "))

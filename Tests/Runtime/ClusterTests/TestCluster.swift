@@ -115,7 +115,7 @@ final class TestCluster {
   /// Runs until a server stops by itself, and returns its reason.
   func reasonToStop(of id: ServerID) throws -> String {
     let failure = try #require(throws: ClusterFailure.self) { try run(until: { false }, "\(id) is still running") }
-    try #require(failure.description.hasPrefix("\(id) stops"), "\(failure)")
+    try #require(failure.description.hasPrefix("\(id) must stop"), "\(failure)")
     kill(id)
     return failure.description
   }

@@ -192,7 +192,7 @@ struct FaultTests {
     }
     let other = try FileDisk(folder: "server", calls: calls)
     let failure = #expect(throws: DiskFailure.self) { try other.files() }
-    #expect(failure?.description.contains("has 12 bytes, and only 10 of them can be read") == true)
+    #expect(failure?.description.contains("its size is 12 bytes, but only 10 could be read") == true)
   }
 }
 

@@ -32,7 +32,7 @@ struct FolderTests {
     try withTemporaryFolder { folder in
       let first = try FileDisk(folder: folder)
       let words = refusal { _ = try FileDisk(folder: folder) }
-      #expect(words?.contains("another process uses the folder") == true)
+      #expect(words?.contains("another process is using the folder") == true)
       #expect(first.folder == folder)
     }
   }
@@ -45,7 +45,7 @@ struct FolderTests {
       #expect(words?.contains(path) == true && words?.contains("Not a directory") == true)
     }
     let missing = refusal { _ = try FileDisk(folder: "no/such/place/at/all") }
-    #expect(missing?.contains("cannot make the folder no/such/place/at/all") == true)
+    #expect(missing?.contains("cannot create the folder no/such/place/at/all") == true)
   }
 
   @Test("only plain names are names of files", arguments: ["", ".", "..", "a/b", "../a", "lock"])
@@ -65,7 +65,7 @@ struct FolderTests {
       var disk = try FileDisk(folder: folder, calls: calls)
       let words = refusal { try disk.perform(.bytes([1], of: "journal", at: 0)) }
       #expect(words?.contains("No space left") == true && words?.contains("journal") == true)
-      #expect(words?.contains("Make room") == true)
+      #expect(words?.contains("Free some disk space") == true)
       #expect(refusal { try disk.perform(.bytes([1], of: "other", at: 0)) } == words)
       #expect(refusal { try disk.sync() } == words)
     }
@@ -111,7 +111,8 @@ struct FolderTests {
         ] {
           var disk = try FileDisk(folder: folder)
           let words = refusal { try disk.perform(change) }
-          #expect(words?.contains("is \(kind.rawValue), where the server keeps a file") == true, "\(change)")
+          #expect(
+            words?.contains("is \(kind.rawValue), but the server needs a regular file there") == true, "\(change)")
         }
       }
     }
@@ -124,7 +125,7 @@ struct FolderTests {
         _ = try FileDisk(folder: folder)
         try FileManager.default.createDirectory(atPath: outside, withIntermediateDirectories: false)
         try put(.brokenLink, "journal", in: folder, outside: outside)
-        #expect(refusal { _ = try FileDisk(folder: folder) }?.contains("leads nowhere") == true)
+        #expect(refusal { _ = try FileDisk(folder: folder) }?.contains("broken symbolic link") == true)
         try put(.file, "not-there", in: outside, outside: outside)
         var disk = try FileDisk(folder: folder)
         #expect(try disk.files() == ["journal": [1]])

@@ -1,24 +1,23 @@
 import Vocabulary
 
-/// What an administrator asks of a server or of its cluster, in the words of Redis' command `RAFT` (braft,
-/// `CliService`).
+/// A subcommand of `RAFT`, which administrators send to a server's Redis port. It corresponds to braft's `CliService`.
 enum AdminCommand: Hashable, Sendable {
-  /// Change the membership. The reply says when that is done.
+  /// Changes the membership. The reply is sent when the change has completed.
   case change(MembershipChange)
-  /// Hand the leadership to this voter, or to the one that is most likely to take it over.
+  /// Transfers leadership to the given voter or, if nil, to a voter that the leader chooses.
   case transfer(to: ServerID?)
-  /// Take a snapshot now.
+  /// Takes a snapshot now.
   case snapshot
-  /// Declare these servers to be the cluster, because a majority is lost for good (`Reconfigurable.resetPeers`).
+  /// Forces a new set of voters after a majority is permanently lost (`Reconfigurable.resetPeers`).
   case reset(to: ServerSet)
-  /// Say how the server is.
+  /// Reports the server's status.
   case status
-  /// Say which settings it has.
+  /// Lists the server's settings.
   case settings
-  /// Change one of them.
+  /// Changes a setting.
   case set(String, to: Int)
 
-  /// Whether it is for the leader. Any other one is for the server that receives it.
+  /// Whether the leader must execute the command. Other commands apply to the server that receives them.
   var isForLeader: Bool {
     switch self {
     case .change, .transfer: true
@@ -26,7 +25,7 @@ enum AdminCommand: Hashable, Sendable {
     }
   }
 
-  /// The lesson from which on servers know what the order asks for.
+  /// The first lesson whose server supports the command.
   var lesson: Int {
     switch self {
     case .status, .settings, .set: 1
@@ -36,13 +35,13 @@ enum AdminCommand: Hashable, Sendable {
     }
   }
 
-  /// The words of all orders, for the reply to one that is not understood.
+  /// The usage message, sent in reply to an invalid command.
   static let usage = """
-    RAFT takes STATUS, ADD id, REMOVE id, REPLACE id …, LEARNERS [id …], TRANSFER [id], SNAPSHOT, SETTINGS, \
-    SET name value, or RESET id … (the last resort: it can lose data)
+    usage: RAFT STATUS, ADD id, REMOVE id, REPLACE id …, LEARNERS [id …], TRANSFER [id], SNAPSHOT, SETTINGS, \
+    SET name value, or RESET id … (a last resort that can lose data)
     """
 
-  /// Reads the words after `RAFT`. Nil, if they make no sense.
+  /// Parses the arguments of `RAFT`. Returns nil if they are invalid.
   init?(_ words: [String]) {
     if words.count == 3, words[0].uppercased() == "SET", let value = Int(words[2]) {
       self = .set(words[1].lowercased(), to: value)
@@ -65,7 +64,7 @@ enum AdminCommand: Hashable, Sendable {
     }
   }
 
-  /// The words after `RAFT`.
+  /// The command as arguments of `RAFT`.
   var words: [String] {
     switch self {
     case .status: ["STATUS"]
@@ -82,23 +81,23 @@ enum AdminCommand: Hashable, Sendable {
   }
 }
 
-/// The outcome of an order.
+/// The result of an admin command.
 public struct AdminResult: Hashable, Sendable {
-  /// What has become of the order, as the first word of the reply in the Redis protocol.
+  /// Whether the command took effect. The raw value is the prefix of an error reply in the Redis protocol.
   public enum Kind: String, Sendable {
-    /// It is carried out.
+    /// The command succeeded.
     case done = "OK"
-    /// It was refused or given up, and nothing has changed.
+    /// The command was rejected or aborted, and changed nothing.
     case failed = "ERR"
-    /// Nothing has changed, and the same order can succeed in a moment: there is no leader yet.
+    /// The cluster has no leader yet. The command changed nothing and can be retried.
     case tooEarly = "TRYAGAIN"
-    /// It may have been carried out, or may be later.
+    /// The command may have taken effect, or may still take effect later.
     case unknown = "UNKNOWN"
   }
 
-  /// What has become of the order.
+  /// Whether the command took effect.
   public let kind: Kind
-  /// The reply to it, or why there is none, for people.
+  /// The command's output, or a human-readable error message.
   public let text: String
 
   package static func done(_ text: String = "OK") -> AdminResult { AdminResult(kind: .done, text: text) }

@@ -1,26 +1,26 @@
-/// An administrator's connection to a server, from another process.
+/// A blocking client that sends admin commands to a server's Redis port.
 public struct Administrator {
   private let connection: Connection
   private let address: Address
   private let password: Password?
-  /// How long the administrator waits for a server to reply at all, and then for the outcome of an order.
+  /// The timeouts for the server's first reply and for the result of a command.
   private let patience: (reply: Duration, outcome: Duration)
 
-  /// A server says after a minute that there is no outcome yet.
+  /// Longer than the server's own timeout of one minute, after which it replies `UNKNOWN`.
   private static let commandTimeout = Duration.seconds(90)
-  /// How long one of several servers may take to reply, and how long a cluster may take to elect a leader.
+  /// How long to wait for one server before trying the next, and how long to retry during an election.
   private static let maxSilence = Duration.seconds(3), maxElectionTime = Duration.seconds(10)
 
-  /// Connects to a server's port for Redis clients, to wait so long for a reply at most.
+  /// Connects to a server's Redis port. `patience` is the timeout for each reply.
   ///
-  /// - Throws: `ClusterFailure`, if the address cannot be used.
+  /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
   public init(at address: Address, patience: Duration = .seconds(90)) throws(ClusterFailure) {
     try self.init(at: address, password: nil, patience: patience)
   }
 
-  /// Connects to a server that may have a password. Like any Redis client, this one sends the password in plain text.
+  /// Connects to a server that may require a password. As with any Redis client, the password is sent in plain text.
   ///
-  /// - Throws: `ClusterFailure`, if the address cannot be used.
+  /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
   public init(at address: Address, password: Password?, patience: Duration = .seconds(90)) throws(ClusterFailure) {
     try self.init(at: address, password: password, patience: (patience, patience))
   }
@@ -30,31 +30,32 @@ public struct Administrator {
   ) throws(ClusterFailure) {
     (self.address, self.password, self.patience) = (address, password, patience)
     guard let socket = Socket.connecting(to: try address.resolved()) else {
-      throw ClusterFailure("cannot make a socket for \(address)")
+      throw ClusterFailure("cannot open a connection to \(address)")
     }
     connection = Connection(socket)
   }
 
-  /// Has a cluster carry an order out, which is the words after `RAFT`.
+  /// Executes an admin command on a cluster. `words` are the arguments of `RAFT`, such as `["ADD", "4"]`.
   ///
-  /// What is for the leader can be sent to any server. So the next one is asked if a server does not reply, and all are
-  /// asked again while the cluster elects a leader. Any other order is about the first of these servers.
+  /// Any server can forward a membership change or a leadership transfer to the leader, so for these commands the
+  /// method tries each address in turn and retries for up to ten seconds during an election. All other commands apply
+  /// to the server at the first address.
   ///
-  /// - Throws: `ClusterFailure`, if no server replies. Then the order was not sent.
+  /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
   public static func execute(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
   ) throws(ClusterFailure) -> AdminResult {
     try execute(words, in: group, atOneOf: addresses, password: nil)
   }
 
-  /// The same for a cluster that may have a password.
+  /// Like `execute(_:in:atOneOf:)`, for a cluster that may require a password.
   ///
-  /// - Throws: `ClusterFailure`, if no server replies. Then the order was not sent.
+  /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
   public static func execute(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
   ) throws(ClusterFailure) -> AdminResult {
     guard AdminCommand(words)?.isForLeader == true else {
-      guard let first = addresses.first else { throw ClusterFailure("no server is named") }
+      guard let first = addresses.first else { throw ClusterFailure("no server address was given") }
       return try Administrator(at: first, password: password).execute(words, in: group)
     }
     let end = MonotonicInstant.now + maxElectionTime
@@ -68,27 +69,27 @@ public struct Administrator {
         latest = outcome
       }
       guard let latest else {
-        throw ClusterFailure("no server replies at \(addresses.map(\.description).joined(separator: ", "))")
+        throw ClusterFailure("no response from \(addresses.map(\.description).joined(separator: ", "))")
       }
       guard MonotonicInstant.now < end else { return latest }
       sleep(for: .milliseconds(100))
     }
   }
 
-  /// Has the server carry an order out, or hand it to its leader, and waits for the outcome.
+  /// Sends an admin command and waits for its result. The server forwards the command to the leader if necessary.
   ///
-  /// - Throws: `ClusterFailure`, if the server does not reply. Then the order was not sent.
+  /// - Throws: `ClusterFailure` if the server does not respond. In that case the command was not sent.
   public func execute(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> AdminResult {
     func request(_ words: [String]) -> RedisReply { .array(words.map(RedisReply.text)) }
     let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
     for preparation in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
       guard let answer = reply(to: preparation, within: patience.reply) else {
-        throw ClusterFailure("no server replies at \(address)")
+        throw ClusterFailure("no response from \(address)")
       }
       guard answer.kind == .done else { return answer }
     }
     return reply(to: request(["RAFT"] + words), within: patience.outcome)
-      ?? .unknown("the server at \(address) has not said what has become of the order")
+      ?? .unknown("the server at \(address) did not report a result; the command may still take effect")
   }
 
   /// The former name of `execute(_:in:atOneOf:)`.
@@ -113,16 +114,16 @@ public struct Administrator {
     try execute(words, in: group)
   }
 
-  /// How the server is, in lines of names and values.
+  /// Returns the server's status as `name:value` lines.
   ///
-  /// - Throws: `ClusterFailure`, if it does not say so.
+  /// - Throws: `ClusterFailure` if the server does not respond or returns an error.
   public func status() throws(ClusterFailure) -> String {
     let outcome = try execute(["STATUS"])
     guard outcome.kind == .done else { throw ClusterFailure(outcome.text) }
     return outcome.text
   }
 
-  /// The reply to a command. Nil, if there is none within some time, or the connection breaks.
+  /// Sends a command and waits for the reply. Returns nil on a timeout or a broken connection.
   private func reply(to command: RedisReply, within patience: Duration) -> AdminResult? {
     let end = MonotonicInstant.now + patience
     connection.send { command.encode(version: 2, into: &$0) }
@@ -137,7 +138,7 @@ public struct Administrator {
     return nil
   }
 
-  /// The reply, if it has arrived: a byte string, a line, or an error, which begins with its kind.
+  /// Parses a bulk string, a simple string or an error from the input. Returns nil if the reply is incomplete.
   private func takeReply() -> AdminResult? {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = String(decoding: connection.input[..<end], as: UTF8.self).filter { !$0.isNewline }

@@ -1,18 +1,18 @@
-// User-supplied text in the formats that a server writes. All of these work on Unicode scalars: a quote or a bracket
-// that forms one `Character` with its neighbour is still a quote or a bracket to the reader of the format.
+// Escaping of user-supplied text for the server's output formats. These functions work on Unicode scalars, because a
+// parser still sees a quote or a bracket that combines with its neighbor into a single `Character`.
 
 extension String {
-  /// The text as it is written in an HTML element or a quoted attribute.
+  /// The text, escaped for an HTML element or a quoted attribute.
   var htmlEscaped: String {
     replacingScalars { ["&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;"][$0] }
   }
 
-  /// The text as it is written between the quotes of a JSON string.
+  /// The text, escaped for a JSON string.
   var jsonEscaped: String {
     replacingScalars { $0 == "\"" || $0 == "\\" ? "\\\($0)" : $0.value < 0x20 ? "\\u00" + hex(UInt8($0.value)) : nil }
   }
 
-  /// The text as it is written between the quotes of a Prometheus label.
+  /// The text, escaped for a Prometheus label value.
   var labelEscaped: String { replacingScalars { ["\\": "\\\\", "\"": "\\\"", "\n": "\\n"][$0] } }
 
   /// The text on one line and without control characters, for logs, error messages and `INFO`.
@@ -48,7 +48,7 @@ extension String {
 }
 
 extension UInt8 {
-  /// The byte that exactly two hexadecimal digits stand for.
+  /// Parses exactly two hexadecimal digits.
   init?(hexDigits digits: ArraySlice<UInt8>) {
     let values = digits.compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
     guard digits.count == 2, values.count == 2 else { return nil }

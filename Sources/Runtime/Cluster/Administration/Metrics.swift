@@ -1,6 +1,6 @@
-/// The numbers of a process and of its servers, in the text format of Prometheus.
+/// The metrics of a process and its servers, in the Prometheus text format.
 struct Metrics {
-  /// A line for each server that has the number.
+  /// A metric's help text and its samples.
   private struct Family {
     let meaning: String
     var lines: [String] = []
@@ -8,20 +8,20 @@ struct Metrics {
 
   private var families: [String: Family] = [:]
 
-  /// The numbers of the servers that a process has of its groups.
+  /// Collects the metrics from the status of each group's server.
   init(of servers: [NodeStatus]) {
     for field in servers.first?.process ?? [] { add(field, servers[0].labels(["cluster", "server"])) }
     for server in servers {
       let labels = server.labels(["cluster", "server", "group"])
       let isLeader = server.fields.contains { $0.name == "role" && $0.value.text == "leader" }
-      add(.number("is_leader", "Whether the server leads", isLeader ? 1 : 0), labels)
+      add(.number("is_leader", "Whether the server is the leader", isLeader ? 1 : 0), labels)
       for field in server.fields where field.name != "group" { add(field, labels) }
       let texts = server.fields.filter { if case .text = $0.value { true } else { false } }.map(\.name)
-      add(.number("info", "Its labels are what is no number", 1), server.labels(texts + ["group"]))
+      add(.number("info", "Non-numeric status fields, as labels", 1), server.labels(texts + ["group"]))
       for follower in server.followers {
         let index = follower.matchIndex
         add(
-          .number("match_index", "The last entry that a follower is known to hold", index),
+          .number("match_index", "Highest index known to be replicated on a follower", index),
           labels + ",follower=\"\(follower.id)\"")
       }
     }
@@ -32,7 +32,7 @@ struct Metrics {
     families[field.name, default: Family(meaning: field.meaning)].lines.append("{\(labels)} \(value)\n")
   }
 
-  /// All lines. Those of the same name stand together, after what it means.
+  /// The response body: the samples, grouped by metric, each group preceded by its help text.
   var text: String {
     families.sorted { $0.key < $1.key }.map { name, family in
       "# HELP raft_\(name) \(family.meaning).\n# TYPE raft_\(name) gauge\n"

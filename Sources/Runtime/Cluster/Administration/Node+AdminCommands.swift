@@ -1,13 +1,12 @@
 import Vocabulary
 
-// What administrators ask for (braft's CliService). Any server takes an order, and hands it to the leader if it is for
-// the leader.
+// Admin commands (braft's CliService). Any server accepts them and forwards them to the leader when necessary.
 
 extension Node {
-  /// Carries an order out in a group, or begins to.
+  /// Starts an admin command in a group. The result may be reported later.
   func execute(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
     guard order.lesson <= plan.lesson else {
-      let reason = "the servers are those of lesson \(plan.lesson), and this is a matter of lesson \(order.lesson)"
+      let reason = "this command requires lesson \(order.lesson), but the server runs lesson \(plan.lesson)"
       return report(.failed(reason), to: client)
     }
     if order.isForLeader, !servers[group].server.status.isLeader { return handOn(order, in: group, from: client) }
@@ -35,7 +34,7 @@ extension Node {
     let (answer, effects) = servers[group].server.resetPeers(to: voters)
     servers[group].effects.add(effects)
     guard answer == .accepted else { return .failed("\(answer)") }
-    // The administrator has declared this log to be the cluster's, however old it is.
+    // A reset makes this log authoritative, even if it is out of date.
     servers[group].quarantine = nil
     registry.reset(to: servers.reduce(joining) { $0.union($1.members) })
     return .done()
@@ -44,14 +43,14 @@ extension Node {
   private func set(_ name: String, to value: Int) -> AdminResult {
     do throws(ClusterFailure) {
       try running.set(name, to: value)
-      log("\(plan.id): \(name) is \(value) now")
+      log("\(plan.id) set \(name) to \(value)")
       return .done()
     } catch {
       return .failed(error.description)
     }
   }
 
-  /// Reports that a snapshot was taken, or why it was not.
+  /// Reports the result of a snapshot to the administrators who requested it.
   func snapshotEnded(_ compaction: Compaction, in group: GroupID) {
     let outcome: AdminResult =
       switch compaction {
@@ -63,9 +62,9 @@ extension Node {
   }
 
   private func handOn(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
-    // A leader that has just ended is still followed for a while.
+    // Followers keep following a crashed leader until their election timers expire, so check the connection too.
     guard let leader = servers[group].server.status.role.followed, network.connected.contains(leader) else {
-      return report(.tooEarly("no leader is known; try again, or ask another server"), to: client)
+      return report(.tooEarly("no leader is known; retry, or try another server"), to: client)
     }
     network.send(.order(order.words, in: group, from: client), to: leader)
   }
@@ -89,7 +88,7 @@ extension Node {
 
   /// Reports the outcome of a membership change.
   func changeEnded(_ outcome: ChangeOutcome, in group: GroupID) {
-    log("\(name(of: servers[group])): the membership change is \(outcome)")
+    log("\(name(of: servers[group])): membership change: \(outcome)")
     guard let client = servers[group].waiting.change else { return }
     servers[group].waiting.change = nil
     switch outcome {
@@ -120,7 +119,7 @@ extension Node {
   }
 }
 
-/// The clients whose orders are under way. There is one change at a time, and one transfer.
+/// The clients waiting for an admin command. At most one membership change and one transfer can be in progress.
 struct WaitingOrders {
   var snapshot: [ClientID] = []
   var change: ClientID?
@@ -128,7 +127,7 @@ struct WaitingOrders {
 }
 
 extension MembershipChange {
-  /// The servers that the change names.
+  /// The servers that must be reachable for the change.
   fileprivate var servers: ServerSet {
     switch self {
     case .add(let id): [id]

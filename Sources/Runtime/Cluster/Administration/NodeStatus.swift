@@ -1,8 +1,8 @@
 import Vocabulary
 
-/// How a server is: what braft's `raft_stat` shows of it, for people and for programs.
+/// A server's status, for `INFO`, the status page and the metrics. It corresponds to braft's `raft_stat`.
 struct NodeStatus: Sendable {
-  /// A line of it. A value is a number, or text.
+  /// A named value with a description.
   struct Field: Sendable {
     let name: String
     let meaning: String
@@ -14,15 +14,15 @@ struct NodeStatus: Sendable {
     case text(String)
   }
 
-  /// What a leader knows of another server.
+  /// The leader's replication progress for a follower.
   struct Follower: Sendable {
     let id: ServerID
     let matchIndex: Int
   }
 
-  /// What is about the server itself.
+  /// The fields of this group's server.
   let fields: [Field]
-  /// What is about its process, and so the same for the servers of all groups.
+  /// The fields of the process, which all groups share.
   let process: [Field]
   let settings: [Field]
   let followers: [Follower]
@@ -34,53 +34,52 @@ struct NodeStatus: Sendable {
     let configuration = server.configuration
     let leader = status.isLeader ? plan.id : status.role.followed
     fields = [
-      .text("cluster", "The cluster's name", plan.cluster), .text("server", "This server", plan.id),
-      .number("group", "The group that the rest is about: there are \(plan.groups), from 0 on", hosted.group),
-      .text("role", "Its role", status.role.word),
-      .text("leader", "The leader that it knows", leader?.description ?? "none"),
-      .number("term", "The latest term that it has seen", Int(clamping: status.term.number)),
-      .text("configuration", "The voters, in groups that each need a majority", configuration),
-      .text("learners", "Servers that receive the log and do not vote", configuration.learners),
-      .number("configuration_index", "The index of that configuration", server.configurationIndex.place),
-      .number("snapshot_index", "The last entry that the snapshot replaces", server.base.index.place),
-      .number("snapshot_term", "The term of that entry", Int(clamping: server.base.term.number)),
-      .text("snapshot_status", "Whether another thread is saving or loading one", hosted.snapshotStatus),
-      .number("last_index", "The last entry of the log", status.last.index.place),
-      .number("last_term", "The term of that entry", Int(clamping: status.last.term.number)),
-      .number(
-        "commit_index", "The last entry that is known to be committed; it is applied, too", status.commitIndex.place),
-      .text("timers", "The timers that run", hosted.timers.keys.map(\.name).sorted().joined(separator: ", ")),
+      .text("cluster", "Cluster name", plan.cluster), .text("server", "Server ID", plan.id),
+      .number("group", "Raft group shown here (0 to \(plan.groups - 1))", hosted.group),
+      .text("role", "Current role", status.role.word),
+      .text("leader", "Current leader, if known", leader?.description ?? "none"),
+      .number("term", "Current term", Int(clamping: status.term.number)),
+      .text("configuration", "Voters; in a joint configuration, each set needs a majority", configuration),
+      .text("learners", "Non-voting members that receive the log", configuration.learners),
+      .number("configuration_index", "Log index of the current configuration", server.configurationIndex.place),
+      .number("snapshot_index", "Index of the last entry in the snapshot", server.base.index.place),
+      .number("snapshot_term", "Term of the last entry in the snapshot", Int(clamping: server.base.term.number)),
+      .text("snapshot_status", "Background snapshot activity: idle, saving or loading", hosted.snapshotStatus),
+      .number("last_index", "Index of the last log entry", status.last.index.place),
+      .number("last_term", "Term of the last log entry", Int(clamping: status.last.term.number)),
+      .number("commit_index", "Index of the last committed and applied entry", status.commitIndex.place),
+      .text("timers", "Armed timers", hosted.timers.keys.map(\.name).sorted().joined(separator: ", ")),
     ]
     followers = status.followers.map { Follower(id: $0.id, matchIndex: $0.matchIndex.place) }
   }
 
-  /// How a process is.
+  /// The process-wide fields.
   static func process(_ network: NodeNetwork, _ clients: RedisClients, _ registry: PeerRegistry) -> [Field] {
     let refusals = network.refusals + clients.refusals
     return [
-      .text("identity", "The cluster's founders, and the numbers of their folders", registry.record.identity),
-      .text("connected", "The servers to which there is a connection", network.connected),
-      .number("clients", "The Redis clients that are connected to this server", clients.count),
-      .number("client_backlog", "The bytes of replies that these have not taken yet", clients.backlog),
-      .number("refused_connections", "Connections that were closed because what arrived made no sense", refusals),
-      .number("evicted_clients", "Redis clients that were closed to stay within the memory limit", clients.evictions),
-      .number("memory", "The most memory that the process has had so far, in bytes", ProcessUse.peakMemory),
-      .number("descriptors", "Its open files and sockets", ProcessUse.descriptors),
+      .text("identity", "Founding servers and their folder numbers", registry.record.identity),
+      .text("connected", "Connected peers", network.connected),
+      .number("clients", "Connected Redis clients", clients.count),
+      .number("client_backlog", "Unsent replies to Redis clients, in bytes", clients.backlog),
+      .number("refused_connections", "Connections closed because of invalid or rejected input", refusals),
+      .number("evicted_clients", "Redis clients disconnected to enforce the memory limit", clients.evictions),
+      .number("memory", "Peak memory use of the process, in bytes", ProcessUse.peakMemory),
+      .number("descriptors", "Open file descriptors", ProcessUse.descriptors),
     ]
   }
 
-  /// Lines of names and values, as INFO has them.
+  /// The status as `name:value` lines, in the format of `INFO`.
   var text: String {
     let own = (fields + process).map { "\($0.name):\($0.value.text.printable)\r\n" }
     return "# Raft\r\n" + (own + followers.map { "match_index_\($0.id):\($0.matchIndex)\r\n" }).joined()
   }
 
-  /// The settings as lines.
+  /// The settings with their descriptions, one per line.
   var settingsText: String {
     settings.map { "\($0.name):\($0.value.text)".padding(to: 40) + "\($0.meaning)\r\n" }.joined()
   }
 
-  /// A JSON object.
+  /// The status as a JSON object.
   var json: String {
     let own = (fields + process).map { "  \"\($0.name)\": \($0.value.json)" }
     let others = followers.map { "    \"\($0.id)\": \($0.matchIndex)" }.joined(separator: ",\n")
@@ -120,7 +119,7 @@ extension NodeStatus.Value {
 }
 
 extension Role {
-  /// The role without whom it is about.
+  /// The name of the role, without the leader's ID.
   fileprivate var word: String {
     switch self {
     case .follower: "follower"

@@ -6,9 +6,9 @@
   import Glibc
 #endif
 
-/// What this process uses of the system.
+/// The resource usage of this process.
 enum ProcessUse {
-  /// The most memory that it has had so far, in bytes.
+  /// The peak resident memory, in bytes.
   static var peakMemory: Int {
     var use = rusage()
     #if canImport(Glibc)
@@ -16,7 +16,7 @@ enum ProcessUse {
     #else
       getrusage(RUSAGE_SELF, &use)
     #endif
-    // The system counts in bytes on macOS, and in kilobytes elsewhere.
+    // `ru_maxrss` is in bytes on macOS and in kilobytes elsewhere.
     #if canImport(Darwin)
       return use.ru_maxrss
     #else
@@ -24,13 +24,13 @@ enum ProcessUse {
     #endif
   }
 
-  /// How many files and sockets are open.
+  /// The number of open file descriptors.
   static var descriptors: Int {
     guard let folder = opendir("/dev/fd") else { return 0 }
     defer { closedir(folder) }
     var count = 0
     while readdir(folder) != nil { count += 1 }
-    // The folder itself is open, and it lists "." and "..".
+    // Exclude ".", ".." and the descriptor of the listing itself.
     return max(0, count - 3)
   }
 }

@@ -1,10 +1,10 @@
 extension NodeStatus {
-  /// A page that a browser renews every second, with links to those of the other groups.
+  /// The status page. It reloads every second and links to the pages of the other groups.
   func html(_ group: GroupID, of groups: Range<GroupID>) -> String {
     func rows(_ fields: [Field]) -> [String] {
       fields.map { "<tr><th>\($0.name)</th><td>\($0.value.text.htmlEscaped)</td><td>\($0.meaning)</td></tr>" }
     }
-    let meaning = "The last entry that it is known to hold"
+    let meaning = "Highest index known to be replicated on this follower"
     let others = followers.map {
       "<tr><th>match_index of \($0.id)</th><td>\($0.matchIndex)</td><td>\(meaning)</td></tr>"
     }
@@ -18,7 +18,7 @@ extension NodeStatus {
       th, td { text-align: left; vertical-align: top; padding: .2rem 1.5rem .2rem 0 }
       td:last-child { opacity: .7 }</style>
       </head><body><h1>Raft server</h1>
-      \(groups.count > 1 ? "<p>The groups of this process: \(links)</p>" : "")
+      \(groups.count > 1 ? "<p>Groups: \(links)</p>" : "")
       <table>
       \((rows(fields + process) + others).joined(separator: "\n"))
       </table><h2>Settings</h2><table>

@@ -1,7 +1,7 @@
-/// Serves a process's status over HTTP/1.1: `/` for people, `/status.json` for programs, and `/metrics` for Prometheus.
+/// Serves the status over HTTP/1.1: HTML at `/`, JSON at `/status.json`, and Prometheus metrics at `/metrics`.
 ///
-/// The first two describe the server of one group, as in `/?group=7`; the last covers all groups. Each connection
-/// carries one request.
+/// The first two describe one group, selected as in `/?group=7`; the metrics cover all groups. Each connection serves
+/// one request.
 struct StatusServer {
   private struct Exchange {
     enum Phase { case reading, writing, done }
@@ -21,7 +21,7 @@ struct StatusServer {
   private let listener: Socket
   private let groups: Range<GroupID>
   private var exchanges: [Exchange] = []
-  /// Whether requests may be waiting that the last call had no time for.
+  /// Whether the last call used up its time slice and may have left requests unanswered.
   private(set) var hasWork = false
 
   private static let maxRequestLength = 1 << 14
@@ -40,11 +40,11 @@ struct StatusServer {
     }
   }
 
-  /// Answers what has arrived. The status of a group is computed only if it is asked for.
+  /// Serves pending requests and accepts new connections. A group's status is computed only on request.
   mutating func receive(_ sockets: WatchedSockets, describing status: Source) {
     if !exchanges.isEmpty { serve(sockets, status) }
     guard sockets.isReadable(listener) else { return }
-    // A new connection must get its turn to be read before a later one can displace it.
+    // Limit the accepts per round, so that each new connection is read before a later one can evict it.
     for _ in 0..<max(1, Self.maxConnections / 8) {
       guard let socket = listener.accepted() else { return }
       if exchanges.count == Self.maxConnections { exchanges.removeFirst() }
@@ -79,7 +79,7 @@ struct StatusServer {
     exchanges.removeAll { !$0.connection.isOpen }
   }
 
-  /// Sends the response if the head of the request is complete, and returns whether it was.
+  /// Sends the response if the request headers are complete. Returns whether it sent a response.
   private func answer(_ connection: Connection, _ status: Source) -> Bool {
     let input = connection.input.drop { $0 == 0x0D || $0 == 0x0A }
     let lines = input.split(separator: 0x0A, omittingEmptySubsequences: false)
@@ -89,7 +89,7 @@ struct StatusServer {
     let response =
       isComplete
       ? response(to: words, status)
-      : Response(status: "431 Request Header Fields Too Large", body: "A request can have at most 16 KiB.\n")
+      : Response(status: "431 Request Header Fields Too Large", body: "The request headers exceed 16 KiB.\n")
     let head = [
       "HTTP/1.1 \(response.status)", "Date: \(httpDate())", "Allow: GET, HEAD", "Content-Type: \(response.contentType)",
       "Content-Length: \(response.body.utf8.count)", "X-Content-Type-Options: nosniff", "Cache-Control: no-store",
@@ -112,11 +112,11 @@ struct StatusServer {
       return Response(status: "200 OK", contentType: "text/plain; version=0.0.4; charset=utf-8", body: text)
     }
     guard path == "/" || path == "/status.json" else {
-      return Response(status: "404 Not Found", body: "There are /, /status.json and /metrics.\n")
+      return Response(status: "404 Not Found", body: "Not found. Try /, /status.json or /metrics.\n")
     }
     let values = Set(query.filter { $0.name == "group" }.map(\.value))
     guard values.count <= 1, let group = GroupID(values.first ?? "0") else {
-      return Response(status: "400 Bad Request", body: "The parameter group takes one number.\n")
+      return Response(status: "400 Bad Request", body: "The group parameter must be a single number.\n")
     }
     guard groups.contains(group), let status = status(group..<group + 1).first else {
       return Response(status: "404 Not Found", body: "There is no such group.\n")

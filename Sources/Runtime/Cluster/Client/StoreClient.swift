@@ -2,29 +2,29 @@ import Bytes
 import KeyValue
 import Vocabulary
 
-/// A client of a cluster's key-value store, for programs.
+/// A blocking Swift client for a cluster's key-value store.
 ///
-/// It is the client of lesson 6, on sockets. That client finds the leader by its route table, repeats a request
-/// until it knows the outcome, and numbers its calls in a session, so that the cluster executes each of them once. This
-/// one owns its connections and its clock. Each method returns when the cluster has replied.
+/// It runs lesson 6's `Client` over TCP. That client finds the leader with a route table, retries requests, and numbers
+/// its calls within a session so that the cluster executes each command at most once. Each method returns when the
+/// cluster has replied, and throws `StoreFailure` if the call is refused or times out.
 ///
-/// A client makes one call at a time. A program with several threads gives each of them a client of its own.
+/// A client makes one call at a time and is not thread-safe. Use one client per thread.
 public final class StoreClient {
   private var caller: StoreCaller
   private let settings: ServiceSettings
   private var servers: [ServerID: Peer] = [:]
   private let cluster: String
   private let password: Password?
-  /// Why servers have refused this client, since they last accepted it.
+  /// The latest connection error for each server. It is cleared when the server accepts the client.
   private var refusals: [ServerID: String] = [:]
   /// Whether a request of the current call has been sent.
   private var hasSent = false
-  /// The latest request, as long as its server is not connected.
+  /// The latest request, held until its server is connected.
   private var unsent: (PeerFrame, to: ServerID)?
 
-  /// A client of the servers at these addresses, which it connects to when they are needed.
+  /// Creates a client for the servers at the given addresses. It connects on the first call.
   ///
-  /// - Throws: `ClusterFailure`, if there are no servers.
+  /// - Throws: `ClusterFailure` if `addresses` is empty.
   public convenience init(
     of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0,
     settings: ServiceSettings = NodePlan.settings.service
@@ -32,10 +32,10 @@ public final class StoreClient {
     try self.init(of: addresses, in: cluster, group: group, password: nil, settings: settings)
   }
 
-  /// A client of a cluster that may have a password. The client and each server prove to each other that they know it,
-  /// without sending it. Keys and values are not encrypted.
+  /// Creates a client for a cluster that may require a password. The client and each server authenticate each other
+  /// without sending the password. Keys and values are not encrypted.
   ///
-  /// - Throws: `ClusterFailure`, if there are no servers.
+  /// - Throws: `ClusterFailure` if `addresses` is empty.
   public init(
     of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0, password: Password?,
     settings: ServiceSettings = NodePlan.settings.service
@@ -53,7 +53,7 @@ public final class StoreClient {
 
   // MARK: Calls
 
-  /// The value of a key, or nil if it has none.
+  /// Returns the value of a key, or nil if the key does not exist.
   public func get(_ key: String) throws(StoreFailure) -> [UInt8]? {
     if case .value(let value) = try execute(.get(key)) { value } else { nil }
   }
@@ -64,16 +64,17 @@ public final class StoreClient {
   /// Removes a key and its value.
   public func delete(_ key: String) throws(StoreFailure) { _ = try execute(.delete(key)) }
 
-  /// Sets the value of a key if its present value is the expected one. Nil stands for no value. Returns whether it was.
+  /// Sets a key to `value` if its current value equals `expected`, where nil means that the key does not exist. Returns
+  /// whether the key was set.
   public func compareAndSwap(
     _ key: String, _ expected: [UInt8]?, _ value: [UInt8]
   ) throws(StoreFailure) -> Bool {
     try execute(.compareAndSwap(key, expected, value)) == .swapped(true)
   }
 
-  /// Has the cluster execute a command.
+  /// Executes a command on the cluster and returns its result.
   public func execute(_ command: StoreCommand) throws(StoreFailure) -> StoreResult {
-    // The server would close the connection for a frame this long, and the client could not tell what became of it.
+    // Validate locally: the server would drop the connection on an oversized frame, leaving the outcome unknown.
     if let error = CountingStore.validationError(for: command) { throw .refused(error) }
     if caller.isSpent { beginAnew() }
     hasSent = false
@@ -93,7 +94,7 @@ public final class StoreClient {
 
   private var firstRefusal: String? { refusals.min { $0.key < $1.key }?.value }
 
-  /// Takes a new session, and new connections: a late response on an old one could be taken for one in the new session.
+  /// Starts a new session on new connections, so that a late response cannot be mistaken for one in the new session.
   private func beginAnew() {
     caller = StoreCaller(caller.name, of: caller.group, at: ServerSet(servers.keys.sorted()), settings)
     for (id, server) in servers { connect(to: id, at: server.address) }
@@ -102,8 +103,8 @@ public final class StoreClient {
 
   // MARK: Events
 
-  /// Sends what is to be sent, waits for something to happen, and handles it. Returns the outcome of the call, if there
-  /// is one now.
+  /// Sends pending requests, then waits for and handles one round of events. Returns the call's outcome if it has
+  /// ended.
   private func turn() -> CallOutcome? {
     while let (request, group, id, client) = caller.takeRequest() {
       unsent = (.request(request, in: group, from: client), to: id)
@@ -129,7 +130,7 @@ public final class StoreClient {
     return caller.retryTimerFired()
   }
 
-  /// What a server has sent. A server that is not among those that are known is remembered.
+  /// Returns the responses received from a server, and connects to any new servers that it announces.
   private func responses(of id: ServerID, _ sockets: WatchedSockets) -> [Response] {
     guard let server = servers[id] else { return [] }
     var responses: [Response] = []
@@ -153,22 +154,22 @@ public final class StoreClient {
   }
 }
 
-/// Why a call has no result.
+/// The reason a `StoreClient` call failed.
 public enum StoreFailure: Error, Hashable, CustomStringConvertible {
-  /// The command was not executed, and will not be. Why, in words.
+  /// The command was not executed and never will be. The associated value is the reason.
   case refused(String)
-  /// No majority has replied for some seconds, or the result is lost. The command may have been executed, or may be
-  /// executed later, but not twice.
+  /// The call timed out or its result was lost. The command may have been executed or may still be executed later, but
+  /// at most once.
   case unknown
 
-  /// Why a command is refused if no server could open a session.
-  package static let noLeader = "no leader was found, and nothing was executed: try again"
+  /// The error message for a call that timed out before it could open a session.
+  package static let noLeader = "no leader was found, so the command was not executed; try again"
 
-  /// The failure in words.
+  /// A human-readable error message.
   public var description: String {
     switch self {
     case .refused(let reason): reason
-    case .unknown: "the outcome is not known: the command may have been executed, or may be later"
+    case .unknown: "the outcome is unknown: the command may have been executed, or may still be executed later"
     }
   }
 }

@@ -2,36 +2,36 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// Which cluster a server belongs to, independent of the cluster's name and addresses.
+/// Identifies a server's cluster, independently of the cluster's name and addresses.
 ///
-/// Every new data folder gets a random number. A cluster is identified by its founders, the voters of its first
-/// configuration, together with the numbers of their folders. The first leader has met a majority of the founders and
-/// passes their numbers on before its entries. Any two majorities overlap, so two logs of one cluster always agree on
-/// some founder's folder, and logs of different clusters never do.
+/// Every new data folder gets a random number. A cluster is identified by its founders (the voters of its first
+/// configuration) and their folder numbers. The first leader has connected to a majority of the founders, and sends
+/// their numbers ahead of its entries. Any two majorities overlap, so two logs of the same cluster always agree on some
+/// founder's folder number, and logs of different clusters never do.
 ///
-/// The same numbers expose a server that has lost its folder, and with it its vote (§5.2).
+/// The numbers also reveal a server that has lost its folder, and with it its vote (§5.2).
 package struct ClusterIdentity: Hashable, Sendable {
-  /// The latest `RAFT RESET`. Servers that it left out may hold a conflicting log.
+  /// The latest `RAFT RESET`. Servers that it excluded may have a conflicting log.
   struct Reset: Hashable, Sendable {
-    /// When it was made, in nanoseconds since 1970, or 0. A count would repeat when a backup is restored twice.
+    /// The time of the reset in nanoseconds since 1970, or 0. A counter would repeat if a backup were restored twice.
     var time: UInt64 = 0
     var survivors: ServerSet = []
   }
 
-  /// What a server does when it meets another one.
+  /// The result of comparing identities with a peer.
   enum Verdict: Equatable {
     case accept
-    /// The other server must not be listened to, for this reason.
+    /// The peer must be rejected, for the given reason.
     case refuse(String)
-    /// This server must not go on, for this reason.
+    /// This server must stop, for the given reason.
     case stop(String)
   }
 
-  /// The voters of the first configuration. Empty while a joining server has not met its cluster.
+  /// The voters of the first configuration. Empty until a joining server has connected to its cluster.
   var founders: ServerSet = []
-  /// The folder number of every server that this one has met or heard of, including its own.
+  /// The folder number of every known server, including this one.
   var folders: [ServerID: UInt64]
-  /// Whether the cluster is known to have a log. Until then a server takes on the identity of one that it meets.
+  /// Whether the cluster is known to have a log. Until then, a server adopts the identity of an established peer.
   var isEstablished = false
   var reset = Reset()
 
@@ -46,15 +46,16 @@ package struct ClusterIdentity: Hashable, Sendable {
       founders != other.founders
     {
       return .refuse(
-        "\(peer) was started to found a cluster of \(other.founders), and \(server) one of \(founders); "
-          + "founders need the same --servers, and all later servers need --join")
+        "the initial members differ: \(peer) has \(other.founders), but \(server) has \(founders); "
+          + "start all initial members with the same --servers, and later servers with --join")
     }
-    // Where only one of the two is established, its folder numbers count.
+    // If only one side is established, its folder numbers are authoritative.
     if other.isEstablished || !isEstablished, let known = other.folders[server], known != folders[server] {
       return .stop("\(peer) knows it with another data folder, so its votes and entries are lost")
     }
     if isEstablished || !other.isEstablished, let known = folders[peer], known != other.folders[peer] {
-      return .refuse("\(peer) has another folder than before, so it has lost its votes. \(Advice.replace(peer))")
+      return .refuse(
+        "\(peer) has a different data folder than before, so it has lost its votes. \(Advice.replace(peer))")
     }
     return .accept
   }
@@ -74,7 +75,7 @@ package struct ClusterIdentity: Hashable, Sendable {
     return nil
   }
 
-  /// Learns what an accepted peer knows.
+  /// Merges in the identity of an accepted peer.
   mutating func merge(_ other: ClusterIdentity, of peer: ServerID) {
     // A peer with other founders may yet establish another cluster, which must not share a folder number with this one.
     guard other.isEstablished || (other.founders == founders && !founders.isEmpty) else { return }
@@ -88,7 +89,7 @@ package struct ClusterIdentity: Hashable, Sendable {
 }
 
 extension ClusterIdentity: CustomStringConvertible {
-  /// The founders with the beginning of their folder numbers, as in `S1=3fa2c1d0 S2=9b05688c S3=?`.
+  /// The founders with a prefix of their folder numbers, as in `S1=3fa2c1d0 S2=9b05688c S3=?`.
   package var description: String {
     founders.map { id in "\(id)=\(folders[id].map { String($0, radix: 16).prefix(8) } ?? "?")" }.joined(separator: " ")
   }
@@ -116,7 +117,7 @@ extension ClusterIdentity: WireValue {
 enum Advice {
   /// How to replace a server whose folder cannot be used.
   static func replace(_ id: ServerID) -> String {
-    "To replace it, run `raft remove \(id.number)`, start a server with --join, an unused --id and a new folder, and "
-      + "run `raft add` for that id (see Notes/guides/operations.md)"
+    "To replace \(id), run `raft remove \(id.number)`, start a new server with --join, an unused --id and an empty "
+      + "folder, and add it with `raft add` (see Notes/guides/operations.md)"
   }
 }

@@ -3,12 +3,12 @@ import FileDisk
 import Persistence
 import Vocabulary
 
-/// A server's data folder as it is found at a start, checked against the start options.
+/// A server's data folder, read at startup and validated against the startup options.
 ///
-/// Raft relies on a server never forgetting a vote or an entry. So a folder with a missing file, or one that was
-/// written with incompatible options, is refused. Nothing is written before `prepare`, so a refused folder is unchanged.
+/// Raft requires that a server never forget a vote or an entry, so a folder is rejected if a file is missing or if it
+/// was written with incompatible options. Nothing is written before `prepare`, so a rejected folder is left unchanged.
 struct DataFolder {
-  /// The record with which the server runs.
+  /// The folder's record, updated with the current options.
   private(set) var record: FolderRecord
   /// Whether no server has used the folder before.
   let isNew: Bool
@@ -22,7 +22,7 @@ struct DataFolder {
   /// How many groups the folder had before this start.
   private var previousGroups = 0
 
-  /// Reads and checks the files of a folder.
+  /// Reads and validates the files of a folder.
   init(_ found: [String: [UInt8]], for plan: NodePlan) throws(DiskFailure) {
     self.plan = plan
     files = found
@@ -36,7 +36,7 @@ struct DataFolder {
     try checkOptions()
     let lockTime = changeTime(of: "\(plan.folder)/\(DiskWrite.lockFile)")
     isCopy = record.lockTime != nil && record.lockTime != lockTime && !plan.trustsFolder
-    // A copy keeps the old time until its quarantine ends, so that a restart does not end it.
+    // A copy keeps the old time until its quarantine ends, so that the quarantine survives a restart.
     if !isCopy { record.lockTime = lockTime }
     if plan.trustsFolder { (record.watermarks[plan.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil) }
     if let reason = record.reasonToStop { throw loss(reason, canTrust: true) }
@@ -45,25 +45,26 @@ struct DataFolder {
   /// The files of one group's server.
   func image(of group: GroupID) -> DiskImage {
     var own = DiskWrite.files(of: group, among: files).filter { !Self.hostFiles.contains($0.key) }
-    // The host has created it, not the server.
+    // An empty journal was created by the host, so the server must see it as absent.
     if own[Journal.file]?.isEmpty == true { own[Journal.file] = nil }
     return DiskImage(files: own)
   }
 
-  /// Refuses a server whose journal does not match the recorded watermark and entry.
+  /// Throws if a server's journal does not match the recorded watermark and entry.
   func check(_ server: some RaftServer, of group: GroupID) throws(DiskFailure) {
     let (log, file) = (LogEnd(recovered: server.status), "the file \"\(Self.journal(of: group))\"")
     if let watermark = record.watermarks[plan.id]?[group], !log.reaches(watermark) {
       let end = Watermark(term: log.term, index: log.last.index)
-      throw loss("\(file) once reached \(watermark), but now ends at \(end)", canTrust: true)
+      throw loss("\(file) previously reached \(watermark), but now ends at \(end)", canTrust: true)
     }
     guard let entry = record.fingerprints[group] else { return }
     guard EntryFingerprint(at: entry.index, in: server.persistent) ?? entry == entry else {
-      throw loss("\(file) has another entry at index \(entry.index) than was committed there", canTrust: true)
+      throw loss("\(file) does not match the committed entry at index \(entry.index)", canTrust: true)
     }
   }
 
-  /// Brings the folder into the current format. The record comes last: once it exists, so do all files it implies.
+  /// Upgrades the folder to the current format. The record is written last, so that it implies that all other files
+  /// exist.
   func prepare(_ record: FolderRecord, on disk: inout FileDisk) throws(DiskFailure) {
     if files[SharedJournal.file]?.isEmpty == false { try SharedJournal.distribute(sharedWrites, on: &disk) }
     for file in Self.requiredFiles(groups: plan.groups) where files[file] == nil {
@@ -98,9 +99,9 @@ struct DataFolder {
 
   private func loss(_ what: String, canTrust: Bool = false) -> DiskFailure {
     DiskFailure(
-      "\(plan.id) cannot start from \(plan.folder): \(what). It may have lost votes and acknowledged writes. "
+      "\(plan.id) cannot start from \(plan.folder): \(what). The server may have lost votes and acknowledged writes. "
         + "\(Advice.replace(plan.id))."
-        + (canTrust ? " If no other server has the data, --trust-folder starts with what is left." : ""))
+        + (canTrust ? " If no other server has the data, use --trust-folder to start with what remains." : ""))
   }
 
   // MARK: The record
@@ -113,7 +114,7 @@ struct DataFolder {
     let format = FolderRecord.format(of: owner) ?? 1
     guard format <= FolderRecord.format else {
       throw DiskFailure(
-        "\(plan.folder) has format \(format), and this program reads up to format \(FolderRecord.format): "
+        "\(plan.folder) has format \(format), but this program supports only formats up to \(FolderRecord.format): "
           + "use a newer release")
     }
     do throws(Undecodable) {
@@ -131,8 +132,8 @@ struct DataFolder {
     }
     guard record.server == plan.id, record.cluster == plan.cluster else {
       throw DiskFailure(
-        "\(plan.folder) belongs to \(record.server) of \(record.cluster.printable), not to \(plan.id) of "
-          + "\(plan.cluster.printable): check --id, --cluster and --data")
+        "\(plan.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to \(plan.id) of "
+          + "cluster \(plan.cluster.printable): check --id, --cluster and --data")
     }
     guard format == FolderRecord.format else { return try inferRecord() }
     if let missing = Self.requiredFiles(groups: record.groups).first(where: { found[$0] == nil }) {
@@ -140,7 +141,7 @@ struct DataFolder {
     }
   }
 
-  /// Completes a record of format 1, or replaces a lost one, from the journals.
+  /// Reconstructs the record from the journals, for a folder in format 1 or one whose record is lost.
   private mutating func inferRecord() throws(DiskFailure) {
     var journals: [GroupID: PersistentState] = [:]
     for (name, bytes) in files where !bytes.isEmpty {
@@ -148,13 +149,13 @@ struct DataFolder {
       do throws(CorruptJournal) {
         journals[group] = try Recovery(of: bytes).state
       } catch {
-        throw DiskFailure("\(plan.id) does not start from \(plan.folder): \(error.description)")
+        throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(error.description)")
       }
     }
     let namesFounders = record.infer(from: journals)
     let known = ServerSet(record.identity.folders.keys)
-    // Format 1 creates a journal with its first record. A joining server has none in groups that have not added it,
-    // and a founder has none before it has met another server.
+    // Format 1 creates a journal only when it writes the first record. A joining server has no journal in groups that
+    // have not added it, and a founder has none until it has connected to a peer.
     let mayLackJournals = plan.isJoining || (known.count == 1 && plan.servers.count > 1 && journals.isEmpty)
     if mayLackJournals { record.groups = max(record.groups, plan.groups) }
     if !mayLackJournals, let missing = (0..<max(record.groups, plan.groups)).first(where: { journals[$0] == nil }) {
@@ -163,8 +164,8 @@ struct DataFolder {
     }
     if record.identity.isEstablished, !namesFounders, known != plan.servers, !plan.trustsFolder {
       throw DiskFailure(
-        "\(plan.folder) was written by a cluster of \(known), as far as it shows, but --servers names \(plan.servers): "
-          + "name the original servers, and add --trust-folder if these are the original ones")
+        "\(plan.folder) appears to belong to a cluster of \(known), but --servers lists \(plan.servers): "
+          + "list the original servers, or add --trust-folder if this list is already correct")
     }
   }
 
@@ -175,44 +176,45 @@ struct DataFolder {
     let identity = record.identity
     let isUnused = !identity.isEstablished && identity.folders.count == 1
     guard plan.groups >= record.groups else {
-      throw refusal("holds \(record.groups) groups, not \(plan.groups): start it with --groups \(record.groups)")
+      throw refusal(
+        "contains \(record.groups) groups, not \(plan.groups): start the server with --groups \(record.groups)")
     }
     guard isUnused || plan.lesson.storageLevel >= record.lesson.storageLevel else {
       throw refusal(
-        "has a log that the servers of lesson \(plan.lesson) would misread: start it with --lesson "
+        "contains a log that a lesson \(plan.lesson) server would misread: start the server with --lesson "
           + "\(record.lesson.storageLevel) or later")
     }
     if plan.isJoining, identity.isEstablished, identity.founders == [plan.id], identity.folders.count == 1 {
       throw refusal(
-        "holds a cluster of its own, so it cannot join another one: use a new folder with --join, or leave --join out")
+        "already contains a single-server cluster and cannot join another: use an empty folder, or omit --join")
     }
     if isUnused {
-      // The server has no log and has met nobody, so nothing depends on its earlier options.
+      // The server has no log and has never connected to a peer, so nothing depends on its earlier options.
       (record.isJoining, record.identity.founders) = (plan.isJoining, plan.isJoining ? [] : plan.servers)
     } else if !identity.isEstablished, !identity.founders.isEmpty {
       record.isJoining = plan.isJoining
     }
     if plan.lesson < 5, !record.isJoining, plan.servers != record.identity.founders {
       throw refusal(
-        "belongs to a cluster of \(identity.founders), and before lesson 5 the members cannot change: "
-          + "name exactly these in --servers")
+        "belongs to a cluster of \(identity.founders), and membership changes require lesson 5: "
+          + "list exactly these servers in --servers")
     }
     previousGroups = record.groups
     (record.groups, record.lesson) = (plan.groups, plan.lesson)
   }
 
-  /// Refuses new groups if the members have changed: a new group starts with the founders, which may be gone.
+  /// Rejects new groups after a membership change, because a new group starts with the founders, which may be gone.
   func checkNewGroups(members: ServerSet) throws(DiskFailure) {
     guard plan.groups > previousGroups, !members.isEmpty, members != record.identity.founders else { return }
     throw DiskFailure(
-      "\(plan.folder) holds \(previousGroups) groups, and groups cannot be added after a membership change: "
-        + "start it with --groups \(previousGroups)")
+      "\(plan.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
+        + "start the server with --groups \(previousGroups)")
   }
 }
 
 extension Int {
-  /// The first lesson that stores the same as this one: entries from lesson 2 on, snapshots from lesson 4,
-  /// configurations from lesson 5, and learners from lesson 7.
+  /// The first lesson that stores the same kinds of data as this one. Lesson 2 adds entries, lesson 4 snapshots, lesson
+  /// 5 configurations, and lesson 7 learners.
   var storageLevel: Int { [7, 5, 4, 2].first { $0 <= self } ?? 1 }
 }
 

@@ -2,8 +2,8 @@ import Bytes
 import Persistence
 import Vocabulary
 
-// Format 1 has two files. `owner` holds "S1 of NAME" and, on its last line, the folder's number. `others` has a line
-// for each server that this one has met: its id and its folder's number. Everything else is inferred from the journals.
+// Format 1 has two files. `owner` contains "S1 of NAME" and, on its last line, the folder number. `others` has the ID
+// and folder number of each known peer, one per line. Everything else is inferred from the journals.
 
 extension FolderRecord {
   static let format1Others = "others"
@@ -22,21 +22,21 @@ extension FolderRecord {
       let numbers = line.split(separator: 0x20).map { UInt64(String(decoding: $0, as: UTF8.self)) }
       guard numbers.count == 2, let id = numbers[0].flatMap({ ServerID(exactly: Int(clamping: $0)) }),
         let number = numbers[1]
-      else { throw Undecodable("the file \"\(format1Others)\" beside it has an invalid line") }
+      else { throw Undecodable("the accompanying file \"\(format1Others)\" has an invalid line") }
       if id != server { folders[id] = number }
     }
     return (server, String(match.2), folders)
   }
 
-  /// Fills in what the journals say about the options with which they were written.
+  /// Infers from the journals the options with which they were written.
   ///
-  /// - Parameter journals: the state in each journal that exists, by group.
-  /// - Returns: whether the journals name the founders. Otherwise they are those of the start options.
+  /// - Parameter journals: the state in each existing journal, by group.
+  /// - Returns: whether the journals name the founders. If not, the founders come from the startup options.
   mutating func infer(from journals: [GroupID: PersistentState]) -> Bool {
     let states = journals.sorted { $0.key < $1.key }.map(\.value)
     groups = (journals.keys.max() ?? groups - 1) + 1
     identity.isEstablished = states.contains { $0.snapshot != nil || !$0.entries.isEmpty }
-    // A configuration in a snapshot may be later than the first one. All that matters is that the members know it.
+    // A snapshot's configuration may be newer than the first one. That is harmless as long as the members know it.
     let first = states.lazy.compactMap { $0.snapshot?.metadata.configuration ?? $0.configurations.first }.first
     let planned = identity.founders
     lesson = states.map { $0.earliestLesson(startedWith: planned) }.max() ?? 1

@@ -3,8 +3,8 @@ import FileDisk
 import Persistence
 import Vocabulary
 
-/// The file `owner`: whose data folder this is, which options it was written with, and what its server knows about the
-/// others. `Notes/reference/formats.md` describes the format.
+/// The contents of the file `owner`: the server that owns the data folder, the options that the folder was written
+/// with, and information about the peers. `Notes/reference/formats.md` describes the format.
 struct FolderRecord: Equatable {
   static let file = "owner"
   static let format = 2
@@ -15,12 +15,12 @@ struct FolderRecord: Equatable {
   var cluster: String
   var groups = 1
   var lesson = 8
-  /// Whether the server starts without a configuration, and gets one from its leader.
+  /// Whether the server starts without a configuration and receives one from its leader.
   var isJoining = false
   var identity: ClusterIdentity
   /// When the lock file last changed, in nanoseconds. Copying the folder changes it.
   var lockTime: Int?
-  /// Where the other servers listen.
+  /// The addresses of the other servers.
   var addresses: [ServerID: Address] = [:]
   /// For each server, including this one, its watermark in each group.
   var watermarks: [ServerID: [GroupID: Watermark]] = [:]
@@ -28,7 +28,8 @@ struct FolderRecord: Equatable {
   /// For each group, an entry that this server has committed.
   var fingerprints: [GroupID: EntryFingerprint] = [:]
 
-  /// Why the server must not run, if a peer has shown that. It is kept, because that peer may be down at the next start.
+  /// The reason this server must not run, if a peer has reported one. It is stored because that peer may be down at the
+  /// next startup.
   var reasonToStop: String?
 
   /// The record of a new folder.
@@ -37,7 +38,7 @@ struct FolderRecord: Equatable {
     identity = ClusterIdentity(founders: plan.isJoining ? [] : plan.servers, folders: [plan.id: number])
   }
 
-  /// The configuration that is in force until the log has one.
+  /// The configuration that applies until the log contains one.
   var initialConfiguration: Configuration { isJoining ? .none : Configuration(voters: identity.founders) }
 
   /// Replaces the file atomically: a crash leaves either the old record or the new one.
@@ -133,7 +134,7 @@ extension FolderRecord {
   }
 }
 
-/// The words of a line that have not been read yet.
+/// The unread words of a line.
 private struct Words {
   var rest: ArraySlice<String>
 

@@ -1,8 +1,8 @@
 import Vocabulary
 
-/// The cluster information in a data folder, for a program that decides which servers to start.
+/// The cluster information in a data folder. `lab cluster` uses it to decide which servers to start.
 package struct FolderSummary {
-  /// The servers that the folder's server has met or heard of, including itself.
+  /// The servers known to the folder's owner, including the owner itself.
   package let knownServers: ServerSet
   /// Whether the cluster has a log. Nil in format 1, which does not record it.
   package let hasLog: Bool?

@@ -2,31 +2,31 @@ import Bytes
 import FileDisk
 import Vocabulary
 
-/// Decides which servers this one works with, and keeps what it learns about them in the folder's record.
+/// Admits or rejects peers, and stores information about them in the folder's record.
 final class PeerRegistry {
   private(set) var record: FolderRecord
-  /// The servers that were admitted, and that this one's identity has ruled out since.
+  /// The previously admitted peers that have become incompatible with this server's identity.
   private(set) var expelled: ServerSet = []
-  /// Why a server was last refused, until it is admitted.
+  /// The reason each peer was last rejected. It is cleared when the peer is admitted.
   private(set) var refusals: [ServerID: String] = [:]
   /// Each peer's logs, by group, as of its latest greeting.
   private(set) var reports: [ServerID: [LogEnd]] = [:]
-  /// Whether the identity has changed since the peers were last told.
+  /// Whether the identity has changed since it was last sent to the peers.
   var hasNewIdentity = false
 
   private let plan: NodePlan
-  /// This server's logs by group: when it started, and now.
+  /// This server's logs by group, at startup and now.
   private let initialLogs: [LogEnd]
   private var logs: [LogEnd]
   private var identities: [ServerID: ClusterIdentity] = [:]
-  /// Whether the record has a change that must be saved before anything depends on it, or one that can wait.
+  /// Whether the record has changes that must be saved immediately, and changes that can be saved later.
   private var (mustSave, shouldSave) = (false, false)
   private var nextSave: MonotonicInstant
 
   /// Watermarks are saved at most this often.
   private static let saveInterval = Duration.seconds(1)
 
-  /// Starts with the record of a folder. Addresses in the start options take precedence over recorded ones.
+  /// Creates a registry from a folder's record. Addresses in the startup options override the recorded ones.
   init(_ record: FolderRecord, for plan: NodePlan, logs: [LogEnd]) {
     (self.record, self.plan, self.logs, initialLogs) = (record, plan, logs, logs)
     nextSave = plan.now() + Self.saveInterval
@@ -35,7 +35,7 @@ final class PeerRegistry {
     if logs.contains(where: { $0.last != .origin }) { self.record.identity.isEstablished = true }
   }
 
-  // MARK: Meeting other servers
+  // MARK: Admitting peers
 
   func greeting(for peer: ServerID) -> Greeting {
     var greeting = Greeting(
@@ -46,46 +46,48 @@ final class PeerRegistry {
     return greeting
   }
 
-  /// Throws unless a server or a client names this cluster.
+  /// Throws if a peer or client has a different cluster name.
   func check(cluster: String) throws(Undecodable) {
     guard cluster != plan.cluster else { return }
-    throw Undecodable("it belongs to the cluster \(cluster.printable), not to \(plan.cluster.printable)")
+    throw Undecodable("cluster name mismatch: expected \(plan.cluster.printable), got \(cluster.printable)")
   }
 
-  /// Admits the sender of a greeting, or throws the reason for refusing it.
+  /// Admits the sender of a greeting, or throws the reason for rejecting it.
   func admit(_ greeting: Greeting) throws(Undecodable) {
     let peer = greeting.sender
     try check(cluster: greeting.cluster)
-    guard greeting.receiver == plan.id else { throw Undecodable("it looks for \(greeting.receiver) at this address") }
-    guard peer != plan.id else { throw Undecodable("it is \(peer) too") }
+    guard greeting.receiver == plan.id else {
+      throw Undecodable("\(peer) expected \(greeting.receiver) at this address, but reached \(plan.id)")
+    }
+    guard peer != plan.id else { throw Undecodable("two servers have the same ID, \(peer)") }
     guard greeting.lesson.storageLevel == plan.lesson.storageLevel else {
-      throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), and \(plan.id) lesson \(plan.lesson)")
+      throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), but \(plan.id) runs lesson \(plan.lesson)")
     }
     try judge(peer, with: greeting.identity)
-    // Nothing is sent to a peer before its first greeting, so that one's watermarks are all from earlier runs.
+    // Nothing is sent to a peer before its first greeting, so the watermarks in that greeting predate this process.
     for (log, watermark) in zip(initialLogs, greeting.watermarks) where reports[peer] == nil && !log.reaches(watermark)
     {
       throw stop(
-        "its folder is out of date, as after restoring an old backup: \(peer) has seen it reach \(watermark), but it ends at index \(log.last.index) in "
-          + "term \(log.term)")
+        "its folder is out of date, as after restoring an old backup: \(peer) has seen it reach \(watermark), "
+          + "but it ends at index \(log.last.index) in term \(log.term)")
     }
     reports[peer] = greeting.logs
     try update(peer, to: greeting.identity)
   }
 
-  /// Handles a peer's current identity, or throws the reason for refusing the peer from now on.
+  /// Records a peer's current identity, or throws the reason for rejecting the peer from now on.
   func update(_ peer: ServerID, to other: ClusterIdentity) throws(Undecodable) {
     try judge(peer, with: other)
     (identities[peer], refusals[peer]) = (other, nil)
     expelled.remove(peer)
     let before = record.identity
-    // A new server that was started without --join must not found a second cluster beside an existing one.
+    // A new server that was started without --join must not bootstrap a second cluster next to an existing one.
     if other.isEstablished, !before.isEstablished, other.founders != before.founders { record.isJoining = true }
     changeIdentity { $0.merge(other, of: peer) }
   }
 
   private func judge(_ peer: ServerID, with other: ClusterIdentity) throws(Undecodable) {
-    guard other.folders[peer] != nil else { throw refusal(of: peer, "\(peer) does not name its folder") }
+    guard other.folders[peer] != nil else { throw refusal(of: peer, "\(peer) did not send its folder number") }
     switch record.identity.verdict(of: plan.id, on: peer, with: other) {
     case .accept: break
     case .refuse(let reason): throw refusal(of: peer, reason)
@@ -100,7 +102,7 @@ final class PeerRegistry {
 
   private func stop(_ reason: String) -> Undecodable {
     (record.reasonToStop, mustSave) = (reason, true)
-    return Undecodable("\(plan.id) stops: \(reason)")
+    return Undecodable("\(plan.id) must stop: \(reason)")
   }
 
   private func changeIdentity(_ change: (inout ClusterIdentity) -> Void) {
@@ -115,20 +117,20 @@ final class PeerRegistry {
 
   // MARK: Other changes
 
-  /// Records where a server listens, or forgets it.
+  /// Records a server's address, or removes it if `address` is nil.
   func setAddress(_ address: Address?, of server: ServerID) {
     record.addresses[server] = address
     mustSave = true
   }
 
-  /// Records what a peer's message proves about its disk.
+  /// Raises a peer's watermark according to a message from that peer.
   func observe(_ message: Message, in group: GroupID, from peer: ServerID) {
     if let watermark = Watermark(provenBy: message) { raise(to: watermark, in: group, of: peer) }
   }
 
-  /// Records the state of this process's server in a group, all of which is on its disk.
+  /// Records the durable state of this process's server in a group.
   func observe(durable status: Status, in group: GroupID) {
-    // An emptied journal looks like a new one until the record says otherwise.
+    // Save immediately: until the record has a watermark, a truncated journal is indistinguishable from a new one.
     if logs[group].term == .zero, status.term > .zero { mustSave = true }
     logs[group] = LogEnd(term: status.term, last: status.last)
     raise(to: Watermark(term: status.term, index: status.commitIndex), in: group, of: plan.id)
@@ -141,7 +143,7 @@ final class PeerRegistry {
     shouldSave = true
   }
 
-  /// Shuts out all servers that a `RAFT RESET` has left behind.
+  /// Records a `RAFT RESET`, which excludes all servers except `survivors`.
   func reset(to survivors: ServerSet) {
     let time = max(record.identity.reset.time &+ 1, UInt64(clamping: systemNanoseconds()))
     changeIdentity { $0.reset = ClusterIdentity.Reset(time: time, survivors: survivors) }
@@ -155,10 +157,10 @@ final class PeerRegistry {
 
   // MARK: Saving
 
-  /// When the record has to be saved, if it has changed.
+  /// When the record must next be saved, or nil if it is unchanged.
   var deadline: MonotonicInstant? { shouldSave ? nextSave : nil }
 
-  /// Saves the record if that is due. `state` returns the state of a group's server.
+  /// Saves the record if a save is due. `state` returns the persistent state of a group's server.
   func save(on disk: inout FileDisk, at now: MonotonicInstant, state: (GroupID) -> PersistentState) throws(DiskFailure)
   {
     guard mustSave || (shouldSave && nextSave <= now) else { return }
@@ -167,7 +169,7 @@ final class PeerRegistry {
       record.fingerprints[group] = EntryFingerprint(at: watermark.index, in: state(group))
     }
     try record.save(on: &disk)
-    // On a slow disk the saves are rarer, so that they take at most 2 % of the time.
+    // Save less often on a slow disk, so that saving takes at most 2 % of the time.
     nextSave = now + max(Self.saveInterval, (.now - start) * 50)
     (mustSave, shouldSave) = (false, false)
   }

@@ -1,14 +1,14 @@
 import Vocabulary
 
-/// Keeps a server that was started from a copied folder out of elections until that is safe.
+/// Keeps a server that started from a copied folder out of elections until it can safely take part.
 ///
-/// The copy may predate votes and entries that the server acknowledged. Each of those involved a quorum, so some other
-/// member of that quorum still has it. The server first waits to hear from a member of every quorum that it was part
-/// of. After that it supports only candidates whose logs are as up to date as all that it has heard of.
+/// The copy may predate votes and entries that the server acknowledged. Each of those involved a quorum, so another
+/// member of that quorum still has it. The server first waits to hear from a member of every quorum that it belonged
+/// to. It then votes only for candidates whose logs are at least as up to date as all of the reported logs.
 struct Quarantine {
-  /// The most up-to-date log that the others have reported, once enough of them have.
+  /// The end of the most up-to-date reported log, or nil until enough peers have reported.
   private(set) var floor: LogPosition?
-  /// The election timeout, with which the timer is restarted instead of starting an election.
+  /// The election timeout. During quarantine, an expired election timer is restarted without an election.
   let timeout: ClosedRange<Duration>
 
   init(timeout: ClosedRange<Duration>) { self.timeout = timeout }
@@ -26,7 +26,7 @@ struct Quarantine {
 
   /// Sets the floor if enough voters have reported their logs.
   ///
-  /// - Returns: the latest term that any of them has reported, if the floor was set by this call.
+  /// - Returns: the highest reported term, if this call set the floor.
   mutating func setFloor(
     from reports: [ServerID: LogEnd], for server: ServerID, in configuration: Configuration
   ) -> Term? {

@@ -2,10 +2,10 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// A lower bound on what a server has stored: it was in this term, and its log reached this index.
+/// A lower bound on a server's durable state: the server was in this term, and its log reached this index.
 ///
-/// Terms never decrease, and within a term neither committed entries nor those acknowledged to the term's leader are
-/// removed. So a server that starts below one of its own watermarks has lost data.
+/// Terms never decrease, and within a term a server removes neither committed entries nor entries that it acknowledged
+/// to the leader. A server that starts below one of its own watermarks has therefore lost data.
 struct Watermark: Hashable, Comparable, Sendable {
   let term: Term
   let index: Index
@@ -16,10 +16,10 @@ struct Watermark: Hashable, Comparable, Sendable {
 }
 
 extension Watermark {
-  /// What a message proves about its sender's disk, if anything.
+  /// The watermark that a message implies for its sender, if any.
   init?(provenBy message: Message) {
     switch message {
-    // The entries themselves may leave before the leader has synced them.
+    // Use the commit index, because a leader may send entries before it has synced them.
     case .appendEntries(let request): self.init(term: request.term, index: request.commitIndex)
     case .appendEntriesReply(let reply):
       guard case .matched(let index) = reply.outcome else { return nil }
@@ -39,14 +39,14 @@ struct LogEnd: Hashable, Sendable {
   var term = Term.zero
   var last = LogPosition.origin
 
-  /// Whether a server in this state can have stored everything that a watermark proves.
+  /// Whether this state is at or beyond a watermark.
   func reaches(_ watermark: Watermark) -> Bool { Watermark(term: term, index: last.index) >= watermark }
 }
 
 extension LogEnd {
-  /// What a server that has just started found in its journal.
+  /// The state that a newly started server recovered from its journal.
   ///
-  /// A sole voter elects itself as it starts, which raises its term by one and may append an entry of that term.
+  /// A sole voter elects itself at startup, which increments its term and may append an entry. This undoes both.
   init(recovered status: Status) {
     self.init(term: status.term, last: status.last)
     guard status.isLeader else { return }

@@ -1,21 +1,21 @@
 import KeyValue
 import Vocabulary
 
-// A process expects of its server what lesson 7's server can do. The servers of earlier lessons run in a process too:
-// each of these types adds one thing that a lesson does not have yet, by refusing it.
+// `Node` requires the interface of lesson 7's server. These wrappers adapt the servers of earlier lessons: each one
+// adds a missing operation that always refuses.
 
-/// A server around another one, to which it forwards everything that it does not add.
+/// A wrapper that adds operations to a server and forwards everything else to it.
 public protocol ServerExtension: RaftServer {
   associatedtype Inner: RaftServer
-  /// The server inside.
+  /// The wrapped server.
   var inner: Inner { get set }
   /// Wraps a server that was started with this configuration.
   init(_ inner: Inner, in configuration: Configuration)
 }
 
-/// Lesson 1's server with a log to which nothing is appended.
+/// Adapts lesson 1's server, which has no log, by refusing all commands.
 public struct WithoutLog<Inner: RaftServer>: ServerExtension, ReplicatedLog {
-  /// The server inside.
+  /// The wrapped server.
   public var inner: Inner
 
   /// Wraps a server.
@@ -27,9 +27,9 @@ public struct WithoutLog<Inner: RaftServer>: ServerExtension, ReplicatedLog {
   }
 }
 
-/// A server of lessons 1 to 4, whose configuration never changes.
+/// Adapts a server of lessons 1 to 4, whose configuration is fixed, by refusing all membership changes.
 public struct WithoutChanges<Inner: ReplicatedLog>: ServerExtension, Reconfigurable {
-  /// The server inside.
+  /// The wrapped server.
   public var inner: Inner
   /// The configuration with which the server was started.
   public let configuration: Configuration
@@ -39,13 +39,13 @@ public struct WithoutChanges<Inner: ReplicatedLog>: ServerExtension, Reconfigura
     (self.inner, self.configuration) = (inner, configuration)
   }
 
-  /// Whether the server inside compacts its log.
+  /// Whether the wrapped server compacts its log.
   public static var compactsLog: Bool { Inner.compactsLog }
 
-  /// The configuration is not in the log.
+  /// Always zero, because the configuration is not stored in the log.
   public var configurationIndex: Index { .zero }
 
-  /// Appends a command to the log, if the server leads.
+  /// Appends a command to the log if the server is the leader.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { inner.propose(command) }
 
   /// Refuses the change.
@@ -55,30 +55,30 @@ public struct WithoutChanges<Inner: ReplicatedLog>: ServerExtension, Reconfigura
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.unchanged), []) }
 }
 
-/// A server of lessons 1 to 6, which cannot hand its leadership over.
+/// Adapts a server of lessons 1 to 6 by refusing all leadership transfers.
 public struct WithoutTransfers<Inner: Reconfigurable>: ServerExtension, LeadershipTransferring {
-  /// The server inside.
+  /// The wrapped server.
   public var inner: Inner
 
   /// Wraps a server.
   public init(_ inner: Inner, in configuration: Configuration) { self.inner = inner }
 
-  /// Whether the server inside compacts its log.
+  /// Whether the wrapped server compacts its log.
   public static var compactsLog: Bool { Inner.compactsLog }
 
-  /// The configuration that is in force.
+  /// The current configuration.
   public var configuration: Configuration { inner.configuration }
 
-  /// Its index in the log.
+  /// The log index of the current configuration.
   public var configurationIndex: Index { inner.configurationIndex }
 
-  /// Appends a command to the log, if the server leads.
+  /// Appends a command to the log if the server is the leader.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { inner.propose(command) }
 
   /// Handles a membership change request.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) { inner.change(change) }
 
-  /// Declares these servers to be the cluster.
+  /// Forces a new set of voters.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { inner.resetPeers(to: voters) }
 
   /// Refuses the transfer.
@@ -88,14 +88,14 @@ public struct WithoutTransfers<Inner: Reconfigurable>: ServerExtension, Leadersh
 }
 
 extension ServiceServer: LeadershipTransferring where Server: LeadershipTransferring {
-  /// Hands the leadership over as the server inside does.
+  /// Forwards a leadership transfer to the wrapped server.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     handle { server in server.transferLeadership(to: target) }
   }
 }
 
 extension ServerExtension {
-  /// Starts the server inside.
+  /// Starts the wrapped server.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Self, [Effect]) {
@@ -111,25 +111,25 @@ extension ServerExtension {
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
     inner.receive(request, from: client)
   }
-  /// Handles a timeout.
+  /// Handles an expired timer.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { inner.timerFired(timer) }
-  /// Discards the beginning of the log.
+  /// Replaces the log through `index` with a snapshot.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     inner.compact(through: index, data)
   }
 
-  /// What the server must not lose in a crash.
+  /// The state that must survive a crash.
   public var persistent: PersistentState { inner.persistent }
-  /// What Figure 2 says about the server.
+  /// The server's role, term and log indexes (Figure 2).
   public var status: Status { inner.status }
-  /// The position before the first entry that the server still holds.
+  /// The position just before the first entry in the log.
   public var base: LogPosition { inner.base }
-  /// Which configuration is in force, or nil if it never changes.
+  /// The current configuration, or nil if the membership is fixed.
   public var membership: MembershipStatus? { inner.membership }
-  /// A snapshot of the state machine, if that is part of the server.
+  /// A snapshot of the state machine, if the server contains one.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { inner.stateMachineSnapshot }
-  /// Whether the server writes to its disk itself.
+  /// Whether the server manages its own storage.
   public static var writesToDisk: Bool { Inner.writesToDisk }
-  /// Whether a state machine is part of the server.
+  /// Whether the server contains its state machine.
   public static var holdsStateMachine: Bool { Inner.holdsStateMachine }
 }

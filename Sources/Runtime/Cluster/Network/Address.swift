@@ -8,50 +8,53 @@ import Vocabulary
   import Glibc
 #endif
 
-/// Where a server listens: a host, by its name or number, and a port.
+/// A TCP address: a host name or IP address, and a port.
 public struct Address: Hashable, Sendable {
-  /// The host's name or number.
+  /// The host name or IP address.
   public let host: String
-  /// The port. Zero stands for any port that is free.
+  /// The port. When listening, zero selects any free port.
   public let port: UInt16
 
-  /// A port of a host.
+  /// Creates an address from a host and a port.
   public init(host: String, port: UInt16) {
     self.host = host
     self.port = port
   }
 
-  /// Reads `host:port`, or `[host]:port` for a host's number with colons in it.
+  /// Parses `host:port`, or `[host]:port` for an IPv6 address.
   ///
-  /// - Throws: `ClusterFailure` if the text is something else.
+  /// - Throws: `ClusterFailure` if the text is malformed.
   public init(_ text: String) throws(ClusterFailure) {
     guard let colon = text.lastIndex(of: ":"), let port = UInt16(text[text.index(after: colon)...]) else {
-      throw ClusterFailure("\"\(text)\" is no address: write a host and a port, as in 127.0.0.1:7101")
+      throw ClusterFailure("\"\(text)\" is not a valid address: expected HOST:PORT, such as 127.0.0.1:7101")
     }
     var host = text[..<colon]
     if host.hasPrefix("["), host.hasSuffix("]") { host = host.dropFirst().dropLast() }
-    guard !host.isEmpty else { throw ClusterFailure("\"\(text)\" names no host: write one, as in 127.0.0.1:\(port)") }
+    guard !host.isEmpty else {
+      throw ClusterFailure("\"\(text)\" has no host: expected HOST:PORT, such as 127.0.0.1:\(port)")
+    }
     self.init(host: String(host), port: port)
   }
 
-  /// Reads the addresses of servers, as in `1=host:7101,2=host:7102`.
+  /// Parses a list of server IDs and addresses, such as `1=host:7101,2=host:7102`.
   ///
-  /// - Throws: `ClusterFailure` if the text is something else.
+  /// - Throws: `ClusterFailure` if the text is malformed or repeats an ID.
   public static func list(_ text: String) throws(ClusterFailure) -> [ServerID: Address] {
     var addresses: [ServerID: Address] = [:]
     for item in text.split(separator: ",") {
       let parts = item.split(separator: "=", maxSplits: 1)
       guard parts.count == 2, let id = Int(parts[0]).flatMap({ ServerID(exactly: $0) }), addresses[id] == nil else {
-        throw ClusterFailure("\"\(item)\" names no server: write a number and an address, as in 1=host:7101")
+        throw ClusterFailure(
+          "\"\(item)\" is not a valid server: expected a unique ID and an address, as in 1=host:7101")
       }
       addresses[id] = try Address(String(parts[1]))
     }
     return addresses
   }
 
-  /// Reads addresses of which any will do, as in `host:6401,host:6402`.
+  /// Parses a comma-separated list of addresses, such as `host:6401,host:6402`.
   ///
-  /// - Throws: `ClusterFailure` if the text is something else.
+  /// - Throws: `ClusterFailure` if the text is malformed.
   package static func alternatives(_ text: String) throws(ClusterFailure) -> [Address] {
     var addresses: [Address] = []
     for item in text.split(separator: ",", omittingEmptySubsequences: false) {
@@ -60,12 +63,12 @@ public struct Address: Hashable, Sendable {
     return addresses
   }
 
-  /// Looks the host up.
+  /// Resolves the host name. This can block.
   ///
-  /// - Throws: `ClusterFailure` if the system does not know it.
+  /// - Throws: `ClusterFailure` if the host cannot be resolved.
   package func resolved() throws(ClusterFailure) -> SocketAddress { try resolved(by: 0) }
 
-  /// The address as the system takes it, if it has the host's number, and not its name. That takes no time.
+  /// The socket address if the host is a numeric IP address, or nil. This never blocks.
   var numbered: SocketAddress? { try? resolved(by: AI_NUMERICHOST) }
 
   private func resolved(by flags: Int32) throws(ClusterFailure) -> SocketAddress {
@@ -76,7 +79,7 @@ public struct Address: Hashable, Sendable {
     let code = getaddrinfo(host, String(port), &hints, &list)
     defer { if let list { freeaddrinfo(list) } }
     guard code == 0, let first = list?.pointee, let address = first.ai_addr else {
-      throw ClusterFailure("cannot find the host \(host): \(String(cString: gai_strerror(code)))")
+      throw ClusterFailure("cannot resolve the host \(host): \(String(cString: gai_strerror(code)))")
     }
     let bytes = UnsafeRawBufferPointer(start: address, count: Int(first.ai_addrlen))
     return SocketAddress(family: first.ai_family, bytes: Array(bytes))
@@ -89,20 +92,20 @@ extension Address: CustomStringConvertible {
 }
 
 extension Address {
-  /// Ports of this machine on which no process listens now, the first from `first` on.
+  /// Returns `count` loopback ports that are currently free, searching upward from `first`. The ports are not reserved.
   ///
-  /// - Throws: `ClusterFailure` if there are not so many.
+  /// - Throws: `ClusterFailure` if too few ports are free.
   public static func freePorts(_ count: Int, from first: UInt16) throws(ClusterFailure) -> [UInt16] {
     var ports: [UInt16] = []
     for port in first...UInt16.max {
       if (try? Socket.listening(at: Address(host: "127.0.0.1", port: port))) != nil { ports.append(port) }
       if ports.count == count { return ports }
     }
-    throw ClusterFailure("from port \(first) on there are no \(count) free ones: end a process that uses some")
+    throw ClusterFailure("cannot find \(count) free ports starting at \(first): stop a process that is using them")
   }
 }
 
-/// An address as the system takes it.
+/// A resolved address, as the bytes of a `sockaddr`.
 package struct SocketAddress: Hashable, Sendable {
   let family: Int32
   let bytes: [UInt8]
@@ -124,12 +127,12 @@ package struct SocketAddress: Hashable, Sendable {
   }
 }
 
-/// Why a server cannot start or go on, in words for a person.
+/// An error that prevents a server or a client from starting or continuing.
 public struct ClusterFailure: Error, Hashable, CustomStringConvertible {
-  /// What is wrong, and what to do.
+  /// The cause of the error and, where possible, its remedy.
   public let description: String
 
-  /// A failure, in words for a person.
+  /// Creates an error with a human-readable message.
   public init(_ description: String) {
     self.description = description
   }

@@ -1,18 +1,18 @@
-/// Bytes that are added at the end and removed at the front. Short messages use the same memory, one after the other.
+/// A FIFO byte buffer that reuses its storage for short messages.
 struct ByteQueue {
   private var storage: [UInt8] = []
-  /// So many bytes of the storage were removed.
+  /// The number of bytes at the front of the storage that have been removed.
   private var start = 0
 
-  /// So many bytes of memory an empty queue keeps at most.
+  /// The maximum capacity that an empty queue retains.
   private static let reserve = 1 << 12
 
   var bytes: ArraySlice<UInt8> { storage[start...] }
   var count: Int { storage.count - start }
 
-  /// Has a function add bytes at the end.
+  /// Calls `add` to append bytes.
   mutating func append(_ add: (inout [UInt8]) -> Void) {
-    // Fewer bytes are moved than were removed, so a long queue costs no more for each byte than a short one.
+    // Compaction moves fewer bytes than were removed, so the amortized cost per byte is constant.
     if start > count { (storage, start) = (Array(bytes), 0) }
     add(&storage)
   }

@@ -1,14 +1,14 @@
-/// A connection, with the bytes that have arrived and were not read yet, and those that are still to be sent.
+/// A non-blocking TCP connection with input and output buffers.
 package final class Connection {
   package let socket: Socket
   private var arrived = ByteQueue()
   private var output = ByteQueue()
-  /// Whether the connection still works, as far as is known.
+  /// False once the connection is closed or known to be broken.
   package private(set) var isOpen = true
-  /// Whether the other side sends nothing more.
+  /// Whether the peer has closed its sending side.
   private(set) var hasEnded = false
 
-  /// What is read at a time. It grows while the other side fills it, so that an idle connection takes little memory.
+  /// The read buffer. It starts small and grows under load, so that an idle connection uses little memory.
   private var part = [UInt8](repeating: 0, count: 1 << 10)
   private static let maxChunkBytes = 1 << 16
 
@@ -16,20 +16,20 @@ package final class Connection {
     self.socket = socket
   }
 
-  /// The bytes that have arrived.
+  /// The received bytes that have not been consumed.
   package var input: ArraySlice<UInt8> { arrived.bytes }
 
-  /// How many bytes are still to be sent.
+  /// The number of unsent bytes.
   package var backlog: Int { output.count }
 
-  /// Reads what has arrived, as long as no more than `limit` bytes wait. At its end the connection is closed.
+  /// Reads from the socket until `limit` bytes are buffered. Closes the connection at the end of the stream.
   package func receive(limit: Int) {
     receiveRequests(limit: limit)
     if hasEnded { close() }
   }
 
-  /// Reads what has arrived, as long as no more than `limit` bytes wait. At its end the connection stays open: the
-  /// other side may have sent its last request, and wait for the reply.
+  /// Reads from the socket until `limit` bytes are buffered. The connection stays open at the end of the stream,
+  /// because the peer may still be waiting for the reply to its last request.
   func receiveRequests(limit: Int) {
     while isOpen, arrived.count < limit {
       switch part.withUnsafeMutableBytes({ socket.read(into: $0) }) {
@@ -45,18 +45,18 @@ package final class Connection {
     }
   }
 
-  /// Removes bytes that were read.
+  /// Consumes bytes from the input.
   package func remove(_ count: Int) { arrived.removeFirst(count) }
 
-  /// Sends bytes, now or when the other side takes them.
+  /// Queues bytes for the next flush.
   package func send(_ bytes: [UInt8]) { send { $0 += bytes } }
 
-  /// Sends the bytes that a function adds to those that wait.
+  /// Calls `add` to append bytes to the output buffer.
   func send(_ add: (inout [UInt8]) -> Void) {
     if isOpen { output.append(add) }
   }
 
-  /// Sends as much as the system takes.
+  /// Sends as many buffered bytes as the socket accepts.
   package func flush() {
     while isOpen, backlog > 0 {
       guard let count = socket.write(output.bytes) else { return close() }
@@ -65,7 +65,7 @@ package final class Connection {
     }
   }
 
-  /// Gives the connection up.
+  /// Marks the connection as closed and discards unsent bytes.
   package func close() {
     isOpen = false
     output = ByteQueue()

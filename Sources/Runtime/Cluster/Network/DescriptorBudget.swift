@@ -1,17 +1,17 @@
-/// How a process divides the file descriptors that the system allows it, so that no kind of connection can use up
-/// those of another kind, or those that a snapshot needs.
+/// Divides the process's file descriptor limit, so that one kind of connection cannot starve the other kinds or prevent
+/// a snapshot from opening its files.
 struct DescriptorBudget {
-  /// Connections of Redis clients.
+  /// The maximum number of Redis connections.
   let redisClients: Int
-  /// Connections that others make to the port for servers.
+  /// The maximum number of inbound connections to the server port.
   let arrivals: Int
-  /// Connections to the status server.
+  /// The maximum number of connections to the status server.
   let statusClients: Int
 
   /// The budget of this process.
   static let current = DescriptorBudget(limit: Socket.limit)
 
-  /// Files and listeners have 64 descriptors. What the three shares leave is for connections to other servers.
+  /// Reserves 64 descriptors for files and listeners. Those left after the three shares are for outbound connections.
   init(limit: Int) {
     let sockets = limit - min(64, limit / 2)
     redisClients = max(1, min(limit / 2, sockets / 8 * 5))

@@ -1,7 +1,7 @@
 import Dispatch
 import Synchronization
 
-/// Finds a host by its name, in another thread: that can take seconds, and a server has heartbeats to send.
+/// Resolves a host name on a background thread, because a lookup can take seconds and must not delay heartbeats.
 final class HostLookup: Sendable {
   enum Outcome: Sendable {
     case found(SocketAddress)
@@ -10,7 +10,7 @@ final class HostLookup: Sendable {
 
   private let state: Mutex<Outcome?>
 
-  /// Begins to look a host up. If the address has its number instead of its name, there is nothing to look up.
+  /// Starts the lookup. A numeric address is resolved immediately.
   init(_ address: Address) {
     state = Mutex(address.numbered.map { .found($0) })
     guard outcome == nil else { return }
@@ -20,6 +20,6 @@ final class HostLookup: Sendable {
     }
   }
 
-  /// Where the host is, or nil as long as that is not known.
+  /// The result, or nil while the lookup is in progress.
   var outcome: Outcome? { state.withLock { $0 } }
 }

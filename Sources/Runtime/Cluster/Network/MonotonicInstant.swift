@@ -6,15 +6,15 @@
   import Glibc
 #endif
 
-/// A moment on the clock that never goes back, and that goes on while the machine sleeps.
+/// An instant on a monotonic clock that keeps running while the machine sleeps.
 ///
-/// It stands for `ContinuousClock.Instant`, and reads the same clock. To copy or compare one of those takes a call of
-/// the runtime, and a process looks at all its deadlines in each round.
+/// It uses the same clock as `ContinuousClock.Instant`. That type needs a runtime call for each copy or comparison,
+/// which is too slow for an event loop that checks every deadline in every round.
 package struct MonotonicInstant: Comparable, Sendable {
-  /// Since the machine has started.
+  /// The time since boot.
   private let nanoseconds: Int64
 
-  /// What the clock reads.
+  /// The current instant.
   package static var now: MonotonicInstant {
     var time = timespec()
     #if canImport(Darwin)
@@ -36,15 +36,15 @@ package struct MonotonicInstant: Comparable, Sendable {
   package static func - (later: MonotonicInstant, earlier: MonotonicInstant) -> Duration { earlier.duration(to: later) }
 }
 
-/// The earlier of two deadlines. Nil stands for none.
+/// The earlier of two deadlines, where nil means no deadline.
 func earlier(_ one: MonotonicInstant?, _ other: MonotonicInstant?) -> MonotonicInstant? {
   if let one, let other { min(one, other) } else { one ?? other }
 }
 
 extension Duration {
-  /// Whole nanoseconds, of about a century at most: so many can be added to a moment.
+  /// The duration in whole nanoseconds, clamped to about a century so that adding it to an instant cannot overflow.
   var nanoseconds: Int64 {
-    // Almost all durations are some seconds at most. They need no division of 128 bits.
+    // Fast path: durations of a few seconds or less need no 128-bit division.
     if let attoseconds = Int64(exactly: attoseconds) { return attoseconds / 1_000_000_000 }
     let (seconds, attoseconds) = components
     let century: Int64 = 100 * 365 * 24 * 3600

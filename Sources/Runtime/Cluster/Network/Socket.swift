@@ -6,7 +6,7 @@
   import Glibc
 #endif
 
-/// A TCP socket that never blocks. It is closed when nothing refers to it any more.
+/// A non-blocking TCP socket. It is closed when it is deallocated.
 package final class Socket {
   let descriptor: Int32
 
@@ -15,39 +15,39 @@ package final class Socket {
   }
 
   deinit {
-    // A process that was started a moment ago may still have a copy, which would keep the port or the connection.
+    // A newly forked child may still have a copy of the descriptor, which would keep the port or connection open.
     shutdown(descriptor, Int32(SHUT_RDWR))
     close(descriptor)
   }
 
-  // MARK: Making sockets
+  // MARK: Creating sockets
 
-  /// A socket that listens at an address.
+  /// Returns a socket that listens on an address.
   ///
-  /// - Throws: `ClusterFailure` if it cannot, above all because another process does.
+  /// - Throws: `ClusterFailure` if the address cannot be bound, usually because it is in use.
   package static func listening(at address: Address) throws(ClusterFailure) -> Socket {
     let place = try address.resolved()
-    guard let socket = make(place.family) else { throw failure("make a socket for", address) }
+    guard let socket = make(place.family) else { throw failure("create a socket for", address) }
     socket.set(SOL_SOCKET, SO_REUSEADDR)
-    guard place.withPointer({ bind(socket.descriptor, $0, $1) }) == 0 else { throw failure("listen at", address) }
-    guard listen(socket.descriptor, 1024) == 0 else { throw failure("listen at", address) }
+    guard place.withPointer({ bind(socket.descriptor, $0, $1) }) == 0 else { throw failure("listen on", address) }
+    guard listen(socket.descriptor, 1024) == 0 else { throw failure("listen on", address) }
     return socket
   }
 
   private static func failure(_ action: String, _ address: Address) -> ClusterFailure {
     let code = errno
-    let remedy = code == EADDRINUSE ? ". Another process uses this port: end it, or take another port" : ""
+    let remedy = code == EADDRINUSE ? ". Stop the process that is using this port, or choose another port" : ""
     return ClusterFailure("cannot \(action) \(address): \(String(cString: strerror(code)))\(remedy)")
   }
 
-  /// A socket that is about to be connected. Nil, if the system has no more of them, or knows no way.
+  /// Starts connecting to an address. Returns nil on an immediate error, such as no free descriptor or no route.
   package static func connecting(to place: SocketAddress) -> Socket? {
     guard let socket = make(place.family) else { return nil }
     let result = place.withPointer { connect(socket.descriptor, $0, $1) }
     return result == 0 || errno == EINPROGRESS ? socket : nil
   }
 
-  /// The next connection that another process has made to a listening socket, or nil.
+  /// Accepts a pending connection, or returns nil if there is none.
   package func accepted() -> Socket? {
     let number = accept(descriptor, nil, nil)
     return number >= 0 ? Socket(number).prepared() : nil
@@ -60,9 +60,9 @@ package final class Socket {
 
   private func prepared() -> Socket? {
     guard fcntl(descriptor, F_SETFL, O_NONBLOCK) == 0, fcntl(descriptor, F_SETFD, FD_CLOEXEC) == 0 else { return nil }
-    // A small message must not wait for the next one.
+    // Disable Nagle's algorithm, which delays small messages.
     set(Self.tcp, TCP_NODELAY)
-    // Otherwise the connection of a machine that is gone would stay forever: its last packets may be lost, too.
+    // Without keepalives, a connection to a machine that has disappeared would stay open forever.
     set(SOL_SOCKET, SO_KEEPALIVE)
     set(Self.tcp, Self.idleTime, to: 30)
     set(Self.tcp, TCP_KEEPINTVL, to: 10)
@@ -78,7 +78,7 @@ package final class Socket {
     setsockopt(descriptor, level, option, &value, socklen_t(MemoryLayout<Int32>.size))
   }
 
-  /// Has the connection break when the other side has acknowledged nothing for so long, although something was sent.
+  /// Makes the connection fail when sent data remains unacknowledged for `duration`.
   func breakAfterSilence(of duration: Duration) {
     #if canImport(Darwin)
       set(Self.tcp, TCP_RXT_CONNDROPTIME, to: Int32(max(1, duration / .seconds(1))))
@@ -87,11 +87,11 @@ package final class Socket {
     #endif
   }
 
-  /// How many sockets and files the process can have. `DescriptorBudget` divides them.
+  /// The process's file descriptor limit, which `DescriptorBudget` divides.
   static let limit: Int = {
     var limit = rlimit()
     guard getrlimit(descriptors, &limit) == 0 else { return 256 }
-    // More than this macOS does not allow, whatever it says.
+    // macOS allows no more than 10,240, regardless of the hard limit that it reports.
     limit.rlim_cur = max(limit.rlim_cur, min(limit.rlim_max, 10_240))
     _ = setrlimit(descriptors, &limit)
     return Int(clamping: limit.rlim_cur)
@@ -99,7 +99,7 @@ package final class Socket {
 
   // MARK: Reading and writing
 
-  /// The port at which the socket listens.
+  /// The local port of the socket.
   package var port: UInt16 {
     var storage = sockaddr_storage()
     var length = socklen_t(MemoryLayout<sockaddr_storage>.size)
@@ -107,42 +107,42 @@ package final class Socket {
       pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { getsockname(descriptor, $0, &length) }
     }
     guard result == 0 else { return 0 }
-    // Both kinds of addresses have the port in the third and fourth byte.
+    // IPv4 and IPv6 addresses both store the port in the third and fourth bytes.
     return withUnsafeBytes(of: storage) { UInt16($0[2]) << 8 | UInt16($0[3]) }
   }
 
-  /// Whether an attempt to connect has succeeded, once the socket can be written to.
+  /// Whether the connection attempt succeeded. Valid once the socket is writable.
   var isConnected: Bool {
     var code: Int32 = 0
     var length = socklen_t(MemoryLayout<Int32>.size)
     return getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &code, &length) == 0 && code == 0
   }
 
-  /// What there is to read.
+  /// The result of a read.
   enum Arrival {
-    /// So many bytes; none, if nothing has arrived.
+    /// The number of bytes read, or zero if no data is available.
     case bytes(Int)
-    /// The other side sends nothing more. It may still read.
+    /// The peer has closed its sending side, but may still be reading.
     case end
     /// The connection is broken.
     case failure
   }
 
-  /// Reads what has arrived, at most as much as fits.
+  /// Reads available data into `buffer`.
   func read(into buffer: UnsafeMutableRawBufferPointer) -> Arrival {
     let count = recv(descriptor, buffer.baseAddress, buffer.count, 0)
     if count > 0 { return .bytes(count) }
     return count == 0 ? .end : Self.mayGoOn ? .bytes(0) : .failure
   }
 
-  /// Writes as much as the system takes now, and returns how much that is. Nil, if the connection is broken.
+  /// Writes without blocking. Returns the number of bytes written, or nil if the connection is broken.
   func write(_ bytes: ArraySlice<UInt8>) -> Int? {
     let count = bytes.withUnsafeBytes { send(descriptor, $0.baseAddress, $0.count, Self.noSignal) }
     if count >= 0 { return count }
     return Self.mayGoOn ? 0 : nil
   }
 
-  /// Tells the other side that nothing more will be sent.
+  /// Shuts down the sending side.
   func finishSending() { shutdown(descriptor, Int32(SHUT_WR)) }
 
   private static var mayGoOn: Bool { errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR }

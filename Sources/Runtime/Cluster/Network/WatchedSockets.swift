@@ -6,24 +6,24 @@
   import Glibc
 #endif
 
-/// The sockets for which a process waits.
+/// A set of sockets to wait for with `poll`.
 package struct WatchedSockets {
   private var list: [pollfd] = []
-  /// Where each descriptor is in the list. Descriptors are small numbers.
+  /// The position of each descriptor in the list, indexed by descriptor.
   private var places: [Int] = []
 
   private static let nowhere = -1
 
-  /// No socket yet.
+  /// Creates an empty set.
   package init() {}
 
-  /// Watches no socket any more, and keeps the memory for the next round.
+  /// Removes all sockets and keeps the storage for the next round.
   mutating func removeAll() {
     for watched in list { places[Int(watched.fd)] = Self.nowhere }
     list.removeAll(keepingCapacity: true)
   }
 
-  /// Waits until a socket can be read from or written to, whichever is wanted. That it is broken is always noticed.
+  /// Watches a socket for reading, writing or both. A broken connection is always reported.
   package mutating func add(_ socket: Socket, toRead: Bool = true, toWrite: Bool = false) {
     let descriptor = Int(socket.descriptor)
     if descriptor >= places.count {
@@ -34,20 +34,20 @@ package struct WatchedSockets {
     list.append(pollfd(fd: socket.descriptor, events: Int16(events), revents: 0))
   }
 
-  /// Waits until there is something to do with one of the sockets, or until this moment.
+  /// Waits until a socket is ready or the deadline passes.
   package mutating func wait(until deadline: MonotonicInstant) { wait(atMost: deadline - .now) }
 
-  /// Waits until there is something to do with one of the sockets, or for so long.
+  /// Waits until a socket is ready, for at most `limit`.
   mutating func wait(atMost limit: Duration) {
-    // Rounded up: what comes too early would have to wait again.
+    // Round up: waking early would only cause another wait.
     let milliseconds = (max(.zero, limit).nanoseconds + 999_999) / 1_000_000
     _ = poll(&list, nfds_t(list.count), Int32(clamping: milliseconds))
   }
 
-  /// Whether there is something to read, or the connection is broken.
+  /// Whether the socket is readable or broken.
   package func isReadable(_ socket: Socket) -> Bool { has(Int32(POLLIN) | Int32(POLLHUP) | Int32(POLLERR), socket) }
 
-  /// Whether the socket takes bytes, or the connection is broken.
+  /// Whether the socket is writable or broken.
   package func isWritable(_ socket: Socket) -> Bool { has(Int32(POLLOUT) | Int32(POLLHUP) | Int32(POLLERR), socket) }
 
   func isBroken(_ socket: Socket) -> Bool { has(Int32(POLLHUP) | Int32(POLLERR), socket) }

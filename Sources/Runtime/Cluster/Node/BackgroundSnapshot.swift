@@ -4,45 +4,45 @@ import Persistence
 import Synchronization
 import Vocabulary
 
-/// An event that another thread handles, with a copy of the server, because it is about the whole state.
+/// Takes or installs a snapshot on a background thread, using a copy of the server.
 ///
-/// To serialize a large state, or to read one, to write it and to sync it can take many seconds. The server goes on
-/// meanwhile, and answers its leader: a copy of a value costs nothing, and does not change when the original does.
+/// Serializing or loading a large state, writing it and syncing it can take seconds, and the server must keep handling
+/// messages meanwhile. Because the server is a value type, the copy is cheap and is unaffected by later changes.
 final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   enum Event: Sendable {
-    /// It is time for a snapshot.
+    /// The server needs a new snapshot.
     case snapshotDue
     /// The last chunk of a leader's snapshot has arrived.
     case snapshotArrived(InstallSnapshot, from: ServerID)
   }
 
   enum Outcome: Sendable {
-    /// The copy has compacted its log, and what it wrote is on the disk.
+    /// The copy has compacted its log and synced its new journal.
     case compacted(Server)
-    /// The snapshot is taken, and the copy could not compact its log. The server itself will say why.
+    /// The snapshot was taken, but the copy could not compact its log. The server retries and reports the reason.
     case taken(last: Index, data: [UInt8])
-    /// The log has to stay as it is for now. By the time the snapshot was taken the server itself may see that
-    /// differently, but it would write its whole journal between two heartbeats.
+    /// The log cannot be compacted yet. The server does not retry with this snapshot, because success would mean
+    /// rewriting the whole journal on its own thread.
     case postponed
-    /// The copy has installed the leader's snapshot. The new journal is on the disk, and these effects are left.
+    /// The copy has installed the leader's snapshot and synced its new journal. The remaining effects are attached.
     case installed(Server, [Effect])
-    /// There is nothing that takes long.
+    /// No background work was needed.
     case none
     case failed(DiskFailure)
   }
 
   let event: Event
   private let outcome = Mutex<Outcome?>(nil)
-  /// What the server will replace. To free the memory and the file of a large state takes long, too, so the other
-  /// thread lets go of them last.
+  /// The state and journal that will be replaced. Freeing them is also slow, so the background thread keeps the last
+  /// reference.
   private let replaced: Mutex<(server: Server, journal: FileDisk.HeldFile?)?>
-  /// The thread.
+  /// The serial queue that runs the work.
   private let queue: DispatchQueue
 
-  /// So many bytes are written between two syncs. The server's own syncs wait for no more than these.
+  /// The number of bytes written between syncs. This bounds how long the server's own syncs are delayed.
   private static var partSize: Int { 1 << 20 }
 
-  /// Begins with a copy of the server, as soon as the thread is free. The disk's changes so far must be synced.
+  /// Queues the work with a copy of the server. All earlier writes to the disk must have been synced.
   static func begin(
     _ event: Event, of server: Server, in group: GroupID, on disk: FileDisk, by queue: DispatchQueue
   ) -> BackgroundSnapshot {
@@ -109,12 +109,12 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     }
   }
 
-  /// Uses the outcome, if there is one by now.
+  /// Calls `body` with the outcome. Returns nil if the work has not finished.
   func use<Result: Sendable>(_ body: (Outcome) -> Result) -> Result? {
     outcome.withLock { $0.map(body) }
   }
 
-  /// Forgets the copy, and what was replaced.
+  /// Releases the copy and the replaced state on the background thread.
   func end() {
     queue.async {
       self.outcome.withLock { $0 = nil }
@@ -124,9 +124,10 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
 }
 
 extension [Effect] {
-  /// The writes that make a new file, if effects begin so, and the effects from where that file replaces another one.
+  /// Splits effects that rewrite a file into the writes that create the new file and the effects from the rename
+  /// onward. Returns nil for any other effects.
   ///
-  /// The file gets a name of its own here: the server itself may write one of the old name at the same time.
+  /// The new file is given a different name, because the server may be writing a file with the original name.
   fileprivate var withPreparedFile: (writes: [DiskWrite], rest: [Effect])? {
     for (place, effect) in enumerated() {
       guard case .write(.rename(let new, let file)) = effect else { continue }

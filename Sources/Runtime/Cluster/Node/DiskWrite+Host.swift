@@ -2,21 +2,21 @@ import Persistence
 import Vocabulary
 
 extension DiskWrite {
-  /// So many bytes a device writes wholly or not at all.
+  /// The number of bytes that a device writes atomically.
   private static let sector = 512
 
-  /// A short append to the journal, with zeros up to the end of its last sector. Any other change stays as it is.
+  /// The write, padded with zeros to the end of its last sector if it is a short append to the journal.
   ///
-  /// The next short appends then leave the size of the file alone, and their syncs have one thing less to write. A
-  /// server that starts takes the zeros for a torn tail (lesson 3). etcd fills 64 MB so. But the sectors of one write
-  /// reach the device in any order, and within the file's size a crash can leave a gap, which looks like corruption.
+  /// The next short appends then leave the file size unchanged, which makes their syncs cheaper. Recovery treats the
+  /// zeros as a torn tail (lesson 3). etcd preallocates 64 MB, but that is unsafe here: sectors reach the device in any
+  /// order, so a crash could leave a gap that looks like corruption.
   var fillingSector: DiskWrite {
     guard case .bytes(let bytes, Journal.file, let offset) = self, bytes.count < Self.sector else { return self }
     let rest = (Self.sector - (offset + bytes.count) % Self.sector) % Self.sector
     return .bytes(bytes + repeatElement(0, count: rest), of: Journal.file, at: offset)
   }
 
-  /// The change, in the files of a group. Those of the first group have the names that its server gives them.
+  /// The write, redirected to a group's files. Group 0 uses the file names without a prefix.
   func inFiles(of group: GroupID) -> DiskWrite {
     guard group > 0 else { return self }
     func name(_ file: String) -> String { "\(group)-\(file)" }
@@ -28,7 +28,7 @@ extension DiskWrite {
     }
   }
 
-  /// The files of a group, of all those on a disk.
+  /// Selects a group's files and removes the group prefix from their names.
   static func files(of group: GroupID, among files: [String: [UInt8]]) -> [String: [UInt8]] {
     guard group > 0 else { return files.filter { $0.key.first?.isNumber == false } }
     let prefix = "\(group)-"

@@ -1,4 +1,5 @@
-/// Random numbers for timers. A follower draws one for each request, and the system's would take a system call.
+/// A cheap random number generator for timeouts. A follower restarts its election timer on every request from the
+/// leader, and the system generator would make a system call each time.
 struct FastRandom: RandomNumberGenerator {
   private var counter = UInt64.random(in: 0 ... .max)
 
@@ -7,7 +8,7 @@ struct FastRandom: RandomNumberGenerator {
     return UInt64(truncatingIfNeeded: counter.hashValue)
   }
 
-  /// A duration that is drawn from a range, in whole nanoseconds.
+  /// Returns a random duration in a range, in whole nanoseconds.
   mutating func duration(in range: ClosedRange<Duration>) -> Duration {
     .nanoseconds(Int64.random(in: range.lowerBound.nanoseconds...range.upperBound.nanoseconds, using: &self))
   }

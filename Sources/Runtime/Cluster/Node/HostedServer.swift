@@ -2,39 +2,38 @@ import Dispatch
 import FileDisk
 import Vocabulary
 
-/// A server that a process runs, and what its host keeps for it: its timers, and what waits for it.
+/// A server together with the state that its host keeps for it: timers, queued events and pending effects.
 ///
-/// A process runs one server of each of its groups. A group is a cluster of its own, with its own leader, log and
-/// members.
+/// A process runs one server per group. Each group is an independent Raft cluster with its own leader, log and members.
 final class HostedServer<Server: ProcessServer> {
   /// The group to which the server belongs.
   let group: GroupID
   var server: Server
-  /// When its timers run out.
+  /// When each armed timer expires.
   var timers: [Timer: MonotonicInstant] = [:]
-  /// What it has to handle next.
+  /// The events waiting to be handled.
   var messages: [(Message, from: ServerID)] = []
   var requests: [(Request, from: ClientID)] = []
-  /// The effects of the latest events, which wait for the next sync.
+  /// The effects waiting for the next group commit.
   var effects: GroupCommit
-  /// The administrators who wait for an outcome.
+  /// The administrators waiting for a result.
   var waiting = WaitingOrders()
   /// Set while the server is kept out of elections, because its folder is a copy.
   var quarantine: Quarantine?
-  /// What another thread is to do for the server next.
+  /// The work waiting for the background thread.
   private var isSnapshotDue = false
   private var arrivedSnapshot: (lastChunk: InstallSnapshot, sender: ServerID)?
-  /// What that thread does now.
+  /// The work in progress on the background thread.
   private var longEvent: BackgroundSnapshot<Server>?
-  /// Whether the server has written something since then, so that the thread's copy is not what it was.
+  /// Whether the server has written to disk since the background thread copied it, which makes the copy stale.
   private var hasWritten = false
-  /// How the server was when its latest effects had been performed: this term and this log are on the disk.
+  /// The server's status when its latest effects had been performed. This term and this log are durable.
   private var durable: Status?
   private var role: Role?
-  /// The followers without which the server has a quorum, if it leads.
+  /// The followers that the server, as leader, does not need for a quorum.
   private(set) var spares = SpareFollowers()
 
-  /// A server that has started, with these effects.
+  /// Hosts a newly started server with its startup effects.
   init(of group: GroupID, _ server: Server, _ effects: [Effect]) {
     self.group = group
     self.server = server
@@ -63,7 +62,7 @@ final class HostedServer<Server: ProcessServer> {
     defer { messages.removeAll(keepingCapacity: true) }
     for (message, sender) in messages where quarantine?.admits(message) ?? true {
       if case .installSnapshot(let chunk) = message, chunk.isLast {
-        // The leader repeats it. So while another thread is busy, it may be lost.
+        // The leader retransmits the chunk, so it can be dropped while the background thread is busy.
         if longEvent == nil { arrivedSnapshot = (chunk, sender) }
       } else {
         effects.add(server.receive(message, from: sender))
@@ -71,8 +70,8 @@ final class HostedServer<Server: ProcessServer> {
     }
   }
 
-  /// Handles the waiting requests, until their time is up or they have filled a write. The rest wait for the next round,
-  /// so that a few large requests cannot hold up the heartbeats.
+  /// Handles queued requests until the time or size limit is reached. The rest wait for the next round, so that a few
+  /// large requests cannot delay heartbeats.
   func handleRequests() {
     guard !requests.isEmpty else { return }
     let end = MonotonicInstant.now + .milliseconds(5)
@@ -85,7 +84,7 @@ final class HostedServer<Server: ProcessServer> {
     } while handled < requests.count && bytes < 1 << 21 && .now < end
     requests.removeFirst(handled)
     guard !requests.isEmpty else { return }
-    // A client makes one call at a time, and repeats it while it waits. One copy is enough.
+    // A client makes one call at a time and retries it while waiting, so keep only its latest request.
     let latest = Dictionary(requests.map { ($0.from, $0.0) }) { $1.number >= $0.number ? $1 : $0 }
     var seen: Set<ClientID> = []
     requests = requests.compactMap { _, client in
@@ -93,12 +92,12 @@ final class HostedServer<Server: ProcessServer> {
     }
   }
 
-  /// Moves the quarantine on with the logs that other servers have reported, and ends it when the server has caught up.
+  /// Updates the quarantine with the logs that peers have reported, and ends it once the server has caught up.
   func advanceQuarantine(of id: ServerID, with reports: [ServerID: LogEnd]) {
     if let term = quarantine?.setFloor(from: reports, for: id, in: server.configuration),
       let peer = reports.keys.min(), term.number < .max
     {
-      // The server may have voted in any term up to this one. A message of a later term moves it past all of them.
+      // The server may have voted in any term up to this one. A message from the next term moves it past all of them.
       effects.add(server.receive(.requestVoteReply(RequestVote.Reply(term: term.next, granted: false)), from: peer))
     }
     if let floor = quarantine?.floor, server.status.last >= floor { quarantine = nil }
@@ -106,13 +105,13 @@ final class HostedServer<Server: ProcessServer> {
 
   // MARK: Snapshots
 
-  /// Whether another thread does something for the server.
+  /// Whether the background thread is working for this server.
   var hasLongEvent: Bool { longEvent != nil }
 
-  /// Whether something waits for that thread.
+  /// Whether work is waiting for the background thread.
   var needsLongEvent: Bool { isSnapshotDue || arrivedSnapshot != nil }
 
-  /// What another thread does with a snapshot, in braft's words.
+  /// The background thread's activity, using braft's names.
   var snapshotStatus: String {
     switch longEvent?.event {
     case .snapshotDue?: "saving"
@@ -121,13 +120,13 @@ final class HostedServer<Server: ProcessServer> {
     }
   }
 
-  /// Has a snapshot taken, unless one is being taken.
+  /// Requests a snapshot, unless one is already being taken.
   func askForSnapshot() {
     if case .snapshotDue? = longEvent?.event { return }
     isSnapshotDue = true
   }
 
-  /// Has another thread begin with what takes long. All effects must have been performed.
+  /// Starts any waiting background work. All effects must have been performed.
   func beginLongEvent(on disk: FileDisk, by queue: DispatchQueue) {
     guard longEvent == nil else { return }
     let event: BackgroundSnapshot<Server>.Event
@@ -144,7 +143,7 @@ final class HostedServer<Server: ProcessServer> {
     longEvent = .begin(event, of: server, in: group, on: disk, by: queue)
   }
 
-  /// Continues with what another thread has done, if it is ready. Returns the answer if that was a compaction.
+  /// Applies the result of the background work if it has finished. Returns the result of a compaction, if any.
   func finishLongEvent() throws(DiskFailure) -> Compaction? {
     guard let longEvent else { return nil }
     let end = longEvent.use { outcome in
@@ -174,9 +173,9 @@ final class HostedServer<Server: ProcessServer> {
     return answer
   }
 
-  /// Goes on as the copy that has installed the snapshot. What only the server itself has received meanwhile is lost.
-  /// If it has written nothing, and is not about to, these were heartbeats, and requests that clients repeat. Otherwise
-  /// the snapshot is installed anew.
+  /// Replaces the server with the copy that installed the snapshot, discarding the events handled since the copy was
+  /// made. That is safe only if they caused no writes, as with heartbeats and requests that clients retry. Otherwise
+  /// the installation starts over.
   private func install(
     _ outcome: BackgroundSnapshot<Server>.Outcome, _ chunk: InstallSnapshot, from sender: ServerID
   ) throws(DiskFailure) -> Compaction? {
@@ -193,7 +192,7 @@ final class HostedServer<Server: ProcessServer> {
 
   // MARK: Effects
 
-  /// Takes the effects that wait, in the order in which they are to be performed.
+  /// Removes the pending effects and returns them in execution order.
   func takeEffects() -> GroupCommit.Schedule {
     var group = GroupCommit()
     swap(&group, &effects)
@@ -203,7 +202,7 @@ final class HostedServer<Server: ProcessServer> {
     return schedule
   }
 
-  /// Notes that everything up to now is on the disk, and returns the server's status.
+  /// Records that all state is durable, and returns the server's status.
   @discardableResult
   func synced() -> Status {
     let status = server.statusWithoutCopy()
@@ -214,12 +213,12 @@ final class HostedServer<Server: ProcessServer> {
   /// The voters and learners of the server's configuration.
   var members: ServerSet { server.configurationWithoutCopy().members }
 
-  /// Chooses the spare followers anew, by what the leader knew of their logs at the last sync.
+  /// Recomputes the spare followers from their replication progress at the last sync.
   func chooseSpares(of leader: ServerID) {
     if let durable { spares.choose(of: leader, durable, in: server.configurationWithoutCopy()) }
   }
 
-  /// The server's role, if it has begun or ceased to lead since the last call.
+  /// Returns the server's status if it has gained or lost leadership since the last call.
   func takeChangeOfRole() -> Status? {
     guard let status = durable, status.role != role else { return nil }
     defer { role = status.role }
@@ -227,13 +226,13 @@ final class HostedServer<Server: ProcessServer> {
   }
 }
 
-/// The number of a group, from 0 on. A Redis client selects it as its database.
+/// A group's number, starting at 0. A Redis client selects it as a database.
 package typealias GroupID = Int
 
 extension ProcessServer {
-  /// The status. To read a property of an object Swift first copies it, here a whole server, but not to change it.
+  /// The status. Reading a property through a class copies the whole server first; a mutating access does not.
   fileprivate mutating func statusWithoutCopy() -> Status { status }
 
-  /// The configuration, likewise.
+  /// The configuration, also read without a copy.
   fileprivate mutating func configurationWithoutCopy() -> Configuration { configuration }
 }

@@ -10,19 +10,18 @@ import Vocabulary
   import Glibc
 #endif
 
-/// A process of a cluster: on a real disk, with real clocks, and connected to the others by TCP.
+/// Runs Raft servers in a process, with a real disk, a real clock and TCP connections.
 ///
-/// It is a host as `Notes/reference/host.md` describes it. One thread owns everything, and goes round: it waits until
-/// something arrives or a timer runs out; it reads everything that has arrived; it has its servers handle the timers
-/// that are due and the messages, and then the requests of clients. The effects of many events are performed together,
-/// so that they share a sync.
+/// `Node` is a host as specified in `Notes/reference/host.md`. Create one from a `NodePlan` and call `turn` in a loop,
+/// from a single thread. Each call is one round of the event loop: it waits for input or a timer, reads all input, and
+/// handles expired timers, then messages, then client requests. The effects of many events share one sync.
 ///
-/// A process runs a server of each group (braft's `NodeManager`). All of them share the ports, the thread, and the
+/// A process runs one server per group, like braft's `NodeManager`. The groups share the ports, the thread and the
 /// syncs.
 public final class Node<Server: ProcessServer> {
   let plan: NodePlan
   let log: (String) -> Void
-  /// The server of each group, at the place that is its group's number.
+  /// The servers, indexed by group.
   var servers: [HostedServer<Server>] = []
   private var disk: FileDisk
   private var shared = SharedJournal()
@@ -39,21 +38,21 @@ public final class Node<Server: ProcessServer> {
   private var unreachable: ServerSet = []
   private var chance = FastRandom()
   private var snapshotPace = SnapshotPace()
-  /// The thread that takes and installs snapshots, one after the other.
+  /// The serial queue that takes and installs snapshots.
   private let snapshots = DispatchQueue(label: "snapshots", qos: .utility)
 
-  /// How often a process looks whether that thread is ready.
+  /// The polling interval for finished snapshots.
   private static var snapshotCheck: Duration { .milliseconds(10) }
 
-  /// How many groups may hold an old journal open for that thread at a time.
+  /// The maximum number of groups with background work, each of which keeps an old journal open.
   private static var maxLongEvents: Int { 4 }
   /// The maximum time spent serving clients before the process checks its timers and peers again.
   private static var maxRoundDuration: Duration { .milliseconds(10) }
 
-  /// Starts the servers: the folder is read and checked, the servers start, the ports are opened, and only then is
-  /// anything written. `log` receives the process's log, a line at a time.
+  /// Locks and validates the data folder, starts the servers, and opens the ports. No data is written until all of
+  /// these steps have succeeded. `log` is called with each log line.
   ///
-  /// - Throws: `ClusterFailure`, if the folder or a port cannot be used.
+  /// - Throws: `ClusterFailure` if the folder or a port cannot be used.
   public init(_ plan: NodePlan, log: @escaping (String) -> Void) throws(ClusterFailure) {
     self.plan = plan
     self.log = log
@@ -61,8 +60,8 @@ public final class Node<Server: ProcessServer> {
     let folder: DataFolder
     do throws(DiskFailure) {
       disk = try FileDisk(folder: plan.folder, calls: plan.calls)
-      log("\(plan.id) has locked its folder")
-      log("\(plan.id) reads \(plan.folder)")
+      log("\(plan.id) locked its data folder")
+      log("\(plan.id) is reading \(plan.folder)")
       folder = try DataFolder(try disk.files(), for: plan)
       servers = try Self.boot(from: folder, plan)
       let logs = servers.map { LogEnd(recovered: $0.server.status) }
@@ -71,7 +70,7 @@ public final class Node<Server: ProcessServer> {
     } catch {
       throw ClusterFailure(error.description)
     }
-    log("\(plan.id) of the cluster \(plan.cluster.printable) is the owner of \(folder.isNew ? "a new" : "that") folder")
+    log("\(plan.id) of cluster \(plan.cluster.printable) is using \(folder.isNew ? "a new" : "its existing") folder")
     for line in servers.beginning(inNewFolder: folder.isNew) { log("\(plan.id) \(line)") }
     isQuarantined = folder.isCopy
     names = ClientNames(at: plan.id, startedAt: systemNanoseconds())
@@ -79,14 +78,14 @@ public final class Node<Server: ProcessServer> {
     clients = try RedisClients(plan)
     if let address = plan.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
     try stoppingAtFailure { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
-    log("\(plan.id) listens at \(plan.ports)")
+    log("\(plan.id) is listening on \(plan.ports)")
     if let warning = plan.exposureWarning { log(warning) }
     if isQuarantined { beginQuarantine() }
     network.connect(at: plan.now())
     try drain()
   }
 
-  /// The other thread uses the folder, too. Only when it has ended another process can have the folder.
+  /// Waits for the snapshot thread, which must stop using the folder before another process can lock it.
   deinit { snapshots.sync {} }
 
   private static func boot(from folder: DataFolder, _ plan: NodePlan) throws(DiskFailure) -> [HostedServer<Server>] {
@@ -98,23 +97,24 @@ public final class Node<Server: ProcessServer> {
           plan.id, in: folder.record.initialConfiguration, settings: plan.settings, from: image)
         servers.append(HostedServer(of: group, server, effects))
       } catch {
-        throw DiskFailure("\(plan.id) does not start from \(plan.folder): \(error.description)")
+        throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(error.description)")
       }
     }
     for hosted in servers { try folder.check(hosted.server, of: hosted.group) }
     return servers
   }
 
-  /// A server's name, for people. It says the group if there are several.
+  /// A server's name in log lines, including its group if there are several.
   func name(of hosted: HostedServer<Server>) -> String {
     plan.groups > 1 ? "\(plan.id) of group \(hosted.group)" : "\(plan.id)"
   }
 
   // MARK: One round
 
-  /// Waits for something to do, at most for `limit`, and does it.
+  /// Runs one round of the event loop, waiting at most `limit` for an event.
   ///
-  /// - Throws: `ClusterFailure`, if the disk fails. The process must not go on then.
+  /// - Throws: `ClusterFailure` if the disk fails or a peer shows that this server must stop. Do not call `turn` again
+  ///   after an error.
   public func turn(waitingAtMost limit: Duration = .seconds(1)) throws(ClusterFailure) {
     let now = plan.now()
     network.connect(at: now)
@@ -124,11 +124,11 @@ public final class Node<Server: ProcessServer> {
     statusServer?.watch(&sockets)
     let hasWork = clients.haveWork || statusServer?.hasWork == true || servers.contains { !$0.requests.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
-    // A server may be replaced here by what has become of its copy. So nothing new reaches it before.
+    // This can replace a server with its copy, so it must happen before new events are queued.
     try finishLongEvents()
     try receiveFromServers()
     clients.receive(sockets, naming: &names, atMost: running.maxClients)
-    // Only now the clock is read: a timer that had run out when a message arrived comes before that message.
+    // Read the clock after the sockets, so that a timer that expired before a message arrived is handled first.
     let arrival = plan.now()
     for hosted in servers { hosted.fireTimers(at: arrival) }
     clients.fireTimers(at: arrival)
@@ -139,10 +139,10 @@ public final class Node<Server: ProcessServer> {
   private func receiveFromServers() throws(ClusterFailure) {
     let wasJoining = registry.record.isJoining
     network.receive(sockets, naming: &names, deliver: dispatch)
-    // What these frames have changed in the record is on the disk before any of their effects is performed.
+    // These frames may have changed the record, which must be durable before any of their effects is performed.
     try saveRecord()
     if let reason = registry.record.reasonToStop {
-      throw ClusterFailure("\(plan.id) stops: \(reason). \(Advice.replace(plan.id)).")
+      throw ClusterFailure("\(plan.id) must stop: \(reason). \(Advice.replace(plan.id)).")
     }
     if registry.record.isJoining, !wasJoining { try restartAsJoining() }
     if isQuarantined { advanceQuarantine() }
@@ -156,7 +156,7 @@ public final class Node<Server: ProcessServer> {
 
   /// Restarts the servers without a configuration. Their logs are still empty.
   private func restartAsJoining() throws(ClusterFailure) {
-    log("\(plan.id) has met an existing cluster of other founders, and waits to be added to it, as with --join")
+    log("\(plan.id) found an existing cluster and is waiting to be added, as if started with --join")
     let quarantines = servers.map { $0.quarantine }
     try stoppingAtFailure { () throws(DiskFailure) in
       try shared.checkpoint(on: &disk)
@@ -167,8 +167,8 @@ public final class Node<Server: ProcessServer> {
 
   private func beginQuarantine() {
     log(
-      "\(plan.id)'s folder is a copy, and may be out of date: \(plan.id) stays out of elections until it has compared "
-        + "its log with the other voters'; --trust-folder skips that")
+      "\(plan.id)'s data folder is a copy and may be out of date, so \(plan.id) will not take part in elections "
+        + "until it has compared its log with the other voters (--trust-folder skips this check)")
     for hosted in servers { hosted.quarantine = Quarantine(timeout: plan.settings.election.timeout) }
     advanceQuarantine()
   }
@@ -181,7 +181,7 @@ public final class Node<Server: ProcessServer> {
     guard servers.allSatisfy({ $0.quarantine == nil }) else { return }
     isQuarantined = false
     registry.endQuarantine()
-    log("\(plan.id) takes part in elections again")
+    log("\(plan.id) has left quarantine and can take part in elections")
   }
 
   /// Logs each member of a group whose address is unknown, once.
@@ -192,21 +192,21 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Does something with the disk. If that fails, the process must not go on.
+  /// Runs a disk operation and turns a failure into a fatal error for the process.
   private func stoppingAtFailure(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
-    do throws(DiskFailure) { try action() } catch { throw ClusterFailure("the server stops: \(error)") }
+    do throws(DiskFailure) { try action() } catch { throw ClusterFailure("stopping after a disk error: \(error)") }
   }
 
-  /// How the servers of some groups are.
+  /// The status of each group in a range.
   func status(of groups: Range<GroupID>) -> [NodeStatus] {
     let (process, settings) = (NodeStatus.process(network, clients, registry), running.fields(with: plan.settings))
     return servers[groups].map { NodeStatus($0, of: plan, process: process, settings: settings) }
   }
 
-  /// How the server of a group is.
+  /// The status of one group.
   func status(of group: GroupID) -> NodeStatus { status(of: group..<group + 1)[0] }
 
-  /// When something has to be done although nothing arrives.
+  /// The earliest time at which the event loop must run even without input.
   private var deadline: MonotonicInstant? {
     let timers = servers.reduce(nil) { earlier($0, $1.timers.values.min()) }
     let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
@@ -230,13 +230,13 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Whether the process has a server of a group. What is for another group is lost, as if the server were down.
+  /// Whether the process hosts a group. Frames for other groups are dropped, as if the server were down.
   private func has(_ group: GroupID) -> Bool { servers.indices.contains(group) }
 
-  /// Handles everything that waits, and what follows from it.
+  /// Handles all queued events and the events that they cause.
   ///
-  /// Messages come first: they say what is committed, and the clients that wait for it get their replies before the
-  /// next commands go to the disk.
+  /// Messages come first because they advance the commit index, so waiting clients get their replies before the next
+  /// commands are written.
   private func drain() throws(ClusterFailure) {
     let end = MonotonicInstant.now + Self.maxRoundDuration
     repeat {
@@ -250,7 +250,7 @@ public final class Node<Server: ProcessServer> {
       if .now >= end { fireHeartbeats() }
       try performEffects()
     } while (clients.haveWork && .now < end) || servers.contains { !$0.effects.isEmpty }
-    // A key path here would keep the compiler from specializing this function, which costs a tenth of the throughput.
+    // A key path here would prevent the compiler from specializing this function, which lowers throughput.
     for hosted in servers where hosted.needsLongEvent && servers.count(where: { $0.hasLongEvent }) < Self.maxLongEvents
     {
       hosted.beginLongEvent(on: disk, by: snapshots)
@@ -267,13 +267,13 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Has heartbeats that have become due during a long round leave with its next effects.
+  /// Fires heartbeat timers that expired during a long round, so that the heartbeats are sent with the next effects.
   private func fireHeartbeats() {
     let now = plan.now()
     for hosted in servers where hosted.timers[.heartbeat].map({ $0 <= now }) == true { hosted.fireTimers(at: now) }
   }
 
-  /// Takes what the clients of this process ask for, and hands on what is for others.
+  /// Collects the requests and admin commands of local clients, and forwards those meant for other servers.
   private func takeFromClients() {
     for (request, group, target, client) in clients.takeRequests(naming: &names) {
       if target == plan.id {
@@ -287,7 +287,7 @@ public final class Node<Server: ProcessServer> {
 
   // MARK: Effects
 
-  /// Performs the effects of the latest events. The writes of all groups share a sync.
+  /// Performs the pending effects. The writes of all groups share a sync.
   private func performEffects() throws(ClusterFailure) {
     var all: [(schedule: GroupCommit.Schedule, of: GroupID)] = []
     for hosted in servers where !hosted.effects.isEmpty { all.append((hosted.takeEffects(), of: hosted.group)) }
@@ -306,7 +306,7 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Continues with what another thread has done for the servers.
+  /// Applies the results of finished background snapshots.
   private func finishLongEvents() throws(ClusterFailure) {
     try stoppingAtFailure { () throws(DiskFailure) in
       for group in servers.indices {
@@ -315,7 +315,7 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Makes the writes with which effects begin, and one sync for all of them.
+  /// Performs each group's first write, followed by one sync for all of them.
   private func writeTogether(_ round: [(write: DiskWrite, of: GroupID)]) throws(DiskFailure) {
     guard !round.isEmpty else { return }
     try shared.write(round, on: &disk)

@@ -1,17 +1,17 @@
 import Bytes
 import Vocabulary
 
-/// The connections of a process with the others of its cluster, and with programs that are its clients.
+/// A process's connections to its peers and to `StoreClient`s.
 ///
-/// A request travels on a connection that its sender has made, and the reply comes back on the same one. So TCP needs
-/// no packets of its own to acknowledge them.
+/// A request is sent on a connection that its sender opened, and the reply returns on the same connection. TCP can then
+/// piggyback its acknowledgments on data packets.
 final class NodeNetwork {
-  /// A connection that another process has made.
+  /// An inbound connection.
   private struct Arrival {
     let connection: Connection
     let begin: MonotonicInstant
     var handshake: Handshake
-    /// Who is at the other end, once it has been admitted.
+    /// The process at the other end, once it has been admitted.
     var sender: Sender?
 
     var maxFrameLength: Int {
@@ -25,7 +25,7 @@ final class NodeNetwork {
 
   private enum Sender {
     case server(ServerID)
-    /// A client, under the name that this process has given to its connection.
+    /// A client, with the ID that this process assigned to its connection.
     case client(ClientID)
 
     var name: String {
@@ -42,23 +42,23 @@ final class NodeNetwork {
   private let listener: Socket
   private var peers: [ServerID: Peer] = [:]
   private var arrivals: [Arrival] = []
-  /// Those of these connections whose senders are known.
+  /// The admitted inbound connections, by sender.
   private var servers: [ServerID: Connection] = [:]
   private var clients: [ClientID: Connection] = [:]
   /// The servers whose addresses are known, including this one.
   private(set) var known: ServerSet
   /// The servers for which a failure to connect has been logged.
   private var (unknownHosts, rejecting) = (ServerSet(), ServerSet())
-  /// How many connections were closed because of what arrived on them.
+  /// The number of connections closed because of invalid or rejected input.
   private(set) var refusals = 0
-  /// When each refusal was logged. The other side tries again every second, and the log need not repeat that.
+  /// When each rejection was last logged. The peer retries every second, so the log lines are rate-limited.
   private var loggedRefusals: [String: MonotonicInstant] = [:]
 
   private static let maxArrivals = DescriptorBudget.current.arrivals
-  /// As long as a process does not take so many bytes of replies, nothing more is read from it.
+  /// Backpressure: a connection with this many bytes of unsent replies is not read.
   private static let maxBacklog = 1 << 22
 
-  /// Listens for the other processes.
+  /// Starts listening on the server port.
   init(_ plan: NodePlan, _ registry: PeerRegistry, log: @escaping (String) -> Void) throws(ClusterFailure) {
     (self.plan, self.registry, self.log, known) = (plan, registry, log, [plan.id])
     guard let address = plan.addresses[plan.id] else { throw ClusterFailure("\(plan.id) has no address") }
@@ -76,25 +76,25 @@ final class NodeNetwork {
   /// Whether the address of a server is known.
   func knows(_ id: ServerID) -> Bool { known.contains(id) }
 
-  /// The servers to which there is a connection.
+  /// The connected peers.
   var connected: ServerSet { ServerSet(peers.filter { $0.value.hasAnswered }.keys.sorted()) }
 
-  /// When something has to be done although nothing arrives.
+  /// The earliest time at which a connection needs attention even without input.
   var deadline: MonotonicInstant? { peers.values.reduce(nil) { earlier($0, $1.deadline) } }
 
-  /// Connects to processes to which there is no connection.
+  /// Connects to any peer that is disconnected and due for a retry.
   func connect(at now: MonotonicInstant) {
     for (id, peer) in peers {
       switch peer.connect(at: now) {
       case .begun?: unknownHosts.remove(id)
       case .unknownHost? where unknownHosts.insert(id).inserted:
-        log("\(plan.id) cannot find the host of \(id), \(peer.address.description.printable), and goes on trying")
+        log("\(plan.id) cannot resolve the address of \(id) (\(peer.address.description.printable)); retrying")
       case .unknownHost?, nil: break
       }
     }
   }
 
-  /// Where all servers listen that this one knows. The receiver may have been started without some of them.
+  /// A frame with all known addresses, for a receiver that may have been started without some of them.
   private var introduction: PeerFrame { .addresses(registry.record.addresses.map { ServerAddress($0, at: "\($1)") }) }
 
   func watch(_ sockets: inout WatchedSockets) {
@@ -113,7 +113,7 @@ final class NodeNetwork {
     if frame.isReply, let connection = servers[id] { frame.send(on: connection) } else { peers[id]?.send(frame) }
   }
 
-  /// Sends a request with the next one that cannot wait, or after a delay.
+  /// Queues a request to be sent with the next urgent frame, or after `delay` at the latest.
   func send(_ request: PeerFrame, to id: ServerID, within delay: Duration) {
     announceIdentity()
     if !registry.expelled.contains(id) { peers[id]?.send(request, by: plan.now() + delay) }
@@ -126,7 +126,7 @@ final class NodeNetwork {
     for peer in peers.values { peer.send(.identity(registry.record.identity)) }
   }
 
-  /// Sends a response, if the client is a program that is connected to this process. Returns whether it is.
+  /// Sends a response to a `StoreClient`. Returns false if that client is not connected to this process.
   func respond(_ response: Response, to client: ClientID) -> Bool {
     guard let connection = clients[client] else { return false }
     if connection.backlog < Self.maxBacklog { PeerFrame.response(response, to: client).send(on: connection) }
@@ -139,12 +139,12 @@ final class NodeNetwork {
     for arrival in arrivals { arrival.connection.flush() }
   }
 
-  // MARK: What arrives
+  // MARK: Receiving
 
-  /// Takes a frame that has arrived from a server.
+  /// A handler for a frame from a server.
   typealias Delivery = (PeerFrame, _ from: ServerID) -> Void
 
-  /// Delivers what has arrived from admitted servers and from clients.
+  /// Delivers the frames received from admitted servers and clients.
   func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, deliver: Delivery) {
     let now = plan.now()
     for (id, peer) in peers { receiveReplies(of: peer, id, sockets, at: now, deliver) }
@@ -155,7 +155,7 @@ final class NodeNetwork {
       do throws(Undecodable) {
         try readFrames(at: place, &introduced, &names, deliver)
       } catch {
-        refuse("a connection of \(arrivals[place].sender?.name ?? "another process")", error)
+        refuse("a connection from \(arrivals[place].sender?.name ?? "an unidentified process")", error)
         connection.send(PeerFrame.refusal(error.description).bytes)
         connection.flush()
         connection.close()
@@ -168,7 +168,7 @@ final class NodeNetwork {
 
   /// Accepts new connections. At the limit, the oldest unidentified one is closed.
   private func accept(at now: MonotonicInstant) {
-    // A new connection must get its turn to be read before a later one can displace it.
+    // Limit the accepts per round, so that each new connection is read before a later one can evict it.
     for _ in 0..<max(1, Self.maxArrivals / 8) {
       guard let socket = listener.accepted() else { return }
       if arrivals.count >= Self.maxArrivals {
@@ -180,7 +180,7 @@ final class NodeNetwork {
     }
   }
 
-  /// Delivers what has come back on a connection that this process has made.
+  /// Delivers the replies received on an outbound connection.
   private func receiveReplies(
     of peer: Peer, _ id: ServerID, _ sockets: WatchedSockets, at now: MonotonicInstant, _ deliver: Delivery
   ) {
@@ -188,7 +188,7 @@ final class NodeNetwork {
     do throws(Undecodable) {
       try peer.receive(sockets, at: now) { first throws(Undecodable) in
         guard case .greeting(let greeting) = first, greeting.sender == id else {
-          throw Undecodable("it does not begin with a greeting of \(id)")
+          throw Undecodable("expected a greeting from \(id) as the first frame")
         }
         try registry.admit(greeting)
       } deliver: { frame in
@@ -201,11 +201,11 @@ final class NodeNetwork {
       rejecting.remove(id)
       for frame in [.identity(registry.record.identity), introduction] { peer.send(frame) }
     } else if peer.wasRejected, rejecting.insert(id).inserted {
-      log("\(id) closes the connections of \(plan.id) without an answer; it may run another version, so see its log")
+      log("\(id) closed the connection from \(plan.id) without replying; it may run another version, so check its log")
     }
   }
 
-  /// Forgets the connections of others that are closed, or have not said in time whose they are.
+  /// Drops inbound connections that are closed or have not sent a greeting in time.
   private func forgetConnections(at now: MonotonicInstant) {
     func isOver(_ arrival: Arrival) -> Bool {
       !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Peer.greetingTimeout)
@@ -218,19 +218,19 @@ final class NodeNetwork {
 
   private func refuse(_ connection: String, _ error: Undecodable) {
     refusals += 1
-    let (line, now) = ("\(plan.id) closes \(connection): \(error)", plan.now())
+    let (line, now) = ("\(plan.id) closed \(connection): \(error)", plan.now())
     loggedRefusals = loggedRefusals.filter { now - $0.value < .seconds(60) }
     guard registry.record.reasonToStop == nil, loggedRefusals.count < 64, loggedRefusals[line] == nil else { return }
     loggedRefusals[line] = now
     log(line)
   }
 
-  /// Connects to a server that was not among those with which this one was started, and tells the others of it.
+  /// Connects to a newly discovered server and announces its address to the other peers.
   private func meet(_ server: ServerAddress) {
     let addresses = registry.record.addresses
     guard let address = try? Address(server.address), addresses[server.id] != address else { return }
-    log("\(plan.id) meets \(server.id) at \(address.description.printable)")
-    // No number is used twice. So a server that has listened there before is gone for good.
+    log("\(plan.id) discovered \(server.id) at \(address.description.printable)")
+    // IDs are never reused, so a server that previously used this address is permanently gone.
     for (id, old) in addresses where old == address && id != plan.id {
       registry.setAddress(nil, of: id)
       peers[id] = nil
@@ -251,14 +251,14 @@ final class NodeNetwork {
       switch (frame, arrivals[place].sender) {
       case (_, nil) where !arrivals[place].handshake.isComplete:
         if let reply = try arrivals[place].handshake.receive(frame) { connection.send(reply.bytes) }
-      case (.challenge, nil): throw Undecodable("it offers a password, and \(plan.id) was started without one")
+      case (.challenge, nil): throw Undecodable("a password was offered, but \(plan.id) was started without one")
       case (.greeting(let greeting), nil):
         try admit(greeting, at: place)
-        // A server knows best where it listens, unless a person has said how to reach it from here.
+        // Use the address that the peer advertises, unless the startup options specify one.
         let sender = greeting.sender
         if plan.addresses[sender] == nil { introduced.append(ServerAddress(sender, at: greeting.address)) }
       case (.clientGreeting(let greeting), nil): try admit(greeting, as: names.take(), at: place)
-      case (_, nil): throw Undecodable("it does not begin with a greeting")
+      case (_, nil): throw Undecodable("expected a greeting as the first frame")
       case (.identity(let identity), .server(let sender)): try registry.update(sender, to: identity)
       case (_, .server(let sender)) where registry.expelled.contains(sender):
         throw Undecodable("\(sender) no longer belongs to this cluster")
@@ -269,7 +269,7 @@ final class NodeNetwork {
       // A client makes one call at a time, so only its latest request matters.
       case (.request(let latest, let group, _), .client(let name)) where latest.hasOneCommand:
         request = .request(latest, in: group, from: name)
-      case (_, .client): throw Undecodable("a client sends requests of one command, and nothing else")
+      case (_, .client): throw Undecodable("a client may send only single-command requests")
       }
     }
     if let request { deliver(request, plan.id) }
@@ -277,10 +277,10 @@ final class NodeNetwork {
 
   private func admit(_ greeting: Greeting, at place: Int) throws(Undecodable) {
     let (connection, sender) = (arrivals[place].connection, greeting.sender)
-    // A server that is refused gets the greeting too: it may learn from it that its own folder is at fault.
+    // Send the greeting even to a rejected server, which may learn from it that its own folder is at fault.
     connection.send(PeerFrame.greeting(registry.greeting(for: sender)).bytes)
     try registry.admit(greeting)
-    // It has made a new connection, so the old one is of no use, even if nothing here says that it is broken.
+    // The peer has reconnected, so its old connection is dead even if no error has been reported yet.
     servers[sender]?.close()
     (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
     connection.socket.breakAfterSilence(of: Peer.maxSilence)
@@ -288,15 +288,15 @@ final class NodeNetwork {
 
   private func admit(_ greeting: ClientGreeting, as name: ClientID, at place: Int) throws(Undecodable) {
     try registry.check(cluster: greeting.cluster)
-    // Half of the places are for servers.
-    guard clients.count < Self.maxArrivals / 2 else { throw Undecodable("too many programs are connected") }
+    // Half of the inbound connections are reserved for servers.
+    guard clients.count < Self.maxArrivals / 2 else { throw Undecodable("too many clients are connected") }
     (arrivals[place].sender, clients[name]) = (.client(name), arrivals[place].connection)
     arrivals[place].connection.send(introduction.bytes)
   }
 }
 
 extension Request {
-  /// Whether the request is at most one item of a `Batch`. A long list could ask for any amount of work.
+  /// Whether the request contains at most one `Batch` item. A longer batch could demand unbounded work.
   fileprivate var hasOneCommand: Bool {
     guard case .command(let batch, _) = call else { return true }
     var reader = ByteReader(batch[...])

@@ -1,49 +1,49 @@
 import FileDisk
 import Vocabulary
 
-/// What a process of a cluster is started with.
+/// The startup configuration of a `Node`.
 public struct NodePlan: Sendable {
-  /// The server that it runs.
+  /// The ID of this server.
   public let id: ServerID
-  /// The name of the cluster. Processes of other clusters are not listened to.
+  /// The name of the cluster. Connections from servers and `StoreClient`s with another name are rejected.
   public let cluster: String
-  /// Where each server of the cluster listens for the others.
+  /// The address on which each server listens for peers and `StoreClient`s.
   public let addresses: [ServerID: Address]
-  /// Where this one listens for Redis clients, or nil if it does not.
+  /// The address on which to listen for Redis clients, or nil to disable the Redis port.
   public let redis: Address?
-  /// Where this one shows how it is, by HTTP, or nil if it does not.
+  /// The address on which to serve the status over HTTP, or nil to disable it. It requires no password.
   public var status: Address?
-  /// Whether the server belongs to no cluster yet. It waits until an administrator adds it.
+  /// Whether the server starts without a configuration and waits for an administrator to add it to a cluster.
   public var isJoining = false
-  /// How many groups there are. The process runs a server of each. All processes of a cluster have the same number.
+  /// The number of Raft groups. The process runs one server per group. All processes must use the same number.
   public var groups = 1
-  /// The folder of its files.
+  /// The path of the data folder.
   public let folder: String
-  /// The lesson whose rules the server knows. What comes later is refused.
+  /// The lesson that the server type implements. Admin commands that require a later lesson are refused.
   public var lesson = 8
-  /// The password that other servers and all clients must know, or nil if anyone may connect. There is no TLS.
+  /// The password required of peers and clients, or nil if anyone may connect. There is no TLS.
   public var password: Password?
-  /// How long entries may wait for a follower that the quorum does not need: 0 to 10 ms. This pays off only where the
-  /// servers share a disk.
+  /// How long a leader may delay entries for followers that it does not need for a quorum: 0 to 10 ms. This helps only
+  /// if the servers share a disk.
   public var spareDelay = Duration.zero
-  /// Whether to accept a folder that is a copy, has lost its file `owner`, or has a shortened journal. If another
+  /// Whether to accept a data folder that is a copy, has lost its `owner` file, or has a truncated journal. If another
   /// server has newer data, this can lose acknowledged writes.
   public var trustsFolder = false
-  /// The system calls of its disk. A test can make them fail.
+  /// The system calls for disk access. Tests replace them to inject failures.
   package var calls = SystemCalls.posix
-  /// The clock. A test can have one of its own.
+  /// The clock. Tests replace it.
   package var now: @Sendable () -> MonotonicInstant = { MonotonicInstant.now }
-  /// The settings of the server, and of its clients.
+  /// The settings of the server and its clients.
   public var settings: Settings
 
-  /// A server of a cluster.
+  /// Creates the configuration for server `id` of a cluster.
   ///
-  /// - Throws: `ClusterFailure` if the server is none of those in `addresses`.
+  /// - Throws: `ClusterFailure` if `addresses` does not contain `id`.
   public init(
     _ id: ServerID, of cluster: String, at addresses: [ServerID: Address], redis: Address?, folder: String,
     settings: Settings = NodePlan.settings
   ) throws(ClusterFailure) {
-    guard addresses[id] != nil else { throw ClusterFailure("\(id) has no address: name one for each server") }
+    guard addresses[id] != nil else { throw ClusterFailure("the server list has no address for \(id): add one") }
     self.id = id
     self.cluster = cluster
     self.addresses = addresses
@@ -55,12 +55,11 @@ public struct NodePlan: Sendable {
   /// The servers that have an address.
   var servers: ServerSet { ServerSet(addresses.keys.sorted()) }
 
-  /// Settings for real disks and networks: a sync may take a hundred milliseconds now and then, and a busy log grows by
-  /// ten megabytes a second.
+  /// The default settings. They are chosen for real disks and networks, where a sync occasionally takes 100 ms and a
+  /// busy log grows by 10 MB per second.
   ///
-  /// A client gives up after some seconds: `attempts` is how often it waits for a response (`StoreCaller`). A session
-  /// keeps the results of a call of which many clients have a part, as long as no one reads large values between
-  /// changes.
+  /// A client gives up after `attempts` timeouts, which takes a few seconds (`StoreCaller`). The result size limit lets
+  /// a session store the results of a batch from many clients, unless the batch mixes writes with large reads.
   public static let settings = Settings(
     election: ElectionSettings(
       timeout: .milliseconds(500) ... .milliseconds(1000), heartbeatInterval: .milliseconds(100)),

@@ -3,30 +3,29 @@ import KeyValue
 import Persistence
 import Vocabulary
 
-/// A server that can run in a process. Another thread takes its snapshots.
+/// A server that `Node` can run: one whose log can be compacted on a background thread.
 ///
-/// To rewrite a journal takes long if the state is large, and a server that waits for its disk sends no heartbeats. A
-/// server is a value. So another thread rewrites the journal from a copy, into a file of its own, while the server goes
-/// on and appends to the old journal. Then the server adds the records that the copy lacks, and the new file replaces
-/// the old one.
+/// Rewriting the journal is slow if the state is large, and a server that is blocked on its disk sends no heartbeats. A
+/// background thread therefore writes a new journal from a copy of the server, while the original keeps appending to
+/// the old journal. The original then appends the records that the copy lacks, and replaces the old file with the new
+/// one.
 public protocol ProcessServer: LeadershipTransferring {
-  /// Compacts the log of a *copy* of a server, and returns the writes that this takes. They change nothing on which the
-  /// server itself relies.
+  /// Compacts the log of a *copy* of the server and returns the necessary writes. They must not change any file that
+  /// the original depends on.
   mutating func prepareCompaction(through index: Index, _ data: [UInt8]) -> (Compaction, [DiskWrite])
 
-  /// Discards the log up to the entry up to which `copy` has discarded its own. What the copy has prepared is on the
-  /// disk.
+  /// Compacts the log to the same index as `copy`. The writes from the copy's `prepareCompaction` must be durable.
   mutating func compact(like copy: Self) -> (Compaction, [Effect])
 }
 
-/// A server that does not write to its disk needs no preparation.
+/// Default implementations for servers that do not manage their own storage.
 extension ProcessServer {
   /// Compacts the log of a copy, without any writes.
   public mutating func prepareCompaction(through index: Index, _ data: [UInt8]) -> (Compaction, [DiskWrite]) {
     (compact(through: index, data).0, [])
   }
 
-  /// The server takes the copy's snapshot, as it takes any other one.
+  /// Compacts the log with the copy's snapshot.
   public mutating func compact(like copy: Self) -> (Compaction, [Effect]) {
     guard let snapshot = copy.persistent.snapshot else { return (.outdated(by: base), []) }
     return compact(through: snapshot.last.index, snapshot.data)
@@ -37,21 +36,21 @@ extension WithoutTransfers: ProcessServer {}
 extension ServiceServer: ProcessServer where Server: LeadershipTransferring {}
 
 extension Durable: ProcessServer where Server: LeadershipTransferring {
-  /// Compacts the log of a copy, and returns the writes that make its journal.
+  /// Compacts the log of a copy and returns the writes that create its new journal.
   public mutating func prepareCompaction(through index: Index, _ data: [UInt8]) -> (Compaction, [DiskWrite]) {
     let (answer, _) = server.compact(through: index, data)
     guard case .done = answer else { return (answer, []) }
     let state = server.persistent
     (journal, saved) = (Journal(), SavedState(state))
     let write = journal.prepare(SavedState.allRecords(of: state))
-    // A file that a crash left of an earlier attempt may be longer.
+    // Truncate first: a crash during an earlier attempt may have left a longer file.
     return (answer, [.cut(Journal.preparedFile, to: 0)] + [write].compactMap(\.self))
   }
 
-  /// Discards the log as the copy has done, and continues with the copy's journal.
+  /// Compacts the log to the same index as `copy` and switches to the copy's journal.
   ///
-  /// What has changed since the copy was made is on the disk in the old journal, and other servers may rely on it. So
-  /// it is synced in the new file *before* that file replaces the old one.
+  /// Changes since the copy was made are durable in the old journal, and other servers may rely on them. They are
+  /// therefore synced to the new file *before* it replaces the old one.
   public mutating func compact(like copy: Durable) -> (Compaction, [Effect]) {
     guard let snapshot = copy.persistent.snapshot else { return (.outdated(by: base), []) }
     let (answer, effects) = server.compact(through: snapshot.last.index, snapshot.data)
@@ -68,7 +67,7 @@ extension Journal {
   /// The name of a journal that was written from a copy of the server.
   fileprivate static let preparedFile = "journal.prepared"
 
-  /// Appends records to that file.
+  /// Returns the write that appends records to `preparedFile`.
   fileprivate mutating func prepare(_ records: [Record]) -> DiskWrite? {
     guard case .bytes(let bytes, _, let start)? = append(records) else { return nil }
     return .bytes(bytes, of: Self.preparedFile, at: start)

@@ -4,25 +4,25 @@ import Persistence
 import Vocabulary
 import Wire
 
-/// Lets the servers of many groups share a sync, although each has a journal of its own.
+/// A write-ahead journal that lets many groups share one sync, although each group has its own journal.
 ///
-/// What they write in a round is one record in a further journal, and only that file is synced. Later the writes are
-/// made where they belong (a checkpoint), and the file is emptied. A process that starts does the same.
+/// The writes of all groups in a round are stored as one record in this journal, and only this file is synced. A
+/// *checkpoint* later applies the writes to the groups' files and empties this one. Startup also performs a checkpoint.
 ///
-/// 1. The servers' files are what the disk holds, and then the writes of this journal. So no other change is made to
-///    them before a checkpoint.
-/// 2. A checkpoint can be repeated after a crash: each of its writes puts the same bytes at the same place.
+/// 1. The logical contents of a group's file are its contents on disk plus the writes in this journal. No other change
+///    may be made to the file before a checkpoint.
+/// 2. A checkpoint is idempotent, so it can be repeated after a crash.
 struct SharedJournal {
-  /// The name of its file.
+  /// The file name.
   static let file = "shared"
-  /// From so many bytes on a checkpoint is due. It takes a sync for each group that has written.
+  /// The size at which a checkpoint is due. A checkpoint costs one sync per group that has written.
   private static let longest = 1 << 22
 
   private var journal = Journal()
-  /// The writes since the last checkpoint. In the file each is an entry.
+  /// The writes since the last checkpoint. Each is stored in the file as a log entry.
   private var writes: [DiskWrite] = []
 
-  /// The writes that an earlier process has left in the file, among the files of a folder.
+  /// Returns the writes that an earlier process left in the shared journal.
   static func writes(in files: [String: [UInt8]], of folder: String) throws(DiskFailure) -> [DiskWrite] {
     do {
       return try Recovery(of: files[file]).state.entries.compactMap { entry in
@@ -33,7 +33,7 @@ struct SharedJournal {
     }
   }
 
-  /// Writes what the servers append in one round, to a single file. The caller syncs the disk.
+  /// Writes one round's appends to a single file. The caller must sync the disk.
   mutating func write(_ round: [(write: DiskWrite, of: GroupID)], on disk: inout FileDisk) throws(DiskFailure) {
     if journal.length >= Self.longest { try checkpoint(on: &disk) }
     if round.count == 1, writes.isEmpty {
@@ -43,26 +43,27 @@ struct SharedJournal {
     let entries = new.map { Entry(term: .zero, .command($0.encoded)) }
     let record = Record.append(entries[...], after: Index.zero.advanced(by: writes.count))
     guard case .bytes(let bytes, _, let offset)? = journal.append([record])?.fillingSector else {
-      throw DiskFailure("the journal of lesson 3 makes no write of a record")
+      throw DiskFailure("expected lesson 3's Journal.append to return a write for a record, but it did not")
     }
     try disk.perform(.bytes(bytes, of: Self.file, at: offset))
     writes += new
   }
 
-  /// Brings all writes into the servers' own files.
+  /// Applies all pending writes to the groups' files.
   mutating func checkpoint(on disk: inout FileDisk) throws(DiskFailure) {
     guard !writes.isEmpty else { return }
     try Self.distribute(writes, on: &disk)
     self = SharedJournal()
   }
 
-  /// Makes writes where they belong, and then empties the file. It stays, so that its loss can be noticed.
+  /// Applies writes to their files and then empties the shared journal. The file is kept so that its loss is
+  /// detectable.
   static func distribute(_ writes: [DiskWrite], on disk: inout FileDisk) throws(DiskFailure) {
-    // File after file: the disk holds only a few of them open. The writes to one file keep their order.
+    // Group the writes by file, because the disk keeps only a few files open. The sort is stable.
     for write in writes.sorted(by: { $0.file < $1.file }) { try disk.perform(write) }
     try disk.sync()
     try disk.perform(.cut(file, to: 0))
-    // If its contents came back after a crash, its writes could meet a journal that was rewritten meanwhile.
+    // If a crash undid the truncation, the old writes could be replayed onto a journal that has since been rewritten.
     try disk.sync()
   }
 }

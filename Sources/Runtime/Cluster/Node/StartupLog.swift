@@ -1,27 +1,27 @@
 import Vocabulary
 
-// What a process says as it starts: each step once, in a line.
+// The log lines that a process prints at startup.
 
 extension Array {
-  /// How the servers of a process begin.
+  /// Describes the state that the servers recovered.
   func beginning<Server>(inNewFolder isNew: Bool) -> [String] where Element == HostedServer<Server> {
-    guard count == 1 else { return ["starts the servers of \(count) groups"] }
+    guard count == 1 else { return ["started servers for \(count) groups"] }
     let (server, status) = (self[0].server, self[0].server.status)
-    let snapshot = server.base == .origin ? "no snapshot" : "a snapshot up to \(server.base)"
+    let snapshot = server.base == .origin ? "no snapshot" : "a snapshot through \(server.base)"
     return [
-      "starts in term \(status.term), with \(snapshot), and a log that ends at \(status.last)",
+      "started in term \(status.term) with \(snapshot) and a log that ends at \(status.last)",
       server.configuration == .none
-        ? "belongs to no cluster until it is added"
-        : "has the configuration \(server.configuration), \(server.configurationSource(inNewFolder: isNew))",
+        ? "is waiting to be added to a cluster"
+        : "uses the configuration \(server.configuration) \(server.configurationSource(inNewFolder: isNew))",
     ]
   }
 }
 
 extension ProcessServer {
-  /// Where the configuration comes from. A server that is alone writes the one with which it was started into its log
-  /// at once.
+  /// Describes the source of the configuration. A new folder is a special case, because a sole voter immediately writes
+  /// its initial configuration to the log.
   fileprivate func configurationSource(inNewFolder isNew: Bool) -> String {
-    if isNew || configurationIndex == .zero { return "with which it was started" }
+    if isNew || configurationIndex == .zero { return "from its startup options" }
     return configurationIndex > base.index ? "from its log" : "from its snapshot"
   }
 }
@@ -31,15 +31,16 @@ extension NodePlan {
   var exposureWarning: String? {
     let exposed = [addresses[id], redis, status].compactMap(\.self).filter { (try? $0.resolved())?.isLoopback == false }
     guard password == nil, !exposed.isEmpty else { return nil }
-    return "warning: \(id) listens at \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
+    return
+      "warning: \(id) is listening on \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
       + "anyone on that network can connect; use --password-file, and note that there is no TLS"
   }
 
-  /// Where the process listens, and for whom.
+  /// The listening addresses and their purposes.
   var ports: String {
-    var ports = ["\(addresses[id].map { "\($0)" } ?? "no port") for servers"]
+    var ports = ["\(addresses[id].map { "\($0)" } ?? "no port") for peers"]
     if let redis { ports.append("\(redis) for Redis clients") }
-    if let status { ports.append("\(status) for browsers") }
+    if let status { ports.append("\(status) for HTTP status") }
     return ports.joined(separator: ", ")
   }
 }

@@ -6,7 +6,7 @@
   import Glibc
 #endif
 
-/// Has the system prefer other threads to this one. On macOS the quality of service of its queue says so already.
+/// Lowers the calling thread's priority. On macOS, the queue's quality of service already does this.
 func giveWay() {
   #if canImport(Glibc)
     setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10)
@@ -15,10 +15,10 @@ func giveWay() {
   #endif
 }
 
-/// Lets the thread wait.
+/// Blocks the calling thread.
 func sleep(for duration: Duration) { usleep(useconds_t(clamping: duration.nanoseconds / 1000)) }
 
-/// When a file's inode last changed, in nanoseconds since 1970. Unlike the modification time, no copy can preserve it.
+/// A file's ctime, in nanoseconds since 1970. Unlike the modification time, it cannot be preserved by a copy.
 func changeTime(of path: String) -> Int? {
   var status = stat()
   guard stat(path, &status) == 0 else { return nil }
@@ -30,7 +30,7 @@ func changeTime(of path: String) -> Int? {
   return time.tv_sec &* 1_000_000_000 &+ time.tv_nsec
 }
 
-/// The current time as HTTP writes it.
+/// The current time in the format of the HTTP `Date` header.
 func httpDate() -> String {
   var (now, parts, text) = (time(nil), tm(), [CChar](repeating: 0, count: 40))
   gmtime_r(&now, &parts)
@@ -38,7 +38,7 @@ func httpDate() -> String {
   return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
 }
 
-/// The system's time in nanoseconds since 1970.
+/// The wall-clock time in nanoseconds since 1970.
 func systemNanoseconds() -> Int {
   var time = timespec()
   clock_gettime(CLOCK_REALTIME, &time)

@@ -2,16 +2,16 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// What two servers tell each other before any Raft message.
+/// The frame that two servers exchange before any Raft message.
 package struct Greeting: Hashable, Sendable {
-  /// The version of the frames between servers, and of the commands in the log. The first frame of a connection begins
-  /// with it, and a process reads nothing more from one of another version.
+  /// The version of the peer protocol and of the commands in the log. The first frame of a connection begins with it,
+  /// and a server rejects a peer with a different version.
   package static let currentVersion: UInt64 = 9
 
   let cluster: String
   let sender: ServerID
   let receiver: ServerID
-  /// Where the sender listens: the receiver may not know it yet.
+  /// The sender's address, which the receiver may not know yet.
   let address: String
   let identity: ClusterIdentity
   /// The lesson whose server the sender runs.
@@ -23,16 +23,16 @@ package struct Greeting: Hashable, Sendable {
 }
 
 extension Greeting {
-  /// The greeting of a server that knows only the number of its own folder.
+  /// Creates the greeting of a server that knows only its own folder number.
   package init(cluster: String, sender: ServerID, receiver: ServerID, address: String, incarnation: UInt64) {
     let identity = ClusterIdentity(folders: [sender: incarnation])
     self.init(cluster: cluster, sender: sender, receiver: receiver, address: address, identity: identity)
   }
 }
 
-/// In which cluster a client looks for servers.
+/// A client's first frame, which names the cluster that it expects.
 package struct ClientGreeting: Hashable, Sendable {
-  /// The version of the frames between a client and a server.
+  /// The version of the client protocol.
   static let currentVersion: UInt64 = 8
 
   let cluster: String
@@ -40,7 +40,7 @@ package struct ClientGreeting: Hashable, Sendable {
   package init(cluster: String) { self.cluster = cluster }
 }
 
-/// Where a server listens.
+/// A server's ID and address.
 package struct ServerAddress: Hashable, Sendable {
   let id: ServerID
   let address: String
@@ -52,10 +52,12 @@ package struct ServerAddress: Hashable, Sendable {
 }
 
 extension ByteReader {
-  /// Reads the version with which the first frame of a connection begins.
+  /// Reads and checks the protocol version in the first frame of a connection.
   mutating func checkVersion(_ expected: UInt64) throws(Undecodable) {
     let version: UInt64 = try number()
-    guard version == expected else { throw Undecodable("it speaks version \(version), and this process \(expected)") }
+    guard version == expected else {
+      throw Undecodable("protocol version mismatch: expected \(expected), got \(version)")
+    }
   }
 }
 

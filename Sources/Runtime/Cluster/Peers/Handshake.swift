@@ -14,7 +14,7 @@ import Vocabulary
 struct Handshake {
   enum Role: UInt8 { case dialer, acceptor }
 
-  /// Whether the other end may be listened to. Without a password it may from the start.
+  /// Whether the peer is authenticated. Always true if there is no password.
   private(set) var isComplete: Bool
   private let role: Role
   private let acceptor: ServerID

@@ -14,14 +14,14 @@ public struct Password: Sendable {
 
   private static let maxLength = 1024
 
-  /// A password of 1 to 1,024 bytes, without control characters.
+  /// Creates a password of 1 to 1,024 bytes, with no control characters and no leading or trailing space.
   ///
-  /// - Throws: `ClusterFailure` if the text is anything else.
+  /// - Throws: `ClusterFailure` if the text does not meet these requirements.
   public init(_ text: String) throws(ClusterFailure) { try self.init(Array(text.utf8), source: "the password") }
 
-  /// Reads a password from a file with one line. A byte order mark and trailing line breaks are not part of it.
+  /// Reads a password from a one-line file, ignoring a byte order mark and trailing line breaks.
   ///
-  /// - Throws: `ClusterFailure` if the file cannot be read, or holds anything else.
+  /// - Throws: `ClusterFailure` if the file cannot be read or does not contain a valid password.
   public init(contentsOfFile path: String) throws(ClusterFailure) {
     let source = "the password file \(path)"
     guard let file = fopen(path, "rb") else {
@@ -39,7 +39,7 @@ public struct Password: Sendable {
 
   private init(_ bytes: [UInt8], source: String) throws(ClusterFailure) {
     guard !bytes.isEmpty else { throw ClusterFailure("\(source) is empty") }
-    guard bytes.count <= Self.maxLength else { throw ClusterFailure("\(source) has more than \(Self.maxLength) bytes") }
+    guard bytes.count <= Self.maxLength else { throw ClusterFailure("\(source) exceeds \(Self.maxLength) bytes") }
     guard String(validating: bytes, as: UTF8.self) != nil, bytes.allSatisfy({ $0 >= 0x20 }) else {
       throw ClusterFailure("\(source) must be one line of UTF-8 text, without tabs or other control characters")
     }
@@ -47,7 +47,7 @@ public struct Password: Sendable {
     self.bytes = bytes
   }
 
-  /// Whether a client has sent this password.
+  /// Whether `attempt` is this password.
   func matches(_ attempt: [UInt8]) -> Bool {
     attempt.count <= Self.maxLength && SHA256.digest(of: attempt).equalsInConstantTime(SHA256.digest(of: bytes))
   }

@@ -1,58 +1,57 @@
 import Bytes
 import Vocabulary
 
-/// A server to which this process connects, and connects again when the connection breaks.
+/// An outbound connection to a server, which reconnects with exponential backoff.
 ///
-/// Each server connects to every other one, and so does a client. They send their requests on that connection, and the
-/// replies come back on it. What cannot be sent is lost: servers and clients repeat their messages.
+/// Servers and clients each connect to every server. They send requests on that connection and receive the replies on
+/// it. Frames that cannot be sent are dropped, because servers and clients retry.
 ///
-/// A network can fail without a word: what is sent gets lost, and TCP repeats it ever more rarely. So a connection on
-/// which the other side takes nothing for some seconds is given up, and so is an attempt that takes longer than a
-/// second.
+/// A network can fail silently, and TCP then backs off its retransmissions. To recover quickly, a connection is closed
+/// when sent data is unacknowledged for a few seconds, and a connection attempt times out after one second.
 final class Peer {
-  /// What has become of an attempt to connect.
+  /// The state of a new connection attempt.
   enum Attempt {
-    /// It is under way.
+    /// The attempt is in progress.
     case begun
-    /// The system does not know the host.
+    /// The host name could not be resolved.
     case unknownHost
   }
 
-  /// Where the process listens.
+  /// The server's address.
   let address: Address
-  /// The host is looked up for each connection: it may have another number than before.
+  /// The host is resolved again for each connection, because its IP address may have changed.
   private var lookup: HostLookup?
-  /// Makes the greeting of a new connection.
+  /// Creates the greeting for a new connection.
   private let greeting: () -> PeerFrame
   private let id: ServerID
   private let password: Password?
   private var handshake: Handshake?
   private var connection: Connection?
-  /// Whether the other side has accepted the connection.
+  /// Whether the TCP connection is established.
   private(set) var isConnected = false
-  /// Whether the other side has answered the greeting, and was admitted.
+  /// Whether the server has answered the greeting and been admitted.
   private(set) var hasAnswered = false
-  /// The frames that wait for that.
+  /// The frames held until the server answers.
   private var held: [UInt8] = []
   /// Whether the other side closed the latest connection without answering, as a server of an older version does.
   private(set) var wasRejected = false
   /// When the next attempt to connect is made.
   private(set) var nextAttempt: MonotonicInstant
-  /// The pause before that, which grows with each connection that fails, or that breaks soon.
+  /// The backoff before the next attempt. It doubles whenever a connection fails or is short-lived.
   private var pause = shortestPause
   private var latestAttempt: MonotonicInstant
-  /// Until when the frames that are to be sent wait for further ones. Nil, if they leave with the next flush.
+  /// The deadline for sending delayed frames, or nil to send them with the next flush.
   private var departure: MonotonicInstant?
 
   private static let shortestPause = Duration.milliseconds(20), maxPause = Duration.seconds(1)
   private static let connectTimeout = Duration.seconds(1)
-  /// How long the two ends of a connection may take to greet each other.
+  /// The timeout for the exchange of greetings.
   static let greetingTimeout = Duration.seconds(10)
-  /// How long the other side may take nothing of what is sent.
+  /// How long sent data may remain unacknowledged.
   static let maxSilence = Duration.seconds(3)
-  /// So many bytes wait for no others: they are worth a packet and a sync of their own.
+  /// The backlog at which delayed frames are sent immediately, because they justify their own packet and sync.
   private static let maxBundleBytes = 1 << 16
-  /// How often the process looks whether the host is found.
+  /// The polling interval for a host lookup.
   private static let lookupCheck = Duration.milliseconds(10)
 
   init(
@@ -63,21 +62,21 @@ final class Peer {
     (nextAttempt, latestAttempt) = (now, now)
   }
 
-  /// Whether something waits to be sent.
+  /// Whether there are unsent bytes.
   var hasBacklog: Bool { (connection?.backlog ?? 0) > 0 }
 
-  /// The connection to watch, if there is one, and whether it can be of use to write to it.
+  /// The connection to watch, if any, and whether to wait for it to become writable.
   var watched: (connection: Connection, wantsToWrite: Bool)? {
     connection.map { ($0, !isConnected || (hasBacklog && departure == nil)) }
   }
 
-  /// When something has to be done although nothing arrives.
+  /// The earliest time at which the connection needs attention even without input.
   var deadline: MonotonicInstant? {
     if connection == nil { return nextAttempt }
     return hasAnswered ? departure : latestAttempt + (isConnected ? Self.greetingTimeout : Self.connectTimeout)
   }
 
-  /// Connects, if it is time to, and returns what has become of that. Nil, if there is nothing new.
+  /// Starts a connection attempt if one is due. Returns nil if there is nothing to report.
   @discardableResult
   func connect(at now: MonotonicInstant) -> Attempt? {
     guard connection == nil, nextAttempt <= now else { return nil }
@@ -103,10 +102,10 @@ final class Peer {
     return .begun
   }
 
-  /// Handles what has happened to the connection, and delivers what has arrived. The answer to the greeting says
-  /// who is at its other end, and `admit` can refuse that.
+  /// Handles socket events and delivers the received frames. The first frame identifies the server and is passed to
+  /// `admit`, which can reject it.
   ///
-  /// - Throws: what is wrong with the bytes that have arrived, or why either end refuses the other. The connection is closed then.
+  /// - Throws: `Undecodable` if the input is invalid or either side rejects the other. The connection is then closed.
   func receive(
     _ sockets: WatchedSockets, at now: MonotonicInstant, admit: (PeerFrame) throws(Undecodable) -> Void = { _ in },
     deliver: (PeerFrame) -> Void
@@ -120,7 +119,7 @@ final class Peer {
       while let frame = try PeerFrame.take(
         from: connection, longest: hasAnswered ? PeerFrame.longest : PeerFrame.maxGreetingLength)
       {
-        if case .refusal(let reason) = frame { throw Undecodable("\(id) refuses it: \(reason.printable)") }
+        if case .refusal(let reason) = frame { throw Undecodable("rejected by \(id): \(reason.printable)") }
         if handshake?.isComplete == false {
           connection.send((try handshake?.receive(frame) ?? greeting()).bytes)
           continue
@@ -140,7 +139,7 @@ final class Peer {
     }
   }
 
-  /// Handles that the connection can be written to, or is broken.
+  /// Handles a socket that has become writable or broken.
   private func advance(at now: MonotonicInstant) {
     guard let connection else { return }
     if !isConnected {
@@ -150,10 +149,10 @@ final class Peer {
     flush(at: now)
   }
 
-  /// Sends a frame, if there is a connection. Until the other side has answered the greeting, the frame waits.
+  /// Queues a frame, or drops it if there is no connection. Frames are held until the server answers the greeting.
   ///
-  /// With a deadline it waits for further frames, until then at most. Frames keep their order, so one that cannot wait
-  /// takes the earlier ones along.
+  /// A frame with a deadline may be delayed until then for batching. Frames stay in order, so a frame without a
+  /// deadline also flushes the delayed frames before it.
   func send(_ frame: PeerFrame, by deadline: MonotonicInstant? = nil) {
     guard let connection else { return }
     guard hasAnswered else { return held += held.count < Self.maxBundleBytes ? frame.bytes : [] }
@@ -162,7 +161,7 @@ final class Peer {
     if deadline == nil || connection.backlog >= Self.maxBundleBytes { departure = nil }
   }
 
-  /// Sends what is due.
+  /// Sends the frames that are due.
   func flush(at now: MonotonicInstant) {
     guard isConnected, let connection, departure ?? now <= now else { return }
     departure = nil
@@ -170,7 +169,7 @@ final class Peer {
     if !connection.isOpen { fail(at: now) }
   }
 
-  /// Notes that the other side closed the connection.
+  /// Drops the connection and schedules the next attempt.
   private func fail(at now: MonotonicInstant) {
     connection = nil
     (isConnected, hasAnswered, departure) = (false, false, nil)

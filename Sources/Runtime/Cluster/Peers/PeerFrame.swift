@@ -3,11 +3,11 @@ import Persistence
 import Vocabulary
 import Wire
 
-/// What one process of a cluster sends to another.
+/// A unit of the protocol between servers, and between a `StoreClient` and a server.
 package enum PeerFrame: Hashable, Sendable {
   /// The frames of a `Handshake`, which come first if there is a password.
   case challenge([UInt8]), proof([UInt8])
-  /// Why the sender closes the connection.
+  /// The reason the sender is closing the connection.
   case refusal(String)
   /// The first frame in each direction between two servers.
   case greeting(Greeting)
@@ -18,16 +18,16 @@ package enum PeerFrame: Hashable, Sendable {
   case identity(ClusterIdentity)
   /// A server's message to another server of its group.
   case message(Message, in: GroupID = 0)
-  /// A request of a client that is connected to the sender, for a server of a group.
+  /// A request for a group's server, from a client that is connected to the sender.
   case request(Request, in: GroupID = 0, from: ClientID)
   /// A response to a client that is connected to the receiver.
   case response(Response, to: ClientID)
-  /// An order of an administrator who is connected to the sender, in words.
+  /// The arguments of an admin command, from an administrator who is connected to the sender.
   case order([String], in: GroupID = 0, from: ClientID)
-  /// The outcome of an order, for an administrator who is connected to the receiver.
+  /// The result of an admin command, for an administrator who is connected to the receiver.
   case outcome(AdminResult, to: ClientID)
 
-  /// Whether it answers what the receiver has asked.
+  /// Whether the frame is a reply to a request from the receiver.
   var isReply: Bool {
     switch self {
     case .message(let message, _): message.isReply
@@ -50,16 +50,16 @@ extension Message {
   }
 }
 
-// A frame in bytes: its length, the checksum of what it holds, and a checksum of these two, four bytes each; and then
-// what it holds. A wrong length would otherwise have the receiver wait for bytes that never come.
+// A frame is a 12-byte header followed by the payload. The header has the payload's length, the payload's checksum, and
+// a checksum of those two fields. Without the last, a corrupt length could make the receiver wait forever.
 
 extension PeerFrame {
-  /// The longest frame that is accepted, in bytes.
+  /// The maximum payload length, in bytes.
   static let longest = 1 << 26
-  /// The longest frame before the sender is admitted, and the longest frame of a client.
+  /// The maximum payload length before the sender is admitted, and for a client's frames.
   static let maxGreetingLength = 1 << 18, maxRequestLength = 1 << 22
   private static let headerLength = 12
-  /// From this many unsent bytes on, further frames are lost.
+  /// The backlog at which further frames are dropped.
   private static let maxBacklogBytes = 1 << 26
 
   /// The frame's bytes.
@@ -69,14 +69,14 @@ extension PeerFrame {
     return bytes
   }
 
-  /// What a frame holds, after its length and its checksum.
+  /// Prepends a frame header to a payload.
   package static func framed(_ contents: [UInt8]) -> [UInt8] {
     var bytes: [UInt8] = []
     frame(into: &bytes) { $0 += contents }
     return bytes
   }
 
-  /// Adds a frame. The header is filled in last, so that the contents are written where they stay.
+  /// Appends a frame. The header is filled in last, so that the payload can be encoded in place.
   private static func frame(into bytes: inout [UInt8], _ addContents: (inout [UInt8]) -> Void) {
     let (header, contents) = (bytes.count, bytes.count + headerLength)
     bytes += repeatElement(0, count: headerLength)
@@ -86,9 +86,9 @@ extension PeerFrame {
     bytes.replace(number: checksum(of: bytes[header..<header + 8]), at: header + 8)
   }
 
-  /// The first frame of these bytes, and how many of them it takes. Nil, if it has not arrived completely.
+  /// Decodes the first frame and returns it with its size, or returns nil if it is incomplete.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the frame is corrupt or too long.
   package static func first(in bytes: ArraySlice<UInt8>, longest: Int = longest) throws(Undecodable) -> (
     frame: PeerFrame, count: Int
   )? {
@@ -96,24 +96,24 @@ extension PeerFrame {
     var header = ByteReader(bytes.prefix(headerLength))
     let (length, expected): (UInt32, UInt32) = (try header.number(), try header.number())
     guard checksum(of: bytes.prefix(headerLength - 4)) == (try header.number() as UInt32) else {
-      throw Undecodable("the length of a frame is not what was sent")
+      throw Undecodable("checksum mismatch in a frame header")
     }
     guard length <= longest else { throw Undecodable("a frame of \(length) bytes is too long") }
     let count = headerLength + Int(length)
     guard bytes.count >= count else { return nil }
     let contents = bytes.dropFirst(headerLength).prefix(Int(length))
-    guard checksum(of: contents) == expected else { throw Undecodable("a frame is not what was sent") }
+    guard checksum(of: contents) == expected else { throw Undecodable("checksum mismatch in a frame") }
     return (try PeerFrame(decoding: contents), count)
   }
 
-  /// Sends the frame, unless too much waits on the connection already.
+  /// Queues the frame, or drops it if the connection's backlog is full.
   func send(on connection: Connection) {
     if connection.backlog < Self.maxBacklogBytes { connection.send { Self.frame(into: &$0, encode) } }
   }
 
-  /// Takes the next frame that has arrived completely, or returns nil.
+  /// Removes and returns the next frame, or returns nil if it is incomplete.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the frame is corrupt or too long.
   static func take(from connection: Connection, longest: Int = longest) throws(Undecodable) -> PeerFrame? {
     guard let (frame, count) = try first(in: connection.input, longest: longest) else { return nil }
     connection.remove(count)
@@ -130,7 +130,7 @@ extension PeerFrame {
 extension PeerFrame: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     switch self {
-    // Either can be the first frame, so both begin with what every version reads first.
+    // Either can be the first frame, so both begin with the protocol version.
     case .greeting(let greeting):
       bytes.append(0)
       bytes.append(number: Greeting.currentVersion)
@@ -197,7 +197,7 @@ extension PeerFrame: WireValue {
     case 5:
       let client: ClientID = try reader.value()
       let word = try reader.text()
-      guard let kind = AdminResult.Kind(rawValue: word) else { throw Undecodable("\(word) is no kind of outcome") }
+      guard let kind = AdminResult.Kind(rawValue: word) else { throw Undecodable("unknown admin result \(word)") }
       self = .outcome(AdminResult(kind: kind, text: try reader.text()), to: client)
     case 6: self = .clientGreeting(try reader.value())
     case 7: self = .addresses(try reader.list())

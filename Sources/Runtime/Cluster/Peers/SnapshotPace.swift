@@ -1,23 +1,22 @@
 import Vocabulary
 
-/// Keeps snapshots below a rate, so that entries, heartbeats and clients have the rest of the network (braft's
-/// `throughput_snapshot_throttle`).
+/// Rate-limits snapshot transfers to leave bandwidth for entries, heartbeats and clients, like braft's
+/// `throughput_snapshot_throttle`.
 ///
-/// A leader has one chunk on its way to each follower, and sends the next one when the follower has replied. So it is
-/// enough to hold a chunk back for a while. After a broken connection the follower says how much it holds, and the
-/// transfer goes on there (lesson 4).
+/// A leader has one chunk in flight per follower and sends the next when the follower replies, so delaying that chunk
+/// is enough. After a broken connection, the transfer resumes at the offset that the follower reports (lesson 4).
 struct SnapshotPace {
-  /// The chunks that wait, at most one for each follower: a repetition takes the place of what it repeats.
+  /// The delayed chunks, at most one per follower and group. A retransmission replaces the queued chunk.
   private var waiting: [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] = []
-  /// The chunk that has left last, by its size.
+  /// The size and send time of the last chunk.
   private var last = (bytes: 0, departure: MonotonicInstant.now)
 
-  /// When a chunk may leave at this rate, or nil if none waits.
+  /// When the next chunk may be sent at this rate, or nil if none is queued.
   func deadline(bytesPerSecond: Int) -> MonotonicInstant? {
     waiting.isEmpty ? nil : last.departure + .seconds(1) * (Double(last.bytes) / Double(bytesPerSecond))
   }
 
-  /// Has a chunk wait for its turn.
+  /// Queues a chunk.
   mutating func add(_ chunk: InstallSnapshot, of group: GroupID, to follower: ServerID) {
     if let place = waiting.firstIndex(where: { $0.to == follower && $0.of == group }) {
       waiting[place].chunk = chunk
@@ -26,7 +25,7 @@ struct SnapshotPace {
     }
   }
 
-  /// Takes the chunks that may leave now, if so many bytes leave in a second at most.
+  /// Removes and returns the chunks that the rate limit allows now.
   mutating func takeDue(
     at now: MonotonicInstant, bytesPerSecond: Int
   ) -> [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] {

@@ -1,9 +1,9 @@
-/// The supported Redis commands. Client libraries learn from `COMMAND` which of their arguments are keys.
+/// The supported Redis commands. Client libraries use `COMMAND` to find out which arguments are keys.
 enum RedisCatalog {
   struct Entry: Sendable {
     /// The number of words, including the name. A negative number is a minimum.
     let arity: Int
-    /// The places of the first key and of the last, and the step between them.
+    /// The positions of the first and last keys, and the step between keys.
     var keys = (first: 0, last: 0, step: 0)
     let parse: @Sendable (_ arguments: [[UInt8]]) -> RedisCommand
 

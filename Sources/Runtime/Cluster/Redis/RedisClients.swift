@@ -1,9 +1,9 @@
 import KeyValue
 import Vocabulary
 
-/// The Redis clients that are connected to a process. They take turns, and share a limit on memory.
+/// The Redis clients of a process. They are served round-robin and share a memory limit.
 final class RedisClients {
-  /// A session, and what is known about it between its turns.
+  /// A session with its scheduling state.
   private final class Client {
     let session: RedisSession
     var isQueued = false
@@ -15,31 +15,31 @@ final class RedisClients {
   private let listener: Socket?
   private let password: Password?
   private var clients: [ClientID: Client] = [:]
-  /// How many connections were closed because of bytes that are no command.
+  /// The number of connections closed because of a protocol error.
   private(set) var refusals = 0
-  /// How many were closed because the clients together held too much memory.
+  /// The number of connections closed to enforce the memory limit.
   private(set) var evictions = 0
-  /// The clients that wait for a turn.
+  /// The clients waiting for a turn.
   private var queue: [Client] = []
-  /// The sum of the clients' memory, and when it is next checked for clients that have stalled.
+  /// The total memory of all clients, and the time of the next check for stalled clients.
   private var (memory, nextMemoryCheck) = (0, MonotonicInstant.now)
-  /// The calls of each group. Commands that only read need no entry in the log, so they do not wait for those that do.
+  /// The batchers of each group. Reads bypass the log, so they are batched separately and do not wait for writes.
   private let reads: [RequestBatcher]
   private let writes: [RequestBatcher]
-  /// The orders that administrators have sent.
+  /// The queued admin commands.
   private var orders: [(order: AdminCommand, group: GroupID, client: ClientID)] = []
-  /// The orders without an outcome, who has sent them, and until when these wait. Each order has a name of its own: a
-  /// late outcome must not answer the next order of the same client.
+  /// The admin commands in progress, with their clients and deadlines. Each has its own ID, so that a late result
+  /// cannot be mistaken for the reply to the client's next command.
   private var openOrders: [ClientID: (client: ClientID, end: MonotonicInstant)] = [:]
 
-  /// How long an administrator waits for the outcome of an order.
+  /// The timeout for an admin command.
   private static let commandTimeout = Duration.seconds(60)
   /// The time slice of `serve`, and the maximum numbers of admin commands and new connections in a round.
   private static let timeSlice = Duration.milliseconds(5), ordersPerRound = 4, connectionsPerRound = 256
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
-  /// Listens for clients, if the plan says where.
+  /// Starts listening if the plan has a Redis address.
   init(_ plan: NodePlan) throws(ClusterFailure) {
     password = plan.password
     reads = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
@@ -47,13 +47,13 @@ final class RedisClients {
     if let address = plan.redis { listener = try Socket.listening(at: address) } else { listener = nil }
   }
 
-  /// How many clients are connected.
+  /// The number of connected clients.
   var count: Int { clients.count }
 
-  /// How many bytes of replies they have not taken yet.
+  /// The total size of unsent replies, in bytes.
   var backlog: Int { clients.values.reduce(0) { $0 + $1.session.connection.backlog } }
 
-  /// When something has to be done although nothing arrives.
+  /// The earliest time at which a timeout must be handled.
   var deadline: MonotonicInstant? {
     let check = needsMemoryCheck ? nextMemoryCheck : nil
     let calls = reads.indices.reduce(check) { earlier($0, earlier(reads[$1].deadline, writes[$1].deadline)) }
@@ -79,14 +79,14 @@ final class RedisClients {
     }
   }
 
-  // MARK: What clients ask for
+  // MARK: Client requests
 
-  /// Whether clients ask for something that can begin now.
+  /// Whether any work can start now.
   var haveWork: Bool {
     !queue.isEmpty || !orders.isEmpty || reads.contains { $0.canBegin } || writes.contains { $0.canBegin }
   }
 
-  /// Takes the requests that are to be sent to servers.
+  /// Removes and returns the requests to send to servers.
   func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
@@ -96,7 +96,7 @@ final class RedisClients {
     return requests
   }
 
-  /// Takes the next orders that administrators have sent.
+  /// Removes and returns the next few admin commands.
   func takeOrders(naming names: inout ClientNames) -> [(AdminCommand, in: GroupID, name: ClientID)] {
     guard !orders.isEmpty else { return [] }
     defer { orders.removeFirst(min(orders.count, Self.ordersPerRound)) }
@@ -152,7 +152,7 @@ final class RedisClients {
     memory -= client.memory
   }
 
-  /// Closes the largest of some clients until all clients together are within a limit.
+  /// Closes the largest candidates until the total memory is within `limit`.
   private func evict(downTo limit: Int, among isCandidate: (RedisSession) -> Bool) {
     let candidates = clients.values.filter { isCandidate($0.session) }.sorted { $0.memory > $1.memory }
     for client in candidates where memory > limit && client.memory > 1 << 14 {
@@ -168,7 +168,7 @@ final class RedisClients {
     for client in clients.values {
       let connection = client.session.connection
       if sockets.isReadable(connection.socket) {
-        // Otherwise the socket would be reported in every round, and nothing would read the error.
+        // Otherwise `poll` would report the socket in every round, because nothing reads the error.
         if sockets.isBroken(connection.socket), !client.session.wantsToRead { connection.close() }
         client.session.isReadable = true
         enqueue(client)
@@ -193,12 +193,12 @@ final class RedisClients {
     }
   }
 
-  /// Handles the timeouts of calls, of orders, and of clients that have stalled.
+  /// Handles timeouts of calls, admin commands and stalled clients.
   func fireTimers(at now: MonotonicInstant) {
     guard let deadline, deadline <= now else { return }
     for group in reads.indices { end(reads[group].fireTimers(at: now) + writes[group].fireTimers(at: now)) }
     for (name, order) in openOrders where order.end <= now {
-      end(.unknown("there is no outcome yet, and the order may still be carried out; ask for RAFT STATUS"), for: name)
+      end(.unknown("the command timed out but may still take effect; check RAFT STATUS"), for: name)
     }
     guard needsMemoryCheck, nextMemoryCheck <= now else { return }
     nextMemoryCheck = now + .milliseconds(100)
@@ -214,7 +214,7 @@ final class RedisClients {
     }
   }
 
-  /// Handles the outcome of an order.
+  /// Handles the result of an admin command.
   func end(_ outcome: AdminResult, for order: ClientID) {
     guard let (id, _) = openOrders.removeValue(forKey: order), let client = clients[id] else { return }
     client.session.end(outcome)

@@ -1,11 +1,11 @@
-/// A request of a Redis client, after its name and arguments have been checked.
+/// A Redis request whose name and arguments have been validated.
 enum RedisCommand {
-  /// The store executes it.
+  /// A command for the store.
   case store(KeyCommand)
-  /// Its reply is known. An error here is one that Redis finds when it executes the command.
+  /// A command whose reply is already known. An error here is one that Redis reports at execution time.
   case reply(RedisReply)
-  /// It is unknown, has the wrong number of arguments, or asks for what this store cannot do. In a transaction, this
-  /// error makes `EXEC` fail.
+  /// A command that is unknown, unsupported, or has the wrong number of arguments. In a transaction, this error makes
+  /// `EXEC` fail.
   case rejected(String, name: String = "")
   case multi, exec, discard, unwatch
   case watch([[UInt8]])
@@ -15,12 +15,12 @@ enum RedisCommand {
   /// An `AUTH` or a `HELLO` with invalid arguments.
   case invalidLogin(RedisReply)
   case setName([UInt8]), getName
-  /// Selects another database, which is another group.
+  /// Selects another database, that is, another group.
   case select(GroupID)
-  /// An administrator's command.
+  /// An admin command.
   case order(AdminCommand, isInfo: Bool)
   case quit
-  /// The bytes are no command, for this reason. What follows them cannot be read.
+  /// A protocol error. The rest of the input cannot be parsed.
   case invalid(String)
 
   struct Credentials {
@@ -31,7 +31,7 @@ enum RedisCommand {
   init(_ request: RedisRequest) {
     let name = request.words[0].keyword
     guard let entry = RedisCatalog.entries[name] else {
-      // A web page can have a browser send a request here, with commands in its body.
+      // A web page can make a browser send an HTTP request to this port, with Redis commands in its body.
       let isHTTP = name == "POST" || name == "HOST:"
       self = isHTTP ? .invalid("this port is for Redis clients, not for HTTP") : .unknown("command", request.words[0])
       return
@@ -54,7 +54,7 @@ enum RedisCommand {
   }
 }
 
-// MARK: Commands about keys
+// MARK: Key commands
 
 extension RedisCommand {
   static func set(_ arguments: [[UInt8]]) -> RedisCommand {
@@ -66,7 +66,7 @@ extension RedisCommand {
       case "GET": options.insert(.returnsOldValue)
       case "KEEPTTL": break
       case "EX", "PX", "EXAT", "PXAT":
-        return .rejected("ERR SET takes NX or XX, GET and KEEPTTL here: this store has no keys that expire")
+        return .rejected("ERR key expiration is not supported; SET accepts only NX, XX, GET and KEEPTTL")
       default: return .reply(.syntaxError)
       }
     }
@@ -113,7 +113,7 @@ extension RedisCommand {
   }
 }
 
-// MARK: Commands about the connection and the server
+// MARK: Connection and server commands
 
 extension RedisCommand {
   static func ping(_ arguments: [[UInt8]]) -> RedisCommand {
@@ -163,12 +163,12 @@ extension RedisCommand {
   }
 
   private static func nameError(_ name: [UInt8]) -> RedisReply? {
-    guard name.count <= 1024 else { return .error("ERR a client name has at most 1024 bytes") }
+    guard name.count <= 1024 else { return .error("ERR client name is too long: the limit is 1024 bytes") }
     guard name.contains(where: { $0 < 0x21 || $0 > 0x7E }) else { return nil }
     return .error("ERR Client names cannot contain spaces, newlines or special characters.")
   }
 
-  /// There are only the two parameters that redis-benchmark asks for.
+  /// Supports only the two parameters that redis-benchmark queries.
   static func config(_ arguments: [[UInt8]]) -> RedisCommand {
     guard arguments[0].keyword == "GET" else { return .unknown("subcommand", arguments[0]) }
     guard arguments.count > 1 else { return .rejected(wrongCount("CONFIG|GET")) }
@@ -184,7 +184,7 @@ extension RedisCommand {
 }
 
 extension [UInt8] {
-  /// The name of a command or an option, with ASCII letters in upper case. No name is longer than is kept here.
+  /// A command or option name, with ASCII letters in upper case. It is truncated to 32 bytes; no valid name is longer.
   var keyword: String {
     let length = Swift.min(count, 32)
     return String(unsafeUninitializedCapacity: length) { text in

@@ -1,34 +1,34 @@
 /// A reply in the Redis protocol.
 enum RedisReply: Hashable, Sendable {
-  /// A short text, such as OK.
+  /// A simple string, such as OK.
   case simple(String)
-  /// An error: its kind in capitals, and then words.
+  /// An error: an uppercase prefix followed by a message.
   case error(String)
   case integer(Int)
-  /// Any bytes, or nil if there are none.
+  /// A binary string, or null.
   case bulk([UInt8]?)
-  /// Text that a client shows as it is.
+  /// Text that a client displays unmodified.
   case verbatim(String)
   case array([RedisReply])
   case nullArray
   case set([RedisReply])
-  /// Keys and values, one after the other.
+  /// Alternating keys and values.
   case map([RedisReply])
   /// A reply that has been encoded already.
   case encoded([UInt8])
 
   static let ok = RedisReply.simple("OK")
-  /// The most frequent reply, which every server encodes for every write.
+  /// The encoding of the most frequent reply, which every server produces for every write.
   private static let encodedOK = Array("+OK\r\n".utf8)
   static let syntaxError = RedisReply.error("ERR syntax error")
   static let notAnInteger = RedisReply.error("ERR value is not an integer or out of range")
 
-  /// A text as bytes.
+  /// A bulk string with the UTF-8 bytes of `text`.
   static func text(_ text: String) -> RedisReply { .bulk(Array(text.utf8)) }
 
   var isError: Bool { if case .error = self { true } else { false } }
 
-  /// Appends the reply's bytes. Version 2 of the protocol has no types of its own for null, text, sets and maps.
+  /// Appends the encoded reply. RESP2 has no dedicated types for null, verbatim strings, sets and maps.
   func encode(version: Int, into bytes: inout [UInt8]) {
     func line(_ type: Unicode.Scalar, _ text: some Sequence<UInt8>) {
       bytes.append(UInt8(ascii: type))
@@ -38,7 +38,7 @@ enum RedisReply: Hashable, Sendable {
     switch self {
     case .simple("OK"): bytes += Self.encodedOK
     case .simple(let text): line("+", text.utf8)
-    // A line break from the words of a client would begin another reply.
+    // An error can quote client input, in which a line break would start another reply.
     case .error(let text): line("-", text.utf8.map { $0 == 0x0D || $0 == 0x0A ? 0x20 : $0 })
     case .integer(let number): line(":", String(number).utf8)
     case .bulk(nil): bytes += (version == 3 ? "_\r\n" : "$-1\r\n").utf8

@@ -1,17 +1,17 @@
 import Bytes
 
-/// A command in the Redis protocol: its name, and its arguments.
+/// A request in the Redis protocol: a command name and its arguments.
 ///
-/// Programs send an array of byte strings; a person at a terminal may type the words in a line.
+/// It arrives either as an array of bulk strings or as an inline command typed on one line.
 package struct RedisRequest: Hashable, Sendable {
   let words: [[UInt8]]
 
-  /// Why bytes are no command. The connection is closed after the reply.
+  /// A malformed request. The connection is closed after the error is sent.
   package struct ProtocolError: Error, Hashable {
     let description: String
   }
 
-  /// The first command of these bytes, and how many of them it takes. Nil, if it has not arrived completely.
+  /// Parses the first request and returns it with its size, or returns nil if it is incomplete.
   package static func first(
     in bytes: ArraySlice<UInt8>
   ) throws(ProtocolError) -> (request: RedisRequest, count: Int)? {
@@ -20,7 +20,7 @@ package struct RedisRequest: Hashable, Sendable {
   }
 }
 
-/// Reads requests from the bytes of a connection as they arrive, and never reads a complete word twice.
+/// An incremental request parser that never parses a complete word twice.
 struct RedisParser {
   typealias Failure = RedisRequest.ProtocolError
 
@@ -35,7 +35,7 @@ struct RedisParser {
   /// How many words the request has, once its header has been read.
   private var expected: Int?
 
-  /// About how many bytes the incomplete request takes, with the overhead of its words.
+  /// The approximate memory used by the incomplete request, including per-word overhead.
   var memory: Int { size + 48 * words.count }
 
   /// Continues with the bytes that have not been consumed, and returns a request if one is complete. An empty line or
@@ -86,7 +86,7 @@ struct RedisParser {
     return Array(copying: bytes[end + 2..<end + 2 + length])
   }
 
-  /// Where the carriage return of a header is, once the byte after it has arrived too.
+  /// The position of a header's carriage return, or nil until the byte after it has also arrived.
   private func endOfHeader(in bytes: ArraySlice<UInt8>, from start: Int, _ kind: String) throws(Failure) -> Int? {
     guard let end = try find(0x0D, in: bytes, from: start, orFail: "too big \(kind) count string") else { return nil }
     return end + 1 < bytes.endIndex ? end : nil
@@ -119,7 +119,7 @@ struct RedisParser {
 
   private static func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || (0x09...0x0D).contains(byte) }
 
-  /// A word ends at a space, or with a quoted part, which may also begin in its middle.
+  /// Parses one word. It ends at a space or after a quoted section, which may start in the middle of the word.
   private static func takeWord(from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {
     func isQuote(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") }
     let end = line.firstIndex { $0 == 0x20 || $0 == 0x09 || $0 == 0x0D || isQuote($0) } ?? line.endIndex
@@ -142,7 +142,7 @@ struct RedisParser {
     throw Failure(description: "unbalanced quotes in request")
   }
 
-  /// The byte that a backslash and what follows it stand for. In single quotes only the quote can be escaped.
+  /// Decodes the escape sequence after a backslash. In single quotes, only the quote can be escaped.
   private static func takeEscape(in quote: UInt8, from line: inout ArraySlice<UInt8>) -> UInt8? {
     guard quote == UInt8(ascii: "\"") else { return line.first == quote ? line.popFirst() : nil }
     guard let letter = line.popFirst() else { return nil }

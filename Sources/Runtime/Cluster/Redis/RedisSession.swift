@@ -1,11 +1,11 @@
 import Vocabulary
 
-/// A Redis client's connection: its commands, and the replies.
+/// The state of one Redis connection.
 ///
-/// Commands may arrive before the replies to earlier ones (pipelining). Consecutive commands about keys go to the store
-/// together; any other command waits until those before it are done.
+/// A client may pipeline its commands. Consecutive key commands are sent to the store as one batch; any other command
+/// waits until the commands before it have completed.
 final class RedisSession {
-  /// What the session waits for.
+  /// The reply that the session is waiting for.
   private enum Pending {
     case store
     /// The store's reply to a `WATCH` of these keys.
@@ -13,7 +13,7 @@ final class RedisSession {
     case order(isInfo: Bool)
   }
 
-  /// What the session needs from its process next.
+  /// Work that the session hands to the process.
   enum Work {
     case store(BatchedRequest.Pipeline)
     case order(AdminCommand)
@@ -23,11 +23,11 @@ final class RedisSession {
   let connection: Connection
   /// The group that the client has selected: its database.
   private(set) var group: GroupID = 0
-  /// Whether the client has sent bytes that are no command.
+  /// Whether the client has caused a protocol error.
   private(set) var isInvalid = false
-  /// When the client last sent or took any bytes.
+  /// When the connection last made progress.
   private(set) var lastProgress = MonotonicInstant.now
-  /// Whether the socket has something to read.
+  /// Whether the socket is readable.
   var isReadable = false
 
   private let groups: Int
@@ -36,24 +36,24 @@ final class RedisSession {
   private var transaction = RedisTransaction()
   private var version = 2
   private var name: [UInt8]?
-  /// The commands about keys that have been read and not executed, and their size in bytes.
+  /// The key commands that have been parsed but not executed, and their size in bytes.
   private var (commands, commandBytes) = ([KeyCommand](), 0)
-  /// A command that was read, and waits for those before it.
+  /// A parsed command that is waiting for earlier commands to complete.
   private var next: RedisCommand?
   private var pending: Pending?
   private var order: AdminCommand?
   private var isEnding = false
-  /// Whether all complete commands that have arrived have been read.
+  /// Whether every complete command in the input has been parsed.
   private var isDrained = true
 
   /// The maximum size of a batch for the store. Its last command may exceed the byte limit.
   private static let fullPipeline = (count: 64, size: 1 << 18)
   /// The bytes of unread input, or of unsent replies, at which backpressure begins.
   static let maxBuffer = 1 << 22
-  /// How many bytes are read, and how many commands begun, before the other clients get their turn.
+  /// The maximum bytes read and commands started in one turn.
   private static let turn = (bytes: 1 << 18, commands: 128)
 
-  /// A client of a process with some groups.
+  /// Creates a session for a process with the given number of groups.
   init(_ id: ClientID, _ connection: Connection, groups: Int, password: Password?) {
     (self.id, self.connection, self.groups, self.password) = (id, connection, groups, password)
     parser.isAuthenticated = password == nil
@@ -61,28 +61,28 @@ final class RedisSession {
 
   var isAuthenticated: Bool { parser.isAuthenticated }
 
-  /// Whether the session waits for the store or for an administrator's command.
+  /// Whether the session is waiting for the store or for an admin command.
   var isWaiting: Bool { if case nil = pending { false } else { true } }
 
-  /// About how many bytes the session holds.
+  /// The approximate memory used by the session, in bytes.
   var memory: Int { connection.input.count + parser.memory + commandBytes + transaction.memory + connection.backlog }
 
-  /// Whether more is read now. A client that sends faster than its commands are executed has to wait.
+  /// Whether to read more input. This applies backpressure to a client that sends faster than its commands execute.
   var wantsToRead: Bool {
     !connection.hasEnded && connection.input.count < Self.maxBuffer
   }
 
-  /// Whether the client must take replies before it can send more. One that first sends everything never does.
+  /// Whether both buffers are full. A client that sends its whole pipeline before reading is then deadlocked.
   var isBlocked: Bool { connection.backlog >= Self.maxBuffer && connection.input.count >= Self.maxBuffer }
 
-  /// Whether the session could go on without a further event.
+  /// Whether the session can make progress without another event.
   var wantsTurn: Bool { canAdvance && (!isDrained || !commands.isEmpty) }
 
   private var canAdvance: Bool { !isWaiting && !isEnding && connection.isOpen && connection.backlog < Self.maxBuffer }
 
   // MARK: Events
 
-  /// Reads, begins the next commands, and sends replies. Returns what the process has to do for the session.
+  /// Reads input, starts the next commands and sends replies. Returns any work for the process.
   func takeTurn() -> Work? {
     if isReadable { read() }
     let work = advance()
@@ -95,13 +95,13 @@ final class RedisSession {
 
   private func read() {
     isReadable = false
-    // After the end the socket is only watched for breakage.
+    // After the end of the stream, the socket is watched only for errors.
     if connection.hasEnded { return connection.close() }
     if wantsToRead { connection.receiveRequests(limit: connection.input.count + Self.turn.bytes) }
     isDrained = false
   }
 
-  /// Handles what came of the commands that were given to the store.
+  /// Handles the outcome of the commands sent to the store.
   func end(_ outcome: StoreOutcome) {
     guard let pending else { return }
     self.pending = nil
@@ -125,7 +125,7 @@ final class RedisSession {
     commands = []
   }
 
-  /// Handles the outcome of an administrator's command.
+  /// Handles the result of an admin command.
   func end(_ outcome: AdminResult) {
     guard case .order(let isInfo)? = pending else { return }
     pending = nil
@@ -135,7 +135,7 @@ final class RedisSession {
 
   // MARK: Reading commands
 
-  /// Begins the next commands, as long as the store executes none, and the client takes its replies.
+  /// Starts the next commands, unless the session is waiting for the store or its output buffer is full.
   private func advance() -> Work? {
     guard canAdvance else { return nil }
     for _ in 0..<Self.turn.commands {
@@ -165,11 +165,11 @@ final class RedisSession {
     commandBytes += command.size
   }
 
-  /// The next command that has arrived completely.
+  /// Returns the next complete command.
   private func takeCommand() -> RedisCommand? {
     if let command = next.take() { return command }
     do throws(RedisRequest.ProtocolError) {
-      // Empty requests have no reply. After this many of them the others get their turn.
+      // Empty requests get no reply. Skip a bounded number of them, so that other clients get their turn.
       for _ in 0..<Self.turn.commands {
         var count = 0
         let request = try parser.next(in: connection.input, consumed: &count)
@@ -232,7 +232,7 @@ final class RedisSession {
     case .watch: reply(.error("ERR WATCH inside MULTI is not allowed"))
     case .exec: execute(transaction.commit())
     case .discard: execute(.unwatch)
-    default: reject("ERR a transaction can only have commands about the keys of one database")
+    default: reject("ERR command not allowed in a transaction, which can only access the keys of one database")
     }
   }
 
@@ -298,7 +298,7 @@ final class RedisSession {
     guard isAuthenticated else { return .error("NOAUTH HELLO must be called with AUTH, or after it") }
     self.version = version ?? self.version
     if let name { self.name = name.isEmpty ? nil : name }
-    // The version is that of the Redis whose replies these follow: libraries choose their commands by it.
+    // Report the Redis version that these replies imitate, because client libraries choose commands by it.
     return .map([
       .text("server"), .text("raft"), .text("version"), .text("7.0.0"), .text("proto"), .integer(self.version),
       .text("id"), .integer(id.number), .text("mode"), .text("standalone"), .text("role"), .text("master"),
@@ -308,7 +308,7 @@ final class RedisSession {
 }
 
 extension RedisCommand {
-  /// Whether a client may send it before it has authenticated.
+  /// Whether the command is allowed before authentication.
   fileprivate var precedesAuthentication: Bool {
     switch self {
     case .auth, .hello, .invalidLogin: true

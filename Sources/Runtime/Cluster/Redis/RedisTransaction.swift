@@ -1,6 +1,6 @@
-/// A connection's watched keys, and the commands that it has queued since `MULTI`.
+/// A connection's watched keys and the commands that it has queued since `MULTI`.
 ///
-/// `EXEC` makes one command of the store out of them, so they take effect at one moment, or not at all.
+/// `EXEC` combines them into a single store command, so they take effect atomically.
 struct RedisTransaction {
   static let maxSize = 1 << 22, maxWeight = 1 << 16, maxWatchedKeys = 1 << 10
 
@@ -16,16 +16,16 @@ struct RedisTransaction {
   /// Whether a `WATCH` has failed, or was in another group, so that its keys cannot be checked.
   private var hasLostWatch = false
 
-  /// About how many bytes the transaction takes, with the overhead of its commands.
+  /// The approximate memory used by the transaction, including per-command overhead.
   var memory: Int { size + 128 * (commands.count + checks.count) }
 
-  /// Queues a command, and returns the reply to it.
+  /// Queues a command and returns the reply.
   mutating func queue(_ command: KeyCommand) -> RedisReply {
     guard !hasError else { return .simple("QUEUED") }
     (size, weight) = (size + command.size, weight + command.weight)
     guard size <= Self.maxSize, weight <= Self.maxWeight else {
       fail()
-      return .error("ERR a transaction has at most \(Self.maxWeight) commands or keys, and \(Self.maxSize) bytes")
+      return .error("ERR a transaction is limited to \(Self.maxWeight) commands or keys and \(Self.maxSize) bytes")
     }
     commands.append(command)
     return .simple("QUEUED")
@@ -48,13 +48,13 @@ struct RedisTransaction {
     }
   }
 
-  /// Records a `WATCH` that has failed. A client that has already sent its transaction relies on it.
+  /// Records a failed `WATCH`. `EXEC` must then fail, because the client may already have pipelined its transaction.
   mutating func loseWatch() { hasLostWatch = true }
 
-  /// Records that the connection has selected another group, which cannot check the keys of this one.
+  /// Records a switch to another group, which cannot check the keys watched in this one.
   mutating func changeGroup() { hasLostWatch = hasLostWatch || !checks.isEmpty }
 
-  /// Ends the transaction, and returns what the store is to execute, or the reply if that is nothing.
+  /// Ends the transaction and returns the command for the store, or an error reply if the transaction was aborted.
   mutating func commit() -> RedisCommand {
     defer { self = RedisTransaction() }
     guard !hasError else { return .reply(.error("EXECABORT Transaction discarded because of previous errors.")) }

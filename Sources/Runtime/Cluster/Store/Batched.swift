@@ -3,22 +3,22 @@ import KeyValue
 import Reads
 import Vocabulary
 
-/// A state machine whose commands are lists of commands of another one.
+/// Wraps a state machine so that each command is a batch of the wrapped machine's commands.
 ///
-/// What a client has sent in one go takes one entry of the log and one response, and takes effect at one moment.
+/// A batch uses one log entry and one response, and takes effect atomically.
 public struct Batched<Machine: ReadableMachine>: ReadableMachine {
   private var machine: Machine
 
-  /// The state before the first command.
+  /// Creates the initial state.
   public init() { machine = Machine() }
 
-  /// The state of the state machine inside.
+  /// Restores the wrapped state machine from a snapshot.
   public init(serialized bytes: [UInt8]) throws(Undecodable) { machine = try Machine(serialized: bytes) }
 
-  /// The state of the state machine inside.
+  /// A snapshot of the wrapped state machine.
   public var serialized: [UInt8] { machine.serialized }
 
-  /// Executes the commands of each list. Bytes that are no list are executed as an empty one.
+  /// Executes each batch. A malformed batch is treated as empty.
   public mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
     commands.map { command in
       var results = Results()
@@ -31,11 +31,11 @@ public struct Batched<Machine: ReadableMachine>: ReadableMachine {
     }
   }
 
-  /// The results, if all commands of a list only read.
+  /// Returns the results of a read-only batch, or nil if any of its commands writes.
   public func read(_ command: [UInt8]) -> [UInt8]? {
     var results = Results()
     var reader = ByteReader(command[...])
-    // Usually the first item tells. So the list is read item by item, and not decoded as a whole.
+    // Decode lazily, because the first item usually shows that the batch writes.
     while !reader.isAtEnd {
       guard let item = try? Batch.item(from: &reader), let result = machine.read(item) else { return nil }
       results.add(result)
@@ -43,7 +43,7 @@ public struct Batched<Machine: ReadableMachine>: ReadableMachine {
     return results.bytes
   }
 
-  /// The first validation error of a command in the list.
+  /// The first validation error in a batch, or nil if the batch is valid.
   public func validationError(for command: [UInt8]) -> String? {
     do throws(Undecodable) {
       var reader = ByteReader(command[...])
@@ -52,25 +52,24 @@ public struct Batched<Machine: ReadableMachine>: ReadableMachine {
       }
       return nil
     } catch {
-      return "the bytes are no list of commands: \(error.description)"
+      return "malformed command batch: \(error.description)"
     }
   }
 
-  /// Hands an event on.
+  /// Forwards an event to the wrapped state machine.
   public mutating func observe(_ event: ServerEvent) { machine.observe(event) }
 }
 
-/// The results of a list of commands. If they are too long for a frame, values are missing: an empty result stands for
-/// each of them.
+/// The results of a batch. Once they approach the frame size limit, long results are replaced by empty ones.
 ///
-/// Short results are always kept, so a command that changes something is always answered.
+/// Short results are always kept, so a write always gets its result.
 private struct Results {
   private(set) var bytes: [UInt8] = []
 
-  /// From so many bytes on only short results are added.
+  /// The size beyond which only short results are added.
   private static let longest = PeerFrame.longest / 2
   private static let shortResult = 32
-  /// So many commands are executed before their results are added.
+  /// The number of commands executed at a time, before their results are added.
   static let step = 32
 
   mutating func add(_ result: [UInt8]) {
@@ -79,7 +78,7 @@ private struct Results {
   }
 }
 
-/// Commands, or their results, in a row of bytes: each after its length.
+/// A sequence of length-prefixed commands or results.
 struct Batch {
   let items: [[UInt8]]
 

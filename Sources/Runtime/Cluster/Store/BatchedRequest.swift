@@ -1,35 +1,35 @@
 import Bytes
 
-/// The commands of several Redis clients as one command of the store: one request, one log entry and one response.
+/// The commands of several Redis clients, combined into one store command with one log entry and one response.
 ///
-/// The clients share a budget. Once it is spent, a client's commands stop at the first one that is not cheap, and the
-/// rest go with a later call. So large reads neither fail nor hold up the small commands of other clients.
+/// The clients share a cost budget. Once it is spent, each client's pipeline stops at its first expensive command, and
+/// the rest is retried in a later call. Large reads therefore neither fail nor delay other clients' small commands.
 struct BatchedRequest: Hashable {
-  /// Consecutive commands of one client.
+  /// Consecutive commands from one client.
   struct Pipeline: Hashable {
-    /// The version of the Redis protocol in which the client wants its replies.
+    /// The RESP version in which to encode the replies.
     var version = 2
     var commands: [KeyCommand]
   }
 
-  /// What came of a pipeline.
+  /// The result of a pipeline.
   struct Result: Equatable {
-    /// How many of its commands were executed. The others have had no effect.
+    /// The number of commands executed. The remaining commands had no effect.
     let executed: Int
-    /// Their replies, as the client receives them.
+    /// The encoded replies.
     let replies: ArraySlice<UInt8>
   }
 
   let pipelines: [Pipeline]
 
-  /// The first byte of a call, which says whether all its commands only read.
+  /// The first byte of a call, which indicates whether the call is read-only.
   static let readMark: UInt8 = 0xFC, writeMark: UInt8 = 0xFD
-  /// The cost (`CommandBudget`) from which on only cheap commands begin: of a whole call, and of one pipeline.
+  /// The cost (`CommandBudget`) beyond which only cheap commands start, per call and per pipeline.
   private static let callBudget = 1 << 20, pipelineBudget = 1 << 18
 
   private var isRead: Bool { pipelines.allSatisfy { $0.commands.allSatisfy(\.isRead) } }
 
-  /// Executes the call. The result has, for each pipeline, the count of executed commands and a `Batch` item of replies.
+  /// Executes the call. For each pipeline, it returns the number of executed commands and a `Batch` item of replies.
   func execute(on keys: inout KeySpace) -> [UInt8] {
     var (bytes, callCost) = ([UInt8](), 0)
     for pipeline in pipelines {
@@ -40,7 +40,7 @@ struct BatchedRequest: Hashable {
         guard (callCost + cost < Self.callBudget && cost < Self.pipelineBudget) || keys.isCheap(command) else { break }
         var budget = CommandBudget()
         let reply = keys.execute(command, within: &budget)
-        // A long reply would otherwise be moved several times while it grows.
+        // Reserve space, so that a long reply is not reallocated repeatedly.
         let size = CommandBudget.maxReplySize - budget.bytes
         if size > bytes.capacity { bytes.reserveCapacity(bytes.count + size + size / 8) }
         reply.encode(version: pipeline.version, into: &bytes)
@@ -53,7 +53,7 @@ struct BatchedRequest: Hashable {
     return bytes
   }
 
-  /// Reads what `execute` has returned.
+  /// Decodes the output of `execute`.
   static func results(in bytes: [UInt8]) throws(Undecodable) -> [Result] {
     var (reader, results) = (ByteReader(bytes[...]), [Result]())
     while !reader.isAtEnd {
@@ -64,7 +64,7 @@ struct BatchedRequest: Hashable {
   }
 }
 
-// A call as bytes: its mark, and for each pipeline the version, the count of commands, and the commands.
+// The encoding of a call: its mark, followed by the RESP version, command count and commands of each pipeline.
 
 extension BatchedRequest {
   var bytes: [UInt8] {
@@ -88,6 +88,6 @@ extension BatchedRequest {
       pipelines.append(pipeline)
     }
     self.pipelines = pipelines
-    guard mark == Self.writeMark || isRead else { throw Undecodable("a call that is marked as a read writes") }
+    guard mark == Self.writeMark || isRead else { throw Undecodable("a read-only call contains a write") }
   }
 }

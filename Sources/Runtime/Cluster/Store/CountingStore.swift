@@ -3,49 +3,49 @@ import KeyValue
 import Reads
 import Vocabulary
 
-/// The cluster's state machine: a key-value store for Redis clients and for `StoreClient`.
+/// The cluster's state machine: a key-value store for Redis clients and `StoreClient`.
 ///
-/// It executes the commands of lesson 6's `Store`, with the same results, and the commands of Redis clients
-/// (`BatchedRequest`), whose keys can be any bytes.
+/// It executes the commands of lesson 6's `Store`, with the same results, and Redis commands (`BatchedRequest`) on the
+/// same keys. Redis keys can be arbitrary bytes.
 public struct CountingStore: ReadableMachine {
-  /// The first bytes of two commands that earlier releases wrote to the log. Those of a `StoreCommand` are small.
+  /// The opcodes of two commands that earlier releases wrote to the log. `StoreCommand` uses only low opcodes.
   private static let oldAddition: UInt8 = 0xFF, oldMeasurement: UInt8 = 0xFE
 
   private var keys = KeySpace()
 
-  /// An empty store.
+  /// Creates an empty store.
   public init() {}
 
-  /// The store that `serialized` was taken of.
+  /// Restores a store from a snapshot.
   public init(serialized bytes: [UInt8]) throws(Undecodable) { keys = try KeySpace(serialized: bytes) }
 
-  /// All keys and values.
+  /// A snapshot of the store.
   public var serialized: [UInt8] { keys.serialized }
 
-  /// Executes commands. Bytes that are not a command change nothing.
+  /// Executes commands and returns their results. A malformed command changes nothing.
   public mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
     commands.map { (try? execute($0)) ?? StoreResult.notUnderstood.bytes }
   }
 
-  /// The result of a command that only reads.
+  /// Returns the result of a read-only command, or nil for any other command.
   public func read(_ command: [UInt8]) -> [UInt8]? {
     guard command.first == BatchedRequest.readMark || command.first == Self.get || command.first == Self.oldMeasurement
     else { return nil }
-    // The copy shares its memory with this store, and a read does not change it.
+    // The copy shares its storage with this store, and a read does not modify it.
     var copy = self
     return try? copy.execute(command)
   }
 
-  /// The first byte of a get.
+  /// The opcode of `get`.
   private static let get = StoreCommand.get("").bytes[0]
 
-  /// Why a command is refused, or nil.
+  /// The reason a command is invalid, or nil if it is valid.
   public func validationError(for command: [UInt8]) -> String? {
     switch command.first {
-    // Sessions have checked these commands already, and a call that cannot be decoded changes nothing.
+    // `RedisSession` has already validated these commands, and a malformed call changes nothing.
     case BatchedRequest.readMark, BatchedRequest.writeMark: return nil
     case Self.oldAddition, Self.oldMeasurement:
-      guard let (_, key) = try? Self.operands(ofOld: command) else { return "the bytes are no command of this store" }
+      guard let (_, key) = try? Self.operands(ofOld: command) else { return "malformed store command" }
       return Self.validationError(for: StoreCommand.get(key))
     default: return Store().validationError(for: command)
     }
@@ -82,7 +82,7 @@ public struct CountingStore: ReadableMachine {
 
   // MARK: Commands of earlier releases
 
-  /// Replays an old command exactly as it was executed: this addition accepts numbers such as `007`, unlike `INCR`.
+  /// Replays an old command with its original semantics. Unlike `INCR`, this addition accepts numbers such as `007`.
   private mutating func execute(old command: [UInt8]) throws(Undecodable) -> StoreResult {
     let (amount, text) = try Self.operands(ofOld: command)
     let key = Array(text.utf8)

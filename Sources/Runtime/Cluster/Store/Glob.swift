@@ -4,13 +4,13 @@ struct Glob {
 
   private static let star = UInt8(ascii: "*"), backslash = UInt8(ascii: "\\")
 
-  /// Whether a key matches. Each comparison takes one of the `steps`, and the search ends when they run out.
+  /// Whether a key matches. Each comparison decrements `steps`, and matching stops when it is exhausted.
   func matches(_ key: [UInt8], steps: inout Int) -> Bool {
     // As in Redis, `*` is the only pattern with a wildcard that matches the empty key.
     if pattern.count == 1, pattern[0] == Self.star { return true }
     if key.isEmpty { return pattern.isEmpty }
     var (place, matched) = (0, 0)
-    // Only the latest star ever needs to take more bytes, so there is no recursion.
+    // Only the most recent star ever needs to backtrack, so no recursion is needed.
     var retry: (place: Int, matched: Int)?
     while matched < key.count, steps >= 0 {
       steps -= 1
@@ -30,7 +30,7 @@ struct Glob {
     return matched == key.count && pattern[place...].allSatisfy { $0 == Self.star }
   }
 
-  /// The place after the element that begins at `place`, if that element matches the byte.
+  /// The position after the pattern element at `place`, or nil if that element does not match the byte.
   private func element(at place: Int, matches byte: UInt8, steps: inout Int) -> Int? {
     switch pattern[place] {
     case UInt8(ascii: "?"): return place + 1

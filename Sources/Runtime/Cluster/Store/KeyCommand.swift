@@ -1,7 +1,7 @@
 import Bytes
 import KeyValue
 
-/// A Redis command about keys, checked and in the form in which it is stored in the log.
+/// A validated Redis command that operates on keys, in the form that is stored in the log.
 struct KeyCommand: Hashable, Sendable {
   /// The raw values are stored, so neither they nor their meaning may change.
   enum Operation: UInt8 {
@@ -19,11 +19,11 @@ struct KeyCommand: Hashable, Sendable {
     case keys
     /// Takes a pattern and the decimal number of keys to examine. `number` is the cursor.
     case scan
-    /// Replies with its argument. It stands for a command in a transaction whose reply is known in advance.
+    /// Replies with its argument. It represents a command in a transaction whose reply is known in advance.
     case reply
     /// Fails its transaction if a key was written since the watch with this `number`.
     case checkWatch
-    /// Executes `commands`, unless one of the checks of watches among them fails.
+    /// Executes `commands`, unless a `checkWatch` among them fails.
     case transaction
   }
 
@@ -33,7 +33,7 @@ struct KeyCommand: Hashable, Sendable {
     static let ifAbsent = SetOptions(rawValue: 1), ifPresent = SetOptions(rawValue: 2)
     /// The reply is the old value, as with `GET`.
     static let returnsOldValue = SetOptions(rawValue: 4)
-    /// The reply is 1 or 0, as of `SETNX`.
+    /// The reply is 1 or 0, as with `SETNX`.
     static let returnsCount = SetOptions(rawValue: 8)
   }
 
@@ -52,7 +52,7 @@ struct KeyCommand: Hashable, Sendable {
     self.commands = commands
   }
 
-  /// Whether the command changes nothing, so that it needs no entry in the log.
+  /// Whether the command is read-only and can bypass the log.
   var isRead: Bool {
     switch operation {
     case .get, .length, .type, .getMany, .exists, .count, .keys, .scan, .reply, .checkWatch: true
@@ -61,13 +61,13 @@ struct KeyCommand: Hashable, Sendable {
     }
   }
 
-  /// Whether it may visit every key, which takes longer than anything else.
+  /// Whether the command may visit every key, which is the most expensive operation.
   var listsKeys: Bool { operation == .keys || commands.contains { $0.operation == .keys } }
 
-  /// The number of bytes that it is encoded in.
+  /// The encoded size in bytes.
   var size: Int { commands.reduce(arguments.reduce(13) { $0 + 4 + $1.count }) { $0 + $1.size } }
 
-  /// About how many keys it touches.
+  /// The approximate number of keys that the command accesses.
   var weight: Int {
     switch operation {
     case .getMany, .exists, .delete, .watch, .setMany: arguments.count
@@ -76,20 +76,22 @@ struct KeyCommand: Hashable, Sendable {
     }
   }
 
-  /// Why the store cannot take one of its keys or values, if that is so.
+  /// An error message if a key or value exceeds the size limit.
   var sizeError: String? {
     for (place, argument) in arguments.enumerated() where argument.count > StoreCommand.longestKey {
       let isValue = operation == .reply || (place % 2 == 1 && [.set, .append, .setMany].contains(operation))
-      guard isValue else { return "a key has \(argument.count) bytes: at most \(StoreCommand.longestKey)" }
+      guard isValue else {
+        return "the key is too long: \(argument.count) bytes, but the limit is \(StoreCommand.longestKey)"
+      }
       if argument.count > StoreCommand.longestValue, operation != .reply { return Self.valueTooLong }
     }
     return nil
   }
 
-  static let valueTooLong = "the value is too long: at most \(StoreCommand.longestValue) bytes"
+  static let valueTooLong = "the value is too long: the limit is \(StoreCommand.longestValue) bytes"
 }
 
-// A command as bytes: its operation, its number, the count of its arguments or commands, and then these.
+// The encoding of a command: its operation, its number, a count, and that many arguments or nested commands.
 
 extension KeyCommand {
   func encode(into bytes: inout [UInt8]) {
@@ -101,10 +103,10 @@ extension KeyCommand {
   }
 
   init(from reader: inout ByteReader, inTransaction: Bool = false) throws(Undecodable) {
-    guard let operation = Operation(rawValue: try reader.byte()) else { throw Undecodable("an operation is unknown") }
+    guard let operation = Operation(rawValue: try reader.byte()) else { throw Undecodable("unknown operation") }
     let (number, count): (Int64, UInt32) = (try reader.number(), try reader.number())
     guard operation.takes(Int(count)), operation != (inTransaction ? .transaction : .checkWatch) else {
-      throw Undecodable("a command is malformed")
+      throw Undecodable("malformed command")
     }
     var (arguments, commands): ([[UInt8]], [KeyCommand]) = ([], [])
     if operation != .transaction { arguments.reserveCapacity(min(Int(count), 16)) }

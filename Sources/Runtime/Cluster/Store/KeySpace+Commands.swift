@@ -1,6 +1,6 @@
 import KeyValue
 
-/// What one command of a client may still cost. The commands of a transaction share one budget.
+/// The remaining cost budget of one client command. The commands of a transaction share a budget.
 struct CommandBudget {
   static let maxReplySize = 1 << 24
   /// A step is one comparison of a key's byte with a pattern. Visiting a key counts as `stepsPerKey`.
@@ -10,10 +10,10 @@ struct CommandBudget {
   var bytes = maxReplySize
   var steps = maxSteps
 
-  /// How much has been spent. A step and a byte of a reply take about equally long.
+  /// The cost so far. A step takes about as long as producing one byte of a reply.
   var cost: Int { Self.maxReplySize - bytes + Self.maxSteps - steps }
 
-  /// Spends bytes, if that many are left.
+  /// Deducts `count` bytes and returns true, or returns false if too few remain.
   mutating func spend(bytes count: Int) -> Bool {
     guard count <= bytes else { return false }
     bytes -= count
@@ -21,7 +21,7 @@ struct CommandBudget {
   }
 }
 
-// The commands of Redis clients. A command that replies with an error has changed nothing.
+// Execution of Redis commands. A command that returns an error changes nothing.
 
 extension KeySpace {
   mutating func execute(_ command: KeyCommand, within budget: inout CommandBudget) -> RedisReply {
@@ -66,7 +66,7 @@ extension KeySpace {
     }
   }
 
-  /// Whether a command is quick and has a short reply, whatever the other commands of its call have cost.
+  /// Whether a command is fast and has a short reply, so that it can run even when its call is over budget.
   func isCheap(_ command: KeyCommand) -> Bool {
     func isShort(_ keys: some Sequence<Key>) -> Bool { keys.reduce(0) { $0 + (self[$1]?.count ?? 0) } <= 1024 }
     switch command.operation {
@@ -107,7 +107,7 @@ extension KeySpace {
   // MARK: Listing keys
 
   private func keys(matching pattern: [UInt8], _ budget: inout CommandBudget) -> RedisReply {
-    // The least that visiting all keys costs is known in advance.
+    // Fail early if the minimum cost of visiting every key exceeds the budget.
     guard count * CommandBudget.stepsPerKey <= budget.steps else { return .tooManyKeys }
     var found = KeyList()
     for partition in partitions {
@@ -130,10 +130,10 @@ extension KeySpace {
     return .array([.text(next < partitions.count ? "\(next)" : "0"), found.reply])
   }
 
-  /// Adds the keys of a partition that match, unless the budget runs out.
+  /// Adds a partition's matching keys to `found`. Returns false if the budget is exhausted.
   ///
-  /// Replies are part of the replicated state, so neither the order of the keys nor what is left of the budget may
-  /// depend on the order of a dictionary.
+  /// Replies are part of the replicated state, so neither the order of the keys nor the remaining budget may depend on
+  /// dictionary order.
   private func collect(
     _ partition: Partition, matching pattern: [UInt8], into found: inout KeyList, _ budget: inout CommandBudget
   ) -> Bool {
@@ -156,7 +156,7 @@ extension KeySpace {
   }
 }
 
-/// An array of keys that is encoded as it grows, while each key is still in the processor's cache.
+/// An array reply that encodes each key as it is appended, while the key is still in the CPU cache.
 private struct KeyList {
   private var (count, bytes) = (0, [UInt8]())
 
@@ -170,7 +170,7 @@ private struct KeyList {
 
 extension RedisReply {
   fileprivate static let tooLong = RedisReply.error(
-    "ERR the results together are too long: a reply has at most \(CommandBudget.maxReplySize) bytes")
+    "ERR reply is too large: the limit is \(CommandBudget.maxReplySize) bytes")
   fileprivate static let tooManyKeys = RedisReply.error(
-    "ERR matching these keys takes too long for one command: use SCAN, or a simpler pattern")
+    "ERR matching the keys is too expensive for one command: use SCAN or a simpler pattern")
 }

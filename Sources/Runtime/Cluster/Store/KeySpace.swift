@@ -2,16 +2,17 @@ import Bytes
 import Dispatch
 import Synchronization
 
-/// The keys and values of a group, divided into partitions by a hash of the key.
+/// The keys and values of a group, partitioned by a hash of the key.
 ///
-/// Snapshots are taken from a copy of the state while the original changes, and Swift copies a whole dictionary at the
-/// first change. With partitions it copies a thousandth of the keys at a time. They are also the cursor of `SCAN`.
+/// Snapshots are taken from a copy of the state, and Swift copies a whole dictionary on the first write after it is
+/// shared. With partitions, a write copies only about a thousandth of the keys. The `SCAN` cursor is a partition
+/// number.
 struct KeySpace: Hashable, Sendable {
   typealias Key = [UInt8]
   typealias Partition = [Key: [UInt8]]
 
   static let partitionCount = 1024
-  /// When more keys are watched, all watches are dropped, and their transactions fail.
+  /// Beyond this limit, all watches are dropped and their transactions fail.
   static let maxWatchedKeys = 1 << 14
 
   private(set) var partitions = [Partition](repeating: [:], count: partitionCount)
@@ -106,7 +107,7 @@ struct KeySpace: Hashable, Sendable {
     return bytes
   }
 
-  /// The state that `serialized` was taken of.
+  /// Restores the state from a snapshot.
   init(serialized bytes: [UInt8]) throws(Undecodable) {
     var reader = ByteReader(bytes[...])
     for _ in 0..<Self.partitionCount {

@@ -1,7 +1,7 @@
 import KeyValue
 import Vocabulary
 
-/// Commands that a connection wants the store to execute.
+/// Commands that a connection has submitted to the store.
 struct StoreWork {
   let pipeline: BatchedRequest.Pipeline
   let client: ClientID
@@ -9,30 +9,30 @@ struct StoreWork {
   var listsKeys: Bool { pipeline.commands.contains(where: \.listsKeys) }
 }
 
-/// What came of a connection's commands.
+/// The outcome of a connection's commands.
 enum StoreOutcome {
-  /// At least the first of them was executed.
+  /// At least the first command was executed.
   case done(BatchedRequest.Result)
   /// Nothing was executed, for this reason.
   case refused(String)
-  /// The commands may have been executed, or may be executed later, but not twice.
+  /// The commands may have been executed or may still be executed later, but at most once.
   case unknown
 }
 
-/// Has the service execute what many connections ask for, in few calls.
+/// Batches the commands of many Redis connections into a few calls to the service.
 ///
-/// A few callers take turns. What connections ask for while all callers wait for responses goes with the next call: one
-/// request, one entry of the log and one response. So many clients cost little more than one, and a connection that is
-/// idle needs no session.
+/// The batcher has a small pool of `StoreCaller`s. Commands that arrive while all callers are busy are combined into
+/// the next call, which needs only one request, one log entry and one response. Many clients therefore cost little more
+/// than one, and an idle connection needs no session.
 final class RequestBatcher {
   private let group: GroupID
   private let servers: ServerSet
   private let settings: ServiceSettings
-  /// Each caller, with the work of the call that it is making.
+  /// Each caller, with the work in its current call.
   private var calls: [(caller: StoreCaller, work: [StoreWork], listsKeys: Bool)] = []
   private var waiting: [StoreWork] = []
 
-  /// How many calls are under way at most: while one travels, the next can be written to the disks.
+  /// The maximum number of calls in flight. With two, one can be written to disk while the other is on the network.
   private static let maxCalls = 2
   /// The number of keys, or of bytes, at which a call is full.
   private static let fullCall = (weight: 4096, size: 1 << 20)
@@ -43,24 +43,25 @@ final class RequestBatcher {
     self.settings = settings
   }
 
-  /// When the next retry timer runs out.
+  /// When the next retry timer expires.
   var deadline: MonotonicInstant? { calls.reduce(nil) { earlier($0, $1.caller.retry) } }
 
-  /// Has commands executed as soon as a caller is free.
+  /// Queues commands for the next free caller.
   func add(_ work: StoreWork) { waiting.append(work) }
 
-  /// Drops the work of a connection that is gone, unless it has been sent.
+  /// Drops the unsent work of a closed connection.
   func cancelWork(of client: ClientID) { waiting.removeAll { $0.client == client } }
 
-  /// Whether something waits, and a caller is free.
+  /// Whether there is work to start and a caller to start it.
   var canBegin: Bool { hasReadyWork && (calls.count < Self.maxCalls || calls.contains { $0.caller.isFree }) }
 
-  /// Whether some work may begin. Only one call at a time lists keys: a leader can answer all reads in one event.
+  /// Whether any queued work may start. Only one call at a time may list keys, because a leader can execute all pending
+  /// reads in a single event.
   private var hasReadyWork: Bool { waiting.contains { !$0.listsKeys || !isListingKeys } }
 
   private var isListingKeys: Bool { calls.contains { $0.listsKeys && !$0.caller.isFree } }
 
-  /// Begins the calls that can begin now, and takes the requests that are to be sent.
+  /// Starts as many calls as possible and appends the requests to send.
   func takeRequests(into requests: inout [StoreRequest], naming names: inout ClientNames) {
     while hasReadyWork, let place = freeCaller(&names) {
       calls[place].work = takeWork()
@@ -78,7 +79,7 @@ final class RequestBatcher {
     return calls.count - 1
   }
 
-  /// Takes as much of what waits as makes a call.
+  /// Removes up to one full call of queued work.
   private func takeWork() -> [StoreWork] {
     var (taken, left) = ([StoreWork](), [StoreWork]())
     var (weight, size) = (0, 0)
@@ -96,13 +97,13 @@ final class RequestBatcher {
     return taken
   }
 
-  /// Handles a server's response. Returns what came of the call, if it has ended.
+  /// Handles a server's response. Returns each client's outcome if the call has ended.
   func receive(_ response: Response, from server: ServerID, to caller: ClientID) -> [(ClientID, StoreOutcome)] {
     guard let place = calls.firstIndex(where: { $0.caller.name == caller }) else { return [] }
     return divide(calls[place].caller.receive(response, from: server), ofCallAt: place)
   }
 
-  /// Handles the timeouts of retry timers. Returns what came of the calls that are given up.
+  /// Handles expired retry timers. Returns the outcomes of the calls that timed out.
   func fireTimers(at now: MonotonicInstant) -> [(ClientID, StoreOutcome)] {
     calls.indices.flatMap { place in
       let caller = calls[place].caller
@@ -110,7 +111,7 @@ final class RequestBatcher {
     }
   }
 
-  /// Divides the outcome of a call among those who share it. Work that the call had no budget for goes first next time.
+  /// Splits a call's outcome among its clients. Work that exceeded the call's budget returns to the front of the queue.
   private func divide(_ outcome: CallOutcome?, ofCallAt place: Int) -> [(ClientID, StoreOutcome)] {
     guard let outcome else { return [] }
     let work = calls[place].work

@@ -1,41 +1,41 @@
 import KeyValue
 import Vocabulary
 
-/// A request, for a group's server.
+/// A request addressed to a group's server.
 typealias StoreRequest = (request: Request, in: GroupID, to: ServerID, from: ClientID)
 
-/// A client of the service (lesson 6) that calls it for many connections.
+/// Runs lesson 6's `Client` with a real retry timer.
 ///
-/// It makes one call at a time, in a session of its own, so the service executes each command once. Reads go to the
-/// leader, too, which answers them without an entry in the log (lesson 8): a follower would have to wait until it knows
-/// what is committed, up to a heartbeat.
+/// It makes one call at a time in its own session, so the service executes each command at most once. Reads also go to
+/// the leader, which serves them without a log entry (lesson 8). A follower could have to wait up to a heartbeat
+/// interval to learn the commit index.
 final class StoreCaller {
-  /// The group that it calls.
+  /// The group that the calls go to.
   let group: GroupID
-  /// The name to which servers respond.
+  /// The client ID to which servers respond.
   let name: ClientID
-  /// When the client's retry timer runs out, or nil if it does not run.
+  /// When the retry timer expires, or nil if it is not armed.
   private(set) var retry: MonotonicInstant?
-  /// When its latest call began.
+  /// When the latest call started.
   private var lastUse = MonotonicInstant.now
   private var chance = FastRandom()
   private var client: Client
-  /// Whether no call is under way.
+  /// Whether no call is in progress.
   private(set) var isFree = true
   private var requests: [StoreRequest] = []
-  /// How long it may be idle: half of the lifetime of its session.
+  /// The maximum idle time: half the session lifetime.
   private let maxRest: Duration
-  /// How often the retry timer runs out before a call is given up, or nil if no call is.
+  /// The number of timeouts after which a call is abandoned, or nil to retry forever.
   private let patience: Int?
-  /// How often it has in this call.
+  /// The number of timeouts in the current call.
   private var timeouts = 0
   private var hasGivenUp = false
 
   init(_ name: ClientID, of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
     self.name = name
-    // While there is no leader, a client asks all servers before it waits, however many there are. So this one counts
-    // how often it has waited, and not its attempts.
+    // Without a leader, the client tries every server before it waits, so the number of attempts depends on the cluster
+    // size. Count timeouts instead.
     patience = settings.attempts
     var settings = settings
     settings.attempts = nil
@@ -43,11 +43,11 @@ final class StoreCaller {
     maxRest = settings.sessions.lifetime / 2
   }
 
-  /// Whether another caller has to take its place: it has given a call up, to which a response may still come, or its
-  /// session may have ended because it was idle for long.
+  /// Whether the caller must be replaced: either it abandoned a call that may still get a response, or it has been idle
+  /// so long that its session may have expired.
   var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > maxRest) }
 
-  /// Calls the service with a command of `CountingStore`.
+  /// Starts a call with a `CountingStore` command.
   func call(_ command: [UInt8]) {
     (isFree, lastUse, timeouts) = (false, .now, 0)
     var batch: [UInt8] = []
@@ -56,18 +56,18 @@ final class StoreCaller {
     _ = perform(effects)
   }
 
-  /// Takes the next request that is to be sent.
+  /// Removes and returns the next request to send.
   func takeRequest() -> StoreRequest? { requests.isEmpty ? nil : requests.removeFirst() }
 
   /// Handles a server's response. Returns the outcome of the call, if the call has ended.
   func receive(_ response: Response, from server: ServerID) -> CallOutcome? {
-    // A late response must not have the client go on with a call that was reported as refused.
+    // A late response must not resume a call that was already reported as refused.
     guard !hasGivenUp else { return nil }
     let effects = client.receive(response, from: server)
     return perform(effects)
   }
 
-  /// Handles the timeout of the retry timer. Without a session no command was sent.
+  /// Handles an expired retry timer. If no session was opened, the command was never sent.
   func retryTimerFired() -> CallOutcome? {
     retry = nil
     timeouts += 1

@@ -5,7 +5,7 @@ import Foundation
 import Synchronization
 import Vocabulary
 
-/// `lab cluster bench`: how many commands a cluster on this machine executes, and how long a client waits.
+/// `lab cluster bench`: measures the throughput and latency of a local cluster.
 struct Bench {
   static let name = "bench"
 
@@ -29,22 +29,22 @@ struct Bench {
     let cluster = try MeasuredCluster(of: count, spareDelay: spareDelay)
     defer { cluster.stop() }
     let leader = try cluster.leader()
-    try terminal.say("\(counted(count, "server")), with a spare delay of \(spareDelay) ms.")
+    try terminal.say("\(counted(count, "server")), spare delay \(spareDelay) ms")
     try terminal.say(try latency(at: leader, in: cluster.folder, terminal) + "\n")
     for (clients, commands) in [(1, 1), (64, 1), (64, 16)] {
       for exchange in [BenchLoad.Exchange.set, .get] {
         let figures = try measure(clients, commands, exchange, at: leader, terminal)
-        let load = "\(counted(clients, "client"))\(commands > 1 ? ", \(commands) commands at a time" : "")"
-        let rate = "\(Int(figures.rate)) a second".padded(to: 20)
+        let load = "\(counted(clients, "client"))\(commands > 1 ? ", pipeline depth \(commands)" : "")"
+        let rate = "\(Int(figures.rate)) commands/s".padded(to: 20)
         try terminal.say("\(exchange.name.padded(to: 5))\(load.padded(to: 34))\(rate)median \(figures.median.text)")
       }
     }
   }
 
-  /// What a single client waits for, beside what the network and the disk take. All are measured in short turns: a
-  /// machine is faster in one second than in the next.
+  /// Compares a single client's write latency with the cost of a round trip and a sync. The measurements are
+  /// interleaved in short runs, because the machine's speed varies from second to second.
   private func latency(at leader: Address, in folder: URL, _ terminal: Terminal) throws -> String {
-    terminal.progress("round trips, syncs and commands, in turns")
+    terminal.progress("measuring round trips, syncs and write latency")
     defer { terminal.endProgress() }
     func median(of exchange: BenchLoad.Exchange) throws -> Duration {
       try BenchLoad(of: 1, sending: 1, exchange, to: leader).run(for: duration / 10).median
@@ -57,28 +57,29 @@ struct Bench {
     }
     let ratio = turns.map { $0.set / ($0.trip + $0.sync * 2) }.median
     return """
-      A round trip takes \(turns.map(\.trip).median.text) (all times are medians).
-      An append with its sync takes \(turns.map(\.sync).median.text) \
-      (\(turns.map(\.shared).median.text) beside those of the other servers).
-      One client's SET takes \(turns.map(\.set).median.text): \(ratio.twoDecimals) times a round trip and two syncs.
+      Median round trip:       \(turns.map(\.trip).median.text)
+      Median append and sync:  \(turns.map(\.sync).median.text) \
+      (\(turns.map(\.shared).median.text) with \(counted(count, "concurrent writer")))
+      Median SET, one client:  \(turns.map(\.set).median.text) \
+      (\(ratio.twoDecimals) times the sum of one round trip and two syncs)
       """
   }
 
   private func measure(
     _ clients: Int, _ commands: Int, _ exchange: BenchLoad.Exchange, at leader: Address, _ terminal: Terminal
   ) throws -> BenchLoad.Figures {
-    terminal.progress("\(exchange.name) by \(counted(clients, "client"))")
+    terminal.progress("measuring \(exchange.name) with \(counted(clients, "client"))")
     defer { terminal.endProgress() }
     return try BenchLoad(of: clients, sending: commands, exchange, to: leader).run(for: duration)
   }
 
-  /// How long the disk takes to append as many bytes as a command has in a journal, while so many threads do so. Most
-  /// syncs of a server are faster: they leave the size of the file alone.
+  /// The median time to append and sync a command-sized record, with `count` threads doing so concurrently. Most of a
+  /// server's syncs are faster, because they do not change the file size.
   private static func medianSync(by count: Int, in folder: URL) throws -> Duration {
     let results = Mutex<[Result<[Duration], any Error>]>([])
     let group = DispatchGroup()
     for number in 1...count {
-      // A queue of its own has a thread of its own.
+      // A separate queue gives each writer its own thread.
       DispatchQueue(label: "sync \(number)").async(group: group) {
         let result = Result { try syncs(in: folder.appending(path: "sync-\(number)").path) }
         results.withLock { $0.append(result) }
@@ -89,7 +90,7 @@ struct Bench {
   }
 
   private static func syncs(in folder: String) throws -> [Duration] {
-    // To write over the bytes of an earlier turn is faster.
+    // Start with a new file each time, because overwriting is faster than appending.
     defer { try? FileManager.default.removeItem(atPath: folder) }
     do {
       var disk = try FileDisk(folder: folder)

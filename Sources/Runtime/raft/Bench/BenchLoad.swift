@@ -1,9 +1,10 @@
 import Cluster
 import Console
 
-/// Clients that each send some commands at once, wait for all replies, and go on, as `redis-benchmark` does.
+/// A closed-loop load, like that of `redis-benchmark`: each client sends a pipeline, waits for all replies, and
+/// repeats.
 struct BenchLoad {
-  /// A command, and the reply that is expected to it.
+  /// A command and its expected reply.
   struct Exchange {
     let name: String
     fileprivate let command: String
@@ -15,9 +16,9 @@ struct BenchLoad {
   }
 
   struct Figures {
-    /// How many commands are executed in a second.
+    /// The throughput, in commands per second.
     let rate: Double
-    /// How long half of the clients wait at most for their replies.
+    /// The median latency of a pipeline.
     let median: Duration
   }
 
@@ -25,14 +26,14 @@ struct BenchLoad {
   private let commands: Int
   private let request: [UInt8]
   private let replies: [UInt8]
-  /// How long the first reply may take.
+  /// The timeout for the first reply.
   private static let patience = Duration.seconds(10)
 
   /// Connects the clients.
   init(of clients: Int, sending commands: Int, _ exchange: Exchange, to address: Address) throws {
     let place = try address.resolved()
     connections = try (0..<clients).map { _ in
-      guard let socket = Socket.connecting(to: place) else { throw ClusterFailure("cannot make a socket") }
+      guard let socket = Socket.connecting(to: place) else { throw ClusterFailure("cannot connect to \(address)") }
       return Connection(socket)
     }
     self.commands = commands
@@ -41,7 +42,7 @@ struct BenchLoad {
     for connection in connections { connection.send(request) }
   }
 
-  /// Has the clients call for some time. They can go on with another run.
+  /// Runs the load for `duration`. It can be called again to continue.
   func run(for duration: Duration) throws -> Figures {
     let start = MonotonicInstant.now
     var began = Array(repeating: start, count: connections.count)
@@ -68,10 +69,10 @@ struct BenchLoad {
   }
 
   private func hasAllReplies(_ connection: Connection) throws -> Bool {
-    guard connection.isOpen else { throw CommandError.failed("the server has closed the connection") }
+    guard connection.isOpen else { throw CommandError.failed("the server closed the connection") }
     guard connection.input.count >= replies.count else { return false }
     guard connection.input.elementsEqual(replies) else {
-      throw CommandError.failed("a server replies \(String(decoding: connection.input.prefix(200), as: UTF8.self))")
+      throw CommandError.failed("unexpected reply: \(String(decoding: connection.input.prefix(200), as: UTF8.self))")
     }
     connection.remove(replies.count)
     return true

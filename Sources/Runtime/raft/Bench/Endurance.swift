@@ -2,15 +2,15 @@ import Cluster
 import Console
 import Foundation
 
-/// `lab cluster endurance`: clients use a cluster for long, and no server may need more and more memory or files.
+/// `lab cluster endurance`: a soak test that checks the servers for memory and file descriptor leaks.
 struct Endurance {
   static let name = "endurance"
 
-  /// What a server uses.
+  /// A server's resource usage.
   struct Use: Equatable {
-    /// The most memory that it has had so far, in bytes.
+    /// The peak memory, in bytes.
     let memory: Int
-    /// Its open files and sockets.
+    /// The number of open file descriptors.
     let descriptors: Int
   }
 
@@ -25,7 +25,7 @@ struct Endurance {
     count = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? 3
   }
 
-  /// Returns whether the servers need no more at the end than in the middle.
+  /// Returns whether resource usage was stable during the second half of the run.
   func run(on terminal: Terminal) throws -> Bool {
     let cluster = try MeasuredCluster(of: count)
     defer { cluster.stop() }
@@ -35,29 +35,29 @@ struct Endurance {
       let figures = try load.run(for: .seconds(60))
       uses.append(try cluster.servers.map { try Self.use(of: $0) })
       let words = zip(cluster.servers, uses[minute - 1]).map { server, use in
-        "S\(server.number) \(use.memory >> 20) MB, \(use.descriptors) files"
+        "S\(server.number) \(use.memory >> 20) MB, \(use.descriptors) open files"
       }
-      try terminal.say("minute \(minute): \(Int(figures.rate)) a second; \(words.joined(separator: "; "))")
+      try terminal.say("minute \(minute): \(Int(figures.rate)) commands/s; \(words.joined(separator: "; "))")
     }
     let growth = Self.growth(in: uses)
-    try terminal.say(growth ?? "No server needs more at the end than in the middle.")
+    try terminal.say(growth ?? "Memory use and open files were stable during the second half of the run.")
     return growth == nil
   }
 
-  /// Between two snapshots the log grows by so much. That is no leak.
+  /// The growth of the log between snapshots, which is not a leak.
   private static let log = NodePlan.settings.snapshots.interval ?? 0
-  /// While a snapshot is taken, so many more files are open.
+  /// The number of extra files that are open during a snapshot.
   private static let snapshotFiles = 2
 
-  /// What has grown in the second half, in words; nil if nothing has.
+  /// Describes a resource that grew during the second half of the run, or returns nil if none did.
   static func growth(in uses: [[Use]]) -> String? {
     guard let last = uses.last else { return nil }
     for (place, (before, after)) in zip(uses[(uses.count - 1) / 2], last).enumerated() {
       if after.memory > before.memory + before.memory / 10 + log {
-        return "S\(place + 1) needs more and more memory: \(before.memory >> 20) MB, and then \(after.memory >> 20) MB"
+        return "S\(place + 1)'s memory use grew from \(before.memory >> 20) MB to \(after.memory >> 20) MB"
       }
       if after.descriptors > before.descriptors + snapshotFiles {
-        return "S\(place + 1) has more and more open files: \(before.descriptors), and then \(after.descriptors)"
+        return "S\(place + 1)'s open files grew from \(before.descriptors) to \(after.descriptors)"
       }
     }
     return nil
@@ -70,7 +70,7 @@ struct Endurance {
         .flatMap { Int($0.dropFirst(name.count + 1)) }
     }
     guard let memory = number("memory"), let descriptors = number("descriptors") else {
-      throw CommandError.failed("S\(server.number) does not say what it uses")
+      throw CommandError.failed("S\(server.number) did not report its resource usage")
     }
     return Use(memory: memory, descriptors: descriptors)
   }

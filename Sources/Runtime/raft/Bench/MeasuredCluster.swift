@@ -2,7 +2,7 @@ import Cluster
 import Console
 import Foundation
 
-/// A cluster in a temporary folder, whose speed or size is measured.
+/// A local cluster in a temporary folder, for benchmarks and soak tests.
 final class MeasuredCluster {
   let servers: [LocalServer]
   let folder: URL
@@ -19,13 +19,13 @@ final class MeasuredCluster {
     }
   }
 
-  /// Ends the servers, and removes their files.
+  /// Stops the servers and removes their files.
   func stop() {
     for server in servers { server.stop() }
     try? FileManager.default.removeItem(at: folder)
   }
 
-  /// Where the leader listens for clients, as soon as there is one.
+  /// Waits for a leader and returns its Redis address.
   func leader() throws -> Address {
     for _ in 1...300 {
       for server in servers {
@@ -34,6 +34,6 @@ final class MeasuredCluster {
       }
       Thread.sleep(forTimeInterval: 0.1)
     }
-    throw CommandError.failed("no server has become the leader")
+    throw CommandError.failed("timed out waiting for a leader")
   }
 }

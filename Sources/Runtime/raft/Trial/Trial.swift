@@ -3,20 +3,20 @@ import Console
 import Foundation
 import Linearizability
 
-/// `lab cluster trial`: clients use a cluster of real processes while these are killed, stopped and cut off, while
-/// their disks are slow, and while the members and the leader are changed. A checker judges what the clients have seen.
+/// `lab cluster trial`: runs clients against real server processes while injecting crashes, pauses, partitions, slow
+/// disks, membership changes and leadership transfers, and checks the resulting history for linearizability.
 struct Trial {
   static let name = "trial"
 
   private let rounds: Int
   private let servers: Int
-  /// The fault that is in every round, if there is one.
+  /// The fault to inject in every round, if any.
   private let constant: TrialCluster.Fault?
   private let folder: URL
   private static let clients = 8
   private static let bounds = Bounds(steps: 30_000_000)
-  /// After so many rounds the history is judged, and a new one begins. Some calls have no result, and may take effect
-  /// at any time: to judge many of them together can take minutes.
+  /// The number of rounds per checked history. Histories are kept short, because a call without a result may take
+  /// effect at any time, and checking many such calls together can take minutes.
   private static let roundsPerHistory = 5
   private static let patience = Duration.seconds(60)
 
@@ -32,7 +32,7 @@ struct Trial {
       path: "raft-trial-\(ProcessInfo.processInfo.processIdentifier)")
   }
 
-  /// Plays all rounds, and returns whether all was well.
+  /// Runs all rounds and returns whether the trial passed.
   func run(on terminal: Terminal) throws -> Bool {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     noteSignals()
@@ -40,7 +40,7 @@ struct Trial {
     let cluster = try TrialCluster(of: servers, in: folder, on: disks)
     defer { cluster.stop() }
     guard try play(on: cluster, terminal) else {
-      terminal.note("What the servers have said and stored, and what the clients have seen, is in \(folder.path).")
+      terminal.note("The server logs, the data folders and the client history are in \(folder.path).")
       return false
     }
     try disks?.unmount()
@@ -50,18 +50,18 @@ struct Trial {
 
   private func play(on cluster: TrialCluster, _ terminal: Terminal) throws -> Bool {
     var load = TrialLoad(of: Self.clients, at: cluster)
-    try load.run(for: Self.patience, until: { $0.haveAllAdvanced }, "the cluster serves")
+    try load.run(for: Self.patience, until: { $0.haveAllAdvanced }, "the cluster to serve requests")
     for round in 1...rounds where !isEnding.load(ordering: .relaxed) {
       let faults = drawFaults()
-      let words = faults.map(\.words).joined(separator: ", and ")
+      let words = faults.map(\.words).joined(separator: " and ")
       terminal.progress("round \(round) of \(rounds): \(words)")
       for fault in faults { try cluster.begin(fault) }
       try load.run(for: .milliseconds(Int.random(in: 100...1500)))
-      try load.run(for: Self.patience, until: { _ in cluster.hasMetFullDisk }, "a server with a full disk stops")
+      try load.run(for: Self.patience, until: { _ in cluster.hasMetFullDisk }, "the server with the full disk to stop")
       try cluster.heal()
       load.beginRound()
-      try load.run(for: Self.patience, until: { $0.haveAllAdvanced }, "every client gets a reply after \(words)")
-      try load.run(for: Self.patience, until: { _ in cluster.isWhole }, "all servers are members after \(words)")
+      try load.run(for: Self.patience, until: { $0.haveAllAdvanced }, "every client to get a reply after \(words)")
+      try load.run(for: Self.patience, until: { _ in cluster.isWhole }, "all servers to be members after \(words)")
       if round % Self.roundsPerHistory == 0 || round == rounds {
         guard try judge(&load, after: round, terminal) else { return false }
       }
@@ -69,7 +69,7 @@ struct Trial {
     return true
   }
 
-  /// One or two faults. A full disk comes alone: a server notices it only while it receives entries.
+  /// Picks one or two faults. A full disk is injected alone, because a server notices it only when it receives entries.
   private func drawFaults() -> [TrialCluster.Fault] {
     guard constant != .fullDisk else { return [.fullDisk] }
     let others = TrialCluster.Fault.allCases.filter { $0 != .fullDisk && $0 != constant }.shuffled()
@@ -83,17 +83,17 @@ struct Trial {
     let calls = counted(history.effective.count, "call")
     switch LinearizabilityChecker(KeyValueModel(), bounds: Self.bounds).check(history) {
     case .linearizable:
-      try terminal.say("\(round) of \(rounds) rounds: \(calls) since the last line, linearizable")
+      try terminal.say("Round \(round) of \(rounds): checked \(calls), linearizable")
       return true
     case .notLinearizable(let found):
-      try terminal.say("After round \(round) the calls are not linearizable: \(found)\n\n\(found.timeline(last: 16))")
+      try terminal.say("Round \(round): the history is not linearizable: \(found)\n\n\(found.timeline(last: 16))")
     case .unknown(let reason):
-      try terminal.say("After round \(round) it is unknown whether the calls are linearizable: \(reason)")
+      try terminal.say("Round \(round): the linearizability check was inconclusive: \(reason)")
     }
     return false
   }
 
-  /// Writes a history down before it is judged: that can take long, and the calls are worth more than the verdict.
+  /// Saves the history before it is checked, because checking can be slow and the history is needed for debugging.
   private func keep(_ history: History<KeyValueModel>) throws {
     let lines = history.effective.map { call in
       let (response, output) = (call.response.map { "\($0)" } ?? "", call.output.map { "\($0)" } ?? "no result")
@@ -108,9 +108,9 @@ struct TrialLoad {
   private let cluster: TrialCluster
   private let clients: [TrialClient]
   private var history = History<KeyValueModel>()
-  /// How many calls of each client had a result when the round began.
+  /// Each client's number of completed calls at the start of the round.
   private var before: [Int]
-  /// The keys of a history belong to it alone, so that the next one begins with an empty store.
+  /// Each history uses its own keys, so that it effectively starts with an empty store.
   private var epoch = 0
   private var values = 0
   private var areCalling = true
@@ -121,12 +121,13 @@ struct TrialLoad {
     before = clients.map(\.completed)
   }
 
-  /// Whether every client has got a result since the round began.
+  /// Whether every client has completed a call since the start of the round.
   var haveAllAdvanced: Bool { zip(clients, before).allSatisfy { $0.completed > $1 } }
 
   mutating func beginRound() { before = clients.map(\.completed) }
 
-  /// Lets clients and links go on for some time, or until a condition holds, which must be within that time.
+  /// Runs the clients and links for `duration` or until `isEnough` is true. If `what` describes the condition, a
+  /// timeout is an error.
   mutating func run(
     for duration: Duration, until isEnough: (TrialLoad) -> Bool = { _ in false }, _ what: String? = nil
   ) throws {
@@ -134,7 +135,7 @@ struct TrialLoad {
     while !isEnough(self) {
       guard MonotonicInstant.now < end else {
         guard let what else { return }
-        throw CommandError.failed("\(what): not within \(duration)")
+        throw CommandError.failed("timed out after \(duration) waiting for \(what)")
       }
       do throws(ClusterFailure) { try turn() } catch { throw CommandError.failed(error.description) }
     }
@@ -168,23 +169,23 @@ struct TrialLoad {
     }
   }
 
-  /// The history so far, when no call is under way any more. It ends with a read of each key, so that the loss of a
-  /// last write shows, too.
+  /// Waits for all pending calls and returns the history. It ends with a read of every key, which exposes a lost final
+  /// write.
   mutating func takeHistory(within patience: Duration) throws -> History<KeyValueModel> {
     areCalling = false
-    try run(for: patience, until: { $0.clients.allSatisfy(\.isIdle) }, "open calls end")
+    try run(for: patience, until: { $0.clients.allSatisfy(\.isIdle) }, "pending calls to finish")
     for key in Self.keys.map(key) { try read(key, within: patience) }
     defer { (history, epoch, areCalling) = (History(), epoch + 1, true) }
     return history
   }
 
-  /// Reads a key, again and again until a read has a result.
+  /// Reads a key, retrying until a read succeeds.
   private mutating func read(_ key: String, within patience: Duration) throws {
     let (reader, end) = (clients[0], MonotonicInstant.now + patience)
     let before = reader.completed
     while reader.completed == before {
       try reader.call((.get(key), "GET \(key)"), in: &history)
-      try run(for: end - .now, until: { _ in reader.isIdle }, "the last read of \(key) has a result")
+      try run(for: end - .now, until: { _ in reader.isIdle }, "the final read of \(key)")
     }
   }
 }

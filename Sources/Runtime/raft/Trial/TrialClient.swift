@@ -1,20 +1,19 @@
 import Cluster
 import Linearizability
 
-/// A client that makes one call after the other, at any server, and writes down what it sees.
+/// A client that makes sequential calls to a random server and records them in a history.
 final class TrialClient {
   typealias Operation = (input: KeyValueModel.Input, command: String)
 
-  /// How many calls have a result.
+  /// The number of calls that returned a result.
   private(set) var completed = 0
   private let ports: [UInt16]
   private var connection: Connection?
-  /// The call that is under way: its place in the history, and what it calls for.
+  /// The pending call: its position in the history and its input.
   private var open: (operation: Int, input: KeyValueModel.Input)?
-  /// Whether the system has taken all bytes of that call.
+  /// Whether the pending call has been written to the socket completely.
   private var isSent = false
-  /// The client's number in the history. After a call without a result it is another one: that call may still be
-  /// executed.
+  /// The client's number in the history. It changes after a call without a result, because that call may still execute.
   private var number: Int
   private static let clientsPerNumber = 1000
 
@@ -29,7 +28,7 @@ final class TrialClient {
     if let connection { sockets.add(connection.socket, toWrite: connection.backlog > 0) }
   }
 
-  /// Sends a call, unless one is under way.
+  /// Sends a call, unless one is pending.
   func call(_ operation: Operation, in history: inout History<KeyValueModel>) throws(ClusterFailure) {
     guard isIdle else { return }
     if connection?.isOpen != true {
@@ -58,7 +57,7 @@ final class TrialClient {
       if reply.hasPrefix("-UNKNOWN") { return loseSight() }
       if reply == "-ERR \(StoreFailure.noLeader)" { return withdraw(from: &history) }
       guard let output = Self.output(reply, for: open.input) else {
-        throw ClusterFailure("a server replies \"\(reply)\" to \(open.input)")
+        throw ClusterFailure("unexpected reply \"\(reply)\" to \(open.input)")
       }
       history.finish(open.operation, with: output)
       self.open = nil
@@ -68,19 +67,19 @@ final class TrialClient {
     }
   }
 
-  /// Forgets a call that was not executed, and will not be. As one without a result it could explain a lost write.
+  /// Removes a call that will never execute. Left in the history without a result, it could mask a lost write.
   private func withdraw(from history: inout History<KeyValueModel>) {
     if let open { history.withdraw(open.operation) }
     open = nil
   }
 
-  /// Gives a call up. It may have been executed, or may be later.
+  /// Abandons a call whose outcome is unknown.
   private func loseSight() {
     number += Self.clientsPerNumber
     (open, connection) = (nil, nil)
   }
 
-  /// A reply: the line, or the byte string without its length; `$-1` if there is none.
+  /// Parses a reply. A bulk string is returned as `=` and its contents, and any other reply as its line.
   private static func takeReply(_ connection: Connection) -> String? {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = text(connection.input[..<end])

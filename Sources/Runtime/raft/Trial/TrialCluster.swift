@@ -2,9 +2,9 @@ import Cluster
 import Console
 import Foundation
 
-/// The servers of a trial, each in a process of its own, and the links between them.
+/// The server processes of a trial and the links between them.
 final class TrialCluster {
-  /// What happens to a cluster for a moment.
+  /// A temporary fault.
   enum Fault: String, CaseIterable {
     case kill, pause, isolate, delay, flap, transfer, removal
     case killTwo = "kill-two"
@@ -12,37 +12,37 @@ final class TrialCluster {
     case slowDisk = "slow-disk"
     case fullDisk = "full-disk"
 
-    /// What is done, in a few words.
+    /// A short description.
     var words: String {
       switch self {
-      case .kill: "a server is killed"
-      case .killTwo: "two servers are killed, one after the other"
-      case .pause: "a server is stopped for a while"
-      case .isolate: "a server is cut off"
-      case .cutOneWay: "a link is cut in one direction"
-      case .delay: "a server's messages are slow"
-      case .flap: "a server's connections break again and again"
-      case .slowDisk: "a server's disk is slow"
-      case .fullDisk: "a server's disk is full"
-      case .transfer: "the leadership is handed over"
-      case .removal: "a server is removed from the cluster"
+      case .kill: "a server crash"
+      case .killTwo: "two server crashes"
+      case .pause: "a server pause"
+      case .isolate: "a network partition"
+      case .cutOneWay: "a one-way link failure"
+      case .delay: "delayed messages"
+      case .flap: "flapping connections"
+      case .slowDisk: "a slow disk"
+      case .fullDisk: "a full disk"
+      case .transfer: "a leadership transfer"
+      case .removal: "a server removal"
       }
     }
   }
 
   let redisPorts: [UInt16]
   private let servers: [LocalServer]
-  /// The link from one server to another, by their places.
+  /// The link from each server to each other server, by their positions in `servers`.
   private let links: [[TrialLink?]]
   private var down: [LocalServer] = []
   private var paused: [LocalServer] = []
-  /// Disks that can be filled, and the server whose disk is full.
+  /// The disks that can be filled, and the server whose disk is full.
   private let disks: TrialDisks?
   private var full: LocalServer?
   private var orders = TrialCommands()
 
-  /// Each process looks for its ports at another place, 27 for nine servers. A port is free until its server has
-  /// started, and while it is killed. If a second trial took it, the clients of both would write to one cluster.
+  /// Each trial searches for ports in its own range of 27, enough for nine servers. A port is free before its server
+  /// starts and while it is down; if a concurrent trial took it, both trials' clients would write to one cluster.
   private static let firstPort = UInt16(10_000 + ProcessInfo.processInfo.processIdentifier % 370 * 27)
 
   init(of count: Int, in folder: URL, on disks: TrialDisks?) throws {
@@ -72,13 +72,13 @@ final class TrialCluster {
     }
     for server in servers {
       server.log = folder.appending(path: "S\(server.number).txt")
-      // Leaders with and without the delay take turns.
+      // Cover leaders both with and without the spare delay.
       if server.number % 2 == 0 { server.spareDelay = 0 }
       try server.start()
     }
   }
 
-  /// Ends all servers.
+  /// Kills all servers.
   func stop() {
     for server in servers { server.kill() }
   }
@@ -123,7 +123,7 @@ final class TrialCluster {
     }
   }
 
-  /// Decides what happens to all that one server sends to another, whichever of them has made the connection.
+  /// Sets the condition of all traffic from one server to another, regardless of which one opened the connection.
   private func set(_ passage: TrialLink.Passage, from sender: Int, to receiver: Int) {
     links[sender][receiver]?.requests = passage
     links[receiver][sender]?.replies = passage
@@ -136,13 +136,15 @@ final class TrialCluster {
     down.append(servers[place])
   }
 
-  /// Whether the server whose disk is full has stopped, and has said why. True if no disk is full.
-  var hasMetFullDisk: Bool { full.map { $0.hasEnded && $0.lastWords?.contains("Make room") == true } ?? true }
+  /// Whether the server with the full disk has exited and logged the reason. True if no disk is full.
+  var hasMetFullDisk: Bool {
+    full.map { $0.hasEnded && $0.lastWords?.contains("Free some disk space") == true } ?? true
+  }
 
   /// Whether all servers are members again, and no disk is slow.
   var isWhole: Bool { orders.areDone }
 
-  /// Makes everything work again. The orders for that are carried out in the next moments.
+  /// Undoes all faults. The admin commands that this requires complete asynchronously.
   func heal() throws {
     orders.drop()
     for port in redisPorts { orders.add("SET sync_delay 0", to: [port]) }
@@ -153,7 +155,7 @@ final class TrialCluster {
     for server in down { try server.start() }
     (paused, down, full) = ([], [], nil)
     if let dead = servers.first(where: \.hasEnded) {
-      throw CommandError.failed("S\(dead.number) has ended by itself; \(dead.log?.path ?? "its log") says why")
+      throw CommandError.failed("S\(dead.number) exited unexpectedly; see \(dead.log?.path ?? "its log")")
     }
   }
 }

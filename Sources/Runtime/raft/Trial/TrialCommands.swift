@@ -1,15 +1,15 @@
 import Cluster
 import Console
 import Foundation
+import Vocabulary
 
-/// Orders to the servers of a trial, as an administrator gives them: one after the other, and each again until it is
-/// carried out.
+/// A queue of admin commands for the servers of a trial. Each command is retried until it succeeds.
 ///
-/// Meanwhile the trial goes on. It carries the messages of the servers, so it cannot wait for them.
+/// The queue never blocks, because the same thread relays the traffic between the servers.
 struct TrialCommands {
   private struct AdminCommand {
     let words: String
-    /// The servers that can be asked, by their ports.
+    /// The Redis ports of the servers that can execute the command.
     let ports: [UInt16]
   }
 
@@ -17,16 +17,16 @@ struct TrialCommands {
   private var connection: Connection?
   private var nextAttempt = MonotonicInstant.now
 
-  /// A server that does not reply may be stopped, or cut off.
+  /// The timeout for a reply. The server may be paused or partitioned.
   private static let patience = Duration.seconds(2)
 
-  /// Whether all orders are carried out.
+  /// Whether all commands have completed.
   var areDone: Bool { waiting.isEmpty }
 
-  /// Gives an order to one of some servers.
+  /// Queues a command for any one of the given servers.
   mutating func add(_ words: String, to ports: [UInt16]) { waiting.append(AdminCommand(words: words, ports: ports)) }
 
-  /// Forgets the orders that are not carried out yet.
+  /// Discards the pending commands.
   mutating func drop() { (waiting, connection) = ([], nil) }
 
   func watch(_ sockets: inout WatchedSockets) {
@@ -40,8 +40,8 @@ struct TrialCommands {
       connection.receive(limit: 1 << 16)
       if let end = connection.input.firstIndex(of: 0x0A) {
         let reply = String(decoding: connection.input[..<end], as: UTF8.self)
-        // The change may have been made by an order of which the reply was lost.
-        if !reply.hasPrefix("-") || reply.contains("nothing would change") { waiting.removeFirst() }
+        // An earlier attempt may have succeeded without a reply.
+        if !reply.hasPrefix("-") || reply.contains("\(ChangeAnswer.Refusal.unchanged)") { waiting.removeFirst() }
         self.connection = nil
       } else if !connection.isOpen {
         self.connection = nil

@@ -1,11 +1,11 @@
 import Console
 import Foundation
 
-/// A small file system in memory for each server of a trial, so that one of them can be filled.
+/// A small tmpfs for each server of a trial, so that its disk can be filled.
 struct TrialDisks {
   private let folders: [URL]
 
-  /// Mounts them at the folders of the servers.
+  /// Mounts a file system on each server's data folder.
   init(for count: Int, in folder: URL) throws {
     folders = (1...count).map { folder.appending(path: "S\($0)") }
     for folder in folders {
@@ -14,7 +14,7 @@ struct TrialDisks {
     }
   }
 
-  /// Takes all the room that is left on the disk at this place.
+  /// Fills the disk of the server at this position.
   func fill(_ place: Int) throws {
     let ballast = Self.ballast(in: folders[place])
     try Data().write(to: ballast)
@@ -38,7 +38,7 @@ struct TrialDisks {
     process.waitUntilExit()
     guard process.terminationStatus == 0 else {
       throw CommandError.environment(
-        "\(words[0]) fails; on Linux, put `unshare --map-root-user --mount` before the command")
+        "\(words[0]) failed; on Linux, prefix the command with `unshare --map-root-user --mount`")
     }
   }
 }

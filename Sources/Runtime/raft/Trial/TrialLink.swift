@@ -1,36 +1,35 @@
 import Cluster
 
-/// The connections of one server to another, which can be cut and slowed down: the one connects to this process, and
-/// this process to the other.
+/// A TCP proxy for the connections from one server to another. It can block, delay or drop them.
 final class TrialLink {
-  /// What happens to the bytes that go one way.
+  /// The condition of one direction of the link.
   enum Passage: Equatable {
     case open
-    /// Everything is under way for so long.
+    /// All data is delayed by the given duration.
     case delayed(Duration)
-    /// Nothing gets through.
+    /// No data is forwarded.
     case cut
   }
 
   let port: UInt16
-  /// The way from the server that connects, and the way back to it.
+  /// The conditions of the direction from the connecting server, and of the direction back to it.
   var requests = Passage.open
   var replies = Passage.open
-  /// Whether its connections break again and again.
+  /// Whether connections are dropped at random.
   var isFlapping = false
-  /// How many bytes of requests got through.
+  /// The number of request bytes forwarded.
   private(set) var forwarded = 0
   private let listener: Socket
   private let target: SocketAddress
   private var ways: [(requests: Stream, replies: Stream)] = []
 
-  /// One direction of a connection, and what is under way in it.
+  /// One direction of a connection, with its data in flight.
   private struct Stream {
     let source: Connection
     let sink: Connection
     var held: [(due: MonotonicInstant, bytes: [UInt8])] = []
 
-    /// Reads what has arrived, and sends what is due. Returns how many bytes it has sent.
+    /// Reads new data and forwards the data that is due. Returns the number of bytes forwarded.
     @discardableResult
     mutating func forward(through passage: Passage, _ sockets: WatchedSockets) -> Int {
       if sockets.isReadable(source.socket) {
@@ -54,7 +53,7 @@ final class TrialLink {
     target = try address.resolved()
   }
 
-  /// Lets everything through again. After a cut what was under way is lost, and with it the connections.
+  /// Restores the link. If it was cut, its connections and their data in flight are dropped.
   func heal() {
     if requests == .cut || replies == .cut { ways = [] }
     (requests, replies, isFlapping) = (.open, .open, false)
