@@ -11,7 +11,7 @@ extension CheckedCluster {
     try require(
       leads(candidate), .liveness,
       """
-      \(candidate) has the votes of \(voters) and its own. Expected: it leads. It does not.
+      Expected \(candidate) to become the leader with its own vote and votes from \(voters), but it did not.
       """)
   }
 
@@ -23,8 +23,8 @@ extension CheckedCluster {
     try require(
       status(candidate)?.term == term.next, .roles,
       """
-      \(candidate)'s election timer ran out in term \(term). Expected: it is in term \(term.next). It is in term \
-      \(status(candidate)?.term ?? .zero).
+      \(candidate)'s election timer expired in term \(term). Expected it to move to term \(term.next), but it is in \
+      term \(status(candidate)?.term ?? .zero).
       """)
     return step
   }

@@ -41,7 +41,7 @@ extension CheckedCluster {
       }
       for _ in requests { try deliver(.appendEntriesReply, from: follower, to: leader) }
     }
-    throw Violation(.cost, "\(leader) and \(follower) exchange more than 10,000 messages without end.")
+    throw Violation(.cost, "\(leader) and \(follower) exchanged more than 10,000 messages without converging.")
   }
 
   /// Throws unless all of these servers hold the same log, and know all of it to be committed.
@@ -51,12 +51,15 @@ extension CheckedCluster {
       try require(
         log(id) == log(first), .replication,
         """
-        Expected: \(first) and \(id) hold the same log. \(first)'s ends at \(end(of: first)), \(id)'s at \
-        \(end(of: id)).
+        Expected \(first) and \(id) to have identical logs, but they differ. \(first)'s log ends at \(end(of: first)), \
+        and \(id)'s log ends at \(end(of: id)).
         """)
       try require(
         commitIndex(id) == status(id)?.last.index, .replication,
-        "\(id)'s log ends at \(end(of: id)). Expected: all of it is committed. Its commit index is \(commitIndex(id)).")
+        """
+        Expected \(id) to have committed its whole log, which ends at \(end(of: id)), but its commit index is \
+        \(commitIndex(id)).
+        """)
     }
   }
 

@@ -59,7 +59,7 @@ extension Trait where Self == Graded {
 extension Trait where Self == ConditionTrait {
   /// These tests run only if `lab test --only` chooses them.
   public static var onlyByName: Self {
-    .enabled(if: SuiteOptions.current.runsExercises, "it is an exercise: `lab test --only` runs it")
+    .enabled(if: SuiteOptions.current.runsExercises, "this is an optional exercise; run it with `lab test --only`")
   }
 }
 

@@ -20,13 +20,14 @@ extension Lab {
     try require(
       servers[0].status.role == .follower(of: 3), .termRule,
       """
-      \(id) received a heartbeat of S3, the leader of term 2. Expected: it follows S3. It is \(servers[0].status.role).
+      \(id) received a heartbeat from S3, the leader of term 2. Expected it to follow S3, but it is \
+      \(servers[0].status.role).
       """)
     try require(
       servers[0] == servers[1], .installation,
       """
-      \(id) received a part of a snapshot of the leader of term 1, and then a heartbeat of the leader of term 2. \
-      Expected: the part is dropped. \(id)'s state still depends on its bytes.
+      \(id) received part of a snapshot from the leader of term 1, and then a heartbeat from the leader of term 2. \
+      Expected it to discard the partial snapshot, but its state still depends on that data.
       """)
   }
 }

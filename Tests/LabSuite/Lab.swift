@@ -144,7 +144,7 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   private func unseen(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
     guard options.playsWholeTests, let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
-    return Violation(.coverage, "Expected in at least one run of the test: \(missing). There was none.")
+    return Violation(.coverage, "Expected \(missing) in at least one run of this test, but none occurred.")
   }
 
   private func fail(

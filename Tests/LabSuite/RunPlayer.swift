@@ -55,7 +55,7 @@ struct RunPlayer<Server: RaftServer> {
     let words = line.split(separator: " ")
     if words.first == "to" {
       guard words.count == 2, let event = Int(words[1]), (1...length).contains(event) else {
-        return "The test's run has the events 1 to \(length)."
+        return "Choose an event from 1 to \(length)."
       }
       go(to: event)
       return picture()
@@ -64,10 +64,11 @@ struct RunPlayer<Server: RaftServer> {
     if words.isEmpty, !isOwn, !isAtEnd {
       go(to: place + 1)
     } else if broken?.moment != nil {
-      return "A rule is broken, so nothing goes on from here. Go back, as in `to \(max(1, length - 1))`."
+      return
+        "The run cannot continue after a rule violation. Go back first, for example with `to \(max(1, length - 1))`."
     } else {
       guard let order = order(for: line), playground.execute(order) > 0 else {
-        return "That cannot be done now, or is no order."
+        return "That command is unknown, or not possible in the current state."
       }
       isOwn = true
     }
@@ -103,7 +104,7 @@ struct RunPlayer<Server: RaftServer> {
   /// Where the person is.
   var prompt: String { whereabouts + "> " }
 
-  private var whereabouts: String { "\(cluster.now) ms, \(isOwn ? "your own way" : "event \(place) of \(length)")" }
+  private var whereabouts: String { "\(cluster.now) ms, \(isOwn ? "manual control" : "event \(place) of \(length)")" }
 
   /// What the person can do.
   private var introduction: String {
@@ -115,7 +116,7 @@ struct RunPlayer<Server: RaftServer> {
     \(Key.help)
       q          quit
 
-    You can also give each order that is listed in Notes/reference/pages.md: `deliver S1 S2`, `fire S3 election`.
+    You can also type any command listed in Notes/reference/pages.md, such as `deliver S1 S2` or `fire S3 election`.
 
     \(picture())
     """
@@ -200,12 +201,12 @@ extension RunPlayer: Playable {
 
   private func keys(at pace: Pace) -> [Line] {
     let moves = [
-      ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("b", "back"), ("+-", "pace"),
-      ("s", isAtEnd ? "first event" : "last event"), ("q", "end"),
+      ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("b", "back"), ("+-", "speed"),
+      ("s", isAtEnd ? "first event" : "last event"), ("q", "quit"),
     ]
     let faults = [
       ("1-\(min(9, run.servers))", "crash"), ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "halt"),
-      ("p", "write"), (":", "type orders"),
+      ("p", "write"), (":", "command"),
     ]
     return [Line(keys: moves), Line(keys: faults)]
   }

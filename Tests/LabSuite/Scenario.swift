@@ -59,9 +59,9 @@ struct Scenario<Server: RaftServer> {
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
     guard second != violation else { return (violation, evidence) }
-    let difference = second.map { "It failed with: \($0.explanation)" } ?? "It passed."
+    let difference = second.map { "it failed differently: \($0.explanation)" } ?? "it passed."
     let explanation = """
-      The run failed with: \(violation.explanation) Expected: the same failure when it is repeated. \(difference)
+      The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
       """
     return (Violation(.determinism, explanation), evidence)
   }
@@ -70,9 +70,9 @@ struct Scenario<Server: RaftServer> {
   func repetition(of run: Run, as outline: String) -> Violation? {
     let (cluster, violation) = play(run, trace: nil, isRepetition: true).result
     guard violation != nil || cluster.outline != outline else { return nil }
-    let difference = violation.map { "It failed with: \($0.explanation)" } ?? "Other messages were sent."
+    let difference = violation.map { "it failed: \($0.explanation)" } ?? "the servers behaved differently."
     return Violation(
-      .determinism, "The run passed. Expected: it goes the same way when it is repeated. \(difference)")
+      .determinism, "The run passed. Expected the same behavior when the run was repeated, but \(difference)")
   }
 }
 
@@ -119,7 +119,7 @@ extension CheckedCluster {
 extension Violation {
   /// What went wrong, as a violation.
   init(_ error: any Error) {
-    let what = error is BootFailure ? "A server does not start" : "Expected no error, got"
+    let what = error is BootFailure ? "A server failed to start" : "Unexpected error"
     self = error as? Violation ?? Violation(.recovery, "\(what): \(error)")
   }
 }

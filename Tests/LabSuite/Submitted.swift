@@ -23,7 +23,7 @@ enum TestedCode {
     /// Why no further run is played, or nil.
     static var refusal: Violation? {
       guard Submission.isGivenUp else { return nil }
-      return Violation(.termination, "This test was not played: three tests before it ran out of time or memory.")
+      return Violation(.termination, "This test was skipped, because three earlier tests ran out of time or memory.")
     }
 
     /// Plays a run, and returns why the process of the servers failed, if it did. A repetition is played with another
@@ -61,12 +61,13 @@ extension Property {
   /// A server handles an event, and that is the end of it.
   fileprivate static let termination = Property(
     "Termination", "Notes/reference/host.md",
-    meaning: "A server handles every event within a moment, and with a moderate amount of memory.",
-    advice: "Look for a loop that does not end.")
+    meaning: "A server handles every event quickly and with a moderate amount of memory.",
+    advice: "Look for an infinite loop.")
   /// A server does nothing but answer.
   fileprivate static let process = Property(
-    "Process", "Notes/reference/host.md", meaning: "A server answers every event, and leaves its process as it is.",
-    advice: "Look at the event that was being handled.")
+    "Process", "Notes/reference/host.md",
+    meaning: "A server returns from every event without crashing, exiting or tampering with its process.",
+    advice: "Check the event that the server was handling.")
 }
 
 #if JUDGE

@@ -47,10 +47,10 @@ final class Watchdog: Sendable {
   private func look() {
     let now = ContinuousClock.now
     if let late = watches.withLock({ $0.values.first { $0.end < now } }) {
-      stop(late, .endless, "did not end within \(SuiteOptions.current.timeLimit) s")
+      stop(late, .endless, "did not finish within \(SuiteOptions.current.timeLimit) s")
     }
     if peakMemoryMiB() > SuiteOptions.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {
-      stop(watch, .memory, "took more than \(SuiteOptions.current.memoryLimit) MiB of memory")
+      stop(watch, .memory, "used more than \(SuiteOptions.current.memoryLimit) MiB of memory")
     }
   }
 
@@ -64,7 +64,7 @@ final class Watchdog: Sendable {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
       if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }
     }
-    let advice = "To see the event that was being handled: swift run lab test, or lab replay."
+    let advice = "To see which event was being handled, use `swift run lab test` or `swift run lab replay`."
     FileHandle.standardError.write(Data("\(watch.test): the run \(why). \(advice)\n".utf8))
     _exit(124)
   }

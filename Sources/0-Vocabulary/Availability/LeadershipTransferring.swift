@@ -56,12 +56,12 @@ extension TransferAnswer.Refusal: CustomStringConvertible {
   public var description: String {
     switch self {
     case .notLeader(nil): "no leader is known"
-    case .notLeader(let leader?): "\(leader) leads"
-    case .leadsAlready: "the server leads already"
-    case .notVoter(let id): "\(id) does not vote"
-    case .noCandidate: "no other voter has replied lately"
-    case .anotherTransfer(let target): "the leadership is being transferred to \(target)"
-    case .membershipChange: "a membership change is under way"
+    case .notLeader(let leader?): "\(leader) is the leader"
+    case .leadsAlready: "the server is already the leader"
+    case .notVoter(let id): "\(id) is not a voter"
+    case .noCandidate: "no other voter has replied recently"
+    case .anotherTransfer(let target): "a leadership transfer to \(target) is in progress"
+    case .membershipChange: "a membership change is in progress"
     }
   }
 }
@@ -71,7 +71,7 @@ extension TransferOutcome: CustomStringConvertible {
   public var description: String {
     switch self {
     case .steppedDown(let target): "the leader has stepped down for \(target)"
-    case .givenUp(let target): "given up, \(target) did not take over"
+    case .givenUp(let target): "aborted, \(target) did not take over"
     }
   }
 }

@@ -10,8 +10,8 @@ extension Postponement: CustomStringConvertible {
   /// The reason in a few words.
   public var description: String {
     switch self {
-    case .leadershipTransfer(let target): "the leadership is being transferred to \(target)"
-    case .tooMuchUncommitted: "too many bytes are not committed yet"
+    case .leadershipTransfer(let target): "a leadership transfer to \(target) is in progress"
+    case .tooMuchUncommitted: "too many bytes are uncommitted"
     }
   }
 }

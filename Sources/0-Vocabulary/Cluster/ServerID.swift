@@ -20,7 +20,7 @@ public struct ServerID: Hashable, Comparable, Sendable {
   ///
   /// - Precondition: the number is one of `allowedNumbers`. Numbers from outside go through `init(exactly:)`.
   public init(_ number: Int) {
-    precondition(Self.allowedNumbers.contains(number), "a server's number is 1 to 64, not \(number)")
+    precondition(Self.allowedNumbers.contains(number), "a server number must be 1 to 64, not \(number)")
     bit = UInt8(number - 1)
   }
 

@@ -19,7 +19,7 @@ public struct ServerSet: Hashable, Sendable {
   ///
   /// - Precondition: `count` is 0 to 64.
   public init(first count: Int) {
-    precondition(0...64 ~= count, "a set holds 0 to 64 servers, not \(count)")
+    precondition(0...64 ~= count, "a set must contain 0 to 64 servers, not \(count)")
     bits = count == 64 ? .max : (1 << UInt64(count)) - 1
   }
 

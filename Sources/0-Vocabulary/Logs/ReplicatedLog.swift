@@ -49,7 +49,7 @@ extension Proposal: CustomStringConvertible {
     switch self {
     case .accepted(let position): "accepted at \(position)"
     case .refused(nil): "refused, no leader is known"
-    case .refused(let leader?): "refused, \(leader) leads"
+    case .refused(let leader?): "refused, \(leader) is the leader"
     case .postponed(let reason): "postponed, \(reason)"
     }
   }

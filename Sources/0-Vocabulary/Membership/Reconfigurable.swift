@@ -106,15 +106,15 @@ extension ChangeAnswer.Refusal: CustomStringConvertible {
   public var description: String {
     switch self {
     case .notLeader(nil): "no leader is known"
-    case .notLeader(let leader?): "\(leader) leads"
-    case .anotherChange: "another change is under way"
-    case .tooEarly: "no entry of this term is committed yet"
-    case .alreadyMember(let id): "\(id) votes already"
-    case .notMember(let id): "\(id) does not vote"
+    case .notLeader(let leader?): "\(leader) is the leader"
+    case .anotherChange: "another change is in progress"
+    case .tooEarly: "the leader has not committed an entry in its term yet"
+    case .alreadyMember(let id): "\(id) is already a voter"
+    case .notMember(let id): "\(id) is not a voter"
     case .unchanged: "nothing would change"
     case .noVoterLeft: "no voter would be left"
     case .moreThanOne: "more than one server would be added or removed"
-    case .leadershipTransfer: "the leadership is being transferred"
+    case .leadershipTransfer: "a leadership transfer is in progress"
     case .leaderIsAlive: "the cluster has a leader"
     }
   }
@@ -125,7 +125,7 @@ extension ChangeOutcome: CustomStringConvertible {
   public var description: String {
     switch self {
     case .done(let configuration): "done, the voters are \(configuration)"
-    case .notCaughtUp(let servers): "given up, \(servers) did not catch up"
+    case .notCaughtUp(let servers): "aborted, \(servers) did not catch up"
     case .undecided: "undecided, the leader was deposed"
     }
   }

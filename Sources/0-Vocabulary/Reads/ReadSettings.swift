@@ -21,7 +21,7 @@ public struct ReadSettings: Hashable, Sendable {
   ///
   /// - Precondition: `clockDrift` is 0 to 99.
   public init(way: Way = .readIndex, clockDrift: Int = 10) {
-    precondition((0...99).contains(clockDrift), "clocks differ by 0 to 99 percent, not by \(clockDrift)")
+    precondition((0...99).contains(clockDrift), "clock drift must be 0 to 99 percent, not \(clockDrift)")
     self.way = way
     self.clockDrift = clockDrift
   }

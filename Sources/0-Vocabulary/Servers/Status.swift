@@ -70,7 +70,7 @@ extension Role: CustomStringConvertible {
     switch self {
     case .follower(nil): "a follower"
     case .follower(let leader?): "a follower of \(leader)"
-    case .candidate(let votes): "a candidate with votes of \(votes)"
+    case .candidate(let votes): "a candidate with votes from \(votes)"
     case .leader: "the leader"
     }
   }

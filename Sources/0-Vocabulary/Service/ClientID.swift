@@ -9,7 +9,7 @@ public struct ClientID: Hashable, Comparable, Sendable {
   ///
   /// - Precondition: the number is 1 or more.
   public init(_ number: Int) {
-    precondition(number >= 1, "a client's number is 1 or more, not \(number)")
+    precondition(number >= 1, "a client number must be at least 1, not \(number)")
     self.number = number
   }
 

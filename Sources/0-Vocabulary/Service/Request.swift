@@ -87,11 +87,11 @@ extension Response: CustomStringConvertible {
     case .opened(let session): "#\(number) session \(session) is open"
     case .done(let result): "#\(number) done, \(result.contentInWords)"
     case .resultNotKept: "#\(number) done, the result was not kept"
-    case .redirected(nil): "#\(number) ask another"
-    case .redirected(let leader?): "#\(number) ask \(leader)"
+    case .redirected(nil): "#\(number) redirect, leader unknown"
+    case .redirected(let leader?): "#\(number) redirect to \(leader)"
     case .refused(let reason): "#\(number) refused, \(reason)"
     case .busy: "#\(number) busy"
-    case .expired: "#\(number) the session has expired"
+    case .expired: "#\(number) session expired"
     }
   }
 }

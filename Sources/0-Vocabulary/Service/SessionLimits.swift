@@ -22,9 +22,9 @@ public struct SessionLimits: Hashable, Sendable {
   ///
   /// - Precondition: the lifetime is one of `allowedLifetimes`, `count` is 1 or more, and `resultSize` is 0 or more.
   public init(lifetime: Duration = .seconds(3600), count: Int = 1000, resultSize: Int = 1 << 16) {
-    precondition(Self.allowedLifetimes.contains(lifetime), "a session cannot last for \(lifetime)")
-    precondition(count >= 1, "the maximum number of sessions is 1 or more, not \(count)")
-    precondition(resultSize >= 0, "the maximum size of a result is 0 or more, not \(resultSize)")
+    precondition(Self.allowedLifetimes.contains(lifetime), "the session lifetime \(lifetime) is out of range")
+    precondition(count >= 1, "the maximum number of sessions must be at least 1, not \(count)")
+    precondition(resultSize >= 0, "the maximum result size must not be negative, but is \(resultSize)")
     self.lifetime = lifetime
     self.count = count
     self.resultSize = resultSize

@@ -29,7 +29,7 @@ public struct InstallSnapshot: Hashable, Sendable {
   }
 
   /// Which bytes of the snapshot the chunk holds, and whether it is the last.
-  var bytes: String { "\(offset)–\(offset + data.count)\(isLast ? ", the last" : "")" }
+  var bytes: String { "\(offset)–\(offset + data.count)\(isLast ? ", last chunk" : "")" }
 
   /// The reply of a receiver that is in `term`.
   public func reply(_ outcome: Reply.Outcome, in term: Term) -> Reply {

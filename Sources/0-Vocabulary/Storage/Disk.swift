@@ -73,11 +73,11 @@ extension DiskWrite {
     guard isNameOfFile(name) else {
       throw DiskFailure(
         """
-        "\(name)" is no name for a server's file: take one of up to 255 characters a to z, 0 to 9, "-", "_" and ".", \
-        with a letter or a digit first, and not "\(lockFile)"
+        "\(name)" is not a valid file name: use at most 255 characters from a to z, 0 to 9, "-", "_" and ".", start \
+        with a letter or a digit, and avoid the reserved name "\(lockFile)"
         """)
     }
-    guard place >= 0 else { throw DiskFailure("\(name) has no offset \(place): count its bytes from 0") }
+    guard place >= 0 else { throw DiskFailure("invalid offset \(place) in \(name): offsets must not be negative") }
   }
 }
 
@@ -85,8 +85,8 @@ extension DiskWrite: CustomStringConvertible {
   /// The change in a few words, as they would follow "the server …".
   public var description: String {
     switch self {
-    case .bytes(let bytes, let file, let offset): "writes \(bytes.sizeInWords) to \(file) at \(offset)"
-    case .cut(let file, let length): "cuts \(file) to \(length.inBytes)"
+    case .bytes(let bytes, let file, let offset): "writes \(bytes.sizeInWords) to \(file) at offset \(offset)"
+    case .cut(let file, let length): "truncates \(file) to \(length.inBytes)"
     case .rename(let file, let name): "renames \(file) to \(name)"
     case .remove(let file): "removes \(file)"
     }

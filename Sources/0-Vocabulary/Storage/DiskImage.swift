@@ -38,8 +38,8 @@ public struct PersistentState: Hashable, Sendable {
 extension PersistentState: CustomStringConvertible {
   /// The state in a few words.
   public var description: String {
-    let log = entries.isEmpty ? "an empty log" : "a log of the terms \(entries.map { $0.term })"
-    let beginning = snapshot.map { " after a snapshot of \($0.last)" } ?? ""
+    let log = entries.isEmpty ? "an empty log" : "a log with terms \(entries.map { $0.term })"
+    let beginning = snapshot.map { " after a snapshot through \($0.last)" } ?? ""
     return "term \(term), \(vote.map { "a vote for \($0)" } ?? "no vote"), and \(log)\(beginning)"
   }
 }

@@ -38,8 +38,8 @@ struct AvailabilityRules: Sendable {
     try require(
       !step.isChange && replies.count == step.effects.count, .preVote,
       """
-      \(id) receives a PreVote of \(sender). Expected: it replies, and nothing else changes. Its state changes, or its \
-      timers do, or it sends something else.
+      Expected \(id) to reply to the PreVote from \(sender) and do nothing else, but it changed its state, changed a \
+      timer, or produced another effect.
       """)
     let expected = question.term > receiver.term && question.last >= receiver.last
     for reply in replies {
@@ -47,9 +47,9 @@ struct AvailabilityRules: Sendable {
         reply.granted == expected && reply.number == question.number, .preVote,
         """
         \(id) is in term \(receiver.term), and its log ends at \(receiver.last). \(sender), whose log ends at \
-        \(question.last), sends it PreVote number \(question.number) for term \(question.term). Expected: \
-        \(expected ? "granted" : "refused"), with this number. It is \(reply.granted ? "granted" : "refused"), with \
-        number \(reply.number).
+        \(question.last), sent it PreVote number \(question.number) for term \(question.term). Expected a reply with \
+        the same number that \(expected ? "grants" : "refuses") the PreVote, but the reply has number \(reply.number) \
+        and \(reply.granted ? "grants" : "refuses") it.
         """)
     }
   }
@@ -64,8 +64,9 @@ struct AvailabilityRules: Sendable {
     try require(
       step.after?.isLeader == hasQuorum, .quorumCheck,
       """
-      \(id) leads \(leader.configuration ?? .none). In the last period \(others) replied. Expected: it \
-      \(hasQuorum ? "leads on" : "steps down"). It \(hasQuorum ? "steps down" : "leads on").
+      \(id) is the leader of \(leader.configuration ?? .none), and received replies from \(others) in the last quorum \
+      check period. Expected it to \(hasQuorum ? "remain the leader" : "step down"), but it \
+      \(hasQuorum ? "stepped down" : "remained the leader").
       """)
   }
 
@@ -78,8 +79,8 @@ struct AvailabilityRules: Sendable {
         try require(
           match == after.last.index, .leadershipTransfer,
           """
-          \(step.server) leads, and its log ends at \(after.last). It asks \(target) to start an election. Expected: \
-          \(target) is known to hold the whole log. matchIndex is \(match.map { "\($0)" } ?? "not known").
+          Expected leader \(step.server) to send TimeoutNow only after \(target) has acknowledged the whole log, which \
+          ends at \(after.last), but \(target)'s matchIndex is \(match.map { "\($0)" } ?? "unknown").
           """)
       case .send(.requestVoteInTransfer, _):
         if case .message(.timeoutNow(let request), let leader) = step.event, request.term == before.term,
@@ -89,7 +90,7 @@ struct AvailabilityRules: Sendable {
         }
         throw Violation(
           .leadershipTransfer,
-          "\(step.server) starts a leadership-transfer election. Its leader has not asked for one.")
+          "\(step.server) started a leadership-transfer election without a TimeoutNow from its current leader.")
       default: break
       }
     }

@@ -41,8 +41,8 @@ extension CheckedCluster where Server: Service {
     try require(
       isDone, .callsComplete,
       """
-      Expected: within \(limit) of simulated time all calls complete. Open: \(open.joined(separator: ", ")). \
-      \(summary(of: running)).
+      Expected all calls to complete within \(limit) of simulated time, but some are still pending: \
+      \(open.joined(separator: ", ")). \(summary(of: running)).
       """)
   }
 
@@ -78,8 +78,8 @@ extension CheckedCluster where Server: Service {
     case .linearizable: break
     case .unknown(let reason):
       throw Violation(
-        .coverage, "It is unknown whether the calls are linearizable. The check gave up: \(reason).",
-        advice: "Many calls without a result make the check hard. Why do so many of them get no response?")
+        .coverage, "The checker could not decide whether the calls are linearizable: \(reason).",
+        advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
     case .notLinearizable(let found):
       throw Violation(
         .linearizability, "\(found)", drawing: found.timeline(last: 16), at: end(of: found))

@@ -7,7 +7,7 @@ extension CheckedCluster where Server: CompactedLog {
   @discardableResult
   public mutating func compact(_ id: ServerID) throws(Violation) -> Step {
     guard let step = simulation.compact(id) else {
-      throw Violation(.coverage, "\(id) is down or paused, and cannot compact its log.")
+      throw Violation(.coverage, "\(id) cannot compact its log, because it is down or paused.")
     }
     return try check(step)
   }
@@ -87,8 +87,8 @@ extension CheckedCluster where Server: ReplicatedLog {
       throw Violation(
         .proposals,
         """
-        A command is proposed to \(leader). Expected: it leads and accepts the command. \
-        \(answer.map { "Its answer: \($0)." } ?? "It is down or paused.")
+        Expected \(leader) to be the leader and accept a proposed command, but \
+        \(answer.map { "it replied: \($0)." } ?? "it is down or paused.")
         """)
     }
     return position
@@ -108,7 +108,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     try require(
       isDone, .replication,
       """
-      Expected: within \(limit) of simulated time \(group) apply \(position). \(ServerSet(late)) did not: \
+      Expected \(group) to apply entry \(position) within \(limit) of simulated time, but \(ServerSet(late)) did not. \
       \(summary(of: group)).
       """)
     guard position != .origin else { return }
@@ -116,8 +116,8 @@ extension CheckedCluster where Server: ReplicatedLog {
     try require(
       committed[place].term == position.term, .replication,
       """
-      Expected: the entry that was accepted at \(position) is committed there. The committed \
-      entry is \(committed[place].content) of term \(committed[place].term).
+      Expected the entry accepted at \(position) to be committed, but the entry committed at that index is \
+      \(committed[place].content) from term \(committed[place].term).
       """)
   }
 
@@ -142,8 +142,8 @@ extension CheckedCluster where Server: ReplicatedLog {
     throw Violation(
       .replication,
       """
-      Expected: within \(limit) of simulated time a command is committed, and applied by \(group ?? running). It is \
-      not: \(summary(of: group ?? running)).
+      Expected \(group ?? running) to commit and apply a command within \(limit) of simulated time, but they did not. \
+      \(summary(of: group ?? running)).
       """)
   }
 
@@ -160,26 +160,27 @@ extension CheckedCluster where Server: ReplicatedLog {
       try require(
         before.isLeader && position == after.last && log(step.server).last?.content == .command(command), .proposals,
         """
-        \(step.server) is \(before.role), and accepts a command at \(position). Expected: it leads, and its log ends \
-        there with the command. The log ends at \(after.last).
+        \(step.server) accepted a command at \(position). Expected it to be the leader and its log to end with that \
+        command at that position, but it is \(before.role) and its log ends at \(after.last).
         """)
     case .refused(let leader):
       try require(
-        !before.isLeader, .proposals, "\(step.server) leads. Expected: it accepts the command. It refuses it.")
+        !before.isLeader, .proposals, "Expected leader \(step.server) to accept the command, but it refused.")
       try require(
         leader == before.role.followed, .proposals,
         """
-        \(step.server) is \(before.role), and refuses a command. Expected as the leader in its answer: \
-        \(before.role.followed.map { "\($0)" } ?? "none"). It is \(leader.map { "\($0)" } ?? "none").
+        \(step.server) is \(before.role) and refused a command. Expected its reply to name \
+        \(before.role.followed.map { "\($0)" } ?? "no server") as the leader, but it names \
+        \(leader.map { "\($0)" } ?? "no server").
         """)
     case .postponed(let reason):
       try require(
         before.isLeader, .proposals,
-        "\(step.server) is \(before.role). Expected: it refuses a command. It postpones it: \(reason).")
+        "Expected \(step.server), \(before.role), to refuse the command, but it postponed it: \(reason).")
       try require(
         before.last == after.last, .proposals,
         """
-        \(step.server) postpones a command. Expected: its log ends at \(before.last), as before. It ends at \
+        \(step.server) postponed a command. Expected its log to still end at \(before.last), but it ends at \
         \(after.last).
         """)
     }

@@ -10,8 +10,8 @@ extension CheckedCluster {
       step = try simulation.boot(id)
     } catch {
       throw Violation(
-        .durability, "\(id) does not start: \(error)",
-        advice: "What has \(id) written to its disk, in which order, and what does it expect there when it starts?")
+        .durability, "\(id) failed to start: \(error)",
+        advice: "Compare what \(id) wrote to its disk, and in which order, with what it expects to read at startup.")
     }
     if let step { try check(step) }
   }
@@ -103,7 +103,7 @@ extension CheckedCluster {
       throw Violation(
         .liveness,
         """
-        Expected: within \(limit) of simulated time \(group) follow one leader among them. They do not: \
+        Expected \(group) to agree on one of them as the leader within \(limit) of simulated time, but \
         \(summary(of: group)).
         """)
     }
@@ -117,8 +117,8 @@ extension CheckedCluster {
     try require(
       coverage[.election] == before && leader == leaderBefore, .stability,
       """
-      Expected: in \(duration) without faults no server starts an election, and the leader stays. Elections: \
-      \(coverage[.election] - before). Now \(summary(of: running)).
+      Expected no elections and no change of leader during \(duration) without faults, but the number of elections was \
+      \(coverage[.election] - before). \(summary(of: running)).
       """)
   }
 
@@ -128,7 +128,7 @@ extension CheckedCluster {
       until: { cluster in group.contains { cluster.status($0)?.isLeader == true } }, within: duration)
     try require(
       !isElected, .electionSafety,
-      "Expected: \(group) elect no leader, for none can get the votes of a quorum. Got: \(summary(of: group)).")
+      "Expected \(group) to elect no leader, because they are not a quorum, but \(summary(of: group)).")
   }
 
   /// The trace of the run so far, if one is kept.

@@ -23,8 +23,8 @@ extension CheckedCluster {
     try require(
       range == expected, .electionTimer,
       """
-      \(id) starts its election timer. Expected: a duration from \(expected), the settings' range. It is from \
-      \(range). Servers that time out at the same moment split the vote.
+      Expected \(id) to arm its election timer with the configured range, \(expected), but it used \(range). Servers \
+      that time out at the same moment split the vote.
       """)
   }
 
@@ -32,21 +32,23 @@ extension CheckedCluster {
     let interval = simulation.settings.election.heartbeatInterval
     try require(
       range == interval...interval, .stability,
-      "\(id) starts its heartbeat timer. Expected: \(interval), the settings' interval. It is \(range).")
+      "Expected \(id) to arm its heartbeat timer with the configured interval, \(interval), but it used \(range).")
   }
 
   private func checkStickiness(_ range: ClosedRange<Duration>, of id: ServerID) throws(Violation) {
     let least = simulation.settings.election.minimumTimeout
     try require(
       range == least...least, .stickiness,
-      "\(id) starts its stickiness timer. Expected: \(least), the minimum election timeout. It is \(range).")
+      "Expected \(id) to arm its stickiness timer with the minimum election timeout, \(least), but it used \(range).")
   }
 
   private func checkPeriod(_ range: ClosedRange<Duration>, of id: ServerID) throws(Violation) {
     let period = simulation.settings.election.timeout.upperBound
     try require(
       range == period...period, .quorumCheck,
-      "\(id) begins a period. Expected: it takes \(period), the maximum election timeout. It takes \(range).")
+      """
+      Expected \(id) to arm its quorum check timer with the maximum election timeout, \(period), but it used \(range).
+      """)
   }
 
   /// A message restarts the election timer for three reasons: a vote is granted, the message is from the current
@@ -69,25 +71,25 @@ extension CheckedCluster {
     try require(
       restarts || !grants || !isVoter, .electionTimer,
       """
-      \(id) grants \(sender) its vote. Expected: its election timer restarts. It does not, so \(id) may soon start \
-      another election.
+      Expected \(id) to restart its election timer when it granted its vote to \(sender), but it did not. \(id) may \
+      start a competing election too soon.
       """)
     try require(
       restarts || !isFromLeader || !isVoter || message.kind == .installSnapshot && !Server.compactsLog, .electionTimer,
-      "\(id) receives \(name) from \(sender), its leader. Expected: its election timer restarts. It does not.")
+      "Expected \(id) to restart its election timer on \(name) from its leader \(sender), but it did not.")
     try checkStickiness(step, after: name, from: sender, isLeader: isFromLeader)
     try require(
       isFromLeader || !message.isFromLeader || message.term != after.term
         || message.kind == .installSnapshot && !Server.compactsLog, .roles,
       """
-      \(id) receives \(name) from \(sender), the leader of its term. Expected: it follows \(sender). It is \
+      \(id) received \(name) from \(sender), the leader of its term. Expected it to follow \(sender), but it is \
       \(after.role).
       """)
     try require(
       !restarts || grants || isFromLeader || stepsDown || startsElection, .electionTimer,
       """
-      \(id) receives \(name) from \(sender). It grants no vote, and \(sender) is not its leader. Expected: its \
-      election timer goes on. It restarts.
+      \(id) received \(name) from \(sender), which is not its leader, and granted no vote. Expected it to leave its \
+      election timer alone, but it restarted the timer.
       """)
   }
 
@@ -98,10 +100,13 @@ extension CheckedCluster {
     let id = step.server
     try require(
       step.arms(.stickiness) || !isLeader || step.after?.configuration == nil, .stickiness,
-      "\(id) receives \(name) from \(sender), its leader. Expected: its stickiness timer restarts. It does not.")
+      "Expected \(id) to restart its stickiness timer on \(name) from its leader \(sender), but it did not.")
     try require(
       isLeader || !step.arms(.stickiness), .stickiness,
-      "\(id) receives \(name) from \(sender), which is not its leader, and starts its stickiness timer.")
+      """
+      \(id) received \(name) from \(sender), which is not its leader. Expected it to leave its stickiness timer alone, \
+      but it armed the timer.
+      """)
   }
 
   /// A server without a timer will never do anything again by itself.
@@ -113,23 +118,27 @@ extension CheckedCluster {
       try require(
         after.isSticky == (runs || after.isLeader), .stickiness,
         """
-        \(id) is \(after.role), and its stickiness timer \(runs ? "runs" : "does not run"). Expected: it is \
-        \(after.isSticky ? "not " : "")sticky. It says the opposite.
+        \(id) is \(after.role), and its stickiness timer is \(runs ? "armed" : "not armed"). Expected `isSticky` to be \
+        \(!after.isSticky), but it is \(after.isSticky).
         """)
     }
     guard (after.configuration ?? simulation.configuration).voters.contains(id) else { return }
     if after.isLeader {
       try require(
         runs(.heartbeat, at: id), .liveness,
-        "\(id) leads. Expected: its heartbeat timer runs. It does not, so \(id) will send no heartbeat.",
-        advice: "Which events start this timer, and which ones stop it?")
+        "Expected leader \(id) to have its heartbeat timer armed, but it does not, so it will stop sending heartbeats.",
+        advice: "Check which events arm this timer and which cancel it.")
       try require(
-        !runs(.election, at: id), .electionTimer, "\(id) leads. Expected: its election timer is stopped. It runs.")
+        !runs(.election, at: id), .electionTimer,
+        "Expected leader \(id) to have canceled its election timer, but the timer is still armed.")
     } else {
       try require(
         runs(.election, at: id), .liveness,
-        "\(id) does not lead. Expected: its election timer runs. It does not, so \(id) will never start an election.",
-        advice: "Which events start this timer, and which ones stop it?")
+        """
+        \(id) is not the leader. Expected its election timer to be armed, but it is not, so \(id) will never start an \
+        election.
+        """,
+        advice: "Check which events arm this timer and which cancel it.")
     }
   }
 

@@ -95,8 +95,8 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     try require(
       second.events < Self.busiestSecond, .cost,
       """
-      More than \(Self.busiestSecond) events occurred within a second: a timer runs out as soon as it is started, or \
-      every message causes another one.
+      More than \(Self.busiestSecond) events occurred in one second of simulated time. Either a timer expires as soon \
+      as it is armed, or every message triggers another message.
       """)
   }
 
@@ -109,7 +109,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     } catch {
       throw error.caused(by: step)
     }
-    if let end, coverage.events >= end { throw Violation(.coverage, "The run was to end after \(end) events.") }
+    if let end, coverage.events >= end {
+      throw Violation(.coverage, "The run was stopped after \(end) events, as requested.")
+    }
     return step
   }
 

@@ -64,7 +64,10 @@ struct ElectionRules: Sendable {
     case .requestVoteReply(let reply) where reply.granted:
       try require(
         candidates.contains(Ballot(term: reply.term, server: receiver)), .voteRule,
-        "\(sender) grants \(receiver) its vote in term \(reply.term), in which \(receiver) sent no RequestVote.")
+        """
+        \(sender) granted its vote to \(receiver) in term \(reply.term), but \(receiver) sent no RequestVote in that \
+        term.
+        """)
       try cast(Ballot(term: reply.term, server: sender), for: receiver)
     case .appendEntries, .installSnapshot: senders.insert(Ballot(term: message.term, server: sender))
     default: break
@@ -75,7 +78,10 @@ struct ElectionRules: Sendable {
     let earlier = votes.updateValue(candidate, forKey: ballot) ?? candidate
     try require(
       earlier == candidate, .oneVote,
-      "\(ballot.server) votes for \(candidate) in term \(ballot.term), in which it voted for \(earlier) before.")
+      """
+      \(ballot.server) voted for \(candidate) in term \(ballot.term), but it had already voted for \(earlier) in that \
+      term.
+      """)
   }
 
   /// Rules 4, 5 and 7.
@@ -88,8 +94,8 @@ struct ElectionRules: Sendable {
       return try require(
         question.term == after.term.next && question.last == after.last, .preVote,
         """
-        \(sender) is in term \(after.term), and its log ends at \(after.last). Expected: its PreVote is for the next \
-        term, and says so. It is for term \(question.term), and says \(question.last).
+        \(sender) is in term \(after.term). Expected its PreVote to carry the next term and its last log position, \
+        \(after.last), but it carries term \(question.term) and position \(question.last).
         """)
     }
     // A removed leader may send before it steps down.
@@ -97,20 +103,23 @@ struct ElectionRules: Sendable {
     try require(
       message.term == after.term, .currentTerm,
       """
-      \(sender) is in term \(after.term). Expected: \(message.kind.withArticle) of this term to \(receiver). \
-      It sends one of term \(message.term).
+      Expected \(sender)'s \(message.kind) to \(receiver) to carry its current term, \(after.term), but it carries \
+      term \(message.term).
       """)
     switch message {
     case .requestVote(let request), .requestVoteInTransfer(let request):
       try require(
         request.last == after.last, .voteRule,
-        "\(sender)'s log ends at \(after.last). Expected: a RequestVote that says so. It says \(request.last).")
+        """
+        Expected \(sender)'s RequestVote to carry its last log position, \(after.last), but it carries \
+        \(request.last).
+        """)
       if case .candidate = after.role { return }
-      throw Violation(.roles, "\(sender) sends \(receiver) a RequestVote, although it is \(after.role).")
+      throw Violation(.roles, "\(sender) sent a RequestVote to \(receiver), but it is \(after.role), not a candidate.")
     case .appendEntries, .installSnapshot:
       try require(
         after.isLeader, .roles,
-        "\(sender) sends \(receiver) \(message.kind.withArticle), although it is \(after.role).")
+        "\(sender) sent \(message.kind.withArticle) to \(receiver), but it is \(after.role), not the leader.")
     case .requestVoteReply(let reply): try checkGrant(reply, to: receiver, in: step)
     default: break
     }
@@ -122,8 +131,8 @@ struct ElectionRules: Sendable {
     try require(
       request.last >= before.last, .voteRule,
       """
-      \(candidate)'s log ends at \(request.last), \(step.server)'s own log at \(before.last), which is more \
-      up-to-date. Expected: \(step.server) refuses its vote. It grants it.
+      \(candidate)'s log ends at \(request.last), so it is less up-to-date than \(step.server)'s log, which ends at \
+      \(before.last). Expected \(step.server) to refuse its vote, but it granted it.
       """)
   }
 
@@ -141,15 +150,15 @@ struct ElectionRules: Sendable {
     try require(
       after.term >= least, .monotonicTerms,
       step.before == nil
-        ? "\(id) sent or applied something in term \(least), crashed, and starts in term \(after.term)."
-        : "\(id)'s term decreases from \(least) to \(after.term).")
+        ? "\(id) sent a message or applied an entry in term \(least), but restarted in term \(after.term)."
+        : "\(id)'s term decreased from \(least) to \(after.term).")
     if case .message(let message, _) = step.event {
       if step.isIgnoredCandidate { return try checkIsIgnored(message, in: step) }
       try require(
         after.term >= message.term, .termRule,
         """
-        \(id) receives \(message.kind.withArticle) of term \(message.term). Expected: it adopts that term. It stays in \
-        term \(after.term).
+        \(id) received \(message.kind.withArticle) with term \(message.term). Expected it to adopt that term, but it \
+        stayed in term \(after.term).
         """)
     }
   }
@@ -158,12 +167,13 @@ struct ElectionRules: Sendable {
   private func checkIsIgnored(_ message: Message, in step: Step) throws(Violation) {
     let reason =
       step.before?.isSticky == true
-      ? "leads, or received a message of its leader within the minimum election timeout, or has just restarted"
-      : "has no configuration and no entry"
+      ? "is the leader, heard from its leader within the minimum election timeout, or has just restarted"
+      : "has no configuration and an empty log"
     try require(
       !step.isChange && step.effects.isEmpty, .stickiness,
       """
-      \(step.server) \(reason). Expected: it ignores \(message.kind.withArticle). Its state changes, or it replies.
+      \(step.server) \(reason). Expected it to ignore \(message.kind.withArticle), but it changed its state or \
+      produced an effect.
       """)
   }
 
@@ -180,21 +190,21 @@ struct ElectionRules: Sendable {
   private func checkVote(_ after: ServerView, in step: Step) throws(Violation) {
     let id = step.server
     if let before = step.before, before.term == after.term, let vote = before.vote {
-      let now = after.vote.map { "is for \($0)" } ?? "is gone"
+      let now = after.vote.map { "changed its vote to \($0)" } ?? "cleared its vote"
       try require(
         after.vote == vote, .oneVote,
-        "\(id) voted for \(vote) in term \(after.term). Now its vote in this term \(now).")
+        "\(id) voted for \(vote) in term \(after.term), but then \(now) in the same term.")
     }
     if step.event == .boot, let vote = votes[Ballot(term: after.term, server: id)] {
       let now = after.vote.map { "a vote for \($0)" } ?? "no vote"
       try require(
         after.vote == vote, .oneVote,
-        "\(id) voted for \(vote) in term \(after.term) and crashed. It starts in this term with \(now).")
+        "\(id) voted for \(vote) in term \(after.term), but after a crash it restarted in that term with \(now).")
     }
     if case .follower(let leader) = after.role { return try checkFollowed(leader, of: id, in: after.term) }
     try require(
       after.vote == id, .oneVote,
-      "\(id) is \(after.role) in term \(after.term), and has not voted for itself.")
+      "\(id) is \(after.role) in term \(after.term), but has not voted for itself.")
   }
 
   /// Rule 9.
@@ -202,7 +212,7 @@ struct ElectionRules: Sendable {
     guard let leader else { return }
     try require(
       senders.contains(Ballot(term: term, server: leader)), .roles,
-      "\(id) follows \(leader) in term \(term), in which \(leader) sent no AppendEntries.")
+      "\(id) follows \(leader) in term \(term), but \(leader) sent no AppendEntries in that term.")
   }
 
   /// Rule 8. Where the configuration can change, rule 13 of the logs says which leader steps down by itself.
@@ -212,15 +222,15 @@ struct ElectionRules: Sendable {
     try require(
       !step.isResignation || isRemoval || isReset, .roles,
       """
-      \(step.server) leads term \(step.before?.term ?? .zero). Expected: it stays the leader until it receives a \
-      message of a newer term. It becomes \(after.role) in term \(after.term).
+      Expected \(step.server) to remain the leader of term \(step.before?.term ?? .zero) until it sees a higher term, \
+      but it became \(after.role) in term \(after.term).
       """)
     guard let before = step.before, before.term == after.term, case .candidate = before.role else { return }
     try require(
       after.role != .follower(of: nil) || step.asksForElection, .roles,
       """
-      \(step.server) is a candidate in term \(after.term). Expected: it stays a candidate until there is a leader or a \
-      newer term. It becomes \(after.role).
+      Expected \(step.server) to remain a candidate in term \(after.term) until it wins, hears from a leader or sees a \
+      higher term, but it became \(after.role).
       """)
   }
 
@@ -242,20 +252,20 @@ struct ElectionRules: Sendable {
       throw Violation(
         .electionSafety,
         other == id
-          ? "\(id) becomes leader of term \(term) a second time."
-          : "\(id) becomes leader of term \(term), which has a leader already: \(other).")
+          ? "\(id) became the leader of term \(term) a second time."
+          : "\(id) became the leader of term \(term), but \(other) was already elected in that term.")
     }
     let voters = configuration.voters.reduce(into: ServerSet([id])) {
       if votes[Ballot(term: term, server: $1)] == id { $0.insert($1) }
     }
-    try require(!configuration.groups.isEmpty, .electionSafety, "\(id) becomes leader, and has no configuration.")
+    try require(!configuration.groups.isEmpty, .electionSafety, "\(id) became the leader, but it has no configuration.")
     for group in configuration.groups {
       let (count, needed) = (group.intersection(voters).count, group.count / 2 + 1)
       try require(
         count >= needed, .electionSafety,
         """
-        \(id) becomes leader of term \(term). Expected: the votes of \(needed) of \(group). It has \(count), those of \
-        \(group.intersection(voters)).\(otherVotes(for: id, in: term))
+        \(id) became the leader of term \(term). Expected it to have votes from at least \(needed) of \(group), but it \
+        has only \(count), from \(group.intersection(voters)).\(otherVotes(for: id, in: term))
         """)
     }
   }

@@ -12,16 +12,16 @@ extension LogRules {
     try require(
       recovered.isEmpty || unknown.contains(id), .logMatching,
       """
-      \(id) starts after a crash with \(count(recovered.count)) after index \(change.kept) that it did not hold \
-      before.
+      \(id) restarted with \(count(recovered.count)) after index \(change.kept) that its log did not contain before \
+      the crash.
       """
     )
     let found = Index(UInt64(change.kept + recovered.count))
     try require(
       found >= acknowledged[id.number - 1], .durability,
       """
-      \(id) acknowledged all entries through index \(acknowledged[id.number - 1]) and crashed. Expected: its log still \
-      holds them. It ends at \(found).
+      \(id) acknowledged all entries through index \(acknowledged[id.number - 1]) and then crashed. Expected its log \
+      to still contain them, but it ends at index \(found).
       """)
   }
 

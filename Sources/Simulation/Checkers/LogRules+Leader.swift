@@ -9,7 +9,10 @@ extension LogRules {
     let leader = step.server
     try require(
       after.isLeader || after.followers.isEmpty, .progress,
-      "\(leader) does not lead, and still keeps nextIndex and matchIndex: the followers' logs have changed since.")
+      """
+      \(leader) is not the leader, but its status still reports nextIndex and matchIndex. These values are valid only \
+      while it is the leader.
+      """)
     guard after.isLeader else { return }
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
     for follower in after.followers {
@@ -37,22 +40,22 @@ extension LogRules {
       try require(
         log.holds(request.previous), .logMatching,
         """
-        \(step.server) sends \(receiver) an AppendEntries after \(request.previous). Expected: a position of its own \
-        log. It holds no such entry.
+        \(step.server) sent \(receiver) an AppendEntries whose previous position is \(request.previous), but its own \
+        log has no entry at that position.
         """)
       try require(
         log.count >= start + request.entries.count
           && log[start..<(start + request.entries.count)].elementsEqual(request.entries),
         .logMatching,
         """
-        \(step.server) sends \(receiver) \(count(request.entries.count)) after \(request.previous). Expected: the \
-        entries of its own log there. They differ.
+        \(step.server) sent \(receiver) \(count(request.entries.count)) after \(request.previous). Expected the \
+        request to match its own log from that position, but it differs.
         """)
       try require(
         request.commitIndex == after.commitIndex || mayCommitAfterwards(step, after), .replication,
         """
-        \(step.server) sends \(receiver) an AppendEntries. Expected: leaderCommit \(after.commitIndex), its own commit \
-        index. It is \(request.commitIndex).
+        Expected \(step.server)'s AppendEntries to \(receiver) to carry its commit index, \(after.commitIndex), as \
+        leaderCommit, but it carries \(request.commitIndex).
         """)
     }
   }
@@ -70,10 +73,13 @@ extension LogRules {
     let (leader, id, match) = (step.server, follower.id, follower.matchIndex)
     try require(
       !isNew || match == .zero, .progress,
-      "\(leader) has just been elected. Expected: matchIndex 0 for \(id), whose log it cannot know. It is \(match).")
+      """
+      \(leader) was just elected and knows nothing about \(id)'s log. Expected its matchIndex for \(id) to be 0, but \
+      it is \(match).
+      """)
     try require(
       match >= earlier || startsOver(follower, of: leader, from: earlier, in: step), .progress,
-      "\(leader)'s matchIndex for \(id) was \(earlier). Expected: it does not decrease. It is \(match).")
+      "Expected \(leader)'s matchIndex for \(id) not to decrease, but it went from \(earlier) to \(match).")
   }
 
   /// Rule 8: nextIndex is within the log, and matchIndex is true.
@@ -84,8 +90,8 @@ extension LogRules {
     try require(
       match < next && next <= view.last.index.next, .progress,
       """
-      \(leader)'s log ends at \(view.last). Expected for \(id): matchIndex < nextIndex ≤ \(view.last.index.next). They \
-      are \(match) and \(next).
+      \(leader)'s log ends at \(view.last). Expected matchIndex < nextIndex ≤ \(view.last.index.next) for \(id), but \
+      matchIndex is \(match) and nextIndex is \(next).
       """)
     // A follower in a newer term may have lost what it held: this leader was deposed, and does not know it yet.
     guard match > .zero, terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else { return }
@@ -94,8 +100,8 @@ extension LogRules {
     try require(
       logs[id.number - 1].holds(position), .progress,
       """
-      \(leader)'s matchIndex for \(id) is \(match). Expected: \(id) holds \(position). It does not, and its log ends \
-      at \(logs[id.number - 1].lastPosition).
+      \(leader)'s matchIndex for \(id) is \(match). Expected \(id)'s log to contain entry \(position), but it does \
+      not. That log ends at \(logs[id.number - 1].lastPosition).
       """)
   }
 
@@ -107,23 +113,23 @@ extension LogRules {
       try require(
         position.term == view.term, .leaderCompleteness,
         """
-        \(id), leader of term \(view.term), commits up to \(position), which is of an earlier term: even if a majority \
-        holds it, a server without it can still be elected.
+        \(id), the leader of term \(view.term), advanced its commit index to \(position), an entry from an earlier \
+        term. Even if a majority stores such an entry, a server without it can still be elected and overwrite it.
         """)
       // A leader may commit, and then append another configuration in the same step.
       let former = before.flatMap { $0.last.index >= position.index ? $0.configuration : nil }
       if former.map({ lackOfQuorum(for: position, in: $0) != nil }) ?? true,
         let lack = lackOfQuorum(for: position, in: view.configuration ?? configuration)
       {
-        throw Violation(.leaderCompleteness, "\(id) commits \(position). \(lack)")
+        throw Violation(.leaderCompleteness, "\(id) committed entry \(position). \(lack)")
       }
     }
     let decided = decidedIndex(id, view)
     try require(
       decided <= view.commitIndex || log[Int(decided.number) - 1].term != view.term, .replication,
       """
-      By matchIndex a majority holds \(id)'s log up to \(decided), an entry of its own term. Expected: \(id)'s commit \
-      index is \(decided). It is \(view.commitIndex).
+      According to matchIndex, a majority stores \(id)'s log through index \(decided), and that entry is from \(id)'s \
+      current term. Expected its commit index to be \(decided), but it is \(view.commitIndex).
       """)
   }
 
@@ -133,7 +139,7 @@ extension LogRules {
       let holders = group.reduce(into: ServerSet()) { if logs[$1.number - 1].holds(position) { $0.insert($1) } }
       let needed = group.count / 2 + 1
       if holders.count < needed {
-        return "Expected: \(needed) of \(group) hold it. Of these, it is in the logs of \(holders)."
+        return "Expected at least \(needed) of \(group) to store it, but it is stored only on \(holders)."
       }
     }
     return nil

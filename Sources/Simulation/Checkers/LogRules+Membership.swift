@@ -23,8 +23,9 @@ extension LogRules {
     try require(
       found == configuration, .latestConfiguration,
       """
-      Expected in force at \(step.server): \(configuration), the latest configuration in its log, \
-      \(index == .zero ? "or the one before it" : "at index \(index)"). It is \(found).
+      Expected \(step.server) to use \(configuration), \
+      \(index == .zero ? "its initial or snapshot configuration" : "the latest configuration in its log (index \(index))"), \
+      but it uses \(found).
       """)
     if case .reset = step.event { return }
     if step.before?.isLeader == true || after.isLeader, step.event != .boot { try checkSuccession(change, in: step) }
@@ -44,19 +45,22 @@ extension LogRules {
       try require(
         previousIndex <= after.commitIndex, .oneChange,
         """
-        \(step.server) appends \(configuration) at index \(index), and the configuration at index \(previousIndex) is \
-        not committed yet: a majority of the one and a majority of the other need not overlap.
+        \(step.server) appended configuration \(configuration) at index \(index) while the configuration at index \
+        \(previousIndex) was still uncommitted. With two changes pending, the old and new majorities may not overlap.
         """)
       let decided = after.commitIndex.place
       try require(
         decided > 0 && logs[step.server.number - 1][decided - 1].term == entry.term, .oneChange,
         """
-        \(step.server) appends \(configuration), and has not committed an entry of its own term \(entry.term) yet: an \
-        earlier leader may have committed another configuration.
+        \(step.server) appended configuration \(configuration) before committing an entry from its own term, \
+        \(entry.term). An earlier leader may have committed a different configuration.
         """)
       try require(
         previous.isFollowed(by: configuration), .succession,
-        "\(step.server) appends \(configuration) after \(previous). Expected: C_old, C_old,new, C_new, in this order.")
+        """
+        Expected configurations in the order C_old, C_old,new, C_new, but \(step.server) appended \(configuration) \
+        after \(previous).
+        """)
       (previous, previousIndex) = (configuration, index)
     }
   }
@@ -80,30 +84,36 @@ extension LogRules {
       try require(
         open.contains { $0.voters.contains(id) }, .candidacy,
         """
-        \(id) starts an election. It does not vote in \(current), nor in any other configuration that may be the \
-        cluster's.
+        \(id) started an election, but it is not a voter in \(current) or in any other configuration that may still be \
+        in effect.
         """)
     }
     let (_, index) = configuration(of: id, base: after.base)
     let isOutside = !current.voters.contains(id) && !current.isJoint && index <= after.commitIndex
     try require(
       !after.isLeader || !isOutside, .removedLeader,
-      "\(current) is committed, and \(id) does not vote in it. Expected: \(id) steps down. It still leads.")
+      """
+      Configuration \(current) is committed, and \(id) is not a voter in it. Expected \(id) to step down, but it is \
+      still the leader.
+      """)
     guard step.isResignation, !step.isQuorumLoss else { return }
     if case .reset = step.event { return }
     try require(
       current.isJoint || !current.voters.contains(id), .roles,
       """
-      \(id) leads term \(before.term), and votes in \(current). Expected: it leads on. It steps down.
+      \(id) is a voter in \(current). Expected it to remain the leader of term \(before.term), but it stepped down.
       """)
     try require(
       isOutside && after.term == before.term && after.role == .follower(of: nil), .removedLeader,
       isOutside
         ? """
-        \(id) was removed. Expected: it becomes a follower in its term \(before.term). It is \(after.role) in term \
+        \(id) was removed. Expected it to become a follower in term \(before.term), but it is \(after.role) in term \
         \(after.term).
         """
-        : "\(id) steps down, and \(current) is not committed, or \(id) votes in it: the change may never be made.")
+        : """
+        \(id) stepped down before a final configuration that excludes it was committed, so the change may never \
+        complete. Its current configuration is \(current).
+        """)
   }
 
   private func configuration(of id: ServerID, at index: Index, base: LogPosition) -> Configuration {

@@ -30,8 +30,8 @@ extension LogRules {
     try require(
       number == expected, .requestNumbers,
       """
-      \(step.server) replies to \(request.kind.withArticle) of \(receiver). Expected: the reply has the request's \
-      number, \(expected). It has \(number).
+      Expected \(step.server)'s reply to \(receiver)'s \(request.kind) to echo request number \(expected), but it has \
+      number \(number).
       """)
   }
 
@@ -46,8 +46,8 @@ extension LogRules {
       try require(
         number > last, .requestNumbers,
         """
-        \(step.server), leader of term \(after.term), sent \(receiver) a request with number \(last). Expected: \
-        \(request.kind.withArticle) with a higher number. Its number is \(number).
+        \(step.server), the leader of term \(after.term), already sent request number \(last) to \(receiver). Expected \
+        its next \(request.kind) to have a higher number, but it has number \(number).
         """)
     }
     numbers[place].last = number

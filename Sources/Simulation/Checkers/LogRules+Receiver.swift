@@ -12,12 +12,12 @@ extension LogRules {
     if isStored {
       try checkStored(request, change, over: log, by: step.server)
     } else {
-      let reason = isCurrent ? "does not hold \(request.previous), after which they stand" : "is in a newer term"
+      let reason = isCurrent ? "has no entry at the previous position, \(request.previous)" : "is in a higher term"
       try require(
         change.isEmpty, isCurrent ? .logMatching : .staleTerm,
         """
-        \(step.server) receives \(count(request.entries.count)) of term \(request.term), and \(reason). Expected: its \
-        log stays as it is. It changes from index \(change.kept + 1) on.
+        \(step.server) received \(count(request.entries.count)) from the leader of term \(request.term), and \
+        \(reason). Expected its log to stay unchanged, but it changed starting at index \(change.kept + 1).
         """)
     }
     try checkReply(to: request, isStored, in: step)
@@ -36,17 +36,18 @@ extension LogRules {
     try require(
       change.removed.isEmpty || !isComplete, .durability,
       """
-      \(id) holds all entries of the request already, which may be an old one. Expected: its log stays as it is. It \
-      removes the entries from index \(change.kept + 1) on, which it may have acknowledged.
+      \(id) already has every entry in the request, which may be stale. Expected its log to stay unchanged, but it \
+      removed the entries starting at index \(change.kept + 1), which it may have acknowledged.
       """)
     let expected = request.entries[matching...]
     let areOthers = change.removed.count == removed && change.added.count == expected.count
     try require(
       change.removed.count == removed && change.added.elementsEqual(expected), .logMatching,
       """
-      \(id) stores \(count(request.entries.count)) after \(request.previous). Expected: it keeps \(start + matching) \
-      of its log, removes \(removed) that conflict, and appends \(expected.count). It keeps \(change.kept), removes \
-      \(change.removed.count), and appends \(change.added.count)\(areOthers ? ", which are other entries" : "").
+      \(id) received \(count(request.entries.count)) after \(request.previous). Expected it to keep \
+      \(count(start + matching)), remove \(removed) that conflict and append \(expected.count), but it kept \
+      \(change.kept), removed \(change.removed.count) and appended \
+      \(change.added.count)\(areOthers ? " with different contents" : "").
       """)
   }
 
@@ -59,21 +60,28 @@ extension LogRules {
       case .conflict(let position, let hint):
         try require(
           !isStored, .replication,
-          "The request begins after \(request.previous), which \(id) holds. Expected: a match. Got: a conflict.",
-          advice: "Where is that position looked up? All before the log's base is committed, and matches.")
+          """
+          \(id) has the request's previous entry, \(request.previous). Expected it to report a match, but it reported \
+          a conflict.
+          """,
+          advice:
+            "Check how you look up that position. Entries before the log's base are committed, so they always match.")
         try require(
           position == request.previous, .progress,
-          "\(id) does not hold \(request.previous). Expected: a conflict there. The reply says \(position).")
+          """
+          \(id) has no entry at \(request.previous). Expected it to report a conflict at that position, but it \
+          reported one at \(position).
+          """)
         try require(
           hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .progress,
           """
-          \(id) does not hold \(request.previous). Expected as a hint: an earlier position of its log. It is \(hint), \
-          which is \(hintFault(hint, of: id)).
+          \(id) has no entry at \(request.previous). Expected its hint to be an earlier position in its own log, but \
+          the hint, \(hint), is \(hintFault(hint, of: id)).
           """)
       case .refused:
         try require(
           request.term < reply.term, .replication,
-          "\(id) is in term \(reply.term), and refuses the leader of this term.")
+          "Expected \(id) to accept a request from the leader of its own term, \(reply.term), but it refused.")
       }
     }
   }
@@ -84,22 +92,28 @@ extension LogRules {
     let id = step.server
     try require(
       request.term >= term, .staleTerm,
-      "\(id) is in term \(term). Expected: it refuses a leader of term \(request.term). It accepts it.")
+      """
+      \(id) is in term \(term). Expected it to refuse a request from the leader of term \(request.term), but it \
+      accepted the request.
+      """)
     try require(
       isStored, .logMatching,
-      "\(id) does not hold \(request.previous) of the request, and replies that its log matches through \(index).")
+      """
+      \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
+      through index \(index).
+      """)
     try require(
       // What is committed matches any leader's log.
       index <= max(request.lastIndex, step.before?.commitIndex ?? .zero), .progress,
       """
-      \(id) replies to a request that ends at \(request.lastIndex). Expected: matched through \
-      \(request.lastIndex). It is through \(index), where its entries may be another leader's.
+      Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
+      index \(index). Entries beyond the request may come from another leader.
       """)
     try require(
       index >= request.lastIndex, .replication,
       """
-      \(id) holds all of a request that ends at \(request.lastIndex). Expected: matched through \
-      \(request.lastIndex). It is through \(index).
+      Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
+      only index \(index).
       """)
   }
 
@@ -115,9 +129,9 @@ extension LogRules {
     try require(
       after == expected, after > expected ? .stateMachineSafety : .replication,
       """
-      \(id)'s commit index was \(before). It receives a request that ends at \(request.lastIndex)\
-      \(isStored ? "" : " and cannot be stored"), with leaderCommit \(request.commitIndex). Expected: commit index \
-      \(expected). It is \(after).
+      \(id) had commit index \(before) and received a request that ends at index \(request.lastIndex), with \
+      leaderCommit \(request.commitIndex).\(isStored ? "" : " The request must be rejected.") Expected its commit \
+      index to be \(expected), but it is \(after).
       """)
   }
 }

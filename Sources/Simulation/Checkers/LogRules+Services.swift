@@ -19,7 +19,10 @@ extension LogRules {
     let (last, data) = state
     try require(
       last == applied, .stateMachineSafety,
-      "\(step.server) applied all entries through \(applied). Its state machine has applied entries through \(last).")
+      """
+      Expected \(step.server)'s state machine to have applied all entries through index \(applied), but its snapshot \
+      reports index \(last).
+      """)
     guard let (expected, owner) = states[applied] else {
       states[applied] = (data, step.server)
       return

@@ -29,18 +29,21 @@ extension LogRules {
     let (id, base) = (step.server, state.base)
     try require(
       state.snapshot != nil || after.base == .origin, .compaction,
-      "\(id)'s log begins after \(after.base). Expected: `persistent` has the snapshot through there. It has none.")
+      """
+      \(id)'s log begins after \(after.base). Expected `persistent` to include a snapshot through that position, but \
+      it has no snapshot.
+      """)
     try require(
       after.base == base, .compaction,
-      "\(id) has a snapshot through \(base). Expected: its log begins after \(base). It says after \(after.base).")
+      "\(id) has a snapshot through \(base). Expected that position to be its `base`, but its `base` is \(after.base).")
     if case .snapshot(let index, _) = step.event { try checkCompaction(through: index, in: step) }
     guard base != step.before?.base ?? .origin, let snapshot = state.snapshot else { return }
     try require(
       base.index >= step.before?.base.index ?? .zero, .compaction,
-      "\(id)'s log began after \(step.before?.base ?? .origin), and now begins earlier, after \(base).")
+      "The base of \(id)'s log moved backward, from \(step.before?.base ?? .origin) to \(base).")
     try require(
       committed.holds(base), .compaction,
-      "\(id)'s log begins after \(base). Another entry is committed at index \(base.index).")
+      "\(id)'s log begins after \(base), but that is not the position of a committed entry.")
     try checkContent(of: snapshot, at: id)
   }
 
@@ -49,15 +52,15 @@ extension LogRules {
     try require(
       snapshots[last.index]?.contains { $0[...].hasSameBytes(as: snapshot.data[...]) } == true, .installation,
       """
-      \(id) has a snapshot through \(last) of \(snapshot.data.count) bytes. No state machine has taken a snapshot with \
-      these bytes.
+      \(id) has a snapshot through \(last) (\(snapshot.data.count) bytes), but no state machine has taken a snapshot \
+      with these contents.
       """)
     let configuration = configuration(at: last.index)
     try require(
       snapshot.metadata.configuration == configuration, .compaction,
       """
-      Expected in \(id)'s snapshot through \(last): \(configuration), the configuration as of this entry. It has \
-      \(snapshot.metadata.configuration).
+      Expected \(id)'s snapshot through \(last) to contain \(configuration), the configuration as of that entry, but \
+      it contains \(snapshot.metadata.configuration).
       """)
   }
 
@@ -73,9 +76,9 @@ extension LogRules {
     try require(
       after.base.index == (isNew ? index : before.base.index), .compaction,
       """
-      \(step.server)'s log began after \(before.base), and its commit index is \(before.commitIndex). Its state \
-      machine returns a snapshot through \(index). Expected: the log begins after index \
-      \(isNew ? index : before.base.index). It begins after \(after.base).
+      \(step.server)'s log began after \(before.base), its commit index was \(before.commitIndex), and its state \
+      machine returned a snapshot through index \(index). Expected the log to begin after index \
+      \(isNew ? index : before.base.index), but it begins after \(after.base).
       """)
   }
 
@@ -99,13 +102,13 @@ extension LogRules {
     try require(
       snapshot.last.index >= applied, .stateMachineSafety,
       """
-      \(id)'s state machine has applied index \(applied), and then restores an earlier snapshot, through \
+      \(id)'s state machine had applied index \(applied), but then restored an older snapshot, through \
       \(snapshot.last).
       """
     )
     try require(
       committed.holds(snapshot.last), .stateMachineSafety,
-      "\(id)'s state machine restores a snapshot through \(snapshot.last), which is not committed.")
+      "\(id)'s state machine restored a snapshot through \(snapshot.last), but that entry is not committed.")
   }
 
   /// Rule 5: a state machine has the state that the committed entries lead to.
@@ -116,7 +119,10 @@ extension LogRules {
     guard machine.applied.place < digests.count else { return }
     try require(
       digests[machine.applied.place] == machine.digest, .stateMachineSafety,
-      "\(id)'s state machine has applied index \(machine.applied). Its state is not that of the committed entries.")
+      """
+      \(id)'s state machine has applied index \(machine.applied), but its state differs from the result of applying \
+      the committed entries.
+      """)
   }
 
   // MARK: InstallSnapshot
@@ -133,36 +139,37 @@ extension LogRules {
       try require(
         after.base == last && after.last == last && after.commitIndex == last.index, .installation,
         """
-        \(id) has received all of the snapshot through \(last), which its log does not hold. Expected: the log begins \
-        after \(last), ends there, and is committed up to there. It begins after \(after.base), ends at \(after.last), \
-        and its commit index is \(after.commitIndex).
+        \(id) received the complete snapshot through \(last), an entry that its log did not contain. Expected an empty \
+        log with base \(last) and commit index \(last.index), but the log begins after \(after.base) and ends at \
+        \(after.last), with commit index \(after.commitIndex).
         """)
     } else {
       try require(
         change.isEmpty, isCurrent ? .durability : .installation,
         """
-        \(id) receives a chunk of a snapshot that \(fault(of: chunk, isCurrent, isNeeded)). Expected: its log stays as \
-        it is. It changes from index \(change.kept + 1) on.
+        \(id) received a chunk of a snapshot that \(fault(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
+        unchanged, but it changed starting at index \(change.kept + 1).
         """)
       try require(
         isCurrent || after.base == before.base, .installation,
-        "\(id) is in term \(after.term), and installs a snapshot of a leader of term \(chunk.term).")
+        "\(id) is in term \(after.term), but installed a snapshot from the leader of term \(chunk.term).")
     }
     let isHeld = isCurrent && !isNeeded
     let expected = isHeld || isComplete ? max(before.commitIndex, last.index) : before.commitIndex
     try require(
       after.commitIndex == expected, after.commitIndex < expected ? .replication : .stateMachineSafety,
       """
-      \(id) has \(isHeld || isComplete ? "all" : "not all") of a snapshot through \(last), and its commit index was \
-      \(before.commitIndex). Expected: commit index \(expected). It is \(after.commitIndex).
+      \(id) \(isHeld || isComplete ? "has" : "does not have") all of the state in the snapshot through \(last), and \
+      its commit index was \(before.commitIndex). Expected its commit index to be \(expected), but it is \
+      \(after.commitIndex).
       """)
     try checkReply(to: chunk, isDone: isHeld || isComplete, in: step)
     if isComplete { incoming[place] = IncomingSnapshot() }
   }
 
   private func fault(of chunk: InstallSnapshot, _ isCurrent: Bool, _ isNeeded: Bool) -> String {
-    guard isCurrent else { return "is of an older term" }
-    return isNeeded ? "is not complete" : "ends at \(chunk.snapshot.last), which it holds"
+    guard isCurrent else { return "was sent in an older term" }
+    return isNeeded ? "is still incomplete" : "ends at \(chunk.snapshot.last), an entry that it already has"
   }
 
   private func checkReply(to chunk: InstallSnapshot, isDone: Bool, in step: Step) throws(Violation) {
@@ -173,27 +180,28 @@ extension LogRules {
       case .refused:
         try require(
           chunk.term < reply.term, .installation,
-          "\(id) is in term \(reply.term), and refuses the leader of this term.")
+          "Expected \(id) to accept a request from the leader of its own term, \(reply.term), but it refused.")
       case .installed(let index):
         try require(
           isDone && index == last.index, .installation,
           """
-          \(id) receives a chunk of a snapshot through \(last)\(isDone ? "" : " that does not complete it"). Expected: \
-          the reply \(isDone ? "installed through \(last.index)" : "says how many bytes it has"). It is installed \
-          through \(index).
+          \(id) received a chunk of the snapshot through \(last)\(isDone ? "" : ", which is still incomplete"). \
+          Expected it to reply \
+          \(isDone ? "`installed(through: \(last.index))`" : "with the number of bytes received"), but it replied \
+          `installed(through: \(index))`.
           """)
       case .received(let position, let bytes):
         try require(
           !isDone, .installation,
           """
-          \(id) has all of the snapshot through \(last). Expected: the reply installed through \(last.index). It says \
-          that \(bytes) bytes were received.
+          \(id) has all of the state in the snapshot through \(last). Expected it to reply `installed(through: \
+          \(last.index))`, but it replied that it has received \(bytes) bytes.
           """)
         try require(
           position == last && bytes == count, .installation,
           """
-          Of the snapshot through \(last), \(id) has received the first \(count) bytes without a gap. Expected: the \
-          reply says so. It says \(bytes) bytes of a snapshot through \(position).
+          Expected \(id) to report \(count) contiguous bytes of the snapshot through \(last), but it reported \(bytes) \
+          bytes of the snapshot through \(position).
           """)
       }
     }
@@ -207,27 +215,27 @@ extension LogRules {
     guard let made = snapshots[last.index], committed.holds(last) else {
       throw Violation(
         .installation,
-        "\(leader) sends \(follower) a snapshot through \(last). No state machine has taken such a snapshot.")
+        "\(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a snapshot.")
     }
     try require(
       made.contains { $0.holds(chunk) }, .installation,
       """
-      \(leader) sends \(follower) \(chunk.data.count) bytes of the snapshot through \(last), from byte \(chunk.offset) \
-      on\(chunk.isLast ? ", as the last chunk" : ""). Expected: the snapshot's bytes there, and the last of them \
-      marked as the last.
+      \(leader) sent \(follower) \(chunk.data.count) bytes at offset \(chunk.offset) of the snapshot through \
+      \(last)\(chunk.isLast ? ", marked as the last chunk" : ""). Either the data differs from the snapshot at that \
+      offset, or `isLast` is wrong.
       """)
     try require(
       chunk.snapshot.configuration == configuration(at: last.index), .installation,
       """
-      \(leader) sends \(follower) a snapshot through \(last). Expected in it: \(configuration(at: last.index)), the \
-      configuration as of this entry. It has \(chunk.snapshot.configuration).
+      \(leader) sent \(follower) a snapshot through \(last). Expected it to contain \(configuration(at: last.index)), \
+      the configuration as of that entry, but it contains \(chunk.snapshot.configuration).
       """)
     guard let progress = view.followers.first(where: { $0.id == follower }) else { return }
     try require(
       progress.nextIndex <= view.base.index, .snapshotSending,
       """
-      \(leader)'s log begins after \(view.base), and \(follower)'s next entry is at index \(progress.nextIndex). \
-      Expected: \(leader) sends entries. It sends a snapshot.
+      \(leader)'s log begins after \(view.base), and its nextIndex for \(follower) is \(progress.nextIndex). Expected \
+      it to send entries, but it sent a snapshot.
       """)
   }
 }

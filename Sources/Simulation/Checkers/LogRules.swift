@@ -155,20 +155,21 @@ struct LogRules: Sendable {
     try require(
       change.removed.isEmpty, step.after?.isLeader == true ? .leaderAppendOnly : .logMatching,
       """
-      \(id) is \(step.after?.role.description ?? "down"). Expected: it removes no entries. It removes those from index \
-      \(change.kept + 1) on.
+      \(id) is \(step.after?.role.description ?? "down"). Expected this event to remove no entries from its log, but \
+      it removed the entries starting at index \(change.kept + 1).
       """)
     if case .reset = step.event { return }
     try require(
       change.added.isEmpty || step.after?.isLeader == true || step.before?.isLeader == true, .logMatching,
       """
-      \(id) does not lead, and received no AppendEntries. Expected: its log stays as it is. It appends \
+      \(id) is not the leader and received no AppendEntries. Expected its log to stay unchanged, but it appended \
       \(count(change.added.count)).
       """)
     let term = step.after?.isLeader == true ? step.after?.term : step.before?.term
     if let other = change.added.first(where: { $0.term != term }) {
       throw Violation(
-        .leaderAppendOnly, "\(id) leads term \(term ?? .zero), and appends an entry of term \(other.term).")
+        .leaderAppendOnly,
+        "\(id) is the leader of term \(term ?? .zero), but appended an entry with term \(other.term).")
     }
   }
 
@@ -188,8 +189,8 @@ struct LogRules: Sendable {
       try require(
         first.entry == entry && first.previous == previous, .logMatching,
         """
-        S\(place + 1) holds \(entry.content) at \(position), after \(previous). Expected, as in another log: \
-        \(first.entry.content), after \(first.previous).
+        Expected S\(place + 1)'s entry at \(position) to be \(first.entry.content), preceded by \(first.previous), as \
+        in another log, but it is \(entry.content), preceded by \(previous).
         """)
     }
   }
@@ -206,7 +207,7 @@ struct LogRules: Sendable {
     let last = LogPosition(term: committed[place].term, index: Index(UInt64(place + 1)))
     try require(
       log.holds(last), .leaderCompleteness,
-      "\(step.server) becomes leader of term \(after.term), and does not hold \(last), which is committed.")
+      "\(step.server) became the leader of term \(after.term), but its log lacks the committed entry \(last).")
   }
 
   /// Rule 6.
@@ -216,13 +217,13 @@ struct LogRules: Sendable {
     let before = step.before?.commitIndex ?? .zero
     try require(
       logs[id.number - 1].lastPosition == after.last, .logMatching,
-      "\(id)'s log ends at \(logs[id.number - 1].lastPosition). Its status says \(after.last).")
+      "\(id)'s log ends at \(logs[id.number - 1].lastPosition), but its status reports \(after.last).")
     try require(
       after.commitIndex >= before, .commitIndex,
-      "\(id)'s commit index decreases from \(before) to \(after.commitIndex).")
+      "\(id)'s commit index decreased from \(before) to \(after.commitIndex).")
     try require(
       after.commitIndex <= after.last.index, .commitIndex,
-      "\(id)'s commit index is \(after.commitIndex), and its log ends at \(after.last).")
+      "\(id)'s commit index is \(after.commitIndex), but its log ends at \(after.last).")
   }
 
   /// Rule 5.
@@ -241,8 +242,8 @@ struct LogRules: Sendable {
       try require(
         committed[place] == log[place], .stateMachineSafety,
         """
-        \(id) commits \(log[place].content) of term \(log[place].term) at index \(index), where \
-        \(committed[place].content) of term \(committed[place].term) was committed before.
+        \(id) committed \(log[place].content) from term \(log[place].term) at index \(index), but \
+        \(committed[place].content) from term \(committed[place].term) was already committed at that index.
         """)
     }
   }
@@ -266,15 +267,14 @@ struct LogRules: Sendable {
         try require(
           index == applied[place].next, .stateMachineSafety,
           """
-          \(step.server) has applied index \(applied[place]). Expected: index \(applied[place].next). It applies \
-          \(index).
+          Expected \(step.server) to apply index \(applied[place].next) next, but it applied index \(index).
           """
         )
         let committedPlace = Int(index.number) - 1
         try require(
           committedPlace < committed.count && committed[committedPlace] == entry, .stateMachineSafety,
           """
-          \(step.server) applies \(entry.content) of term \(entry.term) at index \(index), where this entry is not \
+          \(step.server) applied \(entry.content) from term \(entry.term) at index \(index), but that entry is not \
           committed.
           """)
         applied[place] = index
@@ -285,8 +285,8 @@ struct LogRules: Sendable {
         try require(
           index == applied[place], .compaction,
           """
-          \(step.server) has applied index \(applied[place]). Expected: it asks for a snapshot through this index. It \
-          asks for one through \(index).
+          Expected \(step.server) to request a snapshot through index \(applied[place]), the last entry it applied, \
+          but it requested one through index \(index).
           """
         )
       case .send, .respond, .arm, .disarm, .write, .sync, .announce, .reportTransfer: break
@@ -301,8 +301,8 @@ struct LogRules: Sendable {
     try require(
       applied[place] >= after.commitIndex, .replication,
       """
-      \(step.server)'s commit index is \(after.commitIndex). Expected: it has applied all entries through it. It has \
-      applied those through \(applied[place]).
+      Expected \(step.server) to have applied all entries through its commit index, \(after.commitIndex), but it has \
+      applied only through index \(applied[place]).
       """)
   }
 }

@@ -36,15 +36,15 @@ extension Step {
   /// What the server did, as an object of "look at": `how S2 handles S1's AppendEntries`.
   fileprivate var deed: String {
     switch event {
-    case .boot: "what \(server) kept, and how it starts with that"
+    case .boot: "what \(server) persisted, and how it recovers that state"
     case .message(let message, let sender): "how \(server) handles \(sender)'s \(message.kind)"
     case .request(_, let client): "how \(server) handles \(client)'s request"
-    case .timer(let timer): "what \(server) does when its \(timer) timer runs out"
+    case .timer(let timer): "what \(server) does when its \(timer) timer expires"
     case .proposal: "how \(server) handles a client's command"
-    case .snapshot: "how \(server) handles the snapshot of its state machine"
+    case .snapshot: "how \(server) handles a snapshot from its state machine"
     case .change, .reset, .transfer: "how \(server) handles an administrator's request"
     case .resumption: "what \(server) does after its disk has synced"
-    case .crash: "what \(server) had done when it crashed"
+    case .crash: "what \(server) did before it crashed"
     }
   }
 }

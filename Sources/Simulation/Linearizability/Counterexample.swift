@@ -51,7 +51,7 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
       let isPossible = model.state(after: operation.input, answering: operation.output, in: state) != nil
       return Attempt(
         operation: index,
-        contradiction: isPossible ? "then nothing can follow" : model.describe(state, for: operation.input))
+        contradiction: isPossible ? "no valid order follows from there" : model.describe(state, for: operation.input))
     }
   }
 
@@ -68,13 +68,15 @@ extension Counterexample: CustomStringConvertible {
   /// What cannot be explained, in a sentence.
   public var description: String {
     let contradiction = attempts.first?.contradiction ?? ""
-    let reason = stuck == responding ? contradiction : "it leaves no way to \(name(of: stuck)) (\(contradiction))"
+    let reason =
+      stuck == responding ? contradiction : "it leaves no valid position for \(name(of: stuck)) (\(contradiction))"
     let all =
       operations.count == 1
-      ? "is no possible first operation" : "fits no order of the \(operations.count) operations so far"
+      ? "is impossible as the first operation"
+      : "is impossible in every order of the \(operations.count) operations so far"
     return """
       \(name(of: responding)) \(all): \(reason).\
-      \(isShortest ? "" : " There may be a shorter prefix that shows it.")
+      \(isShortest ? "" : " A shorter counterexample may exist.")
       """
   }
 }

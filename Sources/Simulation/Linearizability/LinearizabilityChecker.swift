@@ -147,9 +147,9 @@ private struct Check<Model: SequentialModel> {
 
   private func reason(_ limit: Limit) -> String {
     switch limit {
-    case .steps: "the search has reached its limit of \(maxSteps) steps"
-    case .bytes: "the search has reached its limit of \(options.bounds.bytes >> 20) MiB of memory"
-    case .time: "the search has reached its limit of time"
+    case .steps: "the search reached its limit of \(maxSteps) steps"
+    case .bytes: "the search reached its memory limit of \(options.bounds.bytes >> 20) MiB"
+    case .time: "the search reached its time limit"
     }
   }
 

@@ -19,7 +19,7 @@ struct Timeline<Model: SequentialModel> {
   }
 
   var text: String {
-    let beginning = excerpt.omitted > 0 ? ["    … \(excerpt.omitted) more before"] : []
+    let beginning = excerpt.omitted > 0 ? ["    … \(excerpt.omitted) earlier"] : []
     return (beginning + excerpt.shown.map(line(of:)) + contradictions).joined(separator: "\n")
   }
 

@@ -53,7 +53,7 @@ struct Applier: Hashable, Sendable {
     case .entry(let entry, let index): machine.apply(entry, at: index)
     case .restoration(let snapshot):
       if !machine.restore(snapshot.data) {
-        complaint = "the \(snapshot.data.count) bytes of the snapshot through \(snapshot.last) are no snapshot"
+        complaint = "the snapshot through \(snapshot.last) (\(snapshot.data.count) bytes) is malformed"
       }
     case .snapshot: return (machine.applied, machine.snapshot)
     }

@@ -3,7 +3,7 @@ import Vocabulary
 /// Draws a trace for a terminal: a column per server, time from top to bottom, words at the right.
 ///
 ///        ms   S1     S2     S3
-///   151.204    @      │      │     S1's election timer runs out
+///   151.204    @      │      │     S1's election timer expires
 ///   153.020    o─────>│      │     RequestVote t1 S1 → S2
 ///   153.713    o──────┼────x │     heartbeat t1 S1 → S3 is lost
 struct Chart: Hashable, Sendable {
@@ -69,17 +69,17 @@ struct Chart: Hashable, Sendable {
   private func drawing(of happening: Trace.Happening) -> (lanes: String, words: String) {
     switch happening {
     case .met(let event, let id): drawing(of: event, at: id)
-    case .fired(let timer, let id): (lanes(id, "@"), "\(id)'s \(timer) timer is made to run out by the test")
+    case .fired(let timer, let id): (lanes(id, "@"), "\(id)'s \(timer) timer expires (forced by the test)")
     case .became(let view, let id): (lanes(id, "*"), "\(id) is \(view.role) in term \(view.term)")
-    case .answered(let answer, let id): (lanes(id, "p"), "\(id) answers the proposal: \(answer)")
+    case .answered(let answer, let id): (lanes(id, "p"), "\(id) replies to the client: \(answer)")
     case .compacted(let answer, let id): (lanes(id, "c"), "\(id)'s log: \(answer)")
-    case .changed(let answer, let id): (lanes(id, "m"), "\(id) answers the administrator: \(answer)")
+    case .changed(let answer, let id): (lanes(id, "m"), "\(id) replies to the administrator: \(answer)")
     case .announced(let outcome, let id): (lanes(id, "m"), "\(id) reports to the administrator: \(outcome)")
     case .sent(let envelope): (lanes(envelope.sender, "o"), "\(envelope.words) is sent")
     case .lost(let envelope, let reason):
       (arrow(column(envelope.sender), column(envelope.receiver), "x"), "\(envelope.words) \(reason.words)")
-    case .started(let timer, let id, let end): (lanes(id, "·"), "\(id)'s \(timer) timer will run out at \(end)")
-    case .stopped(let timer, let id): (lanes(id, "·"), "\(id)'s \(timer) timer stops")
+    case .started(let timer, let id, let end): (lanes(id, "·"), "\(id)'s \(timer) timer is armed until \(end)")
+    case .stopped(let timer, let id): (lanes(id, "·"), "\(id)'s \(timer) timer is canceled")
     case .wrote(let write, let id): (lanes(id, "w"), "\(id) \(write)")
     case .synced(let id): (lanes(id, "s"), "\(id) syncs its disk")
     case .applied(let entry, let index, let id):
@@ -99,15 +99,15 @@ struct Chart: Hashable, Sendable {
     case .message(let message, let sender):
       (arrow(column(sender), column(id), ">"), "\(message.words) \(sender)→\(id)")
     case .request(let request, let client): (arrow(column(client), column(id), ">"), "\(request) \(client)→\(id)")
-    case .timer(let timer): (lanes(id, "@"), "\(id)'s \(timer) timer runs out")
+    case .timer(let timer): (lanes(id, "@"), "\(id)'s \(timer) timer expires")
     case .proposal(let command): (lanes(id, "p"), "a client proposes \(Entry.Content.command(command)) to \(id)")
     case .snapshot(let index, let data):
       (lanes(id, "c"), "\(id)'s state machine returns a snapshot through \(index), \(data.sizeInWords)")
-    case .change(let change): (lanes(id, "m"), "an administrator requests of \(id): \(change)")
+    case .change(let change): (lanes(id, "m"), "an administrator asks \(id) to \(change)")
     case .reset(let voters): (lanes(id, "m"), "an administrator resets \(id)'s cluster to \(voters)")
     case .transfer(let target):
       (lanes(id, "m"), "an administrator asks \(id) to transfer its leadership\(target.map { " to \($0)" } ?? "")")
-    case .resumption: (lanes(id, "="), "\(id) goes on")
+    case .resumption: (lanes(id, "="), "\(id) resumes")
     case .crash: (lanes(id, "†"), "\(id) crashes")
     }
   }
@@ -115,16 +115,16 @@ struct Chart: Hashable, Sendable {
   /// What happens at clients, or between clients and servers.
   private func clientDrawing(of happening: Trace.Happening) -> (lanes: String, words: String) {
     switch happening {
-    case .called(let command, let id): (lanes(id, "u"), "\(id)'s user calls for \(Entry.Content.command(command))")
+    case .called(let command, let id): (lanes(id, "u"), "\(id)'s user submits \(Entry.Content.command(command))")
     case .responded(let response, let server, let id):
       (arrow(column(server), column(id), ">"), "\(response) \(server)→\(id)")
-    case .retried(let id): (lanes(id, "@"), "\(id)'s retry timer runs out")
+    case .retried(let id): (lanes(id, "@"), "\(id)'s retry timer expires")
     case .reported(let outcome, let id): (lanes(id, "u"), "\(id) reports to its user: \(outcome)")
     case .clientMessageSent(let envelope): (lanes(at: columns(of: envelope).from, "o"), "\(envelope.words) is sent")
     case .clientMessageLost(let envelope, let reason):
       (arrow(columns(of: envelope).from, columns(of: envelope).to, "x"), "\(envelope.words) \(reason.words)")
-    case .retryStarted(let id, let end): (lanes(id, "·"), "\(id)'s retry timer will run out at \(end)")
-    case .retryStopped(let id): (lanes(id, "·"), "\(id)'s retry timer stops")
+    case .retryStarted(let id, let end): (lanes(id, "·"), "\(id)'s retry timer is armed until \(end)")
+    case .retryStopped(let id): (lanes(id, "·"), "\(id)'s retry timer is canceled")
     default: (lanes(at: nil, ""), "")
     }
   }

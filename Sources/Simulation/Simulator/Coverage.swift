@@ -105,16 +105,16 @@ extension Coverage.Counter: CustomStringConvertible {
     case .committedConfiguration: "a committed configuration"
     case .ignoredCandidate: "an ignored RequestVote"
     case .preVote: "a PreVote"
-    case .quorumLoss: "a leader without a quorum"
+    case .quorumLoss: "a leader that loses its quorum"
     case .timeoutNow: "a TimeoutNow"
     case .installedSnapshot: "an installed snapshot"
     case .completedCall: "a completed call"
-    case .retry: "a client's retry"
+    case .retry: "a client retry"
     case .redirect: "a redirected client"
     case .expiredSession: "an expired session"
-    case .readRound: "a round in which a leadership is confirmed"
-    case .immediateAnswer: "a command that is answered at once"
-    case .staleRead: "a read that returns an old value"
+    case .readRound: "a round of leadership confirmation"
+    case .immediateAnswer: "a command that completes immediately"
+    case .staleRead: "a stale read"
     }
   }
 }

@@ -43,7 +43,7 @@ extension World {
       link.duplication = mix.duplication
       link.delay = mix.delay
     }
-    note("from now on messages are lost (\(mix.loss)), duplicated (\(mix.duplication)), delayed (\(mix.delay))")
+    note("message fault rates: loss \(mix.loss), duplication \(mix.duplication), delay \(mix.delay)")
   }
 
   /// How much time passes until the next disturbance.
@@ -91,7 +91,7 @@ extension World {
   private mutating func changeLink(of victim: ServerID, _ change: (inout Link) -> Void) {
     guard let other = anyServer(of: servers.subtracting([victim])) else { return }
     change(&network[victim, other])
-    note("the link from \(victim) to \(other) goes bad")
+    note("the link from \(victim) to \(other) degrades")
   }
 
   private mutating func anyServer(of group: ServerSet) -> ServerID? {

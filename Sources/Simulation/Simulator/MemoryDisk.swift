@@ -98,7 +98,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     if let refusal { throw refusal }
     guard let left = faults.operationsBeforeFailure else { return }
     faults.operationsBeforeFailure = max(0, left - 1)
-    guard left > 0 else { throw DiskFailure("its disk fails, when it was asked \(what())") }
+    guard left > 0 else { throw DiskFailure("the disk failed \(what())") }
   }
 }
 

@@ -37,13 +37,13 @@ extension World {
   public mutating func cutOff(_ client: ClientID, from group: ServerSet) {
     coverage[.partition] += 1
     network.cut(client, from: group)
-    note("the network is cut between \(client) and \(group)")
+    note("the network is partitioned between \(client) and \(group)")
   }
 
   /// Makes the cut links between a client and these servers work again, in both directions.
   public mutating func mend(_ client: ClientID, to group: ServerSet) {
     network.mend(client, to: group)
-    note("messages are delivered between \(client) and \(group) again")
+    note("\(client) is reconnected to \(group)")
   }
 
   /// Takes a request or a response from its way. It can still be delivered, as a copy.

@@ -6,7 +6,7 @@ extension World {
   public mutating func partition(_ side: ServerSet, from other: ServerSet) {
     coverage[.partition] += 1
     network.partition(side, from: other)
-    note("the network is cut between \(side) and \(other)")
+    note("the network is partitioned between \(side) and \(other)")
   }
 
   /// Cuts all links of a server, in both directions.
@@ -19,20 +19,20 @@ extension World {
     let others = servers.subtracting([id])
     network.mend(from: [id], to: others)
     network.mend(from: others, to: [id])
-    note("the network connects \(id) and \(others) again")
+    note("\(id) is reconnected to \(others)")
   }
 
   /// Cuts the links from `senders` to `receivers`, in that direction only.
   public mutating func cut(from senders: ServerSet, to receivers: ServerSet) {
     coverage[.partition] += 1
     network.cut(from: senders, to: receivers)
-    note("nothing gets from \(senders) to \(receivers)")
+    note("messages from \(senders) to \(receivers) are blocked")
   }
 
   /// Makes the cut links from `senders` to `receivers` work again, in that direction only.
   public mutating func mend(from senders: ServerSet, to receivers: ServerSet) {
     network.mend(from: senders, to: receivers)
-    note("messages get from \(senders) to \(receivers) again")
+    note("messages from \(senders) to \(receivers) are delivered again")
   }
 
   /// Pauses a server: it handles nothing, and its clock goes on.
@@ -52,7 +52,7 @@ extension World {
   /// Sets how long a server's state machine takes for an entry. Meanwhile the server goes on, and further entries wait.
   public mutating func setApplyTime(_ time: ClosedRange<Duration>, of id: ServerID) {
     machines[id.position].applier.time = time
-    note("\(id)'s state machine takes \(time) for an entry")
+    note("\(id)'s state machine takes \(time) per entry")
   }
 
   /// Sets how many bytes the snapshots of a server's state machine have at least.
@@ -79,6 +79,6 @@ extension World {
       machines[place].disk.faults = MemoryDisk.Faults()
       machines[place].effectsBeforeCrash = nil
     }
-    note("everything heals")
+    note("all faults are healed")
   }
 }

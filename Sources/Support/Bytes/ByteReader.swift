@@ -41,7 +41,7 @@ package struct ByteReader {
   /// Goes past so many bytes, and returns the offset of the first.
   @inlinable
   mutating func advance(by count: Int) throws(Undecodable) -> Int {
-    guard count <= all.count - offset else { throw Undecodable("it ends too early") }
+    guard count <= all.count - offset else { throw Undecodable("the data is truncated") }
     defer { offset += count }
     return offset
   }

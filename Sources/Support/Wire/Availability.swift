@@ -49,7 +49,7 @@ extension Postponement: WireValue {
     switch try reader.byte() {
     case 0: self = .leadershipTransfer(to: try reader.value())
     case 1: self = .tooMuchUncommitted
-    case let byte: throw reader.noCase(byte, of: "reason to postpone a command")
+    case let byte: throw reader.noCase(byte, of: "postponement reason")
     }
   }
 }
@@ -66,7 +66,7 @@ extension TransferOutcome: WireValue {
     switch try reader.byte() {
     case 0: self = .steppedDown(for: try reader.value())
     case 1: self = .givenUp(try reader.value())
-    case let byte: throw reader.noCase(byte, of: "outcome of a transfer")
+    case let byte: throw reader.noCase(byte, of: "transfer outcome")
     }
   }
 }
@@ -93,7 +93,7 @@ extension TransferAnswer: WireValue {
     case 4: self = .refused(.noCandidate)
     case 5: self = .refused(.anotherTransfer(to: try reader.value()))
     case 6: self = .refused(.membershipChange)
-    case let byte: throw reader.noCase(byte, of: "answer to a transfer")
+    case let byte: throw reader.noCase(byte, of: "transfer reply")
     }
   }
 }

@@ -47,7 +47,7 @@ extension Effect: WireValue {
       let client: ClientID = try reader.value()
       self = .respond(try reader.value(), to: client)
     case 10: self = .reportTransfer(try reader.value())
-    case let byte: throw reader.noCase(byte, of: "kind of effect")
+    case let byte: throw reader.noCase(byte, of: "effect kind")
     }
   }
 }
@@ -59,7 +59,7 @@ extension ByteReader {
   /// Reads from which range the duration of a timer is drawn.
   mutating func timeout() throws(Undecodable) -> ClosedRange<Duration> {
     let range: ClosedRange<Duration> = try value()
-    guard range.upperBound <= Self.maxTimeout else { throw Undecodable("a timer runs for too long") }
+    guard range.upperBound <= Self.maxTimeout else { throw Undecodable("a timer duration exceeds the maximum") }
     return range
   }
 }
@@ -96,7 +96,7 @@ extension DiskWrite: WireValue {
     case 1: self = .cut(file, to: try reader.size())
     case 2: self = .rename(file, to: try reader.text())
     case 3: self = .remove(file)
-    default: throw reader.noCase(kind, of: "change of a disk")
+    default: throw reader.noCase(kind, of: "disk write kind")
     }
   }
 }
@@ -115,7 +115,7 @@ extension ChangeOutcome: WireValue {
     case 0: self = .done(try reader.value())
     case 1: self = .notCaughtUp(try reader.value())
     case 2: self = .undecided
-    case let byte: throw reader.noCase(byte, of: "outcome of a membership change")
+    case let byte: throw reader.noCase(byte, of: "membership change outcome")
     }
   }
 }

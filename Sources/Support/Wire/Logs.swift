@@ -14,7 +14,7 @@ extension Configuration: WireValue {
     let learners: ServerSet = try reader.value()
     self.init(groups: groups, learners: learners)
     guard self.groups == groups, self.learners == learners else {
-      throw Undecodable("a configuration has an empty group, or a learner that votes")
+      throw Undecodable("a configuration has an empty voter group, or a learner that is also a voter")
     }
   }
 }
@@ -39,7 +39,7 @@ extension Entry: WireValue {
     case 0: self.init(term: term, .noop)
     case 1: self.init(term: term, .command(try reader.byteString()))
     case 2: self.init(term: term, .configuration(try reader.value()))
-    case let byte: throw reader.noCase(byte, of: "kind of entry")
+    case let byte: throw reader.noCase(byte, of: "entry kind")
     }
   }
 }

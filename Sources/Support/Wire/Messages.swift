@@ -39,7 +39,7 @@ extension Message: WireValue {
     case 11: self = .confirmLeadershipReply(try reader.value())
     case 12: self = .readIndex(try reader.value())
     case 13: self = .readIndexReply(try reader.value())
-    case let byte: throw reader.noCase(byte, of: "kind of message")
+    case let byte: throw reader.noCase(byte, of: "message kind")
     }
   }
 }
@@ -110,7 +110,7 @@ extension AppendEntries.Reply: WireValue {
       case 0: .matched(through: try reader.value())
       case 1: .conflict(at: try reader.value(), hint: try reader.value())
       case 2: .refused
-      case let byte: throw reader.noCase(byte, of: "outcome of AppendEntries")
+      case let byte: throw reader.noCase(byte, of: "AppendEntries outcome")
       }
     self.init(term: term, number: number, outcome: outcome)
   }
@@ -153,7 +153,7 @@ extension InstallSnapshot.Reply: WireValue {
       case 0: .received(last: try reader.value(), bytes: try reader.size())
       case 1: .installed(through: try reader.value())
       case 2: .refused
-      case let byte: throw reader.noCase(byte, of: "outcome of InstallSnapshot")
+      case let byte: throw reader.noCase(byte, of: "InstallSnapshot outcome")
       }
     self.init(term: term, number: number, outcome: outcome)
   }

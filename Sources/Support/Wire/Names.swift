@@ -34,7 +34,7 @@ extension ServerID: WireValue {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     let number = try reader.byte()
-    guard let id = ServerID(exactly: Int(number)) else { throw reader.noCase(number, of: "server's number") }
+    guard let id = ServerID(exactly: Int(number)) else { throw reader.noCase(number, of: "server number") }
     self = id
   }
 }
@@ -49,7 +49,7 @@ extension ClientID: WireValue {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     let number = Int(try reader.number() as Int64)
-    guard number >= 1 else { throw Undecodable("a client's number is 1 or more") }
+    guard number >= 1 else { throw Undecodable("a client number must be at least 1") }
     self.init(number)
   }
 }
@@ -83,7 +83,7 @@ extension ClosedRange: WireValue where Bound == Duration {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     let (lower, upper): (Duration, Duration) = (try reader.value(), try reader.value())
-    guard lower <= upper else { throw Undecodable("a range of durations ends before it begins") }
+    guard lower <= upper else { throw Undecodable("a duration range has a lower bound above its upper bound") }
     self = lower...upper
   }
 }

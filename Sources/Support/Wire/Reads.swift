@@ -81,10 +81,10 @@ extension ReadSettings: WireValue {
       case 0: .log
       case 1: .readIndex
       case 2: .lease
-      case let byte: throw reader.noCase(byte, of: "way to answer a read")
+      case let byte: throw reader.noCase(byte, of: "read mode")
       }
     let clockDrift = try reader.size()
-    guard clockDrift <= 99 else { throw Undecodable("clocks cannot differ by \(clockDrift) percent") }
+    guard clockDrift <= 99 else { throw Undecodable("a clock drift of \(clockDrift) percent is out of range") }
     self.init(way: way, clockDrift: clockDrift)
   }
 }

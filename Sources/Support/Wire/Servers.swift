@@ -77,7 +77,7 @@ extension Proposal: WireValue {
     case 0: self = .accepted(at: try reader.value())
     case 1: self = .refused(leader: try reader.value())
     case 2: self = .postponed(try reader.value())
-    case let byte: throw reader.noCase(byte, of: "answer to a proposal")
+    case let byte: throw reader.noCase(byte, of: "proposal reply")
     }
   }
 }
@@ -100,7 +100,7 @@ extension Compaction: WireValue {
     case 2: self = .beyondCommitted(try reader.value())
     case 3: self = .tooLarge
     case 4: self = .postponed
-    case let byte: throw reader.noCase(byte, of: "outcome of a compaction")
+    case let byte: throw reader.noCase(byte, of: "compaction outcome")
     }
   }
 }
@@ -138,7 +138,7 @@ extension ChangeAnswer: WireValue {
     switch try reader.byte() {
     case 0: self = .accepted
     case 1: self = .refused(try reader.value())
-    case let byte: throw reader.noCase(byte, of: "answer to a membership change")
+    case let byte: throw reader.noCase(byte, of: "membership change reply")
     }
   }
 }
@@ -171,7 +171,7 @@ extension ChangeAnswer.Refusal: WireValue {
     case 7: self = .moreThanOne
     case 8: self = .leadershipTransfer
     case 9: self = .leaderIsAlive
-    case let byte: throw reader.noCase(byte, of: "reason to refuse a membership change")
+    case let byte: throw reader.noCase(byte, of: "membership change refusal")
     }
   }
 }

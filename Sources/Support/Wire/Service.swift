@@ -23,7 +23,7 @@ extension Request: WireValue {
       let session: Session = try reader.value()
       let command = try reader.byteString()
       self.init(number: number, .command(command, in: session), consistency: try reader.value())
-    case let byte: throw reader.noCase(byte, of: "kind of call")
+    case let byte: throw reader.noCase(byte, of: "call kind")
     }
   }
 }
@@ -67,7 +67,7 @@ extension Response.Answer: WireValue {
     case 4: self = .refused(try reader.text())
     case 5: self = .busy
     case 6: self = .expired
-    case let byte: throw reader.noCase(byte, of: "answer to a client")
+    case let byte: throw reader.noCase(byte, of: "response kind")
     }
   }
 }
@@ -94,7 +94,7 @@ extension ClientEffect: WireValue {
     case 1: self = .armRetry(try reader.timeout())
     case 2: self = .disarmRetry
     case 3: self = .report(try reader.value())
-    case let byte: throw reader.noCase(byte, of: "effect of a client")
+    case let byte: throw reader.noCase(byte, of: "client effect")
     }
   }
 }
@@ -117,7 +117,7 @@ extension CallOutcome: WireValue {
     case 0: self = .done(try reader.byteString())
     case 1: self = .refused(try reader.text())
     case 2: self = .unknown
-    case let byte: throw reader.noCase(byte, of: "outcome of a call")
+    case let byte: throw reader.noCase(byte, of: "call outcome")
     }
   }
 }

@@ -20,7 +20,7 @@ extension DiskImage: WireValue {
     var last: String?
     for _ in 0..<count {
       let name = try reader.text()
-      guard last.map({ $0 < name }) ?? true else { throw Undecodable("the files are not in the order of their names") }
+      guard last.map({ $0 < name }) ?? true else { throw Undecodable("the files are not sorted by name") }
       files[name] = try reader.byteString()
       last = name
     }
@@ -127,7 +127,7 @@ extension SessionLimits: WireValue {
     let lifetime: Duration = try reader.value()
     let (count, resultSize) = (try reader.size(), try reader.size())
     guard Self.allowedLifetimes.contains(lifetime), count >= 1 else {
-      throw Undecodable("the limits allow no session")
+      throw Undecodable("the session limits are out of range")
     }
     self.init(lifetime: lifetime, count: count, resultSize: resultSize)
   }

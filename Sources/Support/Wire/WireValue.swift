@@ -34,7 +34,7 @@ extension WireValue {
   package init(decoding bytes: ArraySlice<UInt8>) throws(Undecodable) {
     var reader = ByteReader(bytes)
     self = try reader.value()
-    guard reader.isAtEnd else { throw Undecodable("it is too long") }
+    guard reader.isAtEnd else { throw Undecodable("the data has trailing bytes") }
   }
 
   /// The value that is encoded as exactly these bytes.
@@ -92,7 +92,7 @@ extension ByteReader {
   /// Reads a text.
   package mutating func text() throws(Undecodable) -> String {
     guard let text = String(validating: try byteString(), as: UTF8.self) else {
-      throw Undecodable("a text is not UTF-8")
+      throw Undecodable("a string is not valid UTF-8")
     }
     return text
   }
@@ -106,7 +106,7 @@ extension ByteReader {
   }
 
   /// The complaint about a byte that stands for no case.
-  package func noCase(_ byte: UInt8, of kind: String) -> Undecodable { Undecodable("\(byte) is no \(kind)") }
+  package func noCase(_ byte: UInt8, of kind: String) -> Undecodable { Undecodable("\(byte) is not a valid \(kind)") }
 }
 
 extension Bool: WireValue {
@@ -116,7 +116,7 @@ extension Bool: WireValue {
     switch try reader.byte() {
     case 0: self = false
     case 1: self = true
-    case let byte: throw reader.noCase(byte, of: "yes or no")
+    case let byte: throw reader.noCase(byte, of: "Boolean")
     }
   }
 }

@@ -45,7 +45,7 @@ struct ChartTests {
     let chart = try #require(cluster.trace?.chart(last: 1000, columns: 80))
     #expect(chart.split(separator: "\n").allSatisfy { $0.count <= 80 })
     let words = chart.split { " \n│".contains($0) }.joined(separator: " ")
-    #expect(words.contains("is a candidate with votes of {S"), "\(chart)")
+    #expect(words.contains("is a candidate with votes from {S"), "\(chart)")
   }
 
   @Test("a chart is never empty, and can end before the run does")

@@ -146,7 +146,7 @@ struct ClientTests {
                 ms  S1    C1–C22
              0.000  ^     │      S1 starts
              0.000  *     │      S1 is a follower in term 0
-             0.000  │     u      C2's user calls for "x"
+             0.000  │     u      C2's user submits "x"
              2.000  <─────o      #1 of session 1, "x" C2→S1
              4.000  o─────>      #1 done, 1 byte S1→C2
              4.000  │     u      C2 reports to its user: done, 1 byte

@@ -29,9 +29,9 @@ struct ConversationTests {
             10.000  │     *     │      S2 is a follower in term 0
             20.000  │     │     ^      S3 starts
             20.000  │     │     *      S3 is a follower in term 0
-            30.000  │     │     │      — nothing gets from {S1} to {S3}
-           100.000  @     │     │      S1's election timer runs out
-           100.000  *     │     │      S1 is a candidate with votes of {S1} in term 1
+            30.000  │     │     │      — messages from {S1} to {S3} are blocked
+           100.000  @     │     │      S1's election timer expires
+           100.000  *     │     │      S1 is a candidate with votes from {S1} in term 1
            100.000  o─────┼─────x      t1 RequestVote, log ends at 0.0 S1→S3 is lost: the link is cut
            102.000  o─────>     │      t1 RequestVote, log ends at 0.0 S1→S2
            102.000  │     *     │      S2 is a follower in term 1
@@ -43,7 +43,7 @@ struct ConversationTests {
            108.000  <─────o     │      t1 AppendEntries matched through 0 S2→S1
         """)
   }
-  @Test("a script: a timer that the test makes run out is not taken for one that ran out by itself")
+  @Test("the chart distinguishes a timer that the test fired from one that expired naturally")
   func script() throws {
     var cluster = CheckedCluster<ElectingServer>(of: 3, seed: 1, trace: Trace(servers: 3))
     try cluster.startAll(except: [2, 3])
@@ -54,8 +54,8 @@ struct ConversationTests {
                 ms  S1    S2    S3
              0.000  ^     │     │      S1 starts
              0.000  *     │     │      S1 is a follower in term 0
-             0.000  @     │     │      S1's election timer is made to run out by the test
-             0.000  *     │     │      S1 is a candidate with votes of {S1} in term 1
+             0.000  @     │     │      S1's election timer expires (forced by the test)
+             0.000  *     │     │      S1 is a candidate with votes from {S1} in term 1
              0.000  o─────x     │      t1 RequestVote, log ends at 0.0 S1→S2 is dropped
              0.000  o─────┼─────x      t1 RequestVote, log ends at 0.0 S1→S3 is dropped
         """)

@@ -62,8 +62,8 @@ struct PlaygroundTests {
   func timers() {
     let run = Recording(servers: 3) { _ in }
     var played = Playground<Durable<AvailableServer>>.ofLesson(servers: 3, seed: 1, trace: Trace(run, servers: 3))
-    for order in ["start all", "fire S1 election", "deliver all", "fire S1 quorum check"] {
-      #expect(played.execute(order) == 1, "\(order)")
+    for command in ["start all", "fire S1 election", "deliver all", "fire S1 quorum check"] {
+      #expect(played.execute(command) == 1, "\(order)")
     }
   }
 
@@ -87,13 +87,13 @@ struct PlaygroundTests {
     let lines = Lines()
     let recording = Recording(servers: 3) { line in lines.bytes.withLock { $0 += line } }
     var played = Playground<KeyValueServer>.ofLesson(servers: 3, seed: 1, trace: Trace(recording, servers: 3))
-    for order in ["start all", "fire S1 election", "deliver all", "put S1 one"] { played.execute(order) }
+    for command in ["start all", "fire S1 election", "deliver all", "put S1 one"] { played.execute(command) }
     #expect(played.execute("lose C1 S1") == 1)
     #expect(played.execute("deliver C1 S1") == 0, "a lost request cannot arrive")
     // The client retries, and knows its leader from then on.
-    for order in ["run 1000", "deliver all", "put S1 two"] { played.execute(order) }
-    for order in ["copy C1 S1", "deliver C1 S1", "deliver S1 S2", "deliver S2 S1", "lose S1 C1"] {
-      #expect(played.execute(order) == 1, "\(order)")
+    for command in ["run 1000", "deliver all", "put S1 two"] { played.execute(command) }
+    for command in ["copy C1 S1", "deliver C1 S1", "deliver S1 S2", "deliver S2 S1", "lose S1 C1"] {
+      #expect(played.execute(command) == 1, "\(order)")
     }
     let text = String(decoding: lines.bytes.withLock { $0 }, as: UTF8.self)
     #expect(text.matches(of: /"is":"lose"/).count == 2)
@@ -107,8 +107,8 @@ struct PlaygroundTests {
       "", "crash", "crash S9", "start S1", "start all", "deliver 99", "deliver S1 S1", "run", "run -1", "fire S1 tea",
       "fly S1", "crash S0",
     ]
-    for order in orders {
-      #expect(played.execute(order) == 0, "\(order)")
+    for command in orders {
+      #expect(played.execute(command) == 0, "\(order)")
     }
     #expect(played.text == before)
     #expect(played.execute("crash S1") == 1)

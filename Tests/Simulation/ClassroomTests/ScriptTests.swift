@@ -41,9 +41,9 @@ struct ScriptTests {
   func missing() throws {
     var cluster = try startedCluster()
     let missing = #expect(throws: Violation.self) { try cluster.deliver(.requestVote, from: 1, to: 2) }
-    #expect(missing?.explanation == "Expected: a RequestVote from S1 to S2 is on its way. There is none.")
+    #expect(missing?.explanation == "Expected a RequestVote from S1 to S2 to be in flight, but there is none.")
     let stopped = #expect(throws: Violation.self) { try cluster.fire(.heartbeat, of: 1) }
-    #expect(stopped?.explanation == "Expected: S1's heartbeat timer runs. It does not.")
+    #expect(stopped?.explanation == "Expected S1's heartbeat timer to be armed, but it is not.")
   }
 
   @Test("a classroom says who leads, who agrees, and what keeps it waiting")

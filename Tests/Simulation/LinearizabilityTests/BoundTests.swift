@@ -21,15 +21,15 @@ struct BoundTests {
   @Test("a search that reaches a bound does not decide, and names the bound")
   func givesUp() {
     let history = History(unordered(24, under: "x"))
-    #expect(reason(Bounds(steps: 1000), history) == "the search has reached its limit of 1000 steps")
-    #expect(reason(Bounds(bytes: 1 << 20), history) == "the search has reached its limit of 1 MiB of memory")
-    #expect(reason(Bounds(deadline: .now - .seconds(1)), history) == "the search has reached its limit of time")
+    #expect(reason(Bounds(steps: 1000), history) == "the search reached its limit of 1000 steps")
+    #expect(reason(Bounds(bytes: 1 << 20), history) == "the search reached its memory limit of 1 MiB")
+    #expect(reason(Bounds(deadline: .now - .seconds(1)), history) == "the search reached its time limit")
   }
 
   @Test("24 operations that nothing orders reach the default bound")
   func hasDefaultBound() {
     let history = History(unordered(24, under: "x"))
-    #expect(reason(Bounds(), history) == "the search has reached its limit of 500270 steps")
+    #expect(reason(Bounds(), history) == "the search reached its limit of 500270 steps")
   }
 
   @Test("a history that needs no search has a verdict within any bounds")
@@ -76,7 +76,7 @@ struct BoundTests {
         kinds.insert("shortest")
       case .notLinearizable(let found):
         #expect(found.moment >= moment ?? 0)
-        #expect(found.description.hasSuffix("There may be a shorter prefix that shows it."))
+        #expect(found.description.hasSuffix("A shorter counterexample may exist."))
         kinds.insert("longer")
       }
     }
@@ -99,7 +99,7 @@ struct RefutationTests {
     let checker = LinearizabilityChecker(KeyValueModel(), bounds: Bounds(steps: .max))
     let found = try #require(checker.counterexample(in: amongHardOnes))
     #expect(found.operations.count == 1)
-    #expect(found.description.hasSuffix("bad is missing. There may be a shorter prefix that shows it."))
+    #expect(found.description.hasSuffix("bad is missing. A shorter counterexample may exist."))
   }
 
   @Test("a shorter prefix of another partition is found")
@@ -131,7 +131,7 @@ struct RefutationTests {
       let bounds = Bounds(deadline: .now + .microseconds(microseconds))
       switch LinearizabilityChecker(KeyValueModel(), bounds: bounds).check(history) {
       case .linearizable: Issue.record("the history is taken to be linearizable")
-      case .unknown(let reason): #expect(reason == "the search has reached its limit of time")
+      case .unknown(let reason): #expect(reason == "the search reached its time limit")
       case .notLinearizable(let found): sentences.insert("\(found)")
       }
     }

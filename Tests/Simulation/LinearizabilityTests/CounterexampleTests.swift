@@ -18,7 +18,8 @@ struct CounterexampleTests {
       .call(1, .put("x", "1")), .call(2, .get("x")), .end(2, .value("1")), .call(3, .append("x", "2")),
       .call(2, .get("x")), .end(2, .value(nil)), .end(1, .done), .call(2, .get("x")), .end(2, .value("1")),
     ])
-    #expect(found.description == "C2's get x → nothing fits no order of the 4 operations so far: x is \"1\".")
+    #expect(
+      found.description == "C2's get x → nothing is impossible in every order of the 4 operations so far: x is \"1\".")
     #expect(found.operations.map(\.client) == [1, 2, 3, 2])
     #expect(found.order == [0, 1])
     #expect(found.responding == 3 && found.stuck == 3 && found.moment == 5 && found.isShortest)
@@ -30,7 +31,7 @@ struct CounterexampleTests {
         C3               ├────────── append x "2" → ?                                  ·
         C2                    ├────┤ get x → nothing                                   ✗
         next get x → nothing: x is "1"
-        next append x "2" → ?: then nothing can follow
+        next append x "2" → ?: no valid order follows from there
         """)
   }
 
@@ -42,8 +43,8 @@ struct CounterexampleTests {
     ])
     #expect(
       found.description == """
-        C1's exchange 1 for 2 → not done fits no order of the 4 operations so far: it leaves no way to \
-        C2's read → 2 (the register holds 1).
+        C1's exchange 1 for 2 → not done is impossible in every order of the 4 operations so far: it leaves no valid \
+        position for C2's read → 2 (the register holds 1).
         """)
     #expect(found.responding == 1 && found.stuck == 2 && found.moment == 6 && found.isShortest)
   }
@@ -51,7 +52,7 @@ struct CounterexampleTests {
   @Test("the first operation of all")
   func showsFirst() throws {
     let found = try counterexample([.call(1, .read), .end(1, .number(1)), .call(2, .read)])
-    #expect(found.description == "C1's read → 1 is no possible first operation: the register holds nothing.")
+    #expect(found.description == "C1's read → 1 is impossible as the first operation: the register holds nothing.")
     #expect(found.timeline().hasPrefix("C1  ├"))
   }
 
@@ -63,7 +64,7 @@ struct CounterexampleTests {
     let found = try counterexample(events + [.end(1, .number(1))])
     let lines = found.timeline(last: 10).split(separator: "\n")
     #expect(lines.count == 12)
-    #expect(lines[0] == "    … 91 more before")
+    #expect(lines[0] == "    … 91 earlier")
     #expect(lines[1].hasPrefix("C1  ├──") && lines[1].hasSuffix("✗"))
     #expect(lines[2].hasPrefix("C2") && lines[2].hasSuffix(" 92"))
   }
@@ -76,7 +77,7 @@ struct CounterexampleTests {
     #expect(lines.count == 13)
     #expect(
       lines.suffix(2) == [
-        "next read → 1: the register holds nothing", "next one of 10 others: then nothing can follow",
+        "next read → 1: the register holds nothing", "next one of 10 others: no valid order follows from there",
       ])
     #expect(found.attempts.count == 11)
   }

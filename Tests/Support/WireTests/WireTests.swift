@@ -50,11 +50,11 @@ struct WireTests {
   }
 
   @Test(
-    "bytes that are no value are refused with a reason",
+    "invalid bytes are rejected with a reason",
     arguments: [
-      ([], "it ends too early"), ([99], "99 is no kind of message"),
-      ([1, 0, 0, 0, 0, 0, 0, 0, 0, 2], "2 is no yes or no"),
-      ([1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0], "it is too long"),
+      ([], "the data is truncated"), ([99], "99 is not a valid message kind"),
+      ([1, 0, 0, 0, 0, 0, 0, 0, 0, 2], "2 is not a valid Boolean"),
+      ([1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0], "the data has trailing bytes"),
     ] as [([UInt8], String)])
   func refuses(bytes: [UInt8], reason: String) {
     let failure = #expect(throws: Undecodable.self) { try Message(decoding: bytes) }
