@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// The version of the course, which handouts, submission archives, progress files and grade folders record.
+/// The version of the course, as recorded in student repositories, submissions, progress files and grade folders.
 ///
 /// It increases when one of these formats or the folder layout changes: see `Notes/reference/formats.md`.
 package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, Sendable, CustomStringConvertible {
@@ -46,7 +46,7 @@ extension CourseVersion {
 }
 
 extension Checkout {
-  /// The version of a checkout or a handout; nil if it is not recognized.
+  /// The version of a checkout or a student repository; nil if it is not recognized.
   package var courseVersion: CourseVersion? {
     let number = (try? text(of: "Package.swift"))?.lines.first { $0.hasPrefix("let courseVersion = ") }
     if let number = number.flatMap({ Int($0.filter(\.isNumber)) }) { return CourseVersion(rawValue: number) }

@@ -1,8 +1,8 @@
 import Console
 import Foundation
 
-/// What the course wrote into a handout. It lets an update tell the course's files from edited ones, and lets
-/// `lab reset` work without git.
+/// The files that the course wrote into a student repository. An update uses the record to detect edited files, and
+/// `lab reset` uses it to work without git.
 package struct HandoutRecord: Codable, Equatable {
   package static let file = ".handout.json"
 
@@ -18,7 +18,7 @@ package struct HandoutRecord: Codable, Equatable {
     self.labs = labs
   }
 
-  /// Reads a handout's record; nil if it has none.
+  /// Reads a student repository's record; nil if it has none.
   package init?(in checkout: Checkout, at path: String = Self.file) throws {
     guard checkout.exists(path) else { return nil }
     let data = Data(try checkout.bytes(of: path))

@@ -38,7 +38,7 @@ package enum Layout {
     return folders[String(module)].map { $0 + file.dropFirst(module.count) }
   }
 
-  /// The present path of a file or folder in a handout of version 2, where `Sources/` and `Notes/` were flat.
+  /// The current path of a file or folder from a version 2 repository, where `Sources/` and `Notes/` were flat.
   package static func path(fromVersion2 path: String) -> String {
     if path.hasPrefix("Sources/") { return self.path(of: path.dropFirst("Sources/".count)) ?? path }
     guard path.hasPrefix("Notes/") else { return path }

@@ -40,7 +40,7 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
 
   /// The lessons that are built from `Labs/`, if they are known.
   package var mine: [Int]?
-  /// Whether a run can be compared with the solution's. A handout has no solution.
+  /// Whether the reference solution is available for comparison. A student repository usually omits it.
   package var hasSolution = false
   /// For the grader's judge: the command that starts a process with the submission's servers.
   package var serverCommand: [String]?

@@ -73,7 +73,7 @@ struct EditorTests {
     }
   #endif
 
-  @Test("all lessons can be picked")
+  @Test("every lesson can be selected")
   func offerLessons() throws {
     let lessons = try #require(try tasks().inputs.first { $0.id == "lesson" }?.options)
     #expect(lessons.map(\.value) == Lesson.all.map { "\($0.number)" })

@@ -40,7 +40,7 @@ package struct TestResult: Equatable {
   /// The outcome of a test.
   package enum Verdict: String, Encodable {
     case passed, failed
-    /// The test reached an open hole and cannot be evaluated yet.
+    /// The test reached an open hole and cannot be judged yet.
     case open
   }
 

@@ -8,9 +8,9 @@ struct HandoutCommand: Equatable {
 
   /// The folder for the repository.
   let folder: String
-  /// The last lesson whose solution the handout contains; 0 for none.
+  /// The last lesson whose solution the repository contains; 0 for none.
   var through = 0
-  /// The last lesson that the handout contains; nil for all lessons, or in an update for the next one.
+  /// The last lesson that the repository contains; nil for all lessons, or in an update for the next one.
   var last: Int?
   /// Whether to update an existing student repository.
   var isUpdate = false

@@ -143,7 +143,7 @@ struct Report {
   private func waiting(_ count: Int) -> [String] {
     guard count > 0 else { return [] }
     return [
-      "\(counted(count, "other test")) reached an open hole and cannot be evaluated yet.".wrapped(
+      "\(counted(count, "other test")) reached an open hole and cannot be judged yet.".wrapped(
         to: terminal.reportColumns)
     ]
   }

@@ -99,7 +99,7 @@ extension CourseSource {
     return checkout
   }
 
-  /// Records the original files. In a handout, git is the only place from which `lab reset` can restore them.
+  /// Records the original files. `lab reset` restores them from git if it has no other source.
   private func commit(_ course: Checkout, on terminal: Terminal) throws {
     let settings = ["user.name=lab init", "user.email=lab@localhost", "commit.gpgsign=false"].flatMap { ["-c", $0] }
     let commands = [["init"], ["add", "--all"], settings + ["commit", "--no-verify", "--message", "Add the course"]]

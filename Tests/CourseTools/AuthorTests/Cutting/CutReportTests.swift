@@ -8,7 +8,7 @@ struct CutReportTests {
   private let changed = CutReport.Difference(path: "Labs/A.swift", message: "Labs/A.swift: is missing", isWritten: true)
   private let stranger = CutReport.Difference(path: "Labs/B.swift", message: "Labs/B.swift: why?", isWritten: false)
 
-  @Test("a check fails if a file differs; writing the files makes it pass")
+  @Test("a check fails if a file differs, and regenerating the files succeeds")
   func judges() {
     #expect(CutReport(isCheck: true).isGood)
     #expect(!CutReport(isCheck: true, differences: [stranger]).isGood)

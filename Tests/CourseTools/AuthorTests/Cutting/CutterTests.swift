@@ -28,7 +28,7 @@ struct CutterTests {
         """)
   }
 
-  @Test("a solution that returns nothing becomes a call without a value")
+  @Test("a solution that returns nothing becomes a call with no placeholder value")
   func cutsVoid() {
     #expect(Cutter.cut("  // hole 1.2\n  x()\n  // end of hole 1.2\n") == "  hole(\"1.2\")\n")
   }
@@ -92,7 +92,7 @@ struct CutterTests {
 
 @Suite("Open holes")
 struct OpenHoleTests {
-  @Test("a hole is open where it is called, not where a comment mentions it")
+  @Test("a call to hole counts as an open hole, but a mention in a comment does not")
   func findsCalls() {
     let text = "/// See hole(\"1.1\").\nreturn hole(\"1.10\", false)\n  hole(\"1.2\")\nmyhole(\"1.3\")\n"
     let holes = OpenHole.holes(in: text, of: "A.swift")

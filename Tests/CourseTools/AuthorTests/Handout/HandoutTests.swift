@@ -155,7 +155,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("a handout never overwrites a file")
+  @Test("existing files are never overwritten")
   func refusesFolders() throws {
     try withCourse { course in
       try course.write("mine", to: ".build/full/file")

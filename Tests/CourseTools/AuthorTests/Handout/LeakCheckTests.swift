@@ -48,7 +48,7 @@ struct LeakCheckTests {
     ])
   func findsLines(text: String) { #expect(leaks(in: text).map(\.hole) == ["1.1"]) }
 
-  @Test("a solution that is copied as a whole is found once")
+  @Test("a solution that is copied in full is reported once")
   func findsWhole() { #expect(leaks(in: solution).count == 1) }
 
   @Test(

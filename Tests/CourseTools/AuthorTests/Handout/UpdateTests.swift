@@ -7,7 +7,7 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("Updating a handout")
+@Suite("Updating a student repository")
 struct UpdateTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]
@@ -51,7 +51,7 @@ struct UpdateTests {
     Dictionary(uniqueKeysWithValues: folder.entries(in: "").map { ($0, (try? folder.text(of: $0)) ?? "") })
   }
 
-  @Test("an untouched handout becomes the same as a new one, and every change is listed")
+  @Test("updating an unedited repository gives the same files as a new one, and lists every change")
   func corrects() throws {
     try withHandout { course, handout in
       #expect(try update(handout, from: course).text.hasSuffix("is up to date."))
@@ -74,7 +74,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("a student's work, deletions and settings stay")
+  @Test("a student's work, deletions and settings are kept")
   func keepsWork() throws {
     try withHandout { course, handout in
       try handout.write("my work", to: "\(first.labFolder)/A.swift")
@@ -116,7 +116,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("a hidden server and a renamed file wait with their lab's other corrections")
+  @Test("a hidden server and a renamed file are withheld together with their lab's other corrections")
   func withholdsAll() throws {
     try withHandout { course, handout in
       try handout.write("my work", to: "\(second.labFolder)/A.swift")
@@ -150,7 +150,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("a revealed server stays revealed, and the guided files of a lab in open form are corrected on their shelf")
+  @Test("an unlocked server stays unlocked, and the shelved guided files of an open-form lab are corrected")
   func keepsState() throws {
     try withHandout { course, handout in
       let context = Context(checkout: handout, terminal: Printed().terminal)
@@ -167,7 +167,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("an instructor's edits stay unless the course has changed the same code, which needs --force")
+  @Test("an instructor's edits are kept, and a conflict with the course's changes requires --force")
   func keepsEdits() throws {
     try withHandout { course, handout in
       for path in [test, tool, "README.md"] { try handout.write("edited", to: path) }
@@ -216,7 +216,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("a handout of version 2 moves to the present layout, with the instructor's files")
+  @Test("a version 2 repository moves to the current layout, including the instructor's files")
   func migrates() throws {
     try withHandout { course, handout in
       try FileManager.default.removeItem(at: handout.root)
@@ -241,7 +241,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("a handout of version 1 or of a newer version is refused unchanged, with the reason")
+  @Test("a repository from version 1 or a newer version is rejected with a reason, and left unchanged")
   func refusesVersions() throws {
     try withHandout { course, handout in
       func refusal() throws -> String {
@@ -260,7 +260,7 @@ struct UpdateTests {
     }
   }
 
-  @Test("the record of a version 3 handout is read")
+  @Test("the record of a version 3 repository can be read")
   func readsRecord() throws {
     let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
     let record = try #require(try HandoutRecord(in: fixtures, at: "handout-3.json"))

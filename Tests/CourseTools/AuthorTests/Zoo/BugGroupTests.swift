@@ -6,9 +6,9 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
-@Suite("Bugs that are compiled together")
+@Suite("Compiling bugs in groups")
 struct BugGroupTests {
-  @Test("bugs that change the same line are in different groups, and a group has the edits of all its bugs")
+  @Test("conflicting bugs go into different groups, and a group contains the edits of all its bugs")
   func groups() throws {
     let lesson = Lesson.all[0]
     let source = "\(lesson.sourceFolder)/A.swift"

@@ -7,7 +7,7 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
-@Suite("The bug zoo")
+@Suite("Known bugs")
 struct BugTests {
   private let text = """
     E01: Half is a majority
@@ -27,7 +27,7 @@ struct BugTests {
     ---- replace
     """
 
-  @Test("a bug is read with all its edits")
+  @Test("a bug file is parsed with all its edits")
   func reads() throws {
     let bug = try Bug(parsing: text)
     #expect(bug.id == "E01")

@@ -3,9 +3,9 @@ import CourseTestSupport
 import KnownBugs
 import Testing
 
-@Suite("The known bugs of the real cluster")
+@Suite("Known bugs in the real cluster")
 struct ClusterBugTests {
-  @Test("each fits the sources, and names a test that exists")
+  @Test("each bug applies to the sources and names an existing test")
   func fit() throws {
     let checkout = Checkout.own
     let (bugs, files) = (try ClusterBug.all(in: checkout), checkout.files(below: "Tests"))

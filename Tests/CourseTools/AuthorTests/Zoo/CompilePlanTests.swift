@@ -30,7 +30,7 @@ struct CompilePlanTests {
         args: ["/usr/bin/swiftc","-o","/s/T"]
     """
 
-  @Test("the plan names each module after those that it imports, with its sources and its command")
+  @Test("modules are sorted in dependency order, with their sources and commands")
   func reads() throws {
     let plan = try CompilePlan(parsing: text)
     #expect(plan.modules.map(\.name) == ["A", "B"])
@@ -41,12 +41,12 @@ struct CompilePlanTests {
     #expect(plan.objects == ["/s/A.build/a.swift.o", "/s/B.build/b.swift.o"])
   }
 
-  @Test("a text that is no plan is refused", arguments: ["", "  \"C.A.module\":\n    args: [\"-c\"]\n"])
+  @Test("an invalid plan is rejected", arguments: ["", "  \"C.A.module\":\n    args: [\"-c\"]\n"])
   func refuses(text: String) {
     #expect(throws: CommandError.self) { try CompilePlan(parsing: text) }
   }
 
-  @Test("of a command its settings are kept, and what it says about files is left out")
+  @Test("a command's settings are kept, and its file arguments are dropped")
   func settings() {
     let command = [
       "/usr/bin/swiftc", "-module-name", "A", "-emit-module-path", "/s/A.swiftmodule", "-c", "@/s/sources", "-j2",
@@ -59,7 +59,7 @@ struct CompilePlanTests {
       ])
   }
 
-  @Test("an object belongs to a file of its module, also in a folder of the module")
+  @Test("an object file is matched to its source file, including in a subfolder")
   func objects() {
     let module = CompilePlan.Module(name: "A", sources: [], command: [], imports: [])
     #expect(module.compiles("/p/Sources/A/a.swift", to: "/s/A.build/a.swift.o"))

@@ -5,11 +5,11 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
-@Suite("Files with the line ends of Windows")
+@Suite("Files with Windows line endings")
 struct LineEndTests {
   private let lesson = Lesson.all[0]
 
-  @Test("a bug fits, an explained edit is read, and labs are what is cut")
+  @Test("bug files, survivors and labs are read correctly")
   func reads() throws {
     let texts = [
       "Sources/1-LeaderElection/A.swift": "// hole 1.1: return false\nreturn true\n// end of hole 1.1\n",

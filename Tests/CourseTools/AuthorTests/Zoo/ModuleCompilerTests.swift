@@ -45,7 +45,7 @@ struct ModuleCompilerTests {
     return objects.map { $0.hasPrefix("/old/") ? $0 : URL(filePath: $0).lastPathComponent }.sorted()
   }
 
-  @Test("an edit of a body compiles one file, and one that others see its module and the modules that import it")
+  @Test("editing a body recompiles one file, and editing an interface recompiles the module and its dependents")
   func compiles() throws {
     try withPackage { compiler in
       func objects(with text: String) throws -> [String]? {
@@ -61,7 +61,7 @@ struct ModuleCompilerTests {
     }
   }
 
-  @Test("an edit that does not compile is told in the compiler's words, with the file by its path in the package")
+  @Test("a compile error is reported with the file's path in the package")
   func breaks() throws {
     try withPackage { compiler in
       let outcome = try compiler.compile(["Sources/A/A.swift": Self.original.replacing("1", with: "\"\"")])
@@ -73,7 +73,7 @@ struct ModuleCompilerTests {
     }
   }
 
-  @Test("a file that belongs to no module is a problem")
+  @Test("a file outside every module is an error")
   func strange() throws {
     try withPackage { compiler in
       #expect(throws: CommandError.self) { _ = try compiler.compile(["Sources/C/C.swift": ""]) }

@@ -4,14 +4,14 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("Mechanical edits")
+@Suite("Mutations")
 struct MutationTests {
   /// The lines that take the place of others, as all mutations of a kind leave them.
   private func edits(_ kind: String, of code: String) -> [String] {
     Mutator(code).mutations.filter { $0.kind == kind }.map { $0.after.joined(separator: " ") }
   }
 
-  @Test("code is split into tokens, comments and white space left out")
+  @Test("the tokenizer skips comments and white space")
   func tokens() {
     let code = "let a = b.next + 12 // + 1\nprint(\"x < \\(y ? \"}\" : \")\") z\") /* { */ 0..<n !p"
     #expect(
@@ -55,7 +55,7 @@ struct MutationTests {
     #expect(edits("condition", of: code) == expected)
   }
 
-  @Test("operators and arguments change")
+  @Test("operators are replaced and arguments are swapped")
   func operators() {
     #expect(edits("operator", of: "a = b && c") == ["a = b || c"])
     #expect(edits("arguments", of: "a.b(c: d.e(), f: g)") == ["a.b(c: g, f: d.e())"])
@@ -65,7 +65,7 @@ struct MutationTests {
       edits("name", of: "a = b.voters.first") == ["a = b.members.first", "a = b.learners.first", "a = b.voters.last"])
   }
 
-  @Test("a truth value or a list that is returned becomes a constant")
+  @Test("a returned Boolean or array is replaced with a constant")
   func constants() {
     #expect(edits("constant", of: "a = true") == ["a = false"])
     #expect(edits("constant", of: "var a: Bool { b.c }") == ["var a: Bool { true }", "var a: Bool { false }"])
@@ -97,7 +97,7 @@ struct MutationTests {
     }
     """
 
-  @Test("each statement is dropped, a long one as a whole, and a declaration is not")
+  @Test("each statement is deleted in full, and declarations are kept")
   func statements() {
     let dropped = Mutator(function).mutations.filter { $0.kind == "statement" }
     #expect(
@@ -108,7 +108,7 @@ struct MutationTests {
     #expect(dropped[4].after == ["case .m: break"])
   }
 
-  @Test("an edit changes what it says it changes, and no edit occurs twice")
+  @Test("each mutation changes the line that it reports, and no mutation is repeated")
   func isWhole() throws {
     let mutations = Mutator(function).mutations
     #expect(Set(mutations.map(\.text)).count == mutations.count)
@@ -119,7 +119,7 @@ struct MutationTests {
     }
   }
 
-  @Test("all lessons have mutations of all kinds", arguments: Lesson.all)
+  @Test("every lesson has mutations of every kind", arguments: Lesson.all)
   func lessons(lesson: Lesson) throws {
     let kinds = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { Mutator($0.text).mutations.map(\.kind) }
     #expect(Set(kinds) == Set(Mutator.kinds))

@@ -41,7 +41,7 @@ struct SurvivorTests {
     #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n* b\nwhy: c\n") }
   }
 
-  @Test("an entry with an asterisk explains every edit of its file, and of no other")
+  @Test("an entry with an asterisk explains every edit in its own file only")
   func wholeFile() throws {
     let survivors = try Survivors(parsing: "file: A.swift\n- *\nwhy: other tests cover it\n")
     let mutation = try #require(mutants.first).mutation

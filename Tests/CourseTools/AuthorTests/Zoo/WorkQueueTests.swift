@@ -5,9 +5,9 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("A list that several workers go through")
+@Suite("The work queue")
 struct WorkQueueTests {
-  @Test("the results are reported in the order of the list, whichever worker is done first", arguments: [1, 2, 7])
+  @Test("results are reported in list order, regardless of which worker finishes first", arguments: [1, 2, 7])
   func order(workers: Int) throws {
     let told = Mutex<[Int]>([])
     let queue = WorkQueue<Int, Int>(Array(0..<40)) { thing, result in
@@ -19,7 +19,7 @@ struct WorkQueueTests {
     #expect(told.withLock { $0 } == Array(0..<40))
   }
 
-  @Test("each worker keeps its own state from one thing to the next")
+  @Test("each worker keeps its state between jobs")
   func state() throws {
     let queue = WorkQueue<Int, Int>(Array(0..<10)) { _, _ in }
     let results = try queue.run(with: [0]) { count, _ in
@@ -29,7 +29,7 @@ struct WorkQueueTests {
     #expect(results == Array(1...10))
   }
 
-  @Test("a problem ends the work, and is thrown")
+  @Test("an error stops the queue and is rethrown")
   func problem() throws {
     let queue = WorkQueue<Int, Int>(Array(0..<10)) { _, _ in }
     #expect(throws: CommandError.failed("no")) {

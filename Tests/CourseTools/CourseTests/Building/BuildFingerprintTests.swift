@@ -5,7 +5,7 @@ import Testing
 
 @testable import Course
 
-@Suite("What was built is made from the files that are there")
+@Suite("Builds use the current sources")
 struct BuildFingerprintTests {
   private static let folder = "Sources/1-LeaderElection"
 
@@ -19,7 +19,7 @@ struct BuildFingerprintTests {
     return BuildFingerprint(package: checkout, folder: folder, modules: modules)
   }
 
-  @Test("what was compiled from other files is removed before the next build, and nothing else")
+  @Test("only modules whose sources have changed are discarded before a build")
   func discards() throws {
     let objects = ["build/debug/LeaderElection.build/A.o", "build/debug/Vocabulary.build/V.o"]
     try withCheckout(of: ["\(Self.folder)/A.swift", "Sources/0-Vocabulary/V.swift"] + objects) { checkout in
@@ -37,7 +37,7 @@ struct BuildFingerprintTests {
     }
   }
 
-  @Test("files that change while they are built are not taken for what was built")
+  @Test("files that change during a build are not recorded as built")
   func changesMeanwhile() throws {
     let object = "build/debug/LeaderElection.build/A.o"
     try withCheckout(of: ["\(Self.folder)/A.swift", object]) { checkout in
@@ -52,7 +52,7 @@ struct BuildFingerprintTests {
   }
 
   /// The edit keeps the file's size and date, so that nothing but its content tells it from the text before.
-  @Test("an edit right after a build is built, also if size and date of the file stay the same")
+  @Test("an edit immediately after a build is compiled, even if the file's size and date are unchanged")
   func seesEdits() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write(Self.manifest, to: "Package.swift")

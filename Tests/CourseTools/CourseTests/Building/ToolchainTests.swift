@@ -37,7 +37,7 @@ struct ToolchainTests {
     }
   }
 
-  @Test("a compile error is not taken for a failed static link")
+  @Test("a compile error is not mistaken for a failed static link")
   func compileError() throws {
     try withSwift("echo 'Labs/A.swift:1:1: error: expected expression'; exit 1") { build, checkout in
       let output = try build.runLinkingStatically([], on: .silent)
@@ -56,7 +56,7 @@ struct ToolchainTests {
     }
   }
 
-  @Test("the build system is always named, and an unknown one is refused")
+  @Test("the build system is always specified, and an unknown one is rejected")
   func buildSystem() throws {
     try withSwift("") { build, checkout in
       let output = try build.run([], on: .silent)

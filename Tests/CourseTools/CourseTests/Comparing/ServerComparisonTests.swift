@@ -6,7 +6,7 @@ import Testing
 
 @testable import lab
 
-@Suite("Server pages of two lessons")
+@Suite("Comparing the servers of two lessons")
 struct ServerComparisonTests {
   private let checkout = Checkout.own
 
@@ -15,14 +15,14 @@ struct ServerComparisonTests {
       from: try Lesson.named(String(earlier)), to: try Lesson.named(String(later)), in: checkout)
   }
 
-  @Test("the step from one page to the next is small", arguments: [(1, 2, 45), (2, 4, 60), (4, 5, 100)])
+  @Test("each lesson's server adds little to the previous one", arguments: [(1, 2, 45), (2, 4, 60), (4, 5, 100)])
   func stepsAreSmall(earlier: Int, later: Int, bound: Int) throws {
     let comparison = try compare(earlier, later)
     #expect(comparison.added <= bound, "\(comparison.earlier) to \(comparison.later) adds \(comparison.added) lines")
     #expect(!comparison.lines.contains { $0.contains("//") })
   }
 
-  @Test("the comparison shows what is added and what is removed, and folds what is the same")
+  @Test("the comparison shows added and removed lines, and collapses unchanged ones")
   func showsChanges() throws {
     let lines = try compare(1, 2).lines
     #expect(lines.contains("- public struct ElectingServer: RaftServer {"))
@@ -30,7 +30,7 @@ struct ServerComparisonTests {
     #expect(lines.contains("…"))
   }
 
-  @Test("where the solutions are not here, one's own pages are compared")
+  @Test("without the reference solutions, the student's servers are compared")
   func comparesOwnPages() throws {
     let pages = ["Labs/1-LeaderElection/ElectingServer.swift", "Labs/2-LogReplication/ReplicatingServer.swift"]
     try withCheckout(of: pages) { checkout in
@@ -39,7 +39,7 @@ struct ServerComparisonTests {
     }
   }
 
-  @Test("a lesson without a page is refused")
+  @Test("a lesson without its own server type is rejected")
   func refusesLessonWithoutPage() {
     #expect(throws: CommandError.self) { try compare(3, 4) }
   }

@@ -4,7 +4,7 @@ import Testing
 @Suite("Searching by bytes")
 struct ByteSearchTests {
   @Test(
-    "it finds what a search by characters finds",
+    "it finds the same matches as a search by characters",
     arguments: [("", "a"), ("ab", "abc"), ("aaaaa", "aa"), ("aab§ab", "ab"), ("†\u{0}§†", "†"), ("abc", "abc")])
   func ranges(text: String, wanted: String) {
     #expect(text.byteRanges(of: wanted) == text.ranges(of: wanted))

@@ -4,9 +4,9 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Lines of a text")
+@Suite("Text formatting")
 struct LinesTests {
-  @Test("words are wrapped below each other, to the last column")
+  @Test("words wrap at the last column, with a hanging indent")
   func wraps() {
     #expect("one two three four".wrapped(to: 12, after: "1. ") == "1. one two\n   three\n   four")
     #expect("one two".wrapped(to: 7) == "one two")
@@ -14,28 +14,28 @@ struct LinesTests {
     #expect("".wrapped(after: "- ") == "- ")
   }
 
-  @Test("a long word and a command stay whole")
+  @Test("long words and commands are not split")
   func keepsCommands() {
     #expect("a incomprehensible b".wrapped(to: 5) == "a\nincomprehensible\nb")
     #expect("run `swift run lab`, then".wrapped(to: 12) == "run\n`swift run lab`,\nthen")
     #expect("a ` b".wrapped(to: 80) == "a ` b")
   }
 
-  @Test("lines end with a line feed, or with a carriage return before it")
+  @Test("lines end with LF or CRLF")
   func splits() {
     #expect("a\r\nb\n\r\nc".lines == ["a", "b", "", "c"])
     #expect("a\r\n".lines == ["a"])
     #expect("a\r\nb\n".withLineFeeds == "a\nb\n")
   }
 
-  @Test("white space around a text is no part of it")
+  @Test("surrounding white space is trimmed")
   func trims() {
     #expect(" \t a b \n".trimmed == "a b")
     #expect("  a ".withoutTrailingSpace == "  a")
     #expect("  ".trimmed.isEmpty)
   }
 
-  @Test("on a narrow terminal paragraphs, options and lists are wrapped anew, and commands stay whole")
+  @Test("paragraphs, options and lists are rewrapped for a narrow terminal, and commands are not")
   func reflows() {
     #expect("one two three\nfour\n\nfive".reflowed(to: 10) == "one two\nthree four\n\nfive")
     #expect(

@@ -42,7 +42,7 @@ struct StandingTests {
     #expect(standing.next == "fix A/t, then run `swift run lab test 2 --only A/t --mine`")
   }
 
-  @Test("missing files come first, and their holes are not filled")
+  @Test("missing files are reported first, and their holes do not count as filled")
   func bringsBack() {
     var standing = standing(open: [hole], passed: [true])
     standing.missing = ["Labs/1-LeaderElection/Election.swift"]
@@ -61,7 +61,7 @@ struct StandingTests {
   }
 }
 
-@Suite("The map")
+@Suite("The course map")
 struct CourseMapTests {
   private let solution = "// hole 1.1\nx\n// end of hole 1.1\n// hole 1.2\ny\n// end of hole 1.2\n"
 
@@ -109,7 +109,7 @@ struct CourseMapTests {
     }
   }
 
-  @Test("holes, tests and points are counted, and added up")
+  @Test("holes, tests and points are counted and totaled")
   func counts() throws {
     try withLesson("hole(\"1.2\")\n") { checkout in
       var progress = Progress()
@@ -151,7 +151,7 @@ struct CourseMapTests {
     }
   }
 
-  @Test("the map of this course fits on 80 columns")
+  @Test("the course map fits in 80 columns")
   func fits() throws {
     let wide = try lines(of: Checkout.own).filter { $0.count > 80 }
     #expect(wide == [])

@@ -4,7 +4,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("What comes next when tests pass")
+@Suite("Next steps after the tests pass")
 struct NextStepsTests {
   private func steps(
     lesson: Int = 1, files: [String] = [], source: CodeSource = .labs, areAll: Bool = true, areOtherSeeds: Bool = false,

@@ -17,7 +17,7 @@ struct ProgressTests {
     }
   }
 
-  @Test("results of a part of the suite leave the other results as they are")
+  @Test("a partial run keeps the results of the other tests")
   func keepsProgress() {
     let old = TestResult(test: "A/a", title: "", points: 1, section: "")
     var new = TestResult(test: "A/b", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
@@ -32,7 +32,7 @@ struct ProgressTests {
     #expect(progress.tests(of: lesson).map(\.test) == ["A/b"])
   }
 
-  @Test("the progress is read as it was written")
+  @Test("saved progress can be read back")
   func isKept() throws {
     var progress = Progress()
     let test = TestResult(test: "A/a", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
@@ -52,7 +52,7 @@ struct ProgressTests {
     }
   }
 
-  @Test("the number of hints never falls")
+  @Test("the number of hints shown never decreases")
   func keepsHints() {
     var progress = Progress()
     progress.recordHints(shown: 3, for: "1.1")
@@ -62,7 +62,7 @@ struct ProgressTests {
     #expect(progress.hintsShown(in: lesson) == ["1.1": 3, "1.10": 1])
   }
 
-  @Test("files that did not compile are known until they change, or pass a compiler")
+  @Test("files are marked as not compiling until they change or compile")
   func knowsBrokenFiles() {
     var progress = Progress()
     progress.recordBroken(lesson, files: 1)
@@ -72,7 +72,7 @@ struct ProgressTests {
     #expect(!progress.isBroken(lesson, files: 1))
   }
 
-  @Test("the checksum changes when a file of the lesson does")
+  @Test("the checksum changes when one of the lesson's Swift files changes")
   func sumsUp() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/A.swift", "Labs/1-LeaderElection/README.md"]) { checkout in
       let before = try checkout.checksum(of: lesson)

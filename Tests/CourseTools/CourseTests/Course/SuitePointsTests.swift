@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("What the tests of a lesson are worth")
+@Suite("Points tables")
 struct SuitePointsTests {
   private let lesson = Lesson.all[0]
 
@@ -31,7 +31,7 @@ struct SuitePointsTests {
     #expect(Set(suites) == Set(lesson.chapters))
   }
 
-  @Test("the open form leaves out the parts and is rescaled to 100 points; earlier lines win ties")
+  @Test("the open form omits the component tests and is rescaled to 100 points; earlier lines win ties")
   func rescales() throws {
     try withCheckout(of: []) { checkout in
       let table = "# A comment\n\nB/b  1\nA/a\t1 # Another\nA/extra 0\nA/c 1"

@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Data of other versions")
+@Suite("Data from other versions")
 struct VersionTests {
   private let lesson = Lesson.all[0]
   private let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
@@ -22,7 +22,8 @@ struct VersionTests {
     }
   }
 
-  @Test("progress of every version is read, and only points of the present tests count", arguments: [1, 2, 3])
+  @Test(
+    "progress files from every version are read, and only results for the current tests count", arguments: [1, 2, 3])
   func reads(version: Int) throws {
     try withProgress(fixtures.text(of: "progress-\(version).json")) { checkout in
       #expect(try checkout.progress.tests(of: lesson).map(\.test) == ["Quorums/majority", "LongRuns/faults"])
@@ -33,7 +34,7 @@ struct VersionTests {
     }
   }
 
-  @Test("a correction of the tests makes earlier results outdated")
+  @Test("changing the tests makes earlier results outdated")
   func outdates() throws {
     try withProgress("{}") { checkout in
       var progress = Progress()
@@ -49,7 +50,7 @@ struct VersionTests {
     }
   }
 
-  @Test("progress of a newer version is refused as such, and is not overwritten")
+  @Test("a progress file from a newer version is rejected, and is not overwritten")
   func refusesNewer() throws {
     let json = #"{"courseVersion": 99, "lessons": "in another shape"}"#
     try withProgress(json) { checkout in
@@ -75,14 +76,14 @@ struct VersionTests {
     }
   }
 
-  @Test("files of version 1 that do not compile are explained as such")
+  @Test("a compile error in version 1 files gets a specific explanation")
   func explainsOldFiles() {
     let version = LabVersion(of: ["\(lesson.labFolder)/Election.swift": "func campaign() {}"], in: lesson)
     let broken = BrokenBuild(output: CompilerOutput("", of: "/p"), lesson: lesson, source: .labs, version: version)
     #expect(broken.text.contains("written for version 1 of the course"))
   }
 
-  @Test("a recorded run of format 1 is shown whole, and one of a newer format is refused as such")
+  @Test("a recording in format 1 is shown in full, and a newer format is rejected")
   func viewsRuns() throws {
     try withCheckout(of: []) { folder in
       let run = try fixtures.text(of: "run-1.jsonl")

@@ -102,7 +102,7 @@ struct HintTests {
     }
   }
 
-  @Test("every hole of a lesson has its hints, in the order of the holes", arguments: Lesson.all)
+  @Test("every hole has hints, in hole order", arguments: Lesson.all)
   func coversHoles(lesson: Lesson) throws {
     let checkout = Checkout.own
     let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Course
 
-@Suite("Folders that code under test has written")
+@Suite("Folders written by code under test")
 struct FolderTreeTests {
-  @Test("a folder is measured and removed, also where its paths are longer than the system takes")
+  @Test("a folder is measured and removed, even if its paths exceed the system's limit")
   func deep() throws {
     try withCheckout(of: []) { checkout in
       let script = """

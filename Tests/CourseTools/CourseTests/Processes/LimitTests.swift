@@ -2,9 +2,9 @@ import Testing
 
 @testable import Course
 
-@Suite("Limits of builds and tests")
+@Suite("Resource limits")
 struct LimitTests {
-  @Test("one processor and a half may be busy in the long run, and more for a moment")
+  @Test("sustained CPU usage is limited to 1.5 cores, and short bursts are allowed")
   func processors() {
     let begin = ContinuousClock.now
     var watch = ProcessorWatch(from: begin)
@@ -16,7 +16,7 @@ struct LimitTests {
     }
   }
 
-  @Test("a build may use most of its share of the memory, but at least what any lab needs")
+  @Test("a build may use most of its share of memory, and always enough for any lab")
   func memory() {
     for (share, expected) in [(1000, 4096), (6000, 4500), (20_000, 15_000), (64_000, 16_384)] {
       #expect(Limits().fitting(mebibytes: share).buildMebibytes == expected)

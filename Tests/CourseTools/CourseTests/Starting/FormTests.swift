@@ -27,7 +27,7 @@ struct FormTests {
     #expect(try StartCommand(lesson: lesson, form: form).run(in: context))
   }
 
-  @Test("a change of form, in both directions, loses no work")
+  @Test("switching forms in either direction loses no work")
   func losesNothing() throws {
     try withLessons { checkout, context in
       try checkout.write("my guided work", to: "Labs/1-LeaderElection/A.swift")
@@ -97,7 +97,7 @@ struct FormTests {
     }
   }
 
-  @Test("a guided lesson that does not build on one in open form can be solved without its solution")
+  @Test("a guided lesson that does not depend on an open-form lesson does not need its reference solution")
   func standsBeside() throws {
     let (service, next, last) = (Lesson.all[5], Lesson.all[6], Lesson.all[7])
     try withCheckout(of: Lesson.all.map { "\($0.labFolder)/A.swift" } + ["\(service.openFolder)/B.swift"]) { checkout in

@@ -170,7 +170,7 @@ struct StartTests {
     }
   }
 
-  @Test("start and the lab's handout name the same sections of the paper", arguments: Lesson.all)
+  @Test("start and the handout list the same sections of the paper", arguments: Lesson.all)
   func agreesWithHandout(lesson: Lesson) throws {
     let handout = try Checkout.own.text(of: lesson.handout)
     for section in lesson.reading.matches(of: /§\d+(\.\d+)*|Figures? \d+/) {

@@ -27,7 +27,7 @@ struct StyleTests {
     #expect(try checkout.sources(in: "Sources").filter { $0.text.lines.count > 400 }.map(\.path) == [])
   }
 
-  @Test("marks are well formed, and numbered without gaps", arguments: Lesson.all)
+  @Test("hole markers are well formed and numbered consecutively", arguments: Lesson.all)
   func marks(lesson: Lesson) throws {
     let faults = try LabFiles(lesson: lesson, checkout: checkout).faults()
     #expect(faults.map { "\($0.file):\($0.line): \($0.message)" } == [])

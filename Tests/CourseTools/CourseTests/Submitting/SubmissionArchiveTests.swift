@@ -18,7 +18,7 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("the checksum of zip")
+  @Test("the CRC-32 checksum matches its test vector")
   func checksum() {
     #expect(CRC32.of(Array("123456789".utf8)) == 0xCBF4_3926)
     #expect(CRC32.of([]) == 0)
@@ -62,7 +62,7 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("an earlier submission is overwritten, and any other file only with --force")
+  @Test("an earlier submission is overwritten, but any other file requires --force")
   func overwritesItsOwn() throws {
     try withWork { checkout in
       let archive = try SubmissionArchive(of: [lesson], in: checkout)

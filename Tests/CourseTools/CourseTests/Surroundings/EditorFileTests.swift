@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Editors' files in Labs/")
+@Suite("Editor files in Labs/")
 struct EditorFileTests {
   private let lesson = Lesson.all[0]
   private let litter = [
@@ -32,7 +32,7 @@ struct EditorFileTests {
     }
   }
 
-  @Test("they stop no command, and are neither submitted nor reset")
+  @Test("editor files do not break any command, and are neither submitted nor reset")
   func areIgnored() throws {
     try withLitter { checkout throws in
       let context = Context(checkout: checkout, terminal: Printed().terminal)
@@ -46,7 +46,7 @@ struct EditorFileTests {
     }
   }
 
-  @Test("backups survive a change of form")
+  @Test("backups survive switching forms")
   func surviveForms() throws {
     try withLitter { checkout in
       try FormChange(lesson: lesson, checkout: checkout).make(.open)

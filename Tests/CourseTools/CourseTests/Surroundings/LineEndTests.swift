@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Files with the line ends of Windows")
+@Suite("Files with Windows line endings")
 struct LineEndTests {
   private let lesson = Lesson.all[0]
   private let solution = "func f() -> Bool {\n  // hole 1.1: return false\n  return true\n  // end of hole 1.1\n}\n"
@@ -26,7 +26,7 @@ struct LineEndTests {
     }
   }
 
-  @Test("marks, labs and tests are read")
+  @Test("hole markers, labs and points tables are read")
   func reads() throws {
     try withWindowsCheckout { checkout in
       let labs = LabFiles(lesson: lesson, checkout: checkout)
@@ -41,7 +41,7 @@ struct LineEndTests {
     }
   }
 
-  @Test("hints and the progress are read, and a comparison shows no line that is the same")
+  @Test("hints and progress are read, and a comparison ignores line endings")
   func showsHints() throws {
     try withWindowsCheckout { checkout in
       let printed = Printed()
@@ -57,7 +57,7 @@ struct LineEndTests {
     }
   }
 
-  @Test("git writes line feeds in every checkout")
+  @Test("git uses LF line endings in every checkout")
   func hasAttributes() throws {
     #expect(try Checkout.own.text(of: ".gitattributes").contains("* text=auto eol=lf\n"))
   }

@@ -6,7 +6,7 @@ import Testing
 @Suite("Output that cannot be written")
 struct OutputTests {
   @Test(
-    "a full disk is a problem, and its exit code is that of any failed write",
+    "a full disk is reported as an environment error",
     .enabled(if: FileManager.default.fileExists(atPath: "/dev/full"), "this system has no /dev/full"))
   func fullDisk() throws {
     let full = open("/dev/full", O_WRONLY)
@@ -23,7 +23,7 @@ struct OutputTests {
     #expect(code.rawValue == 70)
   }
 
-  @Test("a closed pipe is a problem, and does not end the process")
+  @Test("a closed pipe is an error, and does not kill the process")
   func closedPipe() throws {
     Output.reportClosedPipes()
     var ends: [Int32] = [0, 0]
@@ -34,7 +34,7 @@ struct OutputTests {
     #expect(problem.message == "cannot write the output: Broken pipe")
   }
 
-  @Test("a note that cannot be written changes nothing")
+  @Test("a failure to write to standard error does not affect the exit code")
   func losesNotes() {
     let code = Program(name: "lab").exitCode(of: [], on: Terminal { _, _ in throw CommandError.environment("closed") })
     {

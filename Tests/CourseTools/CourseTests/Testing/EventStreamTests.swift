@@ -25,7 +25,7 @@ struct EventStreamTests {
       + #""failing":2,"played":20,"holes":["1.10","1.9"],"headline":"two leaders","report":"one\ntwo","events":9}"#
   }
 
-  @Test("a test that began and ended has passed, and earns its points")
+  @Test("a test that starts and ends without a failure passes and earns its points")
   func passes() throws {
     let results = try results(began("A/a"), run("A/a", seed: 7), ended("A/a"))
     #expect(results.count == 1)
@@ -67,7 +67,7 @@ struct EventStreamTests {
     #expect(throws: DecodingError.self) { try SuiteEvent(line: line) }
   }
 
-  @Test("the cases of a test are one test, which fails if one of them does")
+  @Test("a test with several cases fails if any of them fails")
   func joinsCases() throws {
     let results = try results(
       began("A/a"), ended("A/a"), began("A/a"), failed("A/a"), ended("A/a"), began("A/a"), ended("A/a"))

@@ -29,14 +29,14 @@ struct FocusTests {
     Grade(lesson: Lesson.all[0], source: .labs, results: results).focus?.test
   }
 
-  @Test("a test that fails on every seed goes before one that fails on some, whatever its chapter")
+  @Test("a test that fails on every seed ranks above one that fails on some, regardless of chapter")
   func prefersEverySeed() {
     let rare = result("A/rare", failure(failing: 1, of: 20))
     let sure = result("B/sure", failure(5, failing: 3, of: 3))
     #expect(focus(rare, sure) == "B/sure")
   }
 
-  @Test("a script goes before a random run, few servers before many, and a direct call before any run")
+  @Test("direct calls rank above scripted runs, scripted above randomized, and small clusters above large")
   func prefersScripts() {
     let random = result("A/random", failure(1, failing: 3, of: 3))
     let five = result("B/five", failure(5))
@@ -47,7 +47,7 @@ struct FocusTests {
     #expect(focus(random, five, three, direct) == "D/direct")
   }
 
-  @Test("a broken rule goes before cost and liveness, and few events before many")
+  @Test("a violated rule ranks above cost and liveness failures, and short runs above long ones")
   func prefersCauses() {
     func failed(_ property: String, after events: Int) -> Failure {
       Failure(run: Run(servers: 3, seed: 1), property: property, section: "", headline: "", report: "", events: events)
@@ -58,7 +58,7 @@ struct FocusTests {
     #expect(focus(symptoms, long, result("C/short", failed("Election Safety", after: 9))) == "C/short")
   }
 
-  @Test("a hang with a trace goes before one without")
+  @Test("a hang with a trace ranks above one without")
   func prefersTraces() {
     let hang = Termination(kind: .endless, words: "")
     var direct = result("A/direct", death: hang)
@@ -66,7 +66,7 @@ struct FocusTests {
     #expect(focus(direct, result("B/run", death: hang)) == "B/run")
   }
 
-  @Test("a trap in a direct call goes before the hole to fill, if all tests before it pass")
+  @Test("a crash in a direct call ranks above the next hole, if all earlier tests pass")
   func showsTraps() {
     var trap = result("Rules/trap", death: Termination(kind: .trapped, words: ""))
     trap.lastRun = nil
@@ -74,7 +74,7 @@ struct FocusTests {
     #expect(focus(result("Quorums/open", failure(0, holes: ["1.1"])), trap) == "Quorums/open")
   }
 
-  @Test("of tests that point alike, the first of the lesson is shown")
+  @Test("ties go to the earliest test in the lesson")
   func keepsOrder() {
     #expect(
       focus(result("Votes/a", failure()), result("Rules/b", failure()), result("Rules/c", failure())) == "Rules/b")
@@ -82,7 +82,7 @@ struct FocusTests {
   }
 
   @Test(
-    "a test that ends its process in the first run points as closely as a script; in a later run it depends on the seed"
+    "a crash in the first run ranks like a scripted failure, and a later crash like a randomized one"
   )
   func ranksDeaths() {
     let death = Termination(kind: .exited, words: "called exit")
@@ -91,13 +91,13 @@ struct FocusTests {
     #expect(focus(result("A/dead", death: death, seed: 9), random) == "B/random")
   }
 
-  @Test("of one test's failures, the closest is shown")
+  @Test("the most informative of a test's failures is shown")
   func choosesFailure() {
     let result = result("A/a", failure(5), failure(3), failure(1, failing: 1, of: 20))
     #expect(result.shownFailure?.run?.servers == 3)
   }
 
-  @Test("a failure that reached no open hole goes before the hole to fill")
+  @Test("a failure that reached no open hole ranks above the next hole")
   func prefersJudged() {
     let open = result("A/open", failure(0, holes: ["1.1"]))
     let both = result("B/both", failure(holes: ["1.1"]), failure(5, failing: 1, of: 20))

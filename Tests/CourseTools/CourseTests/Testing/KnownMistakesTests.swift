@@ -85,7 +85,7 @@ struct KnownMistakesTests {
     #expect(names.subtracting(sources).isEmpty)
   }
 
-  @Test("a report names the line of the function in the student's files, when no hole is open")
+  @Test("the report gives the function's line in the student's files, unless a hole is open")
   func lines() throws {
     try withCheckout(of: []) { checkout in
       let lesson = Lesson.all[0]

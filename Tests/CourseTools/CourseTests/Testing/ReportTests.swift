@@ -54,7 +54,7 @@ struct ReportTests {
 
         1 of 3 tests passed, 2 open, 5 of 15 points.
 
-        1 other test reached an open hole and cannot be evaluated yet.
+        1 other test reached an open hole and cannot be judged yet.
 
         Fill hole 1.9 first (A.swift:3)
 
@@ -73,7 +73,7 @@ struct ReportTests {
         "\n2 other tests were not run, because too many tests timed out."))
   }
 
-  @Test("an open hole of an earlier lesson comes first, whichever holes the tests reached")
+  @Test("an open hole in an earlier lesson comes first, regardless of which holes the tests reached")
   func namesEarlierHoles() {
     let grade = Grade(
       lesson: Lesson.all[1], source: .ownStack,
@@ -149,7 +149,7 @@ struct ReportTests {
           C/all   two leaders
           D/long  \(cut)…
 
-        1 other test reached an open hole and cannot be evaluated yet.
+        1 other test reached an open hole and cannot be judged yet.
 
         FAIL  A/bad
         """), "\(text)")
@@ -178,7 +178,7 @@ struct ReportTests {
     #expect(grade.results.map(\.test) == ["Quorums/c", "Rules/d", "Timers/b", "Timers/a", "Unknown/x"])
   }
 
-  @Test("if all tests pass, the report is the table")
+  @Test("if all tests pass, the report has only the table and the totals")
   func showsSuccess() {
     let grade = Grade(lesson: lesson, source: .reference, results: [result("A/good")])
     let text = Report(grade: grade, terminal: plain).text

@@ -2,7 +2,7 @@ import Foundation
 import SuiteProtocol
 import Testing
 
-@Suite("What the tools and a test process exchange")
+@Suite("The protocol between the tools and a test process")
 struct SuiteProtocolTests {
   private let failure = Failure(
     run: Run(servers: 3, seed: .max), failing: 2, played: 20, property: "Votes", section: "§5.2", holes: ["1.2"],
@@ -42,7 +42,7 @@ struct SuiteProtocolTests {
     }
   }
 
-  @Test("options from a tool arrive unchanged, whatever the user's variables say")
+  @Test("options from a tool are passed unchanged, and override the user's variables")
   func passesOptions() throws {
     var options = SuiteOptions()
     (options.onlyRun, options.seedBase, options.ledger) = (Run(servers: 3, seed: .max), .max, "a \"b\"/c")

@@ -3,7 +3,7 @@ import Testing
 
 @testable import lab
 
-@Suite("Filters of a trace")
+@Suite("Trace filters")
 struct TraceFilterTests {
   private let trace = [
     "        ms  S1    S2    S3", "     0.000  ^     │     │      S1 starts",
@@ -13,7 +13,7 @@ struct TraceFilterTests {
   ]
 
   @Test(
-    "lines are chosen by time, server and kind",
+    "lines are filtered by time, server and kind",
     arguments: [
       ("", [1, 2, 3, 4]), ("--from 12.5", [2, 3, 4]), ("--to 20", [1, 2, 3]), ("--from 1 --to 15", [2]),
       ("--server S2", [2, 3]), ("--server s3", [4]), ("--kind requestvote", [2]), ("--kind timer", [4]),
@@ -25,7 +25,7 @@ struct TraceFilterTests {
     #expect(command.filter.lines(of: trace) == [trace[0]] + places.map { trace[$0] })
   }
 
-  @Test("a time that is none is refused")
+  @Test("an invalid time is rejected")
   func refuses() throws {
     let problem = try #require(throws: CommandError.self) {
       try ReplayCommand(parsing: ["1", "A/b", "--from", "soon"][...])

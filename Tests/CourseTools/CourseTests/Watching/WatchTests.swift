@@ -29,7 +29,7 @@ struct WatchTests {
 
   private func watch(_ script: Script) -> FolderWatch { FolderWatch(look: { script.now }, wait: { script.goOn() }) }
 
-  @Test("a file that was saved, made or removed is a change")
+  @Test("saving, creating or deleting a file counts as a change")
   func tellsChanges() {
     let before = state(["A": 1, "B": 1, "C": 1])
     #expect(state(["A": 2, "B": 1, "D": 1]).changes(since: before) == ["A", "C", "D"])
@@ -38,7 +38,7 @@ struct WatchTests {
     #expect(FolderState(files: ["A": stamp]).changes(since: state(["A": 1])) == ["A"])
   }
 
-  @Test("it waits until a file is saved, and stops when it must end")
+  @Test("the watcher waits for a save, and stops on request")
   func waits() {
     let (old, new) = (state(["A": 1]), state(["A": 2]))
     var watch = watch(Script([old, old, old, new, new]))
@@ -46,7 +46,7 @@ struct WatchTests {
     #expect(watch.nextChanges() == nil)
   }
 
-  @Test("saves that follow closely on each other are one")
+  @Test("saves in quick succession are reported together")
   func settles() {
     let saved = [
       ["A": 1, "B": 1, "C": 1], ["A": 2, "B": 1, "C": 1], ["A": 2, "B": 2, "C": 1], ["A": 2, "B": 2, "C": 2],
@@ -56,7 +56,7 @@ struct WatchTests {
     #expect(watch.nextChanges() == ["A", "B", "C"])
   }
 
-  @Test("an editor that saves by renaming removes the file for a moment")
+  @Test("a file that an editor removes briefly while saving is handled")
   func waitsForRenaming() {
     let saved = [["A": 1], [:], ["A": 2], ["A": 2]].map(state)
     var watch = watch(Script(saved))
@@ -75,7 +75,7 @@ struct WatchTests {
     #expect(watch.nextChanges() == ["A"])
   }
 
-  @Test("the Swift files of the lessons that are asked for are watched, and nothing else")
+  @Test("only the Swift files of the selected lessons are watched")
   func looks() throws {
     let files = [
       "Labs/1-LeaderElection/A.swift", "Labs/1-LeaderElection/README.md", "Labs/2-LogReplication/B.swift",
@@ -92,14 +92,14 @@ struct WatchTests {
   }
 }
 
-@Suite("Where lessons come from")
+@Suite("Selecting the lessons to build from Labs/")
 struct CodeSourceTests {
   private func own(_ number: Int, _ source: CodeSource, solutions: [Int]) throws -> [Int] {
     let files = solutions.map { "\(Lesson.all[$0 - 1].sourceFolder)/A.swift" }
     return try withCheckout(of: files) { $0.ownLessons(for: Lesson.all[number - 1], source).map(\.number) }
   }
 
-  @Test("a lesson, or it and all before it; and those without a solution here")
+  @Test("the requested lessons are built from Labs/, and so are those without a reference solution")
   func chooses() throws {
     #expect(try own(3, .labs, solutions: [1, 2, 3, 4]) == [3])
     #expect(try own(3, .ownStack, solutions: [1, 2, 3, 4]) == [1, 2, 3])

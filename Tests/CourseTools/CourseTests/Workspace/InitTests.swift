@@ -36,7 +36,7 @@ struct InitTests {
   }
 
   @Test(
-    "each kind of source gives a repository with the course, and without build products or progress",
+    "every kind of source produces a repository with the course, but no build products or progress",
     arguments: [
       ("true", "$/my course"), ("cd 'my course'; git init", "$/my course/"), (commit, "$/my course"),
       (commit, "file://$/my course"), ("tar -czf c.tar.gz 'my course'", "$/c.tar.gz"),
@@ -64,7 +64,7 @@ struct InitTests {
   }
 
   @Test(
-    "a source that cannot be used is named with the cause, and nothing is created",
+    "an unusable source is reported with the cause, and nothing is created",
     arguments: [
       ("true", "$/missing", "there is no file or folder"), ("true", "file://$/missing", "git cannot read"),
       ("echo a >c.tar.gz", "$/c.tar.gz", "tar cannot read"), ("echo a >c.rar", "$/c.rar", "is not a folder or an"),
@@ -79,7 +79,7 @@ struct InitTests {
     }
   }
 
-  @Test("a folder that is not empty is left alone")
+  @Test("a nonempty folder is not modified")
   func refusesFolder() throws {
     try withCourse { folder in
       try folder.write("mine", to: "new/raft/.notes")
