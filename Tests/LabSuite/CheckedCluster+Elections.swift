@@ -2,9 +2,10 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// Steps of stories in all lessons.
+/// Scenario helpers for all lessons.
 extension CheckedCluster {
-  /// The candidate's timer runs out, the voters are asked and answer, and the candidate leads.
+  /// Elects a candidate: fires its election timer, exchanges votes with `voters`, and checks that it becomes the
+  /// leader.
   public mutating func elect(_ candidate: ServerID, with voters: ServerSet) throws {
     try campaign(candidate)
     for voter in voters { try exchange(.requestVote, from: candidate, to: voter) }
@@ -15,7 +16,7 @@ extension CheckedCluster {
       """)
   }
 
-  /// The candidate's timer runs out, and it requests all votes.
+  /// Fires the candidate's election timer and checks that it moves to the next term.
   @discardableResult
   public mutating func campaign(_ candidate: ServerID) throws -> Step {
     let term = status(candidate)?.term ?? .zero
@@ -29,18 +30,18 @@ extension CheckedCluster {
     return step
   }
 
-  /// All cut links between servers work again.
+  /// Restores all cut links between servers.
   public mutating func reconnect() {
     world { $0.mend(from: $0.servers, to: $0.servers) }
   }
 
-  /// Whether the server leads.
+  /// Returns whether the server is the leader.
   public func leads(_ id: ServerID) -> Bool { status(id)?.isLeader == true }
 
-  /// The server's role, or nil while it is down.
+  /// Returns the server's role, or nil if it is down.
   public func role(_ id: ServerID) -> Role? { status(id)?.role }
 
-  /// The server's term.
+  /// Returns the server's term, or zero if it is down.
   public func term(_ id: ServerID) -> Term { status(id)?.term ?? .zero }
 }
 
@@ -51,7 +52,7 @@ extension Step {
     return nil
   }
 
-  /// What the server does about a RequestVote, in words.
+  /// A description of the server's response to a RequestVote.
   public var verdict: String { vote.map { $0.granted ? "grants its vote" : "refuses its vote" } ?? "does not reply" }
 
   /// The reply to an AppendEntries, if the server sent one.
@@ -60,7 +61,7 @@ extension Step {
     return nil
   }
 
-  /// The servers that were sent a message of this kind.
+  /// Returns the servers that were sent a message of this kind.
   public func receivers(of kind: Message.Kind) -> ServerSet {
     sent.reduce(into: []) { if $1.message.kind == kind { $0.insert($1.receiver) } }
   }

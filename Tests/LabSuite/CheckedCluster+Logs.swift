@@ -2,34 +2,34 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// Entries of these terms, whose commands name their positions.
+/// Creates entries with the given terms. Each entry's command is its position, such as "2.5".
 public func entries(_ terms: [Term], after index: Index = .zero) -> [Entry] {
   zip(terms, index.next...).map { term, index in Entry(term: term, .command(Array("\(term).\(index)".utf8))) }
 }
 
-/// A command that reads like this.
+/// Creates a command from text.
 public func command(_ text: String) -> [UInt8] { Array(text.utf8) }
 
-/// A command that reads like this number.
+/// Creates a command from a number, such as "c7".
 public func command(_ number: Int) -> [UInt8] { command("c\(number)") }
 
-/// A link on which every message takes as long, so that none overtakes another.
+/// A link with constant latency, which never reorders messages.
 public let inOrder = Link(latency: .milliseconds(2) ... .milliseconds(2))
 
-/// Steps of stories about logs.
+/// Scenario helpers for logs.
 extension CheckedCluster {
-  /// The terms of a server's entries.
+  /// Returns the terms of a server's entries.
   public func terms(_ id: ServerID) -> [Term] { log(id).map(\.term) }
 
-  /// A server's commit index.
+  /// Returns a server's commit index.
   public func commitIndex(_ id: ServerID) -> Index { status(id)?.commitIndex ?? .zero }
 
-  /// What a leader knows of a follower.
+  /// Returns a leader's replication progress for a follower.
   public func progress(of follower: ServerID, at leader: ServerID) -> Status.Follower? {
     status(leader)?.followers.first { $0.id == follower }
   }
 
-  /// Delivers messages between a leader and a follower until none is on its way, and returns the number of conflicts.
+  /// Delivers messages between a leader and a follower until none are in flight. Returns the number of conflicts.
   public mutating func converse(_ leader: ServerID, with follower: ServerID) throws -> Int {
     var refusals = 0
     for _ in 1...10_000 {
@@ -44,7 +44,7 @@ extension CheckedCluster {
     throw Violation(.cost, "\(leader) and \(follower) exchanged more than 10,000 messages without converging.")
   }
 
-  /// Throws unless all of these servers hold the same log, and know all of it to be committed.
+  /// Throws unless all of these servers have identical, fully committed logs.
   public func expectSameLogs(of group: ServerSet) throws {
     guard let first = group.first(where: { _ in true }) else { return }
     for id in group {
@@ -65,7 +65,7 @@ extension CheckedCluster {
 
   private func end(of id: ServerID) -> LogPosition { status(id)?.last ?? .origin }
 
-  /// A leader's request.
+  /// Creates an AppendEntries request.
   public func append(
     _ entries: [Entry], after previous: LogPosition, of term: Term, committed commitIndex: Index = .zero,
     number: RequestNumber = .zero
@@ -74,10 +74,10 @@ extension CheckedCluster {
       AppendEntries(term: term, number: number, previous: previous, entries: entries, commitIndex: commitIndex))
   }
 
-  /// A candidate's request.
+  /// Creates a RequestVote request.
   public func request(of term: Term, last: LogPosition) -> Message { .requestVote(RequestVote(term: term, last: last)) }
 
-  /// A follower's reply to the request of this number.
+  /// Creates an AppendEntries reply.
   public func reply(
     _ outcome: AppendEntries.Reply.Outcome, of term: Term, number: RequestNumber = .zero
   ) -> Message {
@@ -86,7 +86,7 @@ extension CheckedCluster {
 }
 
 extension CheckedCluster where Server: ReplicatedLog {
-  /// All faults heal, a command is committed, and all logs are equal.
+  /// Heals all faults, commits a command, and checks that all logs converge.
   public mutating func recover() throws {
     try heal()
     try run(for: .seconds(1))
@@ -96,5 +96,5 @@ extension CheckedCluster where Server: ReplicatedLog {
   }
 }
 
-/// The position of an entry.
+/// Creates a log position.
 public func at(_ term: Term, _ index: Index) -> LogPosition { LogPosition(term: term, index: index) }

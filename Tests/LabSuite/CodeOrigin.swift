@@ -2,12 +2,14 @@ import Foundation
 import SuiteProtocol
 import Synchronization
 
-/// Says whose code `swift test` tests: a student must not take the solution's results for their own.
+/// Reports whose code `swift test` is testing, so that students do not mistake the reference solution's results for
+/// their own.
 enum CodeOrigin {
   private static let announced = Mutex<Set<Int>>([])
   private static let root = URL(filePath: #filePath).appending(path: "../../..").standardized
 
-  /// Prints a line before the first test of a lesson. `lab`, which asks for a ledger, has said it already.
+  /// Prints a line before a lesson's first test. Prints nothing when the suite is run by `lab`, which reports this
+  /// itself.
   static func announce(_ lesson: Int) {
     guard SuiteOptions.current.ledger == nil, announced.withLock({ $0.insert(lesson).inserted }),
       let labs = try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: "Labs").path),
@@ -21,8 +23,8 @@ enum CodeOrigin {
     }
   }
 
-  /// The lessons that the package is asked to build from `Labs/`. They are read here, because a flag for the compiler
-  /// would have this module built anew whenever they change.
+  /// The lessons that are built from `Labs/`. The list is read at run time, because a compiler flag would force this
+  /// module to be rebuilt whenever the list changes.
   private static var mine: [Int] {
     if let mine = SuiteOptions.current.mine { return mine }
     let package = try? String(contentsOf: root.appending(path: "Package.swift"), encoding: .utf8)

@@ -2,7 +2,7 @@ import Foundation
 import SuiteProtocol
 import Synchronization
 
-/// The file of a suite's results. Each event is written when it happens, so it survives a crash of the process.
+/// The file that receives the suite's results. Each event is written immediately, so it survives a process crash.
 enum EventStream {
   private static let file = Mutex(
     SuiteOptions.current.ledger.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666) })

@@ -1,16 +1,16 @@
 import Foundation
 import Synchronization
 
-/// Gives each failure of a test files of its own. A test can play several scenarios with the same servers and seed, and
-/// a later one must not replace what an earlier one has left.
+/// Gives each failure of a test its own files. A test can run several scenarios with the same server count and seed,
+/// and a later failure must not overwrite the files of an earlier one.
 enum FailureFiles {
-  /// How often each test has failed so far.
+  /// The number of failures of each test so far.
   private static let counts = Mutex<[String: Int]>([:])
 
-  /// What tells the name of a file for a test's next failure from those for its earlier ones.
+  /// Returns the file name suffix that distinguishes a test's next failure from its earlier ones.
   static func suffix(for test: String) -> String { counts.withLock { $0[test].map { "-\($0 + 1)" } ?? "" } }
 
-  /// Counts a failure. If there is a trace, its files are copied, under the number of the test's earlier failures.
+  /// Counts a failure. If there is a trace, copies its files to names that include the failure's zero-based number.
   static func keep(_ trace: String?, of test: String) {
     let number = counts.withLock { $0.updateValue($0[test, default: 0] + 1, forKey: test) ?? 0 }
     guard let trace else { return }

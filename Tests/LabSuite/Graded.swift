@@ -2,15 +2,15 @@ import Foundation
 import SuiteProtocol
 import Testing
 
-/// Reports a test to the ledger, with its points and the part of the paper that it is about.
+/// A trait that reports a test to the event stream, with its points and the section of the paper that it covers.
 public struct Graded: TestTrait, TestScoping {
   let section: String
   /// The path of the test's source file.
   var file: String?
-  /// What the test is worth if no table lists it.
+  /// The test's points if no table lists it.
   var defaultPoints: Int?
 
-  /// Writes down that the test begins and ends, around every one of its cases.
+  /// Reports the start and end of each test case.
   public func provideScope(
     for test: Test, testCase: Test.Case?, performing body: @Sendable () async throws -> Void
   ) async throws {
@@ -40,31 +40,31 @@ public struct Graded: TestTrait, TestScoping {
 }
 
 extension Trait where Self == Graded {
-  /// The test is about this part of the paper. Its points are in the `points.txt` of its folder.
+  /// Marks a graded test that covers this section of the paper. Its points are in its folder's `points.txt`.
   public static func graded(_ section: String, file: String = #filePath) -> Graded {
     Graded(section: section, file: file)
   }
 
-  /// The test is worth this many points, and is about this part of the paper.
+  /// Marks a graded test that is worth `points` and covers this section of the paper.
   @available(*, deprecated, message: "use graded(_:) and list the test in points.txt")
   public static func graded(_ points: Int, _ section: String) -> Graded {
     Graded(section: section, defaultPoints: points)
   }
 
-  /// The test belongs to an exercise that goes beyond the lesson. It has 0 points in `points.txt`, and runs only if it
-  /// is selected by name (`onlyByName`).
+  /// Marks a test for an optional exercise. It has 0 points in `points.txt` and runs only when selected by name
+  /// (`onlyByName`).
   public static func exercise(_ section: String) -> Graded { Graded(section: section, defaultPoints: 0) }
 }
 
 extension Trait where Self == ConditionTrait {
-  /// These tests run only if `lab test --only` chooses them.
+  /// Enables the tests only when `lab test --only` selects them.
   public static var onlyByName: Self {
     .enabled(if: SuiteOptions.current.runsExercises, "this is an optional exercise; run it with `lab test --only`")
   }
 }
 
 extension Test {
-  /// The suite and the function, as in `FirstLeader/isElected`: what `--only` and `replay` take.
+  /// The suite and function name, such as `FirstLeader/isElected`, as accepted by `--only` and `lab replay`.
   var shortName: String {
     let path = String(describing: id).split(separator: "/").prefix(2).joined(separator: "/")
     let withoutModule = path.drop { $0 != "." }.dropFirst()

@@ -2,10 +2,10 @@ import Checkers
 import Vocabulary
 
 extension Lab {
-  /// Fails if a server keeps a part of a snapshot although another server leads by now.
+  /// Fails if a server keeps a partial snapshot after a new leader takes over.
   ///
-  /// Two copies of the server receive a part of which only the bytes differ, so that a server may count what it
-  /// receives.
+  /// Two copies of the server receive chunks that differ only in content, and must end up equal. This still allows a
+  /// server to keep statistics about the chunks that it receives.
   public func expectDropsHalfSnapshot(_ fresh: Server, _ id: ServerID) throws {
     let last = LogPosition(term: 1, index: 9)
     let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2, 3]))

@@ -7,18 +7,18 @@ import SuiteProtocol
 import Testing
 import Vocabulary
 
-/// The lab of a lesson: it plays the runs of a test, and reports violations.
+/// The test harness of a lesson. It runs a test's scenarios and reports violations.
 public struct Lab<Server: RaftServer>: Sendable {
   private let lesson: Int
-  /// What a person can ask of the servers, besides what any server does.
+  /// The additional commands that the servers support in an interactive replay.
   private let abilities: [Ability<Server>]
 
   private var options: SuiteOptions { .current }
 
-  /// After this many failing runs a test is not played on with further seeds. For a grade one is enough.
+  /// The number of failing runs after which a test stops trying seeds. The grader needs only one.
   private static var enoughFailures: Int { TestedCode.isRemote ? 1 : 3 }
 
-  /// The lab of this lesson.
+  /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, []) }
 
   private init(_ lesson: Int, _ abilities: [Ability<Server>]) {
@@ -26,15 +26,15 @@ public struct Lab<Server: RaftServer>: Sendable {
     self.abilities = abilities
   }
 
-  /// Plays a scenario, once for each seed.
+  /// Runs a scenario once for each seed.
   ///
   /// - Parameters:
-  ///   - servers: how many servers there are.
-  ///   - voters: the servers that are the cluster at the beginning, if not all of them.
-  ///   - seeds: how many seeds to try. One stands for a script, in which chance decides nothing.
-  ///   - absent: servers that are not started, because the scenario plays them.
-  ///   - counters: what must have occurred in all runs together. Otherwise the test fails: it has not tested what it is
-  ///     about.
+  ///   - servers: the number of servers.
+  ///   - voters: the voters of the initial configuration. The default is all servers.
+  ///   - seeds: the number of seeds to try. Use 1 for a scripted scenario that does not depend on randomness.
+  ///   - absent: servers to leave down, because the scenario sends messages in their place.
+  ///   - counters: events that must each occur in at least one run. Otherwise the test fails, because it did not
+  ///     exercise the behavior that it targets.
   ///   - story: the scenario.
   public func examine(
     servers: Int, voters: ServerSet? = nil, seeds: Int = 1, absent: ServerSet = [], settings: Settings = Settings(),
@@ -46,7 +46,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", voters: voters, absent: absent, settings: settings, link: link, story: story
     )
-    // Servers of a kind that the test itself has made run where the test does, and so does what they are made of.
+    // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
     let runs = options.runs(servers: servers, seeds: seeds)
     if let player = options.player { return runs.prefix(1).forEach { open(scenario, $0, for: player) } }
@@ -84,7 +84,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     }
   }
 
-  /// Lets a person play with a run, and ends the process then. A run that passes is not the one that failed.
+  /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `wanted` is `.any`.
   private func open(_ scenario: Scenario<Server>, _ run: Run, for wanted: SuiteOptions.Player) {
     var player = RunPlayer(scenario, run, abilities: abilities)
     guard wanted == .any || player.violation != nil else { return }
@@ -92,20 +92,20 @@ public struct Lab<Server: RaftServer>: Sendable {
     _exit(0)
   }
 
-  /// Starts a server by itself, without a cluster around it.
+  /// Starts a standalone server, without a simulated cluster.
   public func start(
     _ id: ServerID, in configuration: Configuration, settings: Settings = Settings(), from disk: DiskImage = DiskImage()
   ) throws -> (server: Server, effects: [Effect]) {
     try Server.boot(id, in: configuration, settings: settings, from: disk)
   }
 
-  /// Checks a part of the code under test, which needs no run.
+  /// Runs a component test, which needs no simulation.
   public func inspect(at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void) {
     CodeOrigin.announce(lesson)
     let test = Test.current?.shortName ?? "?"
     let run = Run.direct
     EventStream.write(.run(run), of: test)
-    // The parts of code that runs in another process are out of reach.
+    // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
     let (violation, printed) = Printout.collect { () -> Violation? in
       do {
@@ -119,7 +119,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     if let violation { fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed), at: location) }
   }
 
-  /// Keeps what the code under test has printed, for the case that the test passes.
+  /// Reports the output of the code under test, so that it can be shown even if the test passes.
   private func keep(_ printed: String, of test: String) {
     if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
@@ -137,7 +137,7 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   // MARK: Judging
 
-  /// A test that reached an open hole has not passed, whatever else it found.
+  /// A test that reached an unfilled hole cannot pass, even if it found no violation.
   private var openHole: Violation? {
     Holes.reached.isEmpty ? nil : Violation(.unjudged, "Not judged yet: this test also needs \(Holes.reached.holes).")
   }
@@ -161,7 +161,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     Issue.record("\(failure.report)", sourceLocation: location)
   }
 
-  /// The file for the recording of a run, for a page. Nil if pages are not requested, or cannot be written.
+  /// Returns the path for a run's recording, or nil if pages were not requested or their folder cannot be created.
   private func recordingFile(about test: String, _ run: Run) -> String? {
     guard let folder = options.pages, !TestedCode.isRemote,
       (try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)) != nil
@@ -171,24 +171,24 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 }
 
-// What the servers of the later lessons can be asked for.
+// The servers of later lessons support additional playground commands.
 
 extension Lab where Server: ReplicatedLog {
-  /// The lab of this lesson.
+  /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [.propose]) }
 }
 
 extension Lab where Server: CompactedLog {
-  /// The lab of this lesson.
+  /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [.propose, .compact]) }
 }
 
 extension Lab where Server: Reconfigurable {
-  /// The lab of this lesson.
+  /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove]) }
 }
 
 extension Lab where Server: LeadershipTransferring {
-  /// The lab of this lesson.
+  /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove, .lead]) }
 }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The most memory that this process has held so far, in MiB. What the systems differ in stands here.
+/// Returns the peak resident memory of this process in MiB. Linux reports it in KiB, and macOS in bytes.
 func peakMemoryMiB() -> Int {
   var usage = rusage()
   #if os(Linux)

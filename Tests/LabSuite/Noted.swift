@@ -2,13 +2,13 @@ import Foundation
 import SuiteProtocol
 import Synchronization
 
-/// The cases of a test's loop: `for (log, index) in noted(cases)`. If the code under test traps or hangs, the report
-/// says which of them it was called with.
+/// Wraps the cases of a test loop, as in `for (log, index) in noted(cases)`. If the code under test traps or hangs, the
+/// report shows the current case.
 public func noted<Cases: Sequence>(_ cases: Cases, file: String = #filePath, line: Int = #line) -> Noted<Cases> {
   Noted(cases, at: "\(file)\t\(line)")
 }
 
-/// Goes through cases, and writes down the current one where `lab` finds it after the process has ended.
+/// A sequence that writes its current element to a file, which `lab` reads after the process has exited.
 public final class Noted<Cases: Sequence>: Sequence, IteratorProtocol {
   private var rest: Cases.Iterator
   private let place: String
@@ -20,7 +20,7 @@ public final class Noted<Cases: Sequence>: Sequence, IteratorProtocol {
 
   deinit { OpenLoops.note(nil, at: place) }
 
-  /// The next case.
+  /// Returns the next case.
   public func next() -> Cases.Element? {
     let current = rest.next()
     OpenLoops.note(current.map { $0 as Any }, at: place)
@@ -28,12 +28,12 @@ public final class Noted<Cases: Sequence>: Sequence, IteratorProtocol {
   }
 }
 
-/// The loops that are under way, the outermost first. In their file each has a line: its place, its case, and the parts
-/// of that case, with tabs between them.
+/// The active loops, outermost first. Each has one tab-separated line in the file: its source location, its current
+/// case, and the elements of that case if it is a tuple.
 private enum OpenLoops {
   private static let lines = Mutex<[String]>([])
 
-  /// Only a test that is played again for its trace takes the time.
+  /// Records the current case. To save time, this happens only when a test is rerun with tracing.
   static func note(_ current: Any?, at place: String) {
     guard let trace = SuiteOptions.current.trace else { return }
     let line = current.map { current in

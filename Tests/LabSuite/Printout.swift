@@ -1,21 +1,20 @@
-// The C library's `stdout` is older than Swift's rules for threads.
+// The C library's `stdout` has no concurrency annotations.
 @preconcurrency import Foundation
 import SuiteProtocol
 
-/// What the code under test prints stands in the report of the run in which it was printed.
+/// Captures the output of the code under test for the report of the current run.
 ///
-/// During a run, output goes to a file of its own, and afterwards to where it went before. That needs tests that run
-/// one at a time, as `lab` runs them.
+/// During a run, standard output is redirected to a file. This requires tests to run serially, as they do under `lab`.
 enum Printout {
-  /// So many lines are shown, the last ones.
+  /// The number of trailing lines to show.
   private static let lines = 12
-  /// So much of the output is read, in bytes.
+  /// The number of trailing bytes to keep.
   private static let length = 8192
 
-  /// Whether each line is written as soon as it ends: it must not be lost if the next statement traps.
+  /// Whether standard output is line-buffered. It must be, or a line could be lost when the next statement traps.
   private static let isWrittenAtOnce = setvbuf(stdout, nil, _IOLBF, 0) == 0
 
-  /// Runs a body, and returns the end of what it printed.
+  /// Runs `body` and returns its result and the last lines that it printed.
   static func collect<Result>(_ body: () throws -> Result) rethrows -> (result: Result, printed: String) {
     guard SuiteOptions.current.ledger != nil, isWrittenAtOnce, let file = makeFile() else { return (try body(), "") }
     defer { close(file) }
@@ -37,7 +36,7 @@ enum Printout {
     }
   }
 
-  /// Runs a body whose output is of no interest.
+  /// Runs `body` and discards its output.
   static func discard<Result>(_ body: () -> Result) -> Result {
     fflush(nil)
     let (former, nowhere) = (dup(1), open("/dev/null", O_WRONLY))
@@ -51,7 +50,7 @@ enum Printout {
     return body()
   }
 
-  /// A file that `lab` reads if the process ends, or one without a name.
+  /// Opens the capture file. With tracing, `lab` reads the file if the process crashes. Otherwise the file is unlinked.
   private static func makeFile() -> Int32? {
     let folder = FileManager.default.temporaryDirectory.path
     let path = SuiteOptions.current.trace.map { $0 + ".printed" } ?? "\(folder)/printed-\(getpid())"
@@ -60,7 +59,7 @@ enum Printout {
     return file < 0 ? nil : file
   }
 
-  /// The last lines of a file. All of it goes to where output went before.
+  /// Copies the file to standard output and returns its last lines.
   private static func end(of file: Int32) -> String {
     var bytes = [UInt8](repeating: 0, count: length)
     var text: [UInt8] = []

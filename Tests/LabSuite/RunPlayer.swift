@@ -7,27 +7,27 @@ import SuiteProtocol
 import TerminalPlayer
 import Vocabulary
 
-/// Shows a run of a test to a person, event after event. After any of them the person can take over: a cluster is a
-/// value, and goes on from there with other events than the test's.
+/// Plays back a test run one event at a time. The user can take control after any event and continue the run
+/// differently, because a cluster is a value that can be copied.
 struct RunPlayer<Server: RaftServer> {
-  /// What the run breaks, if it breaks anything.
+  /// The violation that ends the test's run, if any.
   let violation: Violation?
   private let scenario: Scenario<Server>
   private let run: Run
   private let abilities: [Ability<Server>]
-  /// How many events the test's run has.
+  /// The number of events in the test's run.
   private let length: Int
   private var playground: Playground<Server>
-  /// Whether the person has taken over.
+  /// Whether the user has taken control.
   private var isOwn = false
-  /// The latest event of the test's run that was shown.
+  /// The last event of the test's run that was shown.
   private var branch: Int
-  /// The simulated time that has passed in the player, and not yet in the cluster.
+  /// The playback time that the cluster has yet to simulate.
   private var owed = Duration.zero
-  /// Whether the person wants to type orders.
+  /// Whether the user has switched from the full-screen player to typed commands.
   private(set) var isOver = false
 
-  /// A player that stands right before the last event of a run that fails, or after the first one of a run that passes.
+  /// Creates a player positioned before the last event of a failing run, or after the first event of a passing run.
   init(_ scenario: Scenario<Server>, _ run: Run, abilities: [Ability<Server>]) {
     (self.scenario, self.run, self.abilities) = (scenario, run, abilities)
     let (cluster, violation) = scenario.record(of: run)
@@ -42,15 +42,15 @@ struct RunPlayer<Server: RaftServer> {
   /// The number of events so far.
   private var place: Int { cluster.coverage.events }
 
-  /// Whether the test's run is at its end.
+  /// Whether playback has reached the end of the test's run.
   private var isAtEnd: Bool { !isOwn && place >= length }
 
-  /// What is broken now, if anything is.
+  /// The violation in the current state, if any.
   private var broken: Violation? { isAtEnd ? violation : playground.violation }
 
-  // MARK: Orders
+  // MARK: Commands
 
-  /// Does what the person has typed, and returns what happened then, and how the servers are.
+  /// Executes a line of user input and returns the resulting events and server states as text.
   mutating func execute(_ line: String) -> String {
     let words = line.split(separator: " ")
     if words.first == "to" {
@@ -67,7 +67,7 @@ struct RunPlayer<Server: RaftServer> {
       return
         "The run cannot continue after a rule violation. Go back first, for example with `to \(max(1, length - 1))`."
     } else {
-      guard let order = order(for: line), playground.execute(order) > 0 else {
+      guard let command = playgroundCommand(for: line), playground.execute(command) > 0 else {
         return "That command is unknown, or not possible in the current state."
       }
       isOwn = true
@@ -75,21 +75,21 @@ struct RunPlayer<Server: RaftServer> {
     return picture(after: known)
   }
 
-  /// Plays the test's run again, up to an event.
+  /// Reruns the test up to the given event.
   private mutating func go(to event: Int) {
     playground = Playground(from: scenario.record(of: run, until: event).cluster, abilities: abilities)
     (isOwn, branch) = (false, event)
   }
 
-  /// The order for a key or a typed line. An empty line plays the next event.
-  private func order(for line: String) -> PlaygroundCommand? {
+  /// Parses a key or a typed line into a command. An empty line runs the next event.
+  private func playgroundCommand(for line: String) -> PlaygroundCommand? {
     if let key = Key(typed: line) { return key.order(in: cluster, proposing: "x") }
     return line.isEmpty ? .step : PlaygroundCommand(line)
   }
 
-  // MARK: Words
+  // MARK: Output
 
-  /// What has happened since the trace had so many records; how the servers are; and which rule is broken, if one is.
+  /// Describes the events after the first `known` trace records, the state of the servers, and any violation.
   private func picture(after known: Int = 0) -> String {
     let columns = SuiteOptions.current.columns
     let chart = cluster.trace?.chart(last: known == 0 ? 8 : 24, after: known, columns: columns) ?? ""
@@ -101,12 +101,12 @@ struct RunPlayer<Server: RaftServer> {
     return ([chart, servers] + (verdict ?? [])).joined(separator: "\n\n")
   }
 
-  /// Where the person is.
+  /// The input prompt, which shows the current position in the run.
   var prompt: String { whereabouts + "> " }
 
   private var whereabouts: String { "\(cluster.now) ms, \(isOwn ? "manual control" : "event \(place) of \(length)")" }
 
-  /// What the person can do.
+  /// The help text and the current state.
   private var introduction: String {
     """
     \(scenario.test) with \(run.servers == 1 ? "1 server" : "\(run.servers) servers") and seed \(run.seed).
@@ -124,18 +124,18 @@ struct RunPlayer<Server: RaftServer> {
 
   // MARK: Playing
 
-  /// Plays in the demo's player. Without a terminal, or when the person asks for it, orders are typed.
+  /// Starts the full-screen player. Falls back to typed commands if there is no terminal or the user requests them.
   mutating func play() {
-    guard RawTerminal.isThere else { return obeyLines() }
+    guard RawTerminal.isThere else { return executeLines() }
     let hasColours = ProcessInfo.processInfo.environment["NO_COLOR", default: ""].isEmpty
     var player = Player(self, at: Pace(isPaused: true), hasColours: hasColours)
     _ = try? player.play()
     self = player.show
-    if isOver { obeyLines() }
+    if isOver { executeLines() }
   }
 
-  /// Obeys the lines of the process's input, until there are no more, or until `q`.
-  private mutating func obeyLines() {
+  /// Executes commands from standard input until the input ends or the user types `q`.
+  private mutating func executeLines() {
     print(introduction)
     while true {
       print("\n" + prompt, terminator: "")
@@ -149,15 +149,15 @@ struct RunPlayer<Server: RaftServer> {
 }
 
 extension RunPlayer: Playable {
-  /// The test's run stops at its end, and the person's own at a broken rule.
+  /// Advances playback. The test's run stops at its last event, and a user-controlled run stops at a violation.
   mutating func play(for duration: Duration) {
     guard duration > .zero, !isAtEnd, broken == nil else { return }
     owed += duration
     let (start, end) = (cluster.now, cluster.now + max(.zero, owed))
     if isOwn {
-      obeyQuietly("run \(Int(owed / .milliseconds(1)))")
+      executeQuietly("run \(Int(owed / .milliseconds(1)))")
     } else {
-      // Each step plays the run from its beginning, so the steps grow.
+      // Each seek reruns the test from the start, so the step size doubles to limit the number of reruns.
       let first = branch
       while cluster.now < end, branch < length { go(to: min(length, branch + max(1, branch - first))) }
     }
@@ -167,24 +167,24 @@ extension RunPlayer: Playable {
   mutating func press(_ key: Key) {
     owed = .zero
     switch key {
-    case .step: obeyQuietly("")
+    case .step: executeQuietly("")
     case .back: go(to: isOwn ? branch : max(1, branch - 1))
     case .nextScene: go(to: isAtEnd ? 1 : length)
-    case .server(let number): obeyQuietly("\(number)")
-    case .cut: obeyQuietly("c")
-    case .stall: obeyQuietly("w")
-    case .propose: obeyQuietly("p")
+    case .server(let number): executeQuietly("\(number)")
+    case .cut: executeQuietly("c")
+    case .stall: executeQuietly("w")
+    case .propose: executeQuietly("p")
     case .orders: isOver = true
     case .pause, .faster, .slower, .end: break
     }
   }
 
-  /// What the code under test prints would spoil the picture.
-  private mutating func obeyQuietly(_ line: String) {
+  /// Executes a command and discards the output of the code under test, which would corrupt the display.
+  private mutating func executeQuietly(_ line: String) {
     _ = Printout.discard { Watchdog.shared.watch(scenario.test) { execute(line) } }
   }
 
-  /// From top to bottom: the servers, the latest events, the rule that is broken, and the keys.
+  /// Lays out the screen from top to bottom: the servers, the latest events, any violation, and the key bindings.
   func picture(at pace: Pace, in size: Size) -> [Line] {
     func lines(_ text: String) -> [Line] { text.split(separator: "\n").map { Line(String($0)) } }
     let title = Line(" \(scenario.test): \(whereabouts), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .strong)
@@ -192,7 +192,7 @@ extension RunPlayer: Playable {
     let verdict = broken.map { [Line(), Line($0.property.name, .bad)] + lines($0.explanation.wrapped) } ?? []
     let bottom = verdict + keys(at: pace)
     let room = max(1, size.lines - top.count - bottom.count)
-    // The player writes an arrow in two characters.
+    // The player uses two columns for an arrow.
     let chart = lines(cluster.trace?.chart(last: room, columns: size.columns - 2) ?? "")
     let events = chart.prefix(1) + chart.dropFirst().suffix(room - 1)
     let all = top + events + Array(repeating: Line(), count: room - events.count) + bottom

@@ -3,7 +3,7 @@ import Simulator
 import SuiteProtocol
 import Vocabulary
 
-/// A test's story, and the cluster that it is played with.
+/// A test's scenario and the setup of the cluster that it runs on.
 struct Scenario<Server: RaftServer> {
   let test: String
   let voters: ServerSet?
@@ -12,16 +12,16 @@ struct Scenario<Server: RaftServer> {
   let link: Link
   let story: (inout CheckedCluster<Server>) throws -> Void
 
-  /// A run that was played.
+  /// The result of a run.
   typealias Played = (cluster: CheckedCluster<Server>, violation: Violation?)
 
-  /// Plays one run, up to its end or its first violation, and returns what the code under test printed, too.
+  /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
   func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: Played, printed: String) {
     EventStream.write(.run(run), of: test)
     return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
   }
 
-  /// Plays a run up to its end, or up to one of its events, for a person who watches it.
+  /// Runs the scenario with tracing for the interactive player, optionally stopping after `end` events.
   func record(of run: Run, until end: Int? = nil) -> Played {
     Printout.discard { watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end) }
   }
@@ -46,14 +46,14 @@ struct Scenario<Server: RaftServer> {
     }
   }
 
-  /// Plays a run that failed once more, draws its end, and records it in a file if there is one. A run that now ends
-  /// differently is a violation of its own.
+  /// Repeats a failed run to chart its last events and, if `file` is set, record it. If the result differs from the
+  /// first run, reports a determinism violation instead.
   func replay(_ run: Run, _ violation: Violation, recordedIn file: String?) -> (Violation, Evidence) {
     guard !violation.isCostly, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
     trace.recording = file.flatMap { Recording(of: run, to: $0) }
     let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)
-    // A test that plays with servers of its own leaves the cluster as it was.
+    // A test that creates its own servers leaves the cluster's trace empty.
     let seen = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
     let chart = seen?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
@@ -66,7 +66,7 @@ struct Scenario<Server: RaftServer> {
     return (Violation(.determinism, explanation), evidence)
   }
 
-  /// Plays a run that passed once more, and returns a violation if it goes another way.
+  /// Repeats a passing run, and returns a determinism violation if it behaves differently.
   func repetition(of run: Run, as outline: String) -> Violation? {
     let (cluster, violation) = play(run, trace: nil, isRepetition: true).result
     guard violation != nil || cluster.outline != outline else { return nil }
@@ -77,7 +77,7 @@ struct Scenario<Server: RaftServer> {
 }
 
 extension Property {
-  /// Whether the servers' logs show what is wrong.
+  /// Whether the servers' logs help to explain a violation of this property.
   fileprivate var isAboutLogs: Bool {
     [
       .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .progress, .durability,
@@ -87,7 +87,7 @@ extension Property {
 }
 
 extension CheckedCluster {
-  /// The logs at the end of a run, a line for each server. Empty if no log has an entry.
+  /// The servers' logs, one per line. Empty logs are omitted.
   fileprivate var logs: String {
     let lines = servers.filter { !log($0).isEmpty }.map { id in
       let snapshot = state(id)?.snapshot.map { "  (snapshot through \($0.last.index))" } ?? ""
@@ -96,7 +96,7 @@ extension CheckedCluster {
     return lines.joined(separator: "\n")
   }
 
-  /// The terms of the last entries of a log, with a bar after the committed ones.
+  /// Formats the terms of a log's last entries, with `|` after the commit index.
   private func outline(of log: [Entry], committed: Index?) -> String {
     let first = max(0, log.count - 16)
     let beginning = first > 0 ? ["from index \(first + 1):"] : []
@@ -106,7 +106,7 @@ extension CheckedCluster {
     return (beginning + terms).joined(separator: " ")
   }
 
-  /// A summary of a run in one line. A run that is repeated has the same, almost every other run another one.
+  /// A one-line fingerprint of the run. Identical runs have the same fingerprint, and different runs almost never do.
   var outline: String {
     var random = simulation.world.random
     let servers = simulation.world.servers.map {
@@ -117,7 +117,7 @@ extension CheckedCluster {
 }
 
 extension Violation {
-  /// What went wrong, as a violation.
+  /// Converts any error to a violation.
   init(_ error: any Error) {
     let what = error is BootFailure ? "A server failed to start" : "Unexpected error"
     self = error as? Violation ?? Violation(.recovery, "\(what): \(error)")

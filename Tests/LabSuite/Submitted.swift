@@ -5,32 +5,31 @@ import Vocabulary
 #if JUDGE
   import RemoteServer
 
-  /// A server of the code under test. It runs in another process: the grader trusts nothing that runs there.
+  /// A server from the code under test. It runs in a separate process, which the grader does not trust.
   package typealias Submitted<Server: RaftServer> = RemoteServer<Server>
 #else
-  /// A server of the code under test. A grader puts another one in its place, which runs in another process.
+  /// A server from the code under test. The grader's build replaces it with a proxy for a separate process.
   package typealias Submitted<Server: RaftServer> = Server
 #endif
 
-/// Where the code under test runs.
+/// Abstracts over whether the code under test runs in this process or in a separate one.
 enum TestedCode {
   #if JUDGE
     static let isRemote = true
 
-    /// Whether a test reaches the code under test through servers of this kind.
+    /// Returns whether this server type is a proxy for the code under test.
     static func isReached<Server: RaftServer>(through kind: Server.Type) -> Bool { kind is any RemoteKind.Type }
 
-    /// Why no further run is played, or nil.
+    /// The reason to skip all further runs, or nil.
     static var refusal: Violation? {
       guard Submission.isGivenUp else { return nil }
       return Violation(.termination, "This test was skipped, because three earlier tests ran out of time or memory.")
     }
 
-    /// Plays a run, and returns why the process of the servers failed, if it did. A repetition is played with another
-    /// process.
+    /// Executes a run and returns a violation if the servers' process failed. A repetition uses a different process.
     static func play(isRepetition: Bool, _ run: () -> Void) -> Violation? {
       var limits = ServerProcess.Limits()
-      // What is sent to another process and back takes its time, above all on a busy machine.
+      // Allow extra time for interprocess communication, which is slow on a busy machine.
       limits.end = .now + .seconds(2 * SuiteOptions.current.timeLimit)
       limits.mebibytes = SuiteOptions.current.memoryLimit
       Submission.beginRun(within: limits, isRepetition: isRepetition)
@@ -50,20 +49,20 @@ enum TestedCode {
 }
 
 extension Violation {
-  /// Whether the run used up its time or its memory: to play it again would only do so again.
+  /// Whether the run exceeded its time or memory limit. Repeating such a run would only exceed the limit again.
   var isCostly: Bool { property == .termination }
 
-  /// Whether it says enough about a test, so that no further run of it is played.
+  /// Whether the violation is conclusive enough to skip the test's remaining runs.
   var endsTest: Bool { property == .termination || property == .process || property == .determinism }
 }
 
 extension Property {
-  /// A server handles an event, and that is the end of it.
+  /// Every event handler terminates.
   fileprivate static let termination = Property(
     "Termination", "Notes/reference/host.md",
     meaning: "A server handles every event quickly and with a moderate amount of memory.",
     advice: "Look for an infinite loop.")
-  /// A server does nothing but answer.
+  /// A server does not interfere with its process.
   fileprivate static let process = Property(
     "Process", "Notes/reference/host.md",
     meaning: "A server returns from every event without crashing, exiting or tampering with its process.",
@@ -72,7 +71,7 @@ extension Property {
 
 #if JUDGE
   extension Violation {
-    /// What went wrong in the process of the servers.
+    /// Converts a failure of the servers' process to a violation.
     fileprivate init(_ failure: SubmissionFailure) {
       let property: Property =
         switch failure {

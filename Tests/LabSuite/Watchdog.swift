@@ -3,9 +3,10 @@ import Foundation
 import SuiteProtocol
 import Synchronization
 
-/// Ends the process when the code under test does not come to an end, takes all memory, or calls `exit`.
+/// Terminates the process when the code under test hangs, exceeds the memory limit, or calls `exit`.
 ///
-/// Nothing inside a process can stop an endless loop, so the process ends; the ledger says during which test.
+/// An infinite loop cannot be interrupted from within the process, so the watchdog reports the current test to the
+/// event stream and exits.
 final class Watchdog: Sendable {
   static let shared = Watchdog()
 
@@ -13,7 +14,7 @@ final class Watchdog: Sendable {
   private struct Watch: @unchecked Sendable {
     let test: String
     let end: ContinuousClock.Instant
-    /// The thread that plays the test.
+    /// The thread that runs the test.
     let thread = pthread_self()
   }
 
@@ -23,14 +24,14 @@ final class Watchdog: Sendable {
 
   private init() {
     lookAgain()
-    // An orderly exit in the middle of a test must not look like an orderly end of the suite.
+    // A call to `exit` during a test must not look like a normal end of the suite.
     atexit { Watchdog.shared.exitIsCalled() }
   }
 
-  /// Runs the body, which has to come to an end within the time limit.
+  /// Runs `body`, and terminates the process if it exceeds the time limit.
   func watch<Result>(_ test: String, _ body: () throws -> Result) rethrows -> Result {
     let ticket = number.add(1, ordering: .relaxed).newValue
-    // Code in another process is ended without this one.
+    // Remote code has its own, shorter limit and can be stopped without terminating this process.
     let end = ContinuousClock.now + .seconds(SuiteOptions.current.timeLimit * (TestedCode.isRemote ? 3 : 1))
     watches.withLock { $0[ticket] = Watch(test: test, end: end) }
     defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }

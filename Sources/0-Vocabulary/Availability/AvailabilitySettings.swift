@@ -1,10 +1,10 @@
-/// Limits that keep a leader from being overrun (from lesson 7 on).
+/// Limits that protect a leader from overload (lesson 7 and later).
 public struct AvailabilitySettings: Hashable, Sendable {
-  /// How many bytes of entries may be uncommitted, as `Entry.size` counts them. A leader postpones a command with which
-  /// there would be more. If all entries are committed, a command is accepted however large it is.
+  /// The maximum total size of uncommitted entries, in bytes as measured by `Entry.size`. The leader postpones a
+  /// command that would exceed the limit. If all entries are committed, it accepts a command of any size.
   public var uncommittedBytes: Int
 
-  /// At most this many bytes of entries that are not committed.
+  /// Creates availability settings. The default limit is 64 MiB.
   public init(uncommittedBytes: Int = 1 << 26) {
     self.uncommittedBytes = uncommittedBytes
   }

@@ -1,48 +1,48 @@
-/// A server whose leader can hand its leadership to another voter (thesis §3.10, from lesson 7 on).
+/// A server that can transfer its leadership to another voter (thesis §3.10; lesson 7 and later).
 public protocol LeadershipTransferring: Reconfigurable {
-  /// Handles an administrator's request to transfer the leadership to `target`, or, if that is nil, to the voter that
-  /// is most likely to take it over.
+  /// Handles an administrator's request to transfer leadership to `target`. If `target` is nil, the leader picks the
+  /// voter that is most likely to take over.
   ///
-  /// An accepted transfer is not made yet. `Effect.reportTransfer` reports its outcome. Meanwhile the leader accepts no
-  /// commands and no membership changes.
+  /// Accepting a transfer only starts it. `Effect.reportTransfer` reports the outcome later. Until then, the leader
+  /// accepts no commands or membership changes.
   mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect])
 }
 
-/// The immediate answer to a request to transfer the leadership.
+/// The immediate reply to a leadership transfer request.
 public enum TransferAnswer: Hashable, Sendable {
-  /// The transfer to this server is under way.
+  /// The transfer to this server has started.
   case accepted(to: ServerID)
-  /// The leadership stays where it is.
+  /// The request was refused, and the leader is unchanged.
   case refused(Refusal)
 
-  /// Why a transfer is refused.
+  /// The reason for refusing a transfer.
   public enum Refusal: Hashable, Sendable {
-    /// The server does not lead. The associated value is the leader that it knows, or nil.
+    /// The server is not the leader. The associated value is the current leader, if known.
     case notLeader(ServerID?)
-    /// The server leads already.
+    /// The target is already the leader.
     case leadsAlready
-    /// The server does not vote: it is a learner, was removed, or is unknown.
+    /// The target is not a voter. It is a learner, was removed, or is unknown.
     case notVoter(ServerID)
-    /// No target was named, and no other voter has replied to the leader in this period of its quorum check or in the
-    /// one before. A leader checks this before all other reasons.
+    /// No target was given, and no other voter has replied to the leader in the current or previous quorum check
+    /// period. The leader checks this condition first.
     case noCandidate
-    /// The leadership is being transferred to this server. Try again when that has ended.
+    /// A transfer to this server is already in progress. Try again when it ends.
     case anotherTransfer(to: ServerID)
-    /// A membership change is under way. Try again when it is done.
+    /// A membership change is in progress. Try again when it completes.
     case membershipChange
   }
 }
 
 /// The outcome of a transfer that was accepted.
 public enum TransferOutcome: Hashable, Sendable {
-  /// The server does not lead any more. Its successor is the target, unless the election had another winner.
+  /// The leader stepped down. The target succeeds it unless another server wins the election.
   case steppedDown(for: ServerID)
-  /// The target did not take over within an election timeout. The server leads on, and accepts commands again.
+  /// The target did not take over within an election timeout. The server remains the leader and accepts commands again.
   case givenUp(ServerID)
 }
 
 extension TransferAnswer: CustomStringConvertible {
-  /// The answer in a few words.
+  /// A short description of the reply.
   public var description: String {
     switch self {
     case .accepted(let target): "accepted, to \(target)"
@@ -52,7 +52,7 @@ extension TransferAnswer: CustomStringConvertible {
 }
 
 extension TransferAnswer.Refusal: CustomStringConvertible {
-  /// The reason in a few words.
+  /// A short description of the reason.
   public var description: String {
     switch self {
     case .notLeader(nil): "no leader is known"
@@ -67,7 +67,7 @@ extension TransferAnswer.Refusal: CustomStringConvertible {
 }
 
 extension TransferOutcome: CustomStringConvertible {
-  /// The outcome in a few words.
+  /// A short description of the outcome.
   public var description: String {
     switch self {
     case .steppedDown(let target): "the leader has stepped down for \(target)"

@@ -1,13 +1,13 @@
-/// Why a leader accepts no command at the moment (from lesson 7 on). Try again in a moment.
+/// The reason why a leader temporarily accepts no commands (lesson 7 and later). The caller should retry shortly.
 public enum Postponement: Hashable, Sendable {
-  /// The leadership is being transferred to this server.
+  /// A leadership transfer to this server is in progress.
   case leadershipTransfer(to: ServerID)
-  /// Too many bytes of the log are not committed yet.
+  /// The uncommitted entries would exceed `AvailabilitySettings.uncommittedBytes`.
   case tooMuchUncommitted
 }
 
 extension Postponement: CustomStringConvertible {
-  /// The reason in a few words.
+  /// A short description of the reason.
   public var description: String {
     switch self {
     case .leadershipTransfer(let target): "a leadership transfer to \(target) is in progress"

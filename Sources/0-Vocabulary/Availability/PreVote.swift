@@ -1,34 +1,35 @@
-/// A server asks whether it would be elected, before it starts an election (thesis §9.6, from lesson 7 on).
+/// A request that asks whether the sender could win an election, sent before it starts one (thesis §9.6; lesson 7 and
+/// later).
 ///
-/// The question is about a term that has not begun. No server adopts it.
+/// The term in the request has not started yet, so receivers do not adopt it.
 public struct PreVote: Hashable, Sendable {
-  /// The term of the election: the one after the sender's.
+  /// The term of the proposed election: the sender's current term plus one.
   public let term: Term
-  /// Which of the sender's questions this is. The reply echoes it.
+  /// The sender's sequence number for this PreVote. The reply echoes it.
   public let number: RequestNumber
   /// The position of the sender's last entry.
   public let last: LogPosition
 
-  /// The question whether a server whose log ends at `last` would be elected in `term`.
+  /// Creates a PreVote for `term` from a server whose log ends at `last`.
   public init(term: Term, number: RequestNumber, last: LogPosition) {
     self.term = term
     self.number = number
     self.last = last
   }
 
-  /// The reply of a receiver that is in `term`.
+  /// Creates the reply to this request. `term` is the receiver's current term.
   public func reply(granted: Bool, in term: Term) -> Reply { Reply(term: term, number: number, granted: granted) }
 
-  /// The reply to a PreVote. It is no vote.
+  /// The reply to a PreVote. Granting a PreVote does not cast a vote.
   public struct Reply: Hashable, Sendable {
     /// The receiver's current term.
     public let term: Term
-    /// The number of the question.
+    /// The number of the request.
     public let number: RequestNumber
     /// Whether the receiver would vote for the sender.
     public let granted: Bool
 
-    /// A reply to the question `number`, of a receiver that is in `term`.
+    /// Creates a reply to request `number`. `term` is the receiver's current term.
     public init(term: Term, number: RequestNumber, granted: Bool) {
       self.term = term
       self.number = number

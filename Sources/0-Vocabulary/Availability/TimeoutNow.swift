@@ -1,9 +1,9 @@
-/// A leader asks a follower to start an election at once, and to succeed it (thesis §3.10, from lesson 7 on).
+/// A leader's request that a follower start an election immediately and take over (thesis §3.10; lesson 7 and later).
 public struct TimeoutNow: Hashable, Sendable {
   /// The leader's term.
   public let term: Term
 
-  /// The request of the leader of `term`.
+  /// Creates a request from the leader of `term`.
   public init(term: Term) {
     self.term = term
   }

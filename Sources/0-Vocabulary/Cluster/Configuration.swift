@@ -1,34 +1,34 @@
-/// The servers of a cluster, and which of them vote (§6).
+/// The members of a cluster, divided into voters and learners (§6).
 ///
-/// A decision needs a majority of every voter group. A cluster that is not changing has one group; a joint
-/// configuration, C_old,new, has two. A configuration without a group can decide nothing.
+/// A quorum is a majority of every voter group. A stable cluster has one group, and a joint configuration (C_old,new)
+/// has two. A configuration with no groups has no quorum.
 public struct Configuration: Hashable, Sendable {
-  /// The groups of voters, each of which must agree by a majority. None of them is empty.
+  /// The voter groups. No group is empty.
   public let groups: [ServerSet]
-  /// The servers that receive the log and never count towards a majority (thesis §4.2.1).
+  /// The servers that receive the log but do not count toward a majority (thesis §4.2.1).
   ///
-  /// No learner is in the last group. A learner that is in the first group of a joint configuration votes until the
-  /// cluster leaves that configuration.
+  /// The last group never contains a learner. A learner in the first group of a joint configuration keeps voting until
+  /// the cluster leaves that configuration.
   public let learners: ServerSet
-  /// All servers of all groups.
+  /// The union of all voter groups.
   public let voters: ServerSet
 
-  /// A configuration in which each of the groups has to agree. Empty groups are left out, and so is a learner that is
-  /// in the last group.
+  /// Creates a configuration that requires a majority of each group. Empty groups are dropped, and members of the last
+  /// group are removed from `learners`.
   public init(groups: [ServerSet], learners: ServerSet = []) {
     self.groups = groups.filter { !$0.isEmpty }
     self.learners = learners.subtracting(self.groups.last ?? [])
     voters = groups.reduce(into: []) { $0.formUnion($1) }
   }
 
-  /// A configuration in which a majority of these servers decides.
+  /// Creates a configuration with a single voter group.
   public init(voters: ServerSet, learners: ServerSet = []) {
     self.init(groups: [voters], learners: learners)
   }
 }
 
 extension Configuration {
-  /// The configuration of a server that belongs to no cluster yet: no majority exists.
+  /// The configuration of a server that has not joined a cluster yet. It has no quorum.
   public static let none = Configuration(groups: [])
 
   /// Whether this is a joint configuration, C_old,new (§6).

@@ -1,39 +1,39 @@
-/// The identifier of a server: the paper's S1, S2, S3 …
+/// The identifier of a server: S1, S2, S3 and so on, as in the paper.
 ///
-/// Identifiers are small, so that a set of servers is a word of bits (`ServerSet`).
+/// There are at most 64 identifiers, so that a `ServerSet` fits in one machine word.
 public struct ServerID: Hashable, Comparable, Sendable {
-  /// The numbers that a server can have.
+  /// The range of valid server numbers.
   public static let allowedNumbers = 1...64
 
   private let bit: UInt8
 
-  /// The server's number, one of `allowedNumbers`.
+  /// The server's number, within `allowedNumbers`.
   public var number: Int { Int(bit) + 1 }
 
-  /// The server with this number, or nil if it is not one of `allowedNumbers`.
+  /// Creates an identifier, or returns nil if `number` is outside `allowedNumbers`.
   public init?(exactly number: Int) {
     guard Self.allowedNumbers.contains(number) else { return nil }
     bit = UInt8(number - 1)
   }
 
-  /// The server with this number.
+  /// Creates the identifier with the given number.
   ///
-  /// - Precondition: the number is one of `allowedNumbers`. Numbers from outside go through `init(exactly:)`.
+  /// - Precondition: `number` is in `allowedNumbers`. Use `init(exactly:)` for untrusted input.
   public init(_ number: Int) {
     precondition(Self.allowedNumbers.contains(number), "a server number must be 1 to 64, not \(number)")
     bit = UInt8(number - 1)
   }
 
-  /// S1 comes before S2.
+  /// Orders identifiers by number.
   public static func < (left: ServerID, right: ServerID) -> Bool { left.bit < right.bit }
 }
 
 extension ServerID: ExpressibleByIntegerLiteral {
-  /// The server with this number.
+  /// Creates the identifier with the given number.
   public init(integerLiteral number: Int) { self.init(number) }
 }
 
 extension ServerID: CustomStringConvertible {
-  /// The paper's name: `S3`.
+  /// The server's name, such as `S3`.
   public var description: String { "S\(number)" }
 }

@@ -1,54 +1,54 @@
-/// A set of servers, held in the bits of one word.
+/// A set of servers, stored as a 64-bit mask.
 ///
-/// Members are visited in ascending order, so that the order of a hash table cannot affect a run.
+/// Unlike a `Set`, it iterates in ascending order, which keeps runs deterministic.
 public struct ServerSet: Hashable, Sendable {
-  /// The members as bits: the lowest stands for S1.
+  /// The bit mask of the members. The lowest bit represents S1.
   public private(set) var bits: UInt64
 
-  /// The servers whose bits are set, the lowest of which stands for S1.
+  /// Creates a set from a bit mask in which the lowest bit represents S1.
   public init(bits: UInt64) {
     self.bits = bits
   }
 
-  /// No servers.
+  /// Creates an empty set.
   public init() {
     bits = 0
   }
 
-  /// The servers S1 to S`count`.
+  /// Creates the set of servers S1 through S`count`.
   ///
-  /// - Precondition: `count` is 0 to 64.
+  /// - Precondition: `count` is in the range 0 to 64.
   public init(first count: Int) {
     precondition(0...64 ~= count, "a set must contain 0 to 64 servers, not \(count)")
     bits = count == 64 ? .max : (1 << UInt64(count)) - 1
   }
 
-  /// How many servers are in the set.
+  /// The number of servers in the set.
   public var count: Int { bits.nonzeroBitCount }
 
   private static func bit(of server: ServerID) -> UInt64 { 1 << UInt64(server.number - 1) }
 }
 
 extension ServerSet: SetAlgebra {
-  /// Whether no server is in the set.
+  /// Whether the set is empty.
   public var isEmpty: Bool { bits == 0 }
 
-  /// Whether the server is in the set.
+  /// Returns whether the set contains the server.
   public func contains(_ server: ServerID) -> Bool { bits & Self.bit(of: server) != 0 }
 
-  /// The servers that are in this set, in the other, or in both.
+  /// Returns the servers that are in either set.
   public func union(_ other: ServerSet) -> ServerSet { ServerSet(bits: bits | other.bits) }
 
-  /// The servers that are in both sets.
+  /// Returns the servers that are in both sets.
   public func intersection(_ other: ServerSet) -> ServerSet { ServerSet(bits: bits & other.bits) }
 
-  /// The servers that are in one of the sets, but not in both.
+  /// Returns the servers that are in exactly one of the two sets.
   public func symmetricDifference(_ other: ServerSet) -> ServerSet { ServerSet(bits: bits ^ other.bits) }
 
-  /// The servers of this set that are not in the other.
+  /// Returns the servers in this set that are not in `other`.
   public func subtracting(_ other: ServerSet) -> ServerSet { ServerSet(bits: bits & ~other.bits) }
 
-  /// Puts the server into the set.
+  /// Inserts the server if it is not already a member.
   @discardableResult
   public mutating func insert(_ server: ServerID) -> (inserted: Bool, memberAfterInsert: ServerID) {
     let isNew = !contains(server)
@@ -56,7 +56,7 @@ extension ServerSet: SetAlgebra {
     return (isNew, server)
   }
 
-  /// Takes the server out of the set, and returns it if it was there.
+  /// Removes the server. Returns it if it was a member, and nil otherwise.
   @discardableResult
   public mutating func remove(_ server: ServerID) -> ServerID? {
     guard contains(server) else { return nil }
@@ -64,28 +64,28 @@ extension ServerSet: SetAlgebra {
     return server
   }
 
-  /// Puts the server into the set, and returns it if it was there.
+  /// Inserts the server. Returns it if it was already a member, and nil otherwise.
   @discardableResult
   public mutating func update(with server: ServerID) -> ServerID? {
     insert(server).inserted ? nil : server
   }
 
-  /// Adds the servers of the other set.
+  /// Adds the servers in `other`.
   public mutating func formUnion(_ other: ServerSet) { bits |= other.bits }
 
-  /// Keeps only the servers that are in the other set too.
+  /// Removes the servers that are not in `other`.
   public mutating func formIntersection(_ other: ServerSet) { bits &= other.bits }
 
-  /// Keeps the servers that are in one of the sets, but not in both.
+  /// Keeps the servers that are in exactly one of the two sets.
   public mutating func formSymmetricDifference(_ other: ServerSet) { bits ^= other.bits }
 }
 
 extension ServerSet: Sequence {
-  /// Visits the members in ascending order.
+  /// An iterator over the members in ascending order.
   public struct Iterator: IteratorProtocol {
     fileprivate var bits: UInt64
 
-    /// The next member, or nil after the last.
+    /// Returns the next member, or nil if there are no more.
     public mutating func next() -> ServerID? {
       guard bits != 0 else { return nil }
       defer { bits &= bits - 1 }
@@ -93,7 +93,7 @@ extension ServerSet: Sequence {
     }
   }
 
-  /// An iterator over the members in ascending order.
+  /// Returns an iterator over the members in ascending order.
   public func makeIterator() -> Iterator { Iterator(bits: bits) }
 }
 

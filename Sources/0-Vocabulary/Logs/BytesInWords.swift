@@ -1,16 +1,16 @@
-/// Bytes in the words of traces and reports.
+/// Formats bytes for traces and reports.
 extension Collection<UInt8> {
-  /// How many there are: `1 byte`, `2 bytes`.
+  /// The size with its unit, such as `1 byte` or `2 bytes`.
   package var sizeInWords: String { count.inBytes }
 
-  /// The text that they are, in quotation marks, if they are one and short.
+  /// The bytes as quoted text, or nil unless they are at most 12 printable ASCII characters without spaces.
   package var shortText: String? {
     guard count <= 12, allSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
     return "\"\(String(decoding: self, as: UTF8.self))\""
   }
 
-  /// A command or a result of any state machine: its text, or its size and the texts between its numbers, which are a
-  /// store's keys and values: `11 bytes with "x" "1"`.
+  /// Describes a command or result without knowing its encoding. Short text is quoted. Anything else is described by
+  /// its size and any embedded text, such as a store's keys and values: `11 bytes with "x" "1"`.
   package var contentInWords: String {
     if let shortText { return shortText }
     guard count <= 32 else { return sizeInWords }
@@ -20,6 +20,6 @@ extension Collection<UInt8> {
 }
 
 extension Int {
-  /// This many bytes: `1 byte`, `2 bytes`.
+  /// This number as a size, such as `1 byte` or `2 bytes`.
   package var inBytes: String { self == 1 ? "1 byte" : "\(self) bytes" }
 }

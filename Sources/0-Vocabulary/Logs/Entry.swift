@@ -1,21 +1,22 @@
 /// One entry of the replicated log (§5.3, Figure 6).
 public struct Entry: Hashable, Sendable {
-  /// What an entry is for.
+  /// The payload of an entry.
   public enum Content: Hashable, Sendable {
-    /// A new leader's first entry, which does nothing: with it the leader commits the entries of earlier terms (§8).
+    /// The empty entry that a new leader appends. Committing it also commits the entries from earlier terms (§8).
     case noop
     /// A command for the state machine.
     case command([UInt8])
-    /// The configuration that is in force from this entry on (§6). It is stored apart, because it is rare and large.
+    /// A configuration, which takes effect as soon as it is appended (§6). The case is indirect because its payload is
+    /// large and rarely used.
     indirect case configuration(Configuration)
   }
 
-  /// The term of the leader that made the entry.
+  /// The term in which the entry was created.
   public let term: Term
-  /// What the entry is for.
+  /// The entry's payload.
   public let content: Content
 
-  /// An entry that the leader of `term` makes.
+  /// Creates an entry.
   public init(term: Term, _ content: Content) {
     self.term = term
     self.content = content
@@ -23,7 +24,7 @@ public struct Entry: Hashable, Sendable {
 }
 
 extension Entry {
-  /// The entry's length in bytes where every number takes eight, and the kind one.
+  /// The entry's nominal size in bytes, counting eight bytes per number and one for the kind.
   public var size: Int {
     switch content {
     case .noop: 9
@@ -34,7 +35,7 @@ extension Entry {
 }
 
 extension Entry.Content: CustomStringConvertible {
-  /// The content in a few words: a command as its text, if it is one and short.
+  /// A short description of the payload. A short textual command is shown in quotes.
   public var description: String {
     switch self {
     case .noop: "no-op"

@@ -1,9 +1,9 @@
 /// The index of an entry in a log (§5.3). The first entry has index 1.
 public struct Index: Hashable, Comparable, Sendable {
-  /// The index as a number: how many entries a log that ends here has had.
+  /// The index as an integer.
   public let number: UInt64
 
-  /// The index with this number.
+  /// Creates an index.
   public init(_ number: UInt64) {
     self.number = number
   }
@@ -14,29 +14,29 @@ public struct Index: Hashable, Comparable, Sendable {
   /// The index after this one.
   public var next: Index { Index(number + 1) }
 
-  /// Lower indexes come first.
+  /// Orders indexes from lowest to highest.
   public static func < (earlier: Index, later: Index) -> Bool { earlier.number < later.number }
 }
 
 extension Index: Strideable {
-  /// How many entries there are from here to `other`.
+  /// Returns the number of entries from this index to `other`.
   public func distance(to other: Index) -> Int { other.place - place }
 
-  /// The index this many entries after this one.
+  /// Returns the index that is `places` entries after this one.
   public func advanced(by places: Int) -> Index { Index(UInt64(place + places)) }
 }
 
 extension Index {
-  /// The number, limited to what an array can have: an index from outside may be larger.
+  /// The index as an `Int`, clamped to `Int.max` because an index from untrusted input may be larger.
   public var place: Int { number > UInt64(Int.max) ? .max : Int(number) }
 }
 
 extension Index: ExpressibleByIntegerLiteral {
-  /// The index with this number.
+  /// Creates an index.
   public init(integerLiteral number: UInt64) { self.init(number) }
 }
 
 extension Index: CustomStringConvertible {
-  /// The number alone.
+  /// The index in decimal.
   public var description: String { String(number) }
 }

@@ -1,23 +1,23 @@
-/// Where an entry stands: the term in which it was made, and its index.
+/// The term and index that identify a log entry.
 ///
-/// Two logs that hold entries of the same position hold the same entries up to there (Log Matching, §5.3).
-/// The order is the one of §5.4.1: the later term is the more up-to-date one, and within a term the higher index.
+/// If two logs contain an entry at the same position, they are identical through that entry (Log Matching, §5.3).
+/// Positions are ordered by term and then by index, which is the "up-to-date" comparison from §5.4.1.
 public struct LogPosition: Hashable, Comparable, Sendable {
-  /// The term of the leader that made the entry.
+  /// The term in which the entry was created.
   public let term: Term
   /// The entry's index in the log.
   public let index: Index
 
-  /// The position of the entry that was made in `term` and stands at `index`.
+  /// Creates a position.
   public init(term: Term, index: Index) {
     self.term = term
     self.index = index
   }
 
-  /// The end of an empty log.
+  /// The position before the first entry, where an empty log ends.
   public static let origin = LogPosition(term: .zero, index: .zero)
 
-  /// Whether a log that ends at `left` is less up-to-date than one that ends at `right`.
+  /// Returns whether a log that ends at `left` is less up-to-date than a log that ends at `right`.
   public static func < (left: LogPosition, right: LogPosition) -> Bool {
     left.term == right.term ? left.index < right.index : left.term < right.term
   }

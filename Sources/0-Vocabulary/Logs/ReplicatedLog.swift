@@ -1,16 +1,18 @@
-/// A server that also replicates commands (from lesson 2 on).
+/// A server that replicates a log of commands (lesson 2 and later).
 public protocol ReplicatedLog: RaftServer {
-  /// Appends a command to the log, if the server leads.
+  /// Appends a command to the log if the server is the leader.
   ///
-  /// An accepted command is not committed yet: the leader may be deposed first. It is committed when an entry is
-  /// applied *at the position that was returned*. If another entry is applied at that index, the command is lost.
+  /// An accepted command is not yet committed, and the leader may be deposed before it commits. The command has
+  /// committed once an entry is applied *at the returned position*. If an entry from another term is applied at that
+  /// index, the command was lost.
   mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect])
 
   /// Converts the commands and the snapshot from a journal in format 1 to the encoding that this server uses.
   ///
-  /// `Durable` calls it before it rewrites such a journal. All servers must convert the same entry to the same bytes.
+  /// `Durable` calls this method before it rewrites such a journal. All servers must convert a given entry to the same
+  /// bytes.
   ///
-  /// - Throws: `BootFailure`, if the state cannot be converted. The journal is unchanged then.
+  /// - Throws: `BootFailure` if the state cannot be converted. The journal is left unchanged.
   static func upgradeFormat1(_ state: PersistentState, settings: Settings) throws(BootFailure) -> PersistentState
 }
 
@@ -22,10 +24,10 @@ extension ReplicatedLog {
     state
   }
 
-  /// Appends a command to the log, if the server leads in this term.
+  /// Appends a command to the log only if the server is the leader of the given term.
   ///
-  /// A caller that has decided something as the leader of one term must not propose it as the leader of a later one:
-  /// another leader may have decided otherwise in between (braft, `Task.expected_term`).
+  /// Use this method for a command that depends on a decision made as the leader of that term. In a later term the
+  /// decision may be outdated, because another leader may have acted in between (braft, `Task.expected_term`).
   public mutating func propose(_ command: [UInt8], expecting term: Term) -> (Proposal, [Effect]) {
     let status = status
     guard status.isLeader, status.term == term else { return (.refused(leader: status.role.followed), []) }
@@ -33,18 +35,18 @@ extension ReplicatedLog {
   }
 }
 
-/// The answer to a proposed command.
+/// A server's immediate reply to a proposed command.
 public enum Proposal: Hashable, Sendable {
-  /// The leader appended it at this position.
+  /// The leader appended the command at this position.
   case accepted(at: LogPosition)
-  /// The server does not lead. `leader` is the leader that it knows, or nil.
+  /// The server is not the leader. `leader` is the current leader, if known.
   case refused(leader: ServerID?)
-  /// The server leads, and accepts no command at the moment (from lesson 7 on).
+  /// The server is the leader, but temporarily accepts no commands (lesson 7 and later).
   case postponed(Postponement)
 }
 
 extension Proposal: CustomStringConvertible {
-  /// The answer in a few words.
+  /// A short description of the reply.
   public var description: String {
     switch self {
     case .accepted(let position): "accepted at \(position)"

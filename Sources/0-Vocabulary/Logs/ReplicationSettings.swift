@@ -1,26 +1,26 @@
-/// How a leader sends entries to its followers (§5.3; thesis §10.2.2 for batching and pipelining).
+/// Settings for batching and pipelining entries to followers (§5.3; thesis §10.2.2).
 public struct ReplicationSettings: Hashable, Sendable {
-  /// How much one AppendEntries may carry. An entry that is larger goes alone.
+  /// The size limits of one AppendEntries request. An entry that exceeds the byte limit is sent by itself.
   public struct Batch: Hashable, Sendable {
     /// The maximum number of entries.
     public var entries: Int
-    /// The maximum number of bytes, as `Entry.size` counts them.
+    /// The maximum number of bytes, measured by `Entry.size`.
     public var bytes: Int
 
-    /// At most this many entries, and this many bytes.
+    /// Creates batch limits. The defaults are 512 entries and 1 MiB.
     public init(entries: Int = 512, bytes: Int = 1 << 20) {
       self.entries = entries
       self.bytes = bytes
     }
   }
 
-  /// How much one AppendEntries may carry.
+  /// The size limits of one AppendEntries request.
   public var batch: Batch
-  /// How many AppendEntries with entries a leader sends to a follower before the first of them is acknowledged.
-  /// Entries that are appended meanwhile wait, and go with the next request.
+  /// The maximum number of unacknowledged AppendEntries requests per follower, not counting heartbeats. While the
+  /// window is full, new entries wait for the next request.
   public var window: Int
 
-  /// Requests of at most a mebibyte, of which four are in flight.
+  /// Creates replication settings. By default, up to four requests of at most 1 MiB each can be in flight.
   public init(batch: Batch = Batch(), window: Int = 4) {
     self.batch = batch
     self.window = window

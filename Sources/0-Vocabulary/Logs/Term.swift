@@ -1,11 +1,11 @@
-/// A term: Raft's logical clock, and the number of an election (§5.1).
+/// Raft's logical clock. Each term begins with an election (§5.1).
 ///
-/// Terms are numbered with consecutive integers. A new server is in term 0, in which no server is ever elected.
+/// Terms are consecutive integers. A new server starts in term 0, which never has a leader.
 public struct Term: Hashable, Comparable, Sendable {
-  /// The term as a number.
+  /// The term as an integer.
   public let number: UInt64
 
-  /// The term with this number.
+  /// Creates a term.
   public init(_ number: UInt64) {
     self.number = number
   }
@@ -16,16 +16,16 @@ public struct Term: Hashable, Comparable, Sendable {
   /// The term of the next election.
   public var next: Term { Term(number + 1) }
 
-  /// Older terms come first.
+  /// Orders terms from oldest to newest.
   public static func < (older: Term, newer: Term) -> Bool { older.number < newer.number }
 }
 
 extension Term: ExpressibleByIntegerLiteral {
-  /// The term with this number.
+  /// Creates a term.
   public init(integerLiteral number: UInt64) { self.init(number) }
 }
 
 extension Term: CustomStringConvertible {
-  /// The number alone.
+  /// The term in decimal.
   public var description: String { String(number) }
 }

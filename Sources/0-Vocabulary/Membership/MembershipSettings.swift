@@ -1,22 +1,22 @@
-/// How membership changes are made (§6; thesis, chapter 4).
+/// Settings for membership changes (§6; thesis, chapter 4).
 public struct MembershipSettings: Hashable, Sendable {
-  /// In how many steps a change is made.
+  /// An algorithm for changing the configuration.
   public enum Method: Hashable, Sendable {
-    /// In two, with a joint configuration in between (§6): any servers may be added and removed in one change.
+    /// Two steps, through a joint configuration (§6). One change can add and remove any number of servers.
     case jointConsensus
-    /// In one: a single server may be added or removed, so that any two majorities still overlap (thesis §4.1).
+    /// One step that adds or removes a single server, so that old and new majorities always overlap (thesis §4.1).
     case singleServer
   }
 
-  /// In how many steps a change is made.
+  /// The algorithm that the leader uses.
   public var method: Method
-  /// In how many rounds a new server must catch up with the leader's log (thesis §4.2.1).
+  /// The maximum number of rounds that a new server gets to catch up with the leader's log (thesis §4.2.1).
   public var rounds: Int
-  /// For how many heartbeats a new server may get no further than it has been, until the change is given up, and for
-  /// how many a removed server is still replicated to after the change is committed.
+  /// The number of heartbeats without progress from a new server after which the leader aborts the change. It is also
+  /// the number of heartbeats for which the leader keeps replicating to a removed server after the change commits.
   public var patience: Int
 
-  /// Changes by this method and with these limits.
+  /// Creates membership settings.
   public init(method: Method = .jointConsensus, rounds: Int = 10, patience: Int = 20) {
     self.method = method
     self.rounds = rounds

@@ -1,14 +1,14 @@
-/// What a server shows of its cluster's membership (§6).
+/// A server's view of cluster membership (§6).
 public struct MembershipStatus: Hashable, Sendable {
-  /// The configuration that is in force: the latest in the log, or the one before the log's first entry.
+  /// The current configuration: the latest one in the log or, if the log has none, the snapshot's or the initial one.
   public let configuration: Configuration
-  /// The index of its entry, or the index before the log's first entry if it is not in the log.
+  /// The index of the configuration's entry. If the entry is not in the log, the index just before the first entry.
   public let index: Index
-  /// Leader stickiness (§6): whether the server leads, or received a message of its leader within the minimum election
-  /// timeout. Meanwhile it ignores RequestVote.
+  /// Whether the server is the leader or has heard from its leader within the minimum election timeout. While this is
+  /// true, the server ignores RequestVote (leader stickiness, §6).
   public let isSticky: Bool
 
-  /// The status of a server by whose log `configuration` is in force.
+  /// Creates a membership status.
   public init(configuration: Configuration, index: Index, isSticky: Bool) {
     self.configuration = configuration
     self.index = index

@@ -1,24 +1,25 @@
-/// A server whose cluster membership can be changed while it runs (§6, from lesson 5 on).
+/// A server that supports changing the cluster's membership at run time (§6; lesson 5 and later).
 public protocol Reconfigurable: CompactedLog {
-  /// The configuration that is in force at this server: the latest in its log.
+  /// The server's current configuration, which is the latest one in its log.
   var configuration: Configuration { get }
 
-  /// The index of that configuration in the log, or the index before the log's first entry if it is not in the log.
+  /// The index of the configuration's entry. If the entry is not in the log, the index just before the first entry.
   var configurationIndex: Index { get }
 
   /// Handles an administrator's membership change request.
   ///
-  /// An accepted change is not made yet. `Effect.announce` reports its outcome.
+  /// Accepting a change only starts it. `Effect.announce` reports the outcome later.
   mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect])
 
-  /// Declares these servers to be the cluster, without a majority: the last resort when a majority is lost for good.
+  /// Forces a new set of voters without the agreement of a majority. This is the last resort after a majority of the
+  /// servers is permanently lost.
   ///
-  /// *This can lose committed entries, and can make two clusters of one.* Whatever this server holds becomes the log;
-  /// entries that only lost servers held are gone. A server outside `voters` that still runs, or comes back, keeps its
-  /// old configuration and may commit other entries at the same indexes. So shut those servers down for good first,
-  /// choose the survivor with the most up-to-date log, and call this on that one only.
+  /// *This can lose committed entries and split the cluster in two.* This server's log becomes authoritative, so
+  /// entries stored only on the lost servers disappear. A server outside `voters` that is still running, or that comes
+  /// back, keeps its old configuration and may commit different entries at the same indexes. First shut those servers
+  /// down permanently. Then call this method on exactly one server: the survivor with the most up-to-date log.
   ///
-  /// It is refused as `notMember` if the server itself is not in `voters`.
+  /// The request is refused with `notMember` if `voters` does not include this server.
   mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect])
 }
 
@@ -30,57 +31,56 @@ public enum MembershipChange: Hashable, Sendable {
   case remove(ServerID)
   /// Replace the voters with these servers.
   case replace(with: ServerSet)
-  /// Exactly these servers are learners. A voter among them does not vote any more (from lesson 7 on; a server of
-  /// lesson 5 answers `unchanged`).
+  /// Make exactly these servers the learners, demoting any that are voters (lesson 7 and later). A lesson 5 server
+  /// refuses with `unchanged`.
   case setLearners(ServerSet)
 }
 
-/// The immediate answer to a membership change request.
+/// The immediate reply to a membership change request.
 public enum ChangeAnswer: Hashable, Sendable {
-  /// The change is under way.
+  /// The change has started.
   case accepted
-  /// Nothing changes.
+  /// The request was refused, and the configuration is unchanged.
   case refused(Refusal)
 
-  /// Why a change is refused. Of several reasons, `tooEarly` comes first, and then `anotherChange`.
+  /// The reason for refusing a change. If several apply, `tooEarly` takes precedence, followed by `anotherChange`.
   public enum Refusal: Hashable, Sendable {
-    /// The server does not lead. The associated value is the leader that it knows, or nil.
+    /// The server is not the leader. The associated value is the current leader, if known.
     case notLeader(ServerID?)
-    /// Another change is under way. Try again when it is done.
+    /// Another change is in progress. Try again when it completes.
     case anotherChange
-    /// The leader has not committed an entry of its own term yet. Try again in a moment.
+    /// The leader has not yet committed an entry from its own term. Try again shortly.
     case tooEarly
-    /// The server votes already.
+    /// The server to add is already a voter.
     case alreadyMember(ServerID)
-    /// The server does not vote, so it cannot be removed; or `resetPeers` was called on a server that is not in the new
-    /// cluster.
+    /// The server to remove is not a voter, or `resetPeers` was called on a server outside the new set of voters.
     case notMember(ServerID)
-    /// Exactly these servers vote already.
+    /// The request would not change the configuration.
     case unchanged
-    /// No voter would be left.
+    /// The change would leave the cluster without voters.
     case noVoterLeft
-    /// By the settings only one server at a time may be added or removed.
+    /// The change adds or removes several servers, but the configured method is `singleServer`.
     case moreThanOne
-    /// The leadership is being transferred. Try again when that has ended (from lesson 7 on).
+    /// A leadership transfer is in progress. Try again when it ends (lesson 7 and later).
     case leadershipTransfer
-    /// `resetPeers` was called on a server that leads, or that receives messages of its leader: a majority is not lost
-    /// (from lesson 7 on).
+    /// `resetPeers` was called on a server that is the leader or still hears from one, so the majority is not lost
+    /// (lesson 7 and later).
     case leaderIsAlive
   }
 }
 
 /// The outcome of a membership change that was accepted.
 public enum ChangeOutcome: Hashable, Sendable {
-  /// The change is made: this configuration is committed.
+  /// The change completed, and this configuration is committed.
   case done(Configuration)
-  /// The change is given up, and the configuration stays as it was: these servers did not catch up with the log.
+  /// The change was aborted because these servers did not catch up with the log. The configuration is unchanged.
   case notCaughtUp(ServerSet)
-  /// The leader was deposed. The next leader completes the change or undoes it.
+  /// The leader was deposed. The next leader will either complete the change or undo it.
   case undecided
 }
 
 extension MembershipChange: CustomStringConvertible {
-  /// The request in a few words.
+  /// A short description of the request.
   public var description: String {
     switch self {
     case .add(let id): "add \(id)"
@@ -92,7 +92,7 @@ extension MembershipChange: CustomStringConvertible {
 }
 
 extension ChangeAnswer: CustomStringConvertible {
-  /// The answer in a few words.
+  /// A short description of the reply.
   public var description: String {
     switch self {
     case .accepted: "accepted"
@@ -102,7 +102,7 @@ extension ChangeAnswer: CustomStringConvertible {
 }
 
 extension ChangeAnswer.Refusal: CustomStringConvertible {
-  /// The reason in a few words.
+  /// A short description of the reason.
   public var description: String {
     switch self {
     case .notLeader(nil): "no leader is known"
@@ -121,7 +121,7 @@ extension ChangeAnswer.Refusal: CustomStringConvertible {
 }
 
 extension ChangeOutcome: CustomStringConvertible {
-  /// The outcome in a few words.
+  /// A short description of the outcome.
   public var description: String {
     switch self {
     case .done(let configuration): "done, the voters are \(configuration)"

@@ -1,20 +1,20 @@
-/// A leader sends entries, or none as a heartbeat (Figure 2, AppendEntries RPC).
+/// A leader's request to append entries (Figure 2, AppendEntries RPC). A request without entries is a heartbeat.
 ///
 /// The paper's `leaderId` is the message's sender.
 public struct AppendEntries: Hashable, Sendable {
   /// The leader's term.
   public let term: Term
-  /// Which of the leadership's requests this is. The reply echoes it.
+  /// The request's sequence number within the leader's term. The reply echoes it.
   public let number: RequestNumber
   /// The position just before the new entries: the paper's `prevLogTerm` and `prevLogIndex`.
   public let previous: LogPosition
   /// The entries to store after `previous`.
   public let entries: [Entry]
-  /// The leader's commit index when it sends the request: the paper's `leaderCommit`. A reply is counted before
-  /// anything is sent.
+  /// The leader's commit index: the paper's `leaderCommit`. A leader that handles a reply updates its commit index
+  /// before it sends further requests.
   public let commitIndex: Index
 
-  /// A request of the leader of `term` to store `entries` after `previous`.
+  /// Creates a request to store `entries` after `previous`.
   public init(
     term: Term, number: RequestNumber = .zero, previous: LogPosition, entries: [Entry] = [], commitIndex: Index
   ) {
@@ -25,27 +25,27 @@ public struct AppendEntries: Hashable, Sendable {
     self.commitIndex = commitIndex
   }
 
-  /// The index of the last entry of the request, or that of `previous` if there are no entries.
+  /// The index of the request's last entry, or the index of `previous` if the request has no entries.
   public var lastIndex: Index { previous.index.advanced(by: entries.count) }
 
-  /// The reply of a receiver that is in `term`.
+  /// Creates the reply to this request. `term` is the receiver's current term.
   public func reply(_ outcome: Reply.Outcome, in term: Term) -> Reply {
     Reply(term: term, number: number, outcome: outcome)
   }
 
-  /// The reply to a leader.
+  /// The reply to an AppendEntries request.
   public struct Reply: Hashable, Sendable {
-    /// The outcome of the request. It says which entries it is about, so that a late or duplicate reply does no harm.
+    /// The outcome of the request. It identifies the entries concerned, so that a late or duplicate reply is harmless.
     public enum Outcome: Hashable, Sendable {
       /// The receiver's log matches the leader's up to this index.
       case matched(through: Index)
-      /// The receiver has no entry at the request's `previous`, which is `at`.
+      /// The receiver has no entry at the request's `previous` position, which is echoed in `at`.
       ///
-      /// `hint` is the highest position of the receiver's log that the leader's log may hold too. The paper's reply has
-      /// no hint, but the end of §5.3 describes it: the leader can skip a whole term at a time.
+      /// `hint` is the highest position in the receiver's log that could still match the leader's log. Figure 2 has no
+      /// such field, but the end of §5.3 describes the optimization: the leader can skip a whole term at a time.
       case conflict(at: LogPosition, hint: LogPosition)
-      /// The receiver does not follow the sender: its own term, which is the reply's `term`, is newer, or it leads that
-      /// term itself.
+      /// The receiver does not accept the sender as its leader. Either the receiver's term is higher, or the receiver
+      /// is itself the leader of that term.
       case refused
     }
 
@@ -56,7 +56,7 @@ public struct AppendEntries: Hashable, Sendable {
     /// The outcome of the request.
     public let outcome: Outcome
 
-    /// A reply to the request `number`, of a receiver that is in `term`.
+    /// Creates a reply to request `number`. `term` is the receiver's current term.
     public init(term: Term, number: RequestNumber = .zero, outcome: Outcome) {
       self.term = term
       self.number = number

@@ -1,12 +1,12 @@
 extension Message {
-  /// Which of the messages it is.
+  /// The kind of a message, without its payload.
   public enum Kind: Hashable, Sendable, CaseIterable {
     case requestVote, requestVoteReply, appendEntries, appendEntriesReply, installSnapshot, installSnapshotReply
     case preVote, preVoteReply, timeoutNow, requestVoteInTransfer
     case confirmLeadership, confirmLeadershipReply, readIndex, readIndexReply
   }
 
-  /// Which of the messages it is.
+  /// The kind of this message.
   public var kind: Kind {
     switch self {
     case .requestVote: .requestVote
@@ -28,7 +28,7 @@ extension Message {
 }
 
 extension Message.Kind: CustomStringConvertible {
-  /// The paper's name, and "reply" for the results of a call.
+  /// The name of the RPC, followed by "reply" for a reply.
   public var description: String {
     switch self {
     case .requestVote: "RequestVote"
@@ -50,7 +50,7 @@ extension Message.Kind: CustomStringConvertible {
 }
 
 extension Message.Kind {
-  /// The kind as a sentence names it: "an AppendEntries".
+  /// The name with an indefinite article, such as "an AppendEntries".
   public var withArticle: String {
     switch self {
     case .requestVote, .requestVoteReply, .preVote, .preVoteReply, .timeoutNow, .requestVoteInTransfer,

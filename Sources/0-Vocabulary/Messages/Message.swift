@@ -1,4 +1,7 @@
-/// What servers send to each other: the requests of Figures 2 and 13, and the replies.
+/// A message from one server to another.
+///
+/// The first six cases are the requests and replies from Figures 2 and 13. Lesson 7 adds four for PreVote and
+/// leadership transfer, and lesson 8 adds four for reads.
 public enum Message: Hashable, Sendable {
   /// A candidate requests a vote.
   case requestVote(RequestVote)
@@ -8,29 +11,29 @@ public enum Message: Hashable, Sendable {
   case appendEntries(AppendEntries)
   /// A follower replies to a leader.
   case appendEntriesReply(AppendEntries.Reply)
-  /// A leader sends a chunk of a snapshot. It is stored apart, because it is rare and large.
+  /// A leader sends a chunk of a snapshot. The case is indirect because its payload is large and rarely used.
   indirect case installSnapshot(InstallSnapshot)
-  /// A follower replies to a leader about a snapshot.
+  /// A follower replies to a snapshot chunk.
   case installSnapshotReply(InstallSnapshot.Reply)
-  /// A server asks whether it would be elected (from lesson 7 on).
+  /// A server asks whether it could win an election (lesson 7 and later).
   case preVote(PreVote)
-  /// A voter replies to that question.
+  /// A voter replies to a PreVote.
   case preVoteReply(PreVote.Reply)
-  /// A leader asks a follower to succeed it at once (from lesson 7 on).
+  /// A leader tells a follower to start an election immediately (lesson 7 and later).
   case timeoutNow(TimeoutNow)
-  /// The candidate of a leadership-transfer election requests a vote, with the leader's consent (from lesson 7 on).
+  /// A candidate requests a vote as part of a leadership transfer, with the leader's consent (lesson 7 and later).
   case requestVoteInTransfer(RequestVote)
-  /// A leader asks a voter whether there is a newer leader (from lesson 8 on).
+  /// A leader asks a voter to confirm that it knows of no higher term (lesson 8).
   case confirmLeadership(ConfirmLeadership)
-  /// A voter replies to that question.
+  /// A voter replies to a ConfirmLeadership request.
   case confirmLeadershipReply(ConfirmLeadership.Reply)
-  /// A server asks its leader about a client's read (from lesson 8 on).
+  /// A server asks its leader for the index to apply before serving a read (lesson 8).
   case readIndex(ReadIndex)
-  /// A leader replies to that question.
+  /// A leader replies with the read index.
   case readIndexReply(ReadIndex.Reply)
 
-  /// The sender's term, which every message carries (§5.1), and every receiver adopts if it is newer. A PreVote is
-  /// about a term that has not begun, and has none to adopt.
+  /// The sender's current term, which the receiver adopts if it is higher than its own (§5.1). For a PreVote this is
+  /// zero, because the term in that request has not started and must not be adopted.
   public var term: Term {
     switch self {
     case .requestVote(let request): request.term
@@ -52,7 +55,7 @@ public enum Message: Hashable, Sendable {
 }
 
 extension Message: CustomStringConvertible {
-  /// The message in a few words, without the term.
+  /// A short description of the message, without its term.
   public var description: String {
     switch self {
     case .requestVote(let request): "RequestVote, log ends at \(request.last)"
@@ -74,7 +77,7 @@ extension Message: CustomStringConvertible {
 }
 
 extension AppendEntries: CustomStringConvertible {
-  /// The request in a few words, without the term.
+  /// A short description of the request, without its term.
   public var description: String {
     var words = entries.isEmpty ? "heartbeat" : "AppendEntries, \(entries.count)"
     if !entries.isEmpty || previous != .origin { words += " after \(previous)" }
@@ -84,7 +87,7 @@ extension AppendEntries: CustomStringConvertible {
 }
 
 extension AppendEntries.Reply.Outcome: CustomStringConvertible {
-  /// The outcome in a few words.
+  /// A short description of the outcome.
   public var description: String {
     switch self {
     case .matched(let index): "matched through \(index)"
@@ -95,7 +98,7 @@ extension AppendEntries.Reply.Outcome: CustomStringConvertible {
 }
 
 extension InstallSnapshot.Reply.Outcome: CustomStringConvertible {
-  /// The outcome in a few words.
+  /// A short description of the outcome.
   public var description: String {
     switch self {
     case .received(let last, let bytes): "\(last) received up to byte \(bytes)"

@@ -1,13 +1,13 @@
-/// Tells the requests of one leadership apart: a reply echoes the number of the request that it answers.
+/// The sequence number of a request within a leader's term. A reply echoes the number of its request.
 ///
-/// An RPC library matches replies to requests by itself. Here messages are delayed, duplicated and reordered, and a
-/// follower can lose its disk and come back within the same term: without the number a leader could take an old reply
-/// for a current one.
+/// An RPC library would match replies to requests automatically. Here messages can be delayed, duplicated and
+/// reordered, and a follower can lose its disk and rejoin within one term. Without the number, a leader could mistake a
+/// stale reply for a current one.
 public struct RequestNumber: Hashable, Comparable, Sendable {
-  /// How many requests the leadership sent before this one.
+  /// The number as an integer, starting at 0.
   public let number: UInt64
 
-  /// The number of a request.
+  /// Creates a request number.
   public init(_ number: UInt64) {
     self.number = number
   }
@@ -18,16 +18,16 @@ public struct RequestNumber: Hashable, Comparable, Sendable {
   /// The number of the next request.
   public var next: RequestNumber { RequestNumber(number + 1) }
 
-  /// Earlier requests come first.
+  /// Orders requests from earliest to latest.
   public static func < (earlier: RequestNumber, later: RequestNumber) -> Bool { earlier.number < later.number }
 }
 
 extension RequestNumber: ExpressibleByIntegerLiteral {
-  /// The number of a request.
+  /// Creates a request number.
   public init(integerLiteral number: UInt64) { self.init(number) }
 }
 
 extension RequestNumber: CustomStringConvertible {
-  /// The number alone.
+  /// The number in decimal.
   public var description: String { String(number) }
 }

@@ -1,4 +1,4 @@
-/// A candidate requests a vote (Figure 2, RequestVote RPC).
+/// A candidate's request for a vote (Figure 2, RequestVote RPC).
 ///
 /// The paper's `candidateId` is the message's sender.
 public struct RequestVote: Hashable, Sendable {
@@ -7,20 +7,20 @@ public struct RequestVote: Hashable, Sendable {
   /// The position of the candidate's last entry: the paper's `lastLogTerm` and `lastLogIndex`.
   public let last: LogPosition
 
-  /// A request for the receiver's vote in `term`, from a candidate whose log ends at `last`.
+  /// Creates a request for a vote in `term` from a candidate whose log ends at `last`.
   public init(term: Term, last: LogPosition) {
     self.term = term
     self.last = last
   }
 
-  /// The reply to a candidate.
+  /// The reply to a RequestVote request.
   public struct Reply: Hashable, Sendable {
-    /// The voter's current term. A vote is granted for exactly this term.
+    /// The voter's current term. A granted vote is valid only in this term.
     public let term: Term
-    /// Whether the voter votes for the candidate: the paper's `voteGranted`.
+    /// Whether the vote is granted: the paper's `voteGranted`.
     public let granted: Bool
 
-    /// A reply of a voter that is in `term`.
+    /// Creates a reply. `term` is the voter's current term.
     public init(term: Term, granted: Bool) {
       self.term = term
       self.granted = granted

@@ -1,32 +1,33 @@
-/// A leader asks a voter whether there is a newer leader (thesis §6.4; etcd's MsgHeartbeat, from lesson 8 on).
+/// A leader's request that a voter confirm it knows of no higher term (thesis §6.4; lesson 8). etcd uses MsgHeartbeat
+/// for this purpose.
 ///
-/// The message says nothing about the log. It restarts no timer.
+/// The message carries no log information and restarts no timer.
 public struct ConfirmLeadership: Hashable, Sendable {
   /// The leader's term.
   public let term: Term
-  /// The round to which the question belongs, from 1 on. The reply echoes it.
+  /// The confirmation round, starting at 1. The reply echoes it.
   public let round: RequestNumber
 
-  /// The question of the leader of `term` in a round.
+  /// Creates a request for the given round.
   public init(term: Term, round: RequestNumber) {
     self.term = term
     self.round = round
   }
 
-  /// The reply of a receiver that is in `term`.
+  /// Creates the reply to this request. `term` is the receiver's current term.
   ///
-  /// The reply to a question of another term names no round. The sender may lead again by now, in the receiver's term,
-  /// and would take it for a reply in one of its new rounds.
+  /// If the request is from a different term, the reply has round zero. The sender may since have become the leader of
+  /// the receiver's term, and could otherwise mistake the reply for a confirmation of one of its new rounds.
   public func reply(in term: Term) -> Reply { Reply(term: term, round: term == self.term ? round : .zero) }
 
-  /// The reply to the question. If its term is the leader's, the voter knows no newer leader.
+  /// The reply to a ConfirmLeadership request. If its term equals the leader's, the voter knows of no newer leader.
   public struct Reply: Hashable, Sendable {
     /// The voter's current term.
     public let term: Term
-    /// The round of the question; zero if the question was of another term.
+    /// The round of the request, or zero if the request was from a different term.
     public let round: RequestNumber
 
-    /// A reply in this round, of a voter that is in `term`.
+    /// Creates a reply. `term` is the voter's current term.
     public init(term: Term, round: RequestNumber) {
       self.term = term
       self.round = round

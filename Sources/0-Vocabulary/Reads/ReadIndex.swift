@@ -1,12 +1,12 @@
-/// A server asks its leader up to which index it has to apply the log before it answers a client's read (thesis §6.4,
-/// from lesson 8 on).
+/// A server's request to its leader for a read index: the index that the server must apply before it serves a client's
+/// read (thesis §6.4; lesson 8).
 public struct ReadIndex: Hashable, Sendable {
   /// The sender's term.
   public let term: Term
-  /// The client's read.
+  /// The read that the index is for.
   public let read: ReadID
 
-  /// The question of a server that is in `term`.
+  /// Creates a request. `term` is the sender's current term.
   public init(term: Term, read: ReadID) {
     self.term = term
     self.read = read
@@ -16,12 +16,12 @@ public struct ReadIndex: Hashable, Sendable {
   public struct Reply: Hashable, Sendable {
     /// The leader's term.
     public let term: Term
-    /// The client's read.
+    /// The read that the index is for.
     public let read: ReadID
-    /// The index. Everything that was committed when the question arrived is at this index or before it.
+    /// The read index. It covers every entry that was committed when the request arrived.
     public let index: Index
 
-    /// The reply of the leader of `term`.
+    /// Creates a reply. `term` is the leader's current term.
     public init(term: Term, read: ReadID, index: Index) {
       self.term = term
       self.read = read
@@ -30,17 +30,17 @@ public struct ReadIndex: Hashable, Sendable {
   }
 }
 
-/// One read of one client.
+/// Identifies one read by one client.
 ///
-/// A client never uses a number for another call. So a late reply about a read is about this read, even if the server
-/// that asked has restarted since.
+/// A client never reuses a call number, so a late reply cannot be mistaken for the reply to another read, even if the
+/// requesting server has restarted in the meantime.
 public struct ReadID: Hashable, Sendable {
-  /// The client.
+  /// The client that requested the read.
   public let client: ClientID
-  /// The number of its call.
+  /// The client's call number.
   public let number: UInt64
 
-  /// The read that is a client's call of this number.
+  /// Creates the identifier of a client's read.
   public init(client: ClientID, number: UInt64) {
     self.client = client
     self.number = number

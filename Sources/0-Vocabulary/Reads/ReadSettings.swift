@@ -1,25 +1,25 @@
-/// How commands that only read are answered (from lesson 8 on).
+/// Settings for read-only commands (lesson 8).
 public struct ReadSettings: Hashable, Sendable {
-  /// The ways in which a leader finds out that its state is not old.
+  /// A method by which a leader ensures that a read is not stale.
   public enum Way: Hashable, Sendable, CaseIterable {
-    /// The command goes through the log, like any other (§8).
+    /// The read goes through the log like any other command (§8).
     case log
-    /// A quorum confirms that the server still leads (thesis §6.4).
+    /// A quorum confirms that the server is still the leader (thesis §6.4).
     case readIndex
-    /// The leader relies on its clock: a quorum has promised to elect no other leader for some time (thesis §6.4.1).
-    /// Without such a promise a quorum is asked.
+    /// The leader relies on a lease: a period during which a quorum has promised not to elect another leader (thesis
+    /// §6.4.1). Without a valid lease, it falls back to `readIndex`.
     case lease
   }
 
-  /// The way of this server, while it leads.
+  /// The method that this server uses when it is the leader.
   public var way: Way
-  /// By how many percent two servers' clocks may differ in speed, 0 to 99. A lease is shorter by as much. *If the
-  /// clocks differ by more, a lease read can return an old value.*
+  /// The maximum difference in clock rate between two servers, in percent (0 to 99). Leases are shortened by this
+  /// percentage. *If clocks drift by more, a lease read can return a stale value.*
   public var clockDrift: Int
 
-  /// A quorum is asked, unless told otherwise.
+  /// Creates read settings. The default method is `readIndex`.
   ///
-  /// - Precondition: `clockDrift` is 0 to 99.
+  /// - Precondition: `clockDrift` is in the range 0 to 99.
   public init(way: Way = .readIndex, clockDrift: Int = 10) {
     precondition((0...99).contains(clockDrift), "clock drift must be 0 to 99 percent, not \(clockDrift)")
     self.way = way
@@ -27,10 +27,10 @@ public struct ReadSettings: Hashable, Sendable {
   }
 }
 
-/// What a client wants of a command that only reads (from lesson 8 on).
+/// The consistency level that a client requests for a read-only command (lesson 8).
 public enum ReadConsistency: Hashable, Sendable {
-  /// The result includes every command that was completed before the call. Any server can answer.
+  /// The result reflects every command that completed before the call began. Any server can serve the read.
   case linearizable
-  /// The result is what the server has applied, however long ago that was. It answers at once.
+  /// The server responds immediately from its applied state, which may be arbitrarily stale.
   case stale
 }

@@ -1,29 +1,29 @@
-/// What a server asks of its host.
+/// An action that a server asks its host to perform.
 ///
-/// The host performs the effects of an event in order, and a crash can fall between any two of them. So what a message
-/// promises must be on the disk by effects before its `send`.
+/// The host performs an event's effects in order, and the server can crash between any two of them. Any state that a
+/// message depends on must therefore be written and synced before the `send` effect.
 public enum Effect: Hashable, Sendable {
   /// Send a message. It may arrive late, more than once, or never.
   case send(Message, to: ServerID)
-  /// Start the timer, or restart it, with a duration that the host draws from the range.
+  /// Arm or restart a timer. The host picks a random duration from the range.
   case arm(Timer, ClosedRange<Duration>)
-  /// Stop the timer.
+  /// Cancel a timer.
   case disarm(Timer)
-  /// Apply a committed entry to the state machine (from lesson 2 on).
+  /// Apply a committed entry to the state machine (lesson 2 and later).
   case apply(Entry, at: Index)
-  /// Write to the disk. Until the next `sync` a crash may undo it, in whole or in part (from lesson 3 on).
+  /// Write to the disk. Until the next `sync`, a crash may undo all or part of the write (lesson 3 and later).
   case write(DiskWrite)
-  /// Make all writes before it durable (from lesson 3 on).
+  /// Make all earlier writes durable (lesson 3 and later).
   case sync
-  /// Replace the state machine's state by a snapshot, after everything before it is applied (from lesson 4 on).
+  /// Replace the state machine's state with a snapshot, once all earlier entries are applied (lesson 4 and later).
   case restore(Snapshot)
-  /// Take a snapshot of the state machine, after everything before it is applied; the entry at this index is the last.
-  /// The host returns it through `compact`, now or later (from lesson 4 on).
+  /// Take a snapshot of the state machine once it has applied the entry at this index. The host passes the snapshot to
+  /// `compact`, either immediately or later (lesson 4 and later).
   case takeSnapshot(through: Index)
-  /// Report the outcome of the membership change that this server accepted to the administrator (from lesson 5 on).
+  /// Report the outcome of an accepted membership change to the administrator (lesson 5 and later).
   case announce(ChangeOutcome)
-  /// Report the outcome of the leadership transfer that this server accepted to the administrator (from lesson 7 on).
+  /// Report the outcome of an accepted leadership transfer to the administrator (lesson 7 and later).
   case reportTransfer(TransferOutcome)
-  /// Send a response to a client (from lesson 6 on).
+  /// Send a response to a client (lesson 6 and later).
   case respond(Response, to: ClientID)
 }

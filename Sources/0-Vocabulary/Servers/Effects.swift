@@ -1,19 +1,18 @@
 /// The effects of one event, in the order in which the host performs them.
 ///
-/// Handlers and parts write into it, one effect after the other: the order of the statements is the order of the
-/// effects.
+/// Event handlers and components append to this list. The host performs the effects in the order they were appended.
 public struct Effects: Hashable, Sendable {
-  /// The effects so far.
+  /// The effects collected so far.
   public private(set) var list: [Effect]
 
-  /// The effects so far: none, unless told otherwise.
+  /// Creates a list of effects, empty by default.
   public init(_ list: [Effect] = []) {
     self.list = list
   }
 
-  /// Adds an effect at the end.
+  /// Appends an effect.
   public mutating func append(_ effect: consuming Effect) {
-    // Most events have a few effects. They fit into the memory that is allocated with the first.
+    // Most events produce only a few effects, so one allocation is usually enough.
     if list.isEmpty { list.reserveCapacity(8) }
     list.append(effect)
   }
@@ -23,13 +22,13 @@ public struct Effects: Hashable, Sendable {
     append(.send(message, to: receiver))
   }
 
-  /// Starts the timer, or restarts it, with a duration that the host draws from the range.
+  /// Arms or restarts a timer. The host picks a random duration from the range.
   public mutating func arm(_ timer: Timer, _ range: ClosedRange<Duration>) { append(.arm(timer, range)) }
 
-  /// Starts the timer, or restarts it, with exactly this duration.
+  /// Arms or restarts a timer with a fixed duration.
   public mutating func arm(_ timer: Timer, _ duration: Duration) { append(.arm(timer, duration...duration)) }
 
-  /// Stops the timer.
+  /// Cancels a timer.
   public mutating func disarm(_ timer: Timer) { append(.disarm(timer)) }
 
   /// Sends a response to a client.

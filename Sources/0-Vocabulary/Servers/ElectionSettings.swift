@@ -1,14 +1,14 @@
 /// Election and heartbeat timing (§5.2, §5.6).
 public struct ElectionSettings: Hashable, Sendable {
-  /// How long a server waits for its leader, or for the candidate that has its vote, before it starts an election.
+  /// How long a server waits without hearing from a leader or granting a vote before it starts an election.
   ///
-  /// The host draws a fresh duration from this range whenever the timer is armed (§5.2: 150–300 ms).
+  /// The host picks a new random duration from this range each time the timer is armed (§5.2 suggests 150–300 ms).
   public var timeout: ClosedRange<Duration>
-  /// How often a leader sends heartbeats. It must be less than the minimum election timeout; otherwise followers start
-  /// elections although the leader is healthy.
+  /// The time between a leader's heartbeats. It must be shorter than the minimum election timeout, or followers will
+  /// start elections while the leader is healthy.
   public var heartbeatInterval: Duration
 
-  /// The paper's election timeout, and a heartbeat three times within the minimum of it.
+  /// Creates election settings. The defaults are the paper's timeout of 150–300 ms and a heartbeat every 50 ms.
   public init(
     timeout: ClosedRange<Duration> = .milliseconds(150) ... .milliseconds(300),
     heartbeatInterval: Duration = .milliseconds(50)
@@ -17,6 +17,6 @@ public struct ElectionSettings: Hashable, Sendable {
     self.heartbeatInterval = heartbeatInterval
   }
 
-  /// The minimum election timeout: no follower starts an election earlier (§6).
+  /// The minimum election timeout. No follower times out sooner (§6).
   public var minimumTimeout: Duration { timeout.lowerBound }
 }

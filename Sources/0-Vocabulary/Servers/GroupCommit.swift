@@ -1,11 +1,11 @@
-/// Group commit: the effects of several events, which share one write and one sync.
+/// Combines the effects of several events so that they share one write and one sync.
 ///
-/// While a sync is under way, a host can let further events wait, then have the server handle them one after another,
-/// and perform all their effects together. The next sync makes the writes of all of them durable.
+/// While a sync is in progress, a host can queue incoming events. It then delivers them one by one and performs all
+/// their effects together, so a single sync makes all their writes durable.
 ///
-/// The effects stay in order, but for one thing: writes come before the other effects of earlier events, which wait for
-/// the sync in any case. Writes are shared only where each continues the one before it, as in a journal. They become a
-/// single write, so that no crash can leave a later one without an earlier one.
+/// Effects keep their order, with one exception: the shared write moves ahead of the other effects of earlier events,
+/// which have to wait for the sync anyway. Writes are merged only if they are contiguous, as journal appends are.
+/// Merging them into a single write ensures that a crash cannot keep a later one and lose an earlier one.
 public struct GroupCommit: Hashable, Sendable {
   private struct Write: Hashable {
     var bytes: [UInt8]
@@ -16,10 +16,10 @@ public struct GroupCommit: Hashable, Sendable {
   private var write: Write?
   /// The effects that follow the shared write and its sync.
   private var others: [Effect] = []
-  /// Whether another event can share the write. It cannot after one that changes the disk in another way.
+  /// Whether further events can join the shared write. False once an event has a disk effect that cannot be merged.
   private var isOpen = true
 
-  /// The effects of no event.
+  /// Creates an empty group.
   public init() {}
 
   /// Whether there is nothing to perform.
@@ -35,20 +35,20 @@ public struct GroupCommit: Hashable, Sendable {
     if others.isEmpty { others = effects } else { others += effects }
   }
 
-  /// The write that the events share, if there is one.
+  /// The merged write, if any.
   private var sharedWrite: DiskWrite? { write.map { .bytes($0.bytes, of: $0.file, at: $0.offset) } }
 
-  /// The effects of all events, as the host performs them.
+  /// The effects of all events, in the order in which the host performs them.
   public var effects: [Effect] {
     guard let sharedWrite else { return others }
     return [.write(sharedWrite), .sync] + others
   }
 
-  /// The order in which a host performs the effects if it lets a leader's entries leave before its own sync.
+  /// An ordering of the effects that lets a leader send entries before its own sync.
   public struct Schedule: Hashable, Sendable {
-    /// The messages that leave first.
+    /// The messages to send before the write.
     public var early: [Effect] = []
-    /// The shared write, which is synced next.
+    /// The shared write, which the host performs and syncs next.
     public var write: DiskWrite?
     /// The effects that follow the sync.
     public var rest: [Effect]
@@ -57,15 +57,16 @@ public struct GroupCommit: Hashable, Sendable {
     public var effects: [Effect] { early + (write.map { [.write($0), .sync] } ?? []) + rest }
   }
 
-  /// Moves a leader's AppendEntries ahead of the shared write where that is safe (thesis §10.2.1), so that the leader
-  /// and its followers sync at the same time.
+  /// Moves a leader's AppendEntries requests ahead of the shared write when that is safe (thesis §10.2.1), so that the
+  /// leader and its followers sync in parallel.
   ///
-  /// A follower's copy of an entry counts without the leader's, and the leader handles the reply after its own sync.
-  /// But what the request says about the leader must be durable already: its term, and the entries that it calls
-  /// committed, which a leader without other voters commits alone. A request also stays behind any timer that is armed
-  /// before it, because a lease must begin before the followers receive its heartbeat (lesson 8).
+  /// A follower's copy of an entry counts toward the quorum regardless of the leader's copy, and the leader handles
+  /// replies only after its own sync. However, the request's term must already be durable on the leader. So must the
+  /// entries that the request reports as committed, because a leader that is the only voter commits them by itself. A
+  /// request also never overtakes an `arm` effect, because a lease must start before the followers receive the
+  /// heartbeat (lesson 8).
   ///
-  /// - Parameter durable: the server's status when the host last finished performing its effects; nil after a start.
+  /// - Parameter durable: the server's status when the host last finished performing its effects, or nil at startup.
   public consuming func schedule(after durable: Status?) -> Schedule {
     guard let sharedWrite, let durable, durable.isLeader else { return Schedule(write: sharedWrite, rest: others) }
     var schedule = Schedule(write: sharedWrite, rest: [])
@@ -83,14 +84,14 @@ public struct GroupCommit: Hashable, Sendable {
     return schedule
   }
 
-  /// The write of an event that begins with one, syncs it, and changes the disk in no other way.
+  /// Returns the event's write if its effects start with one write and a sync, and include no other disk effects.
   private static func write(in effects: [Effect]) -> Write? {
     guard effects.count >= 2, case .write(.bytes(let bytes, let file, let offset)) = effects[0] else { return nil }
     guard case .sync = effects[1], !effects[2...].contains(where: { $0.isForDisk }) else { return nil }
     return Write(bytes: bytes, file: file, offset: offset)
   }
 
-  /// False if a write does not continue the one that is shared.
+  /// Appends `next` to the shared write. Returns false if the two are not contiguous.
   private mutating func share(_ next: Write) -> Bool {
     guard let last = write else {
       write = next
@@ -103,7 +104,7 @@ public struct GroupCommit: Hashable, Sendable {
 }
 
 extension Effect {
-  /// Whether it is a write or a sync.
+  /// Whether the effect is a write or a sync.
   fileprivate var isForDisk: Bool {
     switch self {
     case .write, .sync: true

@@ -1,32 +1,31 @@
-/// A server as its host sees it: state × event → state × effects.
+/// The interface between a Raft server and its host: (state, event) → (state, effects).
 ///
-/// A server is a value. It has no clock, no randomness, no thread, and no file or socket of its own: events come in
-/// through the methods below, and what the server asks of its host goes out as effects, which the host performs in
-/// order. The same state and the same event always give the same effects, so any run can be repeated, stopped, and
-/// copied. `Notes/reference/host.md` lists what a host must do.
+/// A server is a value type with no clock, randomness, threads, files or sockets. The host delivers events by calling
+/// the methods below, and performs the returned effects in order. The same state and event always produce the same
+/// effects, so any run can be replayed, paused and copied. `Notes/reference/host.md` specifies the host's duties.
 public protocol RaftServer: ServerTraits {
   /// Starts a server, for the first time or after a crash.
   ///
   /// - Parameters:
   ///   - id: the server's own identifier.
-  ///   - configuration: the cluster's configuration, unless the disk holds a newer one.
-  ///   - settings: durations and limits.
-  ///   - disk: what is left after the last crash.
-  /// - Returns: the server, and its effects before the first event.
-  /// - Throws: `BootFailure`, if the disk cannot be read.
+  ///   - configuration: the initial configuration, used unless the disk contains a newer one.
+  ///   - settings: timeouts and limits.
+  ///   - disk: the data that survived the last crash.
+  /// - Returns: the server, and the effects to perform before delivering the first event.
+  /// - Throws: `BootFailure` if the contents of the disk are unreadable.
   static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Self, [Effect])
 
-  /// Handles a message that another server sent, now or long ago.
+  /// Handles a message from another server. The message may be arbitrarily old.
   mutating func receive(_ message: Message, from sender: ServerID) -> [Effect]
 
-  /// Handles the timeout of a timer that the server armed. The timer does not run any more.
+  /// Handles the expiration of a timer. The timer does not fire again unless the server rearms it.
   mutating func timerFired(_ timer: Timer) -> [Effect]
 
-  /// What the server must not lose in a crash: Figure 2's "persistent state on all servers".
+  /// The state that must survive a crash: Figure 2's "persistent state on all servers".
   var persistent: PersistentState { get }
 
-  /// What Figure 2 says about the server, for its host, for the checkers, and for people.
+  /// A summary of the server's state for the host, the checkers and status displays.
   var status: Status { get }
 }

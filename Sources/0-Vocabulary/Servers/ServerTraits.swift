@@ -1,55 +1,54 @@
-/// What later lessons add to the contract between a server and its host.
+/// The optional features that later lessons add to the contract between a server and its host.
 ///
-/// Each requirement has a default: the answer of a server that does not have the feature. So a lesson defines what it
-/// adds and nothing else, and a host can ask any server without knowing its lesson.
+/// Each requirement has a default implementation for servers without the feature. A lesson implements only the features
+/// that it adds, and a host can run any server without knowing its lesson.
 public protocol ServerTraits: Hashable, Sendable {
-  /// Whether the server writes its persistent state to its disk itself. Otherwise the host keeps `persistent` across a
-  /// crash (from lesson 3 on).
+  /// Whether the server writes its own persistent state to disk (lesson 3 and later). If false, the host preserves
+  /// `persistent` across crashes.
   static var writesToDisk: Bool { get }
 
-  /// Whether the server compacts its log and installs snapshots (from lesson 4 on).
+  /// Whether the server compacts its log and installs snapshots (lesson 4 and later).
   static var compactsLog: Bool { get }
 
-  /// The position before the first entry that the server still holds (from lesson 4 on).
+  /// The position just before the first entry that is still in the log (lesson 4 and later).
   var base: LogPosition { get }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot (from lesson 4 on).
+  /// Replaces the log through `index` with a snapshot of the state machine (lesson 4 and later).
   mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect])
 
-  /// Which configuration is in force, or nil for a server whose configuration never changes (from lesson 5 on).
+  /// The server's current configuration, or nil if it does not support membership changes (lesson 5 and later).
   var membership: MembershipStatus? { get }
 
-  /// Whether a state machine is part of the server. Otherwise the host has one beside it (from lesson 6 on).
+  /// Whether the server contains its state machine (lesson 6 and later). If false, the host runs the state machine.
   static var holdsStateMachine: Bool { get }
 
-  /// A snapshot of the state machine that is part of the server, and the index of the last entry that it applied (from
-  /// lesson 6 on).
+  /// A snapshot of the server's own state machine, with the index of the last applied entry (lesson 6 and later).
   var stateMachineSnapshot: (last: Index, data: [UInt8])? { get }
 
-  /// The client that goes with the server (from lesson 6 on).
+  /// The client type for this server (lesson 6 and later).
   associatedtype Client: ServiceClient = NoClient
 
-  /// Handles a client's request (from lesson 6 on).
+  /// Handles a client request (lesson 6 and later).
   mutating func receive(_ request: Request, from client: ClientID) -> [Effect]
 }
 
 extension ServerTraits {
-  /// The host keeps the persistent state.
+  /// By default, the host preserves the persistent state.
   public static var writesToDisk: Bool { false }
-  /// The log is never compacted.
+  /// By default, the log is never compacted.
   public static var compactsLog: Bool { false }
-  /// The log holds all entries that there ever were.
+  /// By default, the log starts at index 1.
   public var base: LogPosition { .origin }
-  /// Nothing is discarded.
+  /// By default, the snapshot is ignored and the log is unchanged.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     (.outdated(by: base), [])
   }
-  /// The configuration never changes.
+  /// By default, the configuration never changes.
   public var membership: MembershipStatus? { nil }
-  /// The host has the state machine.
+  /// By default, the host runs the state machine.
   public static var holdsStateMachine: Bool { false }
-  /// The host has the state machine.
+  /// By default, the server has no state machine to snapshot.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { nil }
-  /// A server without a service ignores clients.
+  /// By default, client requests are ignored.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] { [] }
 }

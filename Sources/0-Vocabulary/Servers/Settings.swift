@@ -1,22 +1,22 @@
-/// The durations and limits that all servers of a cluster are started with: a section for each lesson, which only that
-/// lesson and the later ones read.
+/// The timeouts and limits that the servers of a cluster start with. Each section is used by the lesson that introduces
+/// it and by later lessons.
 public struct Settings: Hashable, Sendable {
-  /// Election and heartbeat timing (from lesson 1 on).
+  /// Election and heartbeat timing (lesson 1 and later).
   public var election: ElectionSettings
-  /// How entries are sent (from lesson 2 on).
+  /// Batching and pipelining of entries (lesson 2 and later).
   public var replication: ReplicationSettings
-  /// Log compaction, and how snapshots are sent (from lesson 4 on).
+  /// Log compaction and snapshot transfer (lesson 4 and later).
   public var snapshots: SnapshotSettings
-  /// Membership changes (from lesson 5 on).
+  /// Membership changes (lesson 5 and later).
   public var membership: MembershipSettings
-  /// The service and its clients (from lesson 6 on).
+  /// The service and its clients (lesson 6 and later).
   public var service: ServiceSettings
-  /// Limits of a leader (from lesson 7 on).
+  /// Backpressure on the leader (lesson 7 and later).
   public var availability: AvailabilitySettings
-  /// How commands that only read are answered (from lesson 8 on).
+  /// Handling of read-only commands (lesson 8).
   public var reads: ReadSettings
 
-  /// Settings with these sections.
+  /// Creates settings from the given sections.
   public init(
     election: ElectionSettings = ElectionSettings(), replication: ReplicationSettings = ReplicationSettings(),
     snapshots: SnapshotSettings = SnapshotSettings(), membership: MembershipSettings = MembershipSettings(),

@@ -1,38 +1,38 @@
 /// The role of a server in its term (§5.1, Figure 4).
 public enum Role: Hashable, Sendable {
-  /// The server replies to candidates and leaders. It knows its leader after the first message of that leader.
+  /// The server replies to candidates and leaders. The leader is nil until the server hears from it.
   case follower(of: ServerID?)
-  /// The server requests votes, and has these, its own among them.
+  /// The server is requesting votes. `votes` contains the votes received so far, including its own.
   case candidate(votes: ServerSet)
-  /// The server received the votes of a quorum.
+  /// The server won the election for its term.
   case leader
 }
 
-/// Figure 2's state of a server, as the host, the checkers, and people see it.
+/// A summary of a server's state from Figure 2, for the host, the checkers and status displays.
 public struct Status: Hashable, Sendable {
   /// The latest term the server has seen: the paper's `currentTerm`.
   public var term: Term
-  /// The candidate that received its vote in this term: the paper's `votedFor`.
+  /// The candidate that the server voted for in this term: the paper's `votedFor`.
   public var vote: ServerID?
-  /// Its role in this term.
+  /// The server's role in this term.
   public var role: Role
-  /// The position of its last entry.
+  /// The position of the last log entry.
   public var last: LogPosition
-  /// The highest index it knows to be committed.
+  /// The highest index known to be committed.
   public var commitIndex: Index
-  /// What a leader knows of its followers' logs, in the order of their identifiers. Empty for every other server.
+  /// The replication progress of each follower, sorted by identifier. Empty unless the server is the leader.
   public var followers: [Follower]
 
-  /// What a leader knows of a follower's log (Figure 2, volatile state on leaders).
+  /// A leader's view of one follower's log (Figure 2, "volatile state on leaders").
   public struct Follower: Hashable, Sendable {
-    /// The follower.
+    /// The follower's identifier.
     public let id: ServerID
-    /// The index up to which its log is known to match the leader's.
+    /// The highest index at which the follower's log is known to match the leader's.
     public let matchIndex: Index
     /// The index of the next entry to send.
     public let nextIndex: Index
 
-    /// A follower whose log matches the leader's up to `matchIndex`.
+    /// Creates a follower's progress.
     public init(id: ServerID, matchIndex: Index, nextIndex: Index) {
       self.id = id
       self.matchIndex = matchIndex
@@ -40,7 +40,7 @@ public struct Status: Hashable, Sendable {
     }
   }
 
-  /// The status of a server.
+  /// Creates a status.
   public init(
     term: Term, vote: ServerID?, role: Role, last: LogPosition, commitIndex: Index,
     followers: [Follower] = []
@@ -53,19 +53,19 @@ public struct Status: Hashable, Sendable {
     self.followers = followers
   }
 
-  /// Whether the server leads.
+  /// Whether the server is the leader.
   public var isLeader: Bool { role == .leader }
 }
 
 extension Role {
-  /// The leader that a follower knows, or nil.
+  /// The leader that this follower knows of. Nil if the leader is unknown or the server is not a follower.
   public var followed: ServerID? {
     if case .follower(let leader) = self { leader } else { nil }
   }
 }
 
 extension Role: CustomStringConvertible {
-  /// The role in a few words.
+  /// A short description of the role.
   public var description: String {
     switch self {
     case .follower(nil): "a follower"

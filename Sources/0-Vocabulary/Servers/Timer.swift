@@ -1,22 +1,22 @@
-/// A timer that a server can ask its host for. A server never has two timers of the same name.
+/// A named timer that a server asks its host to arm or cancel. A server has at most one timer with each name.
 ///
-/// A timer is a name. A lesson that needs a further timer names one; the lessons before it ignore the new name.
+/// A lesson adds a timer by defining a new name. Servers from earlier lessons ignore names that they do not know.
 public struct Timer: Hashable, Sendable {
-  /// The timer's name. Two timers of the same name are the same timer.
+  /// The name that identifies the timer.
   public let name: String
 
-  /// The timer of this name.
+  /// Creates a timer with the given name.
   public init(_ name: String) {
     self.name = name
   }
 
-  /// The server starts an election when this timer runs out (§5.2).
+  /// When this timer expires, the server starts an election (§5.2).
   public static let election = Timer("election")
-  /// The leader sends heartbeats when this timer runs out (§5.2).
+  /// When this timer expires, the leader sends heartbeats (§5.2).
   public static let heartbeat = Timer("heartbeat")
 }
 
 extension Timer: CustomStringConvertible {
-  /// The name.
+  /// The timer's name.
   public var description: String { name }
 }

@@ -1,28 +1,28 @@
-/// A client of a service: C1, C2, C3 …
+/// The identifier of a client: C1, C2, C3 and so on.
 ///
-/// Clients are not servers: they are in no configuration, have no term, and there can be any number of them.
+/// Unlike servers, clients belong to no configuration and have no term. There is no limit on their number.
 public struct ClientID: Hashable, Comparable, Sendable {
-  /// The client's number, 1 or more.
+  /// The client's number, starting at 1.
   public let number: Int
 
-  /// The client with this number.
+  /// Creates the identifier with the given number.
   ///
-  /// - Precondition: the number is 1 or more.
+  /// - Precondition: `number` is at least 1.
   public init(_ number: Int) {
     precondition(number >= 1, "a client number must be at least 1, not \(number)")
     self.number = number
   }
 
-  /// C1 comes before C2.
+  /// Orders identifiers by number.
   public static func < (left: ClientID, right: ClientID) -> Bool { left.number < right.number }
 }
 
 extension ClientID: ExpressibleByIntegerLiteral {
-  /// The client with this number.
+  /// Creates the identifier with the given number.
   public init(integerLiteral number: Int) { self.init(number) }
 }
 
 extension ClientID: CustomStringConvertible {
-  /// The name, as in `C3`.
+  /// The client's name, such as `C3`.
   public var description: String { "C\(number)" }
 }

@@ -1,11 +1,11 @@
-/// The client of a server without a service: there is none.
+/// The `Client` type of a server that offers no service. It has no values, so its methods can never be called.
 public enum NoClient: ServiceClient {
-  /// There is no client to call.
+  /// Unreachable; required by `ServiceClient`.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] { switch self {} }
 
-  /// There is no client to respond to.
+  /// Unreachable; required by `ServiceClient`.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] { switch self {} }
 
-  /// There is no client, so it has no timer.
+  /// Unreachable; required by `ServiceClient`.
   public mutating func retryTimerFired() -> [ClientEffect] { switch self {} }
 }

@@ -1,28 +1,28 @@
 /// A client's request to a service (§8, thesis §6.2 and §6.3).
 ///
-/// The network and the client itself can duplicate requests. All copies of a request are equal: the session and the
-/// number identify the call, so that the service can execute it once.
+/// Both the network and the client's own retries can duplicate a request. The session and the call number identify the
+/// call, so the service can detect duplicates and execute it only once.
 public struct Request: Hashable, Sendable {
-  /// What the client calls for.
+  /// The operation that a client requests.
   public enum Call: Hashable, Sendable {
-    /// A new session, in which calls are numbered.
+    /// Open a new session.
     case open
-    /// A command for the state machine, in this session.
+    /// Execute a state machine command in the given session.
     case command([UInt8], in: Session)
   }
 
   /// A session is identified by the index of the entry that opened it (thesis §6.3).
   public typealias Session = Index
 
-  /// Which call of the client it is: 1 and up. A retry has the same number.
+  /// The client's sequence number for this call, starting at 1. A retry reuses the number.
   public let number: UInt64
-  /// What the client calls for.
+  /// The requested operation.
   public let call: Call
-  /// What the client wants of a command that only reads. Nil: the leader answers, as its settings say (from lesson 8
-  /// on).
+  /// The consistency level for a read-only command. If nil, the leader serves the read as its `ReadSettings` specify
+  /// (lesson 8).
   public let consistency: ReadConsistency?
 
-  /// A client's call.
+  /// Creates a request.
   public init(number: UInt64, _ call: Call, consistency: ReadConsistency? = nil) {
     self.number = number
     self.call = call
@@ -34,34 +34,34 @@ public struct Request: Hashable, Sendable {
 public struct Response: Hashable, Sendable {
   /// The outcome of a call, as far as this server knows.
   public enum Answer: Hashable, Sendable {
-    /// The session is open.
+    /// A session was opened.
     case opened(Request.Session)
-    /// The state machine has executed the command, once, and this is its result.
+    /// The state machine executed the command exactly once and returned this result.
     case done([UInt8])
-    /// The state machine has executed the command, once. The request is a duplicate, and the result was too large for
-    /// the session to keep (`SessionLimits.resultSize`).
+    /// The request is a duplicate of a command that was already executed, but the result was too large for the session
+    /// to cache (`SessionLimits.resultSize`).
     case resultNotKept
-    /// The server does not lead, or not any more; the associated value is the leader that it knows. The command may
-    /// have been executed, may be executed later, or never.
+    /// The server is not, or is no longer, the leader. The associated value is the current leader, if known. The
+    /// command may or may not take effect.
     case redirected(to: ServerID?)
-    /// The command is not executed, and will not be for this request. Why, in words.
+    /// The request was rejected, and its command will not be executed. The string gives the reason.
     case refused(String)
-    /// The server has too many pending requests. The command is not executed; try again later.
+    /// The server has too many pending requests and did not execute the command. Try again later.
     case busy
-    /// The session does not exist, or not any more. The command may have been executed in it.
+    /// The session is unknown or has expired. The command may have been executed before it expired.
     case expired
   }
 
-  /// The number of the call.
+  /// The number of the call that this response belongs to.
   public let number: UInt64
   /// The outcome of the call.
   public let answer: Answer
   /// The voters of the cluster, as far as this server knows.
   public let members: ServerSet
-  /// The index of that configuration: of two responses the one with the higher index is newer.
+  /// The log index of the configuration that `members` comes from. A higher index means newer information.
   public let membersIndex: Index
 
-  /// A response to the call `number`, with the voters as of a configuration's index.
+  /// Creates a response to call `number` that lists the voters of the configuration at `index`.
   public init(to number: UInt64, _ answer: Answer, members: ServerSet, asOf index: Index) {
     self.number = number
     self.answer = answer
@@ -71,7 +71,7 @@ public struct Response: Hashable, Sendable {
 }
 
 extension Request: CustomStringConvertible {
-  /// The request in a few words.
+  /// A short description of the request.
   public var description: String {
     switch call {
     case .open: "#\(number) open a session"
@@ -81,7 +81,7 @@ extension Request: CustomStringConvertible {
 }
 
 extension Response: CustomStringConvertible {
-  /// The answer in a few words.
+  /// A short description of the response.
   public var description: String {
     switch answer {
     case .opened(let session): "#\(number) session \(session) is open"

@@ -1,45 +1,46 @@
-/// A server with a state machine that clients use (from lesson 6 on).
+/// A server that contains a state machine and serves clients (lesson 6 and later).
 ///
-/// It receives their requests and sends responses. It applies committed entries itself; its effects still name them, so
-/// that the host and the checkers can observe them.
+/// The server receives client requests and sends responses. It applies committed entries to its own state machine, but
+/// still emits `apply` effects so that the host and the checkers can observe them.
 public protocol Service: Reconfigurable {}
 
-/// A client of a service, as its host sees it. Like a server it is a value: state × event → state × effects.
+/// The interface between a service's client and its host. Like a server, a client is a value that receives events and
+/// returns effects.
 public protocol ServiceClient: Hashable, Sendable {
-  /// Calls the service for the user. A call that is made while another one is open waits for its turn.
+  /// Submits a command on behalf of the user. If another call is still pending, this call is queued behind it.
   mutating func call(_ command: [UInt8]) -> [ClientEffect]
 
-  /// Handles a server's response.
+  /// Handles a response from a server.
   mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect]
 
-  /// Handles the timeout of the retry timer.
+  /// Handles the expiration of the retry timer.
   mutating func retryTimerFired() -> [ClientEffect]
 }
 
-/// What a client asks of its host.
+/// An action that a client asks its host to perform.
 public enum ClientEffect: Hashable, Sendable {
   /// Send a request to a server.
   case send(Request, to: ServerID)
-  /// Start the retry timer, or restart it, with a duration that the host draws from the range.
+  /// Arm or restart the retry timer. The host picks a random duration from the range.
   case armRetry(ClosedRange<Duration>)
-  /// Stop the retry timer.
+  /// Cancel the retry timer.
   case disarmRetry
-  /// Report the outcome of the oldest open call to the user.
+  /// Report the outcome of the oldest pending call to the user.
   case report(CallOutcome)
 }
 
-/// The outcome of a call, for the user.
+/// The outcome of a call, as reported to the user.
 public enum CallOutcome: Hashable, Sendable {
-  /// The command was executed, once, with this result.
+  /// The command was executed exactly once and returned this result.
   case done([UInt8])
-  /// The command was not executed, and will not be. Why, in words.
+  /// The command was not executed and never will be. The string gives the reason.
   case refused(String)
-  /// The command may have been executed, or may be executed later, but not twice.
+  /// The command may have been executed or may still be executed, but at most once.
   case unknown
 }
 
 extension CallOutcome: CustomStringConvertible {
-  /// The outcome in a few words.
+  /// A short description of the outcome.
   public var description: String {
     switch self {
     case .done(let result): "done, \(result.contentInWords)"

@@ -1,17 +1,17 @@
-/// The service and its clients (§8; thesis, chapter 6).
+/// Settings for the service and its clients (§8; thesis, chapter 6).
 public struct ServiceSettings: Hashable, Sendable {
-  /// The limits that this server writes into the entries that open sessions, while it leads.
+  /// The session limits that this server, as leader, writes into each entry that opens a session.
   public var sessions: SessionLimits
-  /// The maximum number of requests that are pending at one server.
+  /// The maximum number of pending requests per server.
   public var pendingRequests: Int
-  /// How long a client waits for the first response. The time doubles with each further attempt, up to `longestRetry`.
+  /// The client's timeout for the first attempt. It doubles with each retry, up to `longestRetry`.
   public var retry: ClosedRange<Duration>
-  /// The longest time that a client waits for a response.
+  /// The upper limit of the client's timeout.
   public var longestRetry: Duration
-  /// How many times a client sends a request before it gives up. Nil: it never gives up.
+  /// The maximum number of times that a client sends a request, or nil to retry forever.
   public var attempts: Int?
 
-  /// A thousand pending requests at a server, and clients that do not give up.
+  /// Creates service settings. By default a server allows 1,000 pending requests, and clients retry forever.
   public init(
     sessions: SessionLimits = SessionLimits(), pendingRequests: Int = 1000,
     retry: ClosedRange<Duration> = .milliseconds(100) ... .milliseconds(200), longestRetry: Duration = .seconds(1),

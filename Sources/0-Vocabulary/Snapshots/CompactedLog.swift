@@ -1,19 +1,18 @@
-/// A server that compacts its log: a snapshot of the state machine replaces the beginning of the log (§7, from lesson 4
-/// on).
+/// A server that compacts its log by replacing a prefix with a snapshot of the state machine (§7; lesson 4 and later).
 public protocol CompactedLog: ReplicatedLog {
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Replaces the log through `index` with a snapshot of the state machine.
   ///
-  /// The host calls this when it decides to, or after `Effect.takeSnapshot`. Leaders and followers alike compact their
-  /// own logs.
+  /// The host calls this method in response to `Effect.takeSnapshot`, or on its own initiative. Each server compacts
+  /// its log independently, whether it is the leader or a follower.
   ///
   /// - Parameters:
-  ///   - index: the last entry that the state machine had applied when it took the snapshot.
+  ///   - index: the index of the last entry that the snapshot includes.
   ///   - data: the snapshot.
   mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect])
 }
 
 extension CompactedLog {
-  /// The log is compacted.
+  /// Always true for a server that conforms to this protocol.
   public static var compactsLog: Bool { true }
 }
 
@@ -21,21 +20,23 @@ extension CompactedLog {
 public enum Compaction: Hashable, Sendable {
   /// The snapshot replaces the log up to this position.
   case done(through: LogPosition)
-  /// A follower is receiving a snapshot, and needs the entries after it. Nothing changes. Try again later.
+  /// The log is unchanged, because a follower is receiving a snapshot and will need the entries after it. Try again
+  /// later.
   case postponed
-  /// The server already has a snapshot that goes as far or further, up to this position. Nothing changes.
+  /// The log is unchanged, because the existing snapshot, which ends at this position, is at least as recent.
   case outdated(by: LogPosition)
-  /// No entry after this index is known to be committed, so no state machine can have applied one. Nothing changes.
+  /// The log is unchanged, because the snapshot extends beyond this commit index. A state machine cannot have applied
+  /// uncommitted entries.
   case beyondCommitted(Index)
-  /// The snapshot has more than `Compaction.largestSnapshot` bytes. Nothing changes.
+  /// The log is unchanged, because the snapshot exceeds `Compaction.largestSnapshot` bytes.
   case tooLarge
 
-  /// The maximum size of a snapshot in bytes: a record of the journal holds its length in 32 bits.
+  /// The maximum size of a snapshot in bytes. The limit comes from the 32-bit length field of a journal record.
   public static let largestSnapshot = Int(clamping: UInt32.max - 4096)
 }
 
 extension Compaction: CustomStringConvertible {
-  /// The outcome in a few words.
+  /// A short description of the outcome.
   public var description: String {
     switch self {
     case .done(let position): "compacted through \(position)"

@@ -1,22 +1,22 @@
-/// A leader sends a chunk of its snapshot to a follower whose next entry its log no longer holds (Figure 13,
-/// InstallSnapshot RPC).
+/// One chunk of a leader's snapshot (Figure 13, InstallSnapshot RPC). The leader sends its snapshot when it has already
+/// compacted the next entry that a follower needs.
 ///
 /// The paper's `leaderId` is the message's sender.
 public struct InstallSnapshot: Hashable, Sendable {
   /// The leader's term.
   public let term: Term
-  /// Which of the leadership's requests this is. The reply echoes it.
+  /// The request's sequence number within the leader's term. The reply echoes it.
   public let number: RequestNumber
-  /// What the snapshot replaces: the paper's `lastIncludedIndex`, `lastIncludedTerm`, and `lastConfig`.
+  /// The snapshot's metadata: the paper's `lastIncludedIndex`, `lastIncludedTerm` and `lastConfig`.
   public let snapshot: SnapshotMetadata
-  /// Where in the snapshot the chunk begins, in bytes.
+  /// The byte offset of the chunk within the snapshot.
   public let offset: Int
   /// The bytes of the chunk.
   public let data: [UInt8]
   /// Whether this is the last chunk: the paper's `done`.
   public let isLast: Bool
 
-  /// The chunk of a snapshot that begins at `offset`.
+  /// Creates a request for the chunk that starts at `offset`.
   public init(
     term: Term, number: RequestNumber = .zero, snapshot: SnapshotMetadata, offset: Int, data: [UInt8], isLast: Bool
   ) {
@@ -28,26 +28,26 @@ public struct InstallSnapshot: Hashable, Sendable {
     self.isLast = isLast
   }
 
-  /// Which bytes of the snapshot the chunk holds, and whether it is the last.
+  /// The chunk's byte range as text, for traces.
   var bytes: String { "\(offset)–\(offset + data.count)\(isLast ? ", last chunk" : "")" }
 
-  /// The reply of a receiver that is in `term`.
+  /// Creates the reply to this request. `term` is the receiver's current term.
   public func reply(_ outcome: Reply.Outcome, in term: Term) -> Reply {
     Reply(term: term, number: number, outcome: outcome)
   }
 
-  /// The reply to a leader.
+  /// The reply to an InstallSnapshot request.
   public struct Reply: Hashable, Sendable {
-    /// The outcome of the request. Figure 13's reply holds the term alone; with the outcome a leader can continue where
-    /// the follower is.
+    /// The outcome of the request. The reply in Figure 13 contains only the term. The outcome additionally lets the
+    /// leader resume the transfer where the follower left off.
     public enum Outcome: Hashable, Sendable {
-      /// The receiver holds the first `bytes` bytes of the snapshot that ends at `last`.
+      /// The receiver has the first `bytes` bytes of the snapshot that ends at `last`.
       case received(last: LogPosition, bytes: Int)
-      /// The receiver's state includes all entries up to this index, which is the snapshot's last, even if the receiver
-      /// holds more.
+      /// The receiver's state includes every entry through this index. The index is always the snapshot's last index,
+      /// even if the receiver has later entries.
       case installed(through: Index)
-      /// The receiver does not follow the sender: its own term, which is the reply's `term`, is newer, or it leads that
-      /// term itself.
+      /// The receiver does not accept the sender as its leader. Either the receiver's term is higher, or the receiver
+      /// is itself the leader of that term.
       case refused
     }
 
@@ -58,7 +58,7 @@ public struct InstallSnapshot: Hashable, Sendable {
     /// The outcome of the request.
     public let outcome: Outcome
 
-    /// A reply to the request `number`, of a receiver that is in `term`.
+    /// Creates a reply to request `number`. `term` is the receiver's current term.
     public init(term: Term, number: RequestNumber = .zero, outcome: Outcome) {
       self.term = term
       self.number = number

@@ -1,11 +1,11 @@
-/// The state of a state machine after a committed entry. It stands for the log up to there (§7).
+/// The state of a state machine after it applied a committed entry. It replaces the log through that entry (§7).
 public struct Snapshot: Hashable, Sendable {
-  /// What the snapshot stands for.
+  /// The last entry and the configuration that the snapshot includes.
   public let metadata: SnapshotMetadata
-  /// The state, in a form that only the state machine knows.
+  /// The serialized state. Its format is opaque to Raft.
   public let data: [UInt8]
 
-  /// A state that stands for the log as `metadata` says.
+  /// Creates a snapshot.
   public init(_ metadata: SnapshotMetadata, data: [UInt8]) {
     self.metadata = metadata
     self.data = data
@@ -15,14 +15,14 @@ public struct Snapshot: Hashable, Sendable {
   public var last: LogPosition { metadata.last }
 }
 
-/// What a snapshot stands for (§7, Figure 12).
+/// Identifies the log prefix that a snapshot replaces (§7, Figure 12).
 public struct SnapshotMetadata: Hashable, Sendable {
   /// The last entry that the snapshot replaces: the paper's `lastIncludedTerm` and `lastIncludedIndex`.
   public let last: LogPosition
   /// The configuration as of that entry.
   public let configuration: Configuration
 
-  /// What a snapshot holds that replaces the log up to `last`.
+  /// Creates the metadata of a snapshot that replaces the log through `last`.
   public init(last: LogPosition, configuration: Configuration) {
     self.last = last
     self.configuration = configuration

@@ -1,15 +1,16 @@
-/// Log compaction, and how snapshots are sent (§7).
+/// Settings for log compaction and snapshot transfer (§7).
 public struct SnapshotSettings: Hashable, Sendable {
-  /// After how many bytes of committed entries the server asks for a snapshot, as `Entry.size` counts them. Nil: never.
+  /// The server requests a snapshot after this many bytes of committed entries, measured by `Entry.size`. If nil, it
+  /// never requests one.
   public var interval: Int?
-  /// How many bytes of a snapshot one InstallSnapshot carries: few enough that a heartbeat behind it is not late. Less
-  /// than one would never complete the snapshot, and stands for one.
+  /// The maximum number of snapshot bytes in one InstallSnapshot request. Keep it small enough that a chunk does not
+  /// delay the heartbeats behind it. Values below 1 are treated as 1.
   public var chunkSize: Int
-  /// How many bytes of entries a log may hold because a follower is receiving a snapshot. From there on it is compacted
-  /// anyway, and the follower may need another snapshot.
+  /// The log size, in bytes, up to which a leader postpones compaction while a follower is receiving a snapshot. At
+  /// this size the leader compacts anyway, and the follower may need another snapshot.
   public var largestLog: Int
 
-  /// A snapshot every `interval` bytes, sent in chunks of `chunkSize` bytes.
+  /// Creates snapshot settings. The defaults are a snapshot every 4 MiB, 64 KiB chunks, and a log limit of 256 MiB.
   public init(interval: Int? = 1 << 22, chunkSize: Int = 1 << 16, largestLog: Int = 1 << 28) {
     self.interval = interval
     self.chunkSize = chunkSize

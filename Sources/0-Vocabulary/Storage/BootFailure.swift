@@ -1,9 +1,9 @@
-/// A server cannot start from what is on its disk.
+/// The error thrown when a server cannot start from the contents of its disk.
 public struct BootFailure: Error, Hashable, CustomStringConvertible {
-  /// What cannot be read, where, and what to do.
+  /// A message that identifies the unreadable data and suggests a remedy.
   public let description: String
 
-  /// A failure, in words for a person.
+  /// Creates an error with a human-readable message.
   public init(_ description: String) {
     self.description = description
   }

@@ -1,38 +1,38 @@
-/// Where a server's files are kept, as its host uses it.
+/// The storage in which a host keeps a server's files.
 ///
-/// A change is only promised once a `sync` has come after it: a crash before that may leave it done, undone, or, of
-/// bytes, done in part.
+/// A change is durable only after a subsequent `sync`. If the server crashes before then, the change may or may not
+/// survive, and a write of bytes may survive only in part.
 public protocol Disk {
-  /// All files by name, as a server that starts now would find them.
+  /// Returns all files by name, as a server would find them if it started now.
   ///
-  /// - Throws: `DiskFailure` if one cannot be read.
+  /// - Throws: `DiskFailure` if a file cannot be read.
   func files() throws(DiskFailure) -> [String: [UInt8]]
 
-  /// Makes a change.
+  /// Applies a change to the files.
   ///
-  /// - Throws: `DiskFailure` if it cannot be made. Nothing is known about the disk then, and its server must stop.
+  /// - Throws: `DiskFailure` if the change fails. The state of the disk is then unknown, and the server must stop.
   mutating func perform(_ write: DiskWrite) throws(DiskFailure)
 
-  /// Makes all changes before it durable.
+  /// Makes all earlier changes durable.
   ///
-  /// - Throws: `DiskFailure` if that cannot be done. Nothing is known about the disk then, and its server must stop: to
-  ///   try again would report success for what was lost the first time.
+  /// - Throws: `DiskFailure` if the sync fails. The state of the disk is then unknown, and the server must stop. A
+  ///   retry could report success even though the data was lost.
   mutating func sync() throws(DiskFailure)
 }
 
-/// A change to the files of a disk. To truncate, rename or remove a file that does not exist changes nothing.
+/// A change to the files on a disk. Truncating, renaming or removing a file that does not exist has no effect.
 public enum DiskWrite: Hashable, Sendable {
-  /// Bytes at an offset of a file. The file is created if it does not exist, and grows as needed, with zeros up to the
-  /// first byte.
+  /// Write bytes at an offset. The file is created or extended as needed, and any gap before the offset is filled with
+  /// zeros.
   case bytes([UInt8], of: String, at: Int)
-  /// The file ends after this many bytes. It is not made longer.
+  /// Truncate the file to this many bytes. A shorter file is left unchanged.
   case cut(String, to: Int)
-  /// The file has another name, and takes the place of a file that has it already.
+  /// Rename the file, replacing any existing file with the new name.
   case rename(String, to: String)
-  /// The file is gone.
+  /// Delete the file.
   case remove(String)
 
-  /// The file that is changed, under its name before the change.
+  /// The name of the affected file. For a rename, this is the old name.
   public var file: String {
     switch self {
     case .bytes(_, let file, _), .cut(let file, _), .rename(let file, _), .remove(let file): file
@@ -40,13 +40,13 @@ public enum DiskWrite: Hashable, Sendable {
   }
 }
 
-/// The rule for names and offsets, the same for every disk.
+/// Validation of names and offsets, shared by all disk implementations.
 extension DiskWrite {
-  /// The file by which a disk in a folder sees that the folder is in use. No server has a file of this name.
+  /// The lock file that marks a data folder as in use. Servers cannot use this name for their own files.
   public static let lockFile = "lock"
 
-  /// Whether a server's file can have this name. Every file system tells two such names apart, and none of them leads
-  /// out of the server's folder.
+  /// Returns whether a server may use this file name. Valid names are distinct on every file system, including
+  /// case-insensitive ones, and cannot escape the server's folder.
   public static func isNameOfFile(_ name: String) -> Bool {
     func isLetterOrDigit(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte) || (0x30...0x39).contains(byte) }
     func isMark(_ byte: UInt8) -> Bool { byte == 0x2D || byte == 0x2E || byte == 0x5F }
@@ -55,9 +55,9 @@ extension DiskWrite {
     return name != lockFile && name.withUTF8 { $0.allSatisfy { isLetterOrDigit($0) || isMark($0) } }
   }
 
-  /// Checks that a disk can make the change at all.
+  /// Validates the change.
   ///
-  /// - Throws: `DiskFailure` if a file cannot have the name, or if an offset is negative.
+  /// - Throws: `DiskFailure` if a file name is invalid or an offset is negative.
   public func check() throws(DiskFailure) {
     switch self {
     case .bytes(_, let name, let offset): try Self.check(name, at: offset)
@@ -82,7 +82,7 @@ extension DiskWrite {
 }
 
 extension DiskWrite: CustomStringConvertible {
-  /// The change in a few words, as they would follow "the server …".
+  /// A short description of the change that completes the sentence "The server …".
   public var description: String {
     switch self {
     case .bytes(let bytes, let file, let offset): "writes \(bytes.sizeInWords) to \(file) at offset \(offset)"
@@ -93,12 +93,12 @@ extension DiskWrite: CustomStringConvertible {
   }
 }
 
-/// A disk failed to do what it was asked for.
+/// An error from a disk operation.
 public struct DiskFailure: Error, Hashable, CustomStringConvertible {
-  /// What was tried, on which file, and what came of it.
+  /// The operation, the file, and the cause of the failure.
   public let description: String
 
-  /// A failure, in words for a person.
+  /// Creates an error with a human-readable message.
   public init(_ description: String) {
     self.description = description
   }

@@ -1,11 +1,11 @@
-/// What a server finds when it starts: all that survived its last crash.
+/// The contents of a server's disk at startup: everything that survived the last crash.
 public struct DiskImage: Hashable, Sendable {
-  /// The state that the host kept for a server that does not yet write for itself (lessons 1 and 2).
+  /// The state that the host saved on behalf of a server that does not write to disk itself (lessons 1 and 2).
   public var kept: PersistentState
-  /// The files that the server wrote itself, by name (from lesson 3 on).
+  /// The files that the server wrote, keyed by name (lesson 3 and later).
   public var files: [String: [UInt8]]
 
-  /// The disk of a server that starts for the first time, unless told otherwise.
+  /// Creates a disk image. The default is the empty disk of a new server.
   public init(kept: PersistentState = PersistentState(), files: [String: [UInt8]] = [:]) {
     self.kept = kept
     self.files = files
@@ -16,14 +16,14 @@ public struct DiskImage: Hashable, Sendable {
 public struct PersistentState: Hashable, Sendable {
   /// The latest term the server has seen: the paper's `currentTerm`.
   public var term: Term
-  /// The candidate that received the server's vote in this term: the paper's `votedFor`.
+  /// The candidate that the server voted for in this term: the paper's `votedFor`.
   public var vote: ServerID?
-  /// What stands for the beginning of the log, if it was compacted (from lesson 4 on).
+  /// The snapshot that replaces the compacted prefix of the log, if any (lesson 4 and later).
   public var snapshot: Snapshot?
-  /// The log's entries, the first of which stands right after `base`.
+  /// The log entries that follow `base`.
   public var entries: [Entry]
 
-  /// The state of a server that starts for the first time, unless told otherwise.
+  /// Creates a persistent state. The default is the state of a new server.
   public init(term: Term = .zero, vote: ServerID? = nil, snapshot: Snapshot? = nil, entries: [Entry] = []) {
     self.term = term
     self.vote = vote
@@ -31,12 +31,12 @@ public struct PersistentState: Hashable, Sendable {
     self.entries = entries
   }
 
-  /// The position before the first of the entries.
+  /// The position just before the first element of `entries`.
   public var base: LogPosition { snapshot?.last ?? .origin }
 }
 
 extension PersistentState: CustomStringConvertible {
-  /// The state in a few words.
+  /// A short description of the state.
   public var description: String {
     let log = entries.isEmpty ? "an empty log" : "a log with terms \(entries.map { $0.term })"
     let beginning = snapshot.map { " after a snapshot through \($0.last)" } ?? ""

@@ -1,15 +1,15 @@
 import Simulator
 import Vocabulary
 
-/// What must hold of leaders that come and go by lesson 7's rules. Servers of the earlier lessons send none of its
-/// messages and start none of its timers, so nothing is asked of them.
+/// Checks the invariants of PreVote, CheckQuorum and leadership transfer (lesson 7). Servers from earlier lessons pass
+/// trivially, because they use none of these messages or timers.
 ///
-/// 1. A PreVote changes nothing at its receiver. The reply says whether the receiver would vote for the sender.
-/// 2. A leader steps down at the end of a period in which no quorum has replied to it, and at the end of no other.
-/// 3. A leader that leads on sends TimeoutNow only to a server that is known to hold its whole log.
-/// 4. A leadership-transfer election begins only when the server's own leader has asked for it.
+/// 1. A PreVote does not change its receiver. The reply reports whether the receiver would vote for the sender.
+/// 2. At the end of a quorum check period, a leader steps down if and only if no quorum replied during the period.
+/// 3. A leader that is not stepping down sends TimeoutNow only to a server that has acknowledged its whole log.
+/// 4. A server starts a leadership-transfer election only on a TimeoutNow from its current leader.
 struct AvailabilityRules: Sendable {
-  /// The servers that have replied to each leader since its last period began.
+  /// For each leader, the servers that have replied in the current period.
   private var active = [ServerSet](repeating: [], count: ServerID.allowedNumbers.upperBound)
 
   mutating func check(_ step: Step) throws(Violation) {
@@ -98,14 +98,14 @@ struct AvailabilityRules: Sendable {
 }
 
 extension Timer {
-  /// Lesson 7's timer: a leader looks whether a quorum has replied when it runs out.
+  /// The timer that ends a leader's quorum check period (lesson 7).
   static let quorumCheck = Timer("quorum check")
 }
 
 extension Step {
-  /// Whether a leader steps down because no quorum has replied to it.
+  /// Whether a leader stepped down because it did not hear from a quorum.
   var isQuorumLoss: Bool { event == .timer(.quorumCheck) && before?.isLeader == true && after?.isLeader == false }
 
-  /// Whether the server asks for an election with PreVote, instead of starting one.
+  /// Whether the server sent PreVote requests.
   var asksForElection: Bool { effects.contains { if case .send(.preVote, _) = $0 { true } else { false } } }
 }

@@ -4,33 +4,33 @@ import Vocabulary
 
 /// Clients of the service.
 extension CheckedCluster where Server: Service {
-  /// Puts clients on the network. Their names are the next that are free: C1, C2 and so on.
+  /// Adds clients to the network under the next free identifiers: C1, C2 and so on.
   public mutating func add(_ clients: [Server.Client]) {
     simulation.add(clients)
   }
 
-  /// The clients that were added.
+  /// The identifiers of the added clients.
   public var clients: [ClientID] { simulation.clients.ids }
 
-  /// A client itself, or nil if the test plays it.
+  /// Returns a client, or nil if the test scripts it.
   public func client(_ id: ClientID) -> Server.Client? { simulation.client(id) }
 
   /// All calls so far, in the order in which they began.
   public var calls: [Call] { simulation.clients.calls }
 
-  /// Has a client call the service, and returns the call's place in `calls`. The call goes on when time passes.
+  /// Starts a call on a client and returns its index in `calls`. The call makes progress as simulated time advances.
   @discardableResult
   public mutating func call(_ command: [UInt8], by client: ClientID) -> Int {
     simulation.call(command, by: client)
     return calls.count - 1
   }
 
-  /// Sets what idle clients call for from now on. Nil: nothing.
+  /// Sets the workload that generates commands for idle clients. Nil stops it.
   public mutating func setPlan(_ plan: CallPlan?) {
     simulation.setPlan(plan)
   }
 
-  /// Waits until these calls (by default all) have completed.
+  /// Runs until the given calls (by default, all calls) have completed.
   ///
   /// - Throws: `Property.callsComplete` if that takes longer than `limit`.
   public mutating func awaitEnd(of places: [Int]? = nil, within limit: Duration = .seconds(10)) throws(Violation) {
@@ -46,9 +46,9 @@ extension CheckedCluster where Server: Service {
       """)
   }
 
-  /// The calls as a history of a model. `input` and `output` say what the bytes of commands and results mean.
+  /// Converts the calls to a history for the linearizability checker. `input` and `output` decode commands and results.
   ///
-  /// A call without an outcome may have been executed, and so may one whose outcome is unknown. A refused one was not.
+  /// Calls with a missing or unknown outcome may have been executed, so they stay pending. Refused calls are withdrawn.
   public func history<Model: SequentialModel>(
     of model: Model.Type = Model.self, input: ([UInt8]) -> Model.Input, output: ([UInt8]) -> Model.Output
   ) -> History<Model> {
@@ -70,7 +70,7 @@ extension CheckedCluster where Server: Service {
     return history
   }
 
-  /// Throws unless a history is linearizable. A check without a result does not count as passed.
+  /// Throws unless the history is linearizable. An inconclusive check also fails.
   public func expectLinearizable<Model: SequentialModel>(
     _ history: History<Model>, _ model: Model, bounds: Bounds = Bounds(steps: 3_000_000)
   ) throws(Violation) {
@@ -86,7 +86,7 @@ extension CheckedCluster where Server: Service {
     }
   }
 
-  /// When the call ended whose result cannot be explained. Refused calls are in no history.
+  /// Returns when the offending call ended. Refused calls are skipped, because the history excludes them.
   private func end<Model: SequentialModel>(of found: Counterexample<Model>) -> Instant? {
     let client = found.operations[found.responding].client
     let number = found.operations[...found.responding].count { $0.client == client }

@@ -1,9 +1,9 @@
 import Simulator
 import Vocabulary
 
-/// State machines.
+/// Log compaction.
 extension CheckedCluster where Server: CompactedLog {
-  /// Has a server's state machine take a snapshot now, which replaces the log up to there.
+  /// Takes a snapshot of a server's state machine and asks the server to compact its log.
   @discardableResult
   public mutating func compact(_ id: ServerID) throws(Violation) -> Step {
     guard let step = simulation.compact(id) else {
@@ -12,15 +12,15 @@ extension CheckedCluster where Server: CompactedLog {
     return try check(step)
   }
 
-  /// Has the state machines of all servers that run take snapshots now.
+  /// Compacts the logs of all running servers.
   public mutating func compactAll() throws(Violation) {
     for id in running { try compact(id) }
   }
 }
 
-/// Administrators.
+/// Membership changes.
 extension CheckedCluster where Server: Reconfigurable {
-  /// Requests a membership change from a server, and returns its answer. Nil if it is down or paused.
+  /// Requests a membership change and returns the server's reply, or nil if the server is down or paused.
   @discardableResult
   public mutating func change(_ change: MembershipChange, at id: ServerID) throws(Violation) -> ChangeAnswer? {
     guard let (answer, step) = simulation.change(change, at: id) else { return nil }
@@ -28,7 +28,7 @@ extension CheckedCluster where Server: Reconfigurable {
     return answer
   }
 
-  /// Declares these servers to be the cluster, at one of them.
+  /// Calls `resetPeers` on a server and returns its reply, or nil if the server is down or paused.
   @discardableResult
   public mutating func resetPeers(to voters: ServerSet, at id: ServerID) throws(Violation) -> ChangeAnswer? {
     guard let (answer, step) = simulation.resetPeers(to: voters, at: id) else { return nil }
@@ -36,8 +36,8 @@ extension CheckedCluster where Server: Reconfigurable {
     return answer
   }
 
-  /// Wipes a server's disk. The server is down afterwards, not bound by anything that it promised before, and starts
-  /// without a configuration.
+  /// Crashes a server and erases its disk. The checkers forget its earlier promises, and it will restart without a
+  /// configuration.
   public mutating func wipe(_ id: ServerID) throws(Violation) {
     try crash(id)
     world { $0.setDisk(DiskImage(), of: id) }
@@ -46,16 +46,16 @@ extension CheckedCluster where Server: Reconfigurable {
     logRules.forget(id)
   }
 
-  /// Starts a server that is down without a configuration, as one that is yet to be added.
+  /// Starts a server without a configuration, as a new server that has not joined the cluster yet.
   public mutating func startBlank(_ id: ServerID) throws(Violation) {
     simulation.wipedServers.insert(id)
     try start(id)
   }
 }
 
-/// Administrators who move the leadership.
+/// Leadership transfer.
 extension CheckedCluster where Server: LeadershipTransferring {
-  /// Requests a leadership transfer from a server, and returns its answer. Nil if it is down or paused.
+  /// Requests a leadership transfer and returns the server's reply, or nil if the server is down or paused.
   @discardableResult
   public mutating func transferLeadership(to target: ServerID?, at id: ServerID) throws(Violation) -> TransferAnswer? {
     guard let (answer, step) = simulation.transferLeadership(to: target, at: id) else { return nil }
@@ -64,9 +64,9 @@ extension CheckedCluster where Server: LeadershipTransferring {
   }
 }
 
-/// Clients that only propose commands.
+/// Proposals without client sessions.
 extension CheckedCluster where Server: ReplicatedLog {
-  /// Proposes a command to a server, and returns its answer. Nil if it is down or paused.
+  /// Proposes a command and returns the server's reply, or nil if the server is down or paused.
   @discardableResult
   public mutating func propose(_ command: [UInt8], to id: ServerID) throws(Violation) -> Proposal? {
     guard let (answer, step) = simulation.propose(command, to: id) else { return nil }
@@ -79,7 +79,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     return answer
   }
 
-  /// Proposes a command to a server, which has to lead.
+  /// Proposes a command and returns its position. Throws unless the server accepts it.
   @discardableResult
   public mutating func accept(_ command: [UInt8], by leader: ServerID) throws(Violation) -> LogPosition {
     let answer = try propose(command, to: leader)
@@ -94,7 +94,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     return position
   }
 
-  /// Waits until all of these servers (by default all that run) have applied the entry at this position.
+  /// Runs until the given servers (by default, all running servers) have applied the entry at this position.
   ///
   /// - Throws: `Property.replication` if that takes longer than `limit`.
   public mutating func awaitApplied(
@@ -121,9 +121,9 @@ extension CheckedCluster where Server: ReplicatedLog {
       """)
   }
 
-  /// Has a command committed, and applied by all of these servers (by default all that run).
+  /// Commits a command and waits until the given servers (by default, all running servers) have applied it.
   ///
-  /// It is proposed to the leader, and proposed again if the leader is deposed.
+  /// The command is proposed to the leader, and proposed again if a new leader overwrites it.
   @discardableResult
   public mutating func commit(
     _ command: [UInt8], by group: ServerSet? = nil, within limit: Duration = .seconds(5)
@@ -147,7 +147,7 @@ extension CheckedCluster where Server: ReplicatedLog {
       """)
   }
 
-  /// Whether another entry was committed where this one was accepted.
+  /// Returns whether a different entry was committed at this position's index.
   private func lost(_ position: LogPosition) -> Bool {
     let place = Int(position.index.number) - 1
     return place < committed.count && committed[place].term != position.term

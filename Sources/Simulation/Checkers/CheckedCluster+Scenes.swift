@@ -1,9 +1,9 @@
 import Simulator
 import Vocabulary
 
-/// What a test can do to servers and links.
+/// Control of servers and links.
 extension CheckedCluster {
-  /// Starts a server that is down, from what its disk holds.
+  /// Starts a server from the contents of its disk, unless it is already running.
   public mutating func start(_ id: ServerID) throws(Violation) {
     let step: Step?
     do throws(BootFailure) {
@@ -18,23 +18,23 @@ extension CheckedCluster {
 
   /// Starts all servers that are down.
   ///
-  /// - Parameter absent: servers that stay down, because the test plays them.
+  /// - Parameter absent: servers to leave down, because the test sends messages in their place.
   public mutating func startAll(except absent: ServerSet = []) throws(Violation) {
     for id in servers.subtracting(running).subtracting(absent) { try start(id) }
   }
 
-  /// Crashes a server that runs.
+  /// Crashes a server if it is running.
   public mutating func crash(_ id: ServerID) throws(Violation) {
     if let step = simulation.crash(id) { try check(step) }
   }
 
-  /// Crashes a server and starts it again at once.
+  /// Crashes a server and restarts it immediately.
   public mutating func restart(_ id: ServerID) throws(Violation) {
     try crash(id)
     try start(id)
   }
 
-  /// Changes the world: links, clocks, disks, and everything else around the servers.
+  /// Modifies the environment, such as links, clocks and disks.
   public mutating func world(_ change: (inout World) -> Void) {
     change(&simulation.world)
   }
@@ -55,7 +55,7 @@ extension CheckedCluster {
     try startAll()
   }
 
-  /// Lets time pass under a mix of faults. After each of them the test may act.
+  /// Runs the cluster under a mix of faults, calling `act` after each disturbance.
   public mutating func run(
     for duration: Duration, under faults: FaultMix,
     meanwhile act: (inout CheckedCluster) throws(Violation) -> Void = { _ in }
@@ -76,12 +76,12 @@ extension CheckedCluster {
 
 /// Leaders.
 extension CheckedCluster {
-  /// The leader of the newest term that any running server leads, or nil.
+  /// The running leader with the highest term, or nil if there is none.
   public var leader: ServerID? {
     running.filter { status($0)?.isLeader == true }.max { termOf($0) < termOf($1) }
   }
 
-  /// Whether all of these servers run, are in the same term, and follow the same leader, which is one of them.
+  /// Returns whether all of these servers are running, are in the same term, and agree on one of them as the leader.
   public func agree(_ group: ServerSet) -> Bool {
     guard let leader = leader, group.contains(leader) else { return false }
     return group.allSatisfy { id in
@@ -90,7 +90,7 @@ extension CheckedCluster {
     }
   }
 
-  /// Waits until all of these servers (by default all that run) follow one of them, and returns the leader.
+  /// Runs until the given servers (by default, all running servers) agree on one of them as the leader, and returns it.
   ///
   /// - Throws: `Property.liveness` if that takes longer than `limit`.
   @discardableResult
@@ -110,7 +110,7 @@ extension CheckedCluster {
     return leader
   }
 
-  /// Lets time pass in which the leader has to stay, and no server may start an election.
+  /// Runs for `duration`, and throws if a server starts an election or the leader changes.
   public mutating func expectNoElection(for duration: Duration) throws(Violation) {
     let (before, leaderBefore) = (coverage[.election], leader)
     try run(for: duration)
@@ -122,7 +122,7 @@ extension CheckedCluster {
       """)
   }
 
-  /// Lets time pass in which none of these servers may be elected.
+  /// Runs for `duration`, and throws if any of these servers becomes the leader.
   public mutating func expectNoLeader(among group: ServerSet, for duration: Duration) throws(Violation) {
     let isElected = try run(
       until: { cluster in group.contains { cluster.status($0)?.isLeader == true } }, within: duration)
@@ -131,10 +131,10 @@ extension CheckedCluster {
       "Expected \(group) to elect no leader, because they are not a quorum, but \(summary(of: group)).")
   }
 
-  /// The trace of the run so far, if one is kept.
+  /// The trace of the run so far, or nil if tracing is disabled.
   public var trace: Trace? { simulation.world.trace }
 
-  /// The roles and terms of servers, in a few words each.
+  /// Describes the role and term of each of these servers.
   public func summary(of group: ServerSet) -> String {
     group.map { id in
       guard let status = status(id) else { return "\(id) is down" }

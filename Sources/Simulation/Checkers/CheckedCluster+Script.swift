@@ -1,11 +1,11 @@
 import Simulator
 import Vocabulary
 
-/// A run by hand: deliver this, drop that, fire this timer. No time passes meanwhile.
+/// Manual control of messages and timers. These methods do not advance time.
 extension CheckedCluster {
-  /// Makes a timer run out now.
+  /// Makes a timer expire immediately.
   ///
-  /// - Throws: a violation if the timer does not run, or by what follows.
+  /// - Throws: a violation if the timer is not armed or the resulting step breaks a rule.
   @discardableResult
   public mutating func fire(_ timer: Timer, of id: ServerID) throws(Violation) -> Step {
     guard let step = simulation.fire(timer, of: id) else {
@@ -14,9 +14,9 @@ extension CheckedCluster {
     return try check(step)
   }
 
-  /// Delivers the oldest message of a kind that is on its way from one server to another.
+  /// Delivers the oldest in-flight message of the given kind from `sender` to `receiver`.
   ///
-  /// - Throws: a violation if there is none, or by what follows.
+  /// - Throws: a violation if there is no such message or the resulting step breaks a rule.
   @discardableResult
   public mutating func deliver(_ kind: Message.Kind, from sender: ServerID, to receiver: ServerID) throws(Violation)
     -> Step
@@ -28,7 +28,7 @@ extension CheckedCluster {
     return try check(step)
   }
 
-  /// Delivers a request from one server to another, and then the reply to it.
+  /// Delivers a request from one server to another, and then delivers the reply.
   @discardableResult
   public mutating func exchange(_ request: Message.Kind, from sender: ServerID, to receiver: ServerID) throws(Violation)
     -> Step
@@ -37,14 +37,14 @@ extension CheckedCluster {
     return try deliver(request == .requestVote ? .requestVoteReply : .appendEntriesReply, from: receiver, to: sender)
   }
 
-  /// Delivers all messages of a kind that are on their way.
+  /// Delivers all in-flight messages of the given kind.
   public mutating func deliverAll(_ kind: Message.Kind) throws(Violation) {
     for envelope in inFlight(kind) {
       if let step = simulation.deliver(envelope) { try check(step) }
     }
   }
 
-  /// Loses the messages of a kind that are on their way to or from these servers.
+  /// Drops the in-flight messages of the given kind that are to or from these servers.
   public mutating func drop(_ kind: Message.Kind, of group: ServerSet? = nil) {
     let group = group ?? servers
     for envelope in inFlight(kind) where group.contains(envelope.sender) || group.contains(envelope.receiver) {
@@ -52,15 +52,15 @@ extension CheckedCluster {
     }
   }
 
-  /// Loses all messages that are on their way.
+  /// Drops all in-flight messages.
   public mutating func dropAll() {
     for envelope in simulation.world.inFlight { simulation.world.drop(envelope) }
     for envelope in simulation.world.inFlightOfClients { simulation.world.drop(envelope) }
   }
 
-  /// Takes a message of a kind from its way, so that it can be delivered later, more than once, or never.
+  /// Removes a message from the network, so that the test can deliver it later, repeatedly, or never.
   ///
-  /// - Throws: a violation if there is none.
+  /// - Throws: a violation if there is no such message.
   public mutating func intercept(
     _ kind: Message.Kind, from sender: ServerID, to receiver: ServerID
   ) throws(Violation) -> Envelope {
@@ -79,12 +79,12 @@ extension CheckedCluster {
     return try check(step)
   }
 
-  /// Delivers a copy of a request or a response now that is, or once was, on its way.
+  /// Immediately delivers a copy of a request or response that was sent earlier.
   public mutating func deliver(_ envelope: ClientEnvelope) throws(Violation) {
     if let step = simulation.deliverCopy(of: envelope) { try check(step) }
   }
 
-  /// Delivers a message to a server that the test made up.
+  /// Delivers a message that the test constructed.
   @discardableResult
   public mutating func hand(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) -> Step
   {
@@ -94,7 +94,7 @@ extension CheckedCluster {
     return try check(step)
   }
 
-  /// The messages of a kind that are on their way, the oldest first.
+  /// Returns the in-flight messages of the given kind, oldest first.
   public func inFlight(_ kind: Message.Kind) -> [Envelope] {
     simulation.world.inFlight.filter { $0.message.kind == kind }
   }
@@ -111,9 +111,9 @@ extension CheckedCluster {
   }
 }
 
-/// Clients that the test plays: any number of them, which need not be added before.
+/// Scripted clients. A test can use any client identifier without adding the client first.
 extension CheckedCluster {
-  /// Delivers a client's request to a server at once. The response goes over the network.
+  /// Delivers a client's request to a server immediately. The response travels over the network.
   @discardableResult
   public mutating func send(_ request: Request, from client: ClientID, to server: ServerID) throws(Violation) -> Step {
     guard let step = simulation.send(request, from: client, to: server) else {
@@ -122,7 +122,7 @@ extension CheckedCluster {
     return try check(step)
   }
 
-  /// The responses that have arrived at a client that the test plays, the oldest first.
+  /// Returns the responses that a scripted client has received, oldest first.
   public func responses(to client: ClientID) -> [(response: Response, server: ServerID)] {
     simulation.clients.responses(to: client)
   }

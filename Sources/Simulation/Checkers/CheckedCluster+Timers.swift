@@ -1,9 +1,9 @@
 import Simulator
 import Vocabulary
 
-/// What must hold of timers at every single step of a run.
+/// The timer invariants, checked after every step.
 extension CheckedCluster {
-  /// Checks which timers a step has started, with which durations, and which of them run after it.
+  /// Checks which timers a step armed, their durations, and which timers are armed afterward.
   func checkTimers(of step: Step) throws(Violation) {
     for case .arm(let timer, let range) in step.effects {
       switch timer {
@@ -51,8 +51,8 @@ extension CheckedCluster {
       """)
   }
 
-  /// A message restarts the election timer for three reasons: a vote is granted, the message is from the current
-  /// leader, or the server steps down.
+  /// Checks that a message restarts the election timer only when the server grants a vote, hears from the current
+  /// leader, steps down or starts an election. In the first two cases a voter must restart it.
   private func checkReason(of step: Step) throws(Violation) {
     guard case .message(let message, let sender) = step.event, let after = step.after, !after.isLeader,
       !simulation.world.isWaiting(step.server)
@@ -66,7 +66,7 @@ extension CheckedCluster {
     let stepsDown = step.before?.isLeader == true
     let startsElection = message.startsElections && after.vote == id && after.term > step.before?.term ?? .zero
     let restarts = step.arms(.election)
-    // A server that does not vote needs no election timer.
+    // A non-voter needs no election timer.
     let isVoter = (after.configuration ?? simulation.configuration).voters.contains(id)
     try require(
       restarts || !grants || !isVoter, .electionTimer,
@@ -93,7 +93,7 @@ extension CheckedCluster {
       """)
   }
 
-  /// A message of the current leader, and no other, restarts the stickiness timer.
+  /// Checks that the stickiness timer restarts if and only if the message is from the current leader.
   private func checkStickiness(
     _ step: Step, after name: String, from sender: ServerID, isLeader: Bool
   ) throws(Violation) {
@@ -109,7 +109,7 @@ extension CheckedCluster {
       """)
   }
 
-  /// A server without a timer will never do anything again by itself.
+  /// Checks that the right timers are armed. A server without an armed timer never acts on its own again.
   private func checkIsWaiting(_ step: Step) throws(Violation) {
     let id = step.server
     guard let after = step.after, !simulation.world.isWaiting(id) else { return }
@@ -146,12 +146,12 @@ extension CheckedCluster {
 }
 
 extension Timer {
-  /// Lesson 5's timer: it runs for the minimum election timeout after each message of the current leader.
+  /// The timer that runs for the minimum election timeout after each message from the current leader (lesson 5).
   static let stickiness = Timer("stickiness")
 }
 
 extension Message {
-  /// Whether only leaders send such a message.
+  /// Whether the message is an AppendEntries or InstallSnapshot request, which only leaders send.
   var isFromLeader: Bool {
     switch self {
     case .appendEntries, .installSnapshot: true
@@ -159,7 +159,7 @@ extension Message {
     }
   }
 
-  /// Whether the receiver may start an election because of such a message.
+  /// Whether this kind of message can cause its receiver to start an election.
   fileprivate var startsElections: Bool {
     switch self {
     case .preVoteReply, .timeoutNow: true

@@ -1,29 +1,29 @@
 import Simulator
 import Vocabulary
 
-/// A simulated cluster whose every step is checked against the rules.
+/// A simulated cluster that checks Raft's invariants after every step.
 ///
-/// Each function here throws the first `Violation`, and the run ends with it.
+/// Its methods throw the first `Violation` that they detect, which ends the run.
 public struct CheckedCluster<Server: RaftServer>: Sendable {
-  /// The simulation.
+  /// The underlying simulation.
   public var simulation: Simulation<Server>
   var electionRules: ElectionRules
   var logRules: LogRules
   private var availabilityRules = AvailabilityRules()
-  /// The run ends after this many events, whatever its story has in mind: a person wants to see the cluster as it is
-  /// then. Nil: when the story ends.
+  /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
+  /// runs to completion.
   public var end: Int?
-  /// When the current second of simulated time began, and how many events it has seen.
+  /// The start of the current second of simulated time, and the number of events in it.
   private var second = (began: Instant.start, events: 0)
 
-  /// How many events may occur in a second of simulated time. More of them are a loop.
+  /// The limit on events per second of simulated time. Reaching it indicates a livelock.
   private static var busiestSecond: Int { 10_000 }
 
-  /// Servers S1 to S`count`, none of which is started.
+  /// Creates a cluster of servers S1 through S`count`. All servers are initially down.
   ///
-  /// - Precondition: `count` is 1 to 64.
+  /// - Precondition: `count` is in the range 1 to 64.
   ///
-  /// - Parameter voters: the servers that are the cluster at the beginning, if not all of them.
+  /// - Parameter voters: the voters of the initial configuration. The default is all servers.
   public init(
     of count: Int, voters: ServerSet? = nil, settings: Settings = Settings(), link: Link = Link(), seed: UInt64,
     trace: Trace? = nil
@@ -40,36 +40,37 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// All servers, running or not.
   public var servers: ServerSet { simulation.world.servers }
 
-  /// The servers that run.
+  /// The running servers.
   public var running: ServerSet { simulation.world.running }
 
-  /// The current moment.
+  /// The current simulated time.
   public var now: Instant { simulation.world.now }
 
-  /// What has occurred so far.
+  /// The counts of notable events so far.
   public var coverage: Coverage { simulation.world.coverage }
 
-  /// All entries that were ever committed, from index 1 on.
+  /// Every entry committed so far, starting at index 1.
   public var committed: [Entry] { logRules.committed }
 
-  /// A server's log, as it is, or as it was when the server went down.
+  /// Returns a server's log, including compacted entries. If the server is down, returns its log at the time of the
+  /// crash.
   public func log(_ id: ServerID) -> [Entry] { logRules.logs[id.number - 1] }
 
-  /// A server's persistent state, or nil while it is down. Its entries are those that were not compacted.
+  /// Returns a server's persistent state, or nil if it is down. The state excludes compacted entries.
   public func state(_ id: ServerID) -> PersistentState? { simulation.persistentState(of: id) }
 
-  /// What a server shows of itself, or nil while it is down.
+  /// Returns a server's observable state, or nil if it is down.
   public func status(_ id: ServerID) -> ServerView? { simulation.status(id) }
 
   // MARK: Time
 
-  /// Lets time pass.
+  /// Runs the cluster for the given amount of simulated time.
   public mutating func run(for duration: Duration) throws(Violation) {
     let end = now + duration
     while try step(until: end) != nil {}
   }
 
-  /// Lets time pass until a condition holds after some event, at most for `limit`. True if it holds.
+  /// Runs until `condition` is true or `limit` has elapsed, and returns whether the condition was met.
   public mutating func run(
     until condition: (borrowing CheckedCluster) throws(Violation) -> Bool, within limit: Duration
   ) throws(Violation) -> Bool {
@@ -80,7 +81,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     return true
   }
 
-  /// Lets the next event happen, if it comes at `end` or before it. Otherwise it is `end` now, and the result is nil.
+  /// Advances to the next server event and checks it. If there is none by `end`, advances to `end` and returns nil.
   @discardableResult
   public mutating func step(until end: Instant) throws(Violation) -> Step? {
     guard let step = simulation.step(until: end) else { return nil }
@@ -88,7 +89,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     return try check(step)
   }
 
-  /// Servers that send each other messages without end would make the run endless.
+  /// Detects a livelock, such as an endless exchange of messages, that would keep the run from finishing.
   private mutating func checkPace(of step: Step) throws(Violation) {
     if step.time > second.began + .seconds(1) { second = (step.time, 0) }
     second.events += 1
@@ -138,7 +139,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 }
 
 extension Coverage {
-  /// Counts what occurred in a step.
+  /// Counts the notable events in a step.
   fileprivate mutating func note(_ step: Step) {
     if case .boot = step.event { self[.restart] += 1 }
     var (asksForElection, asksForConfirmation) = (false, false)
@@ -169,7 +170,7 @@ extension Coverage {
 }
 
 extension Step {
-  /// Whether a client's command is executed in the event in which it arrives.
+  /// Whether the server executed a client's command in the same event in which it arrived.
   fileprivate var answersAtOnce: Bool {
     guard case .request = event else { return false }
     return responses.contains { if case .done = $0.response.answer { true } else { false } }

@@ -1,25 +1,26 @@
 import Simulator
 import Vocabulary
 
-/// What must hold of terms, votes and roles at every single step of a run.
+/// Checks the invariants of terms, votes and roles after every step.
 ///
-/// The rules see every step, so a leader that led for a moment between two events is known. What a server sent before a
-/// crash still counts after it; a change that it did not act on may be lost.
+/// The checker sees every step, so it notices even a leader that lasts for only one event. Messages that a server sent
+/// before a crash still count afterward, but a crash may undo a state change that the server never acted on.
 ///
-/// 1. A term has at most one leader, ever.
-/// 2. A leader has the votes of a majority of every voter group, as they were really cast.
-/// 3. A server votes for one candidate in a term, across crashes, and only for one that requested its vote in this
-///    term.
-/// 4. A server's term never decreases, and is never older than that of a message it received or sent, across crashes.
-/// 5. A message carries the term that its sender is in; a RequestVote carries the position of the candidate's last
-///    entry.
+/// 1. Each term has at most one leader.
+/// 2. A leader has received votes from a majority of every voter group, judging by the votes actually sent.
+/// 3. A server votes for at most one candidate per term, even across crashes, and only for a candidate that requested
+///    votes in that term.
+/// 4. A server's term never decreases, and is at least the term of every message that it has handled or sent. After a
+///    crash, it is at least the last term that the server acted in.
+/// 5. Every message carries its sender's current term. A RequestVote carries the candidate's last log position.
 /// 6. Candidates and leaders have voted for themselves.
-/// 7. Only candidates send RequestVote, only leaders send AppendEntries and InstallSnapshot.
-/// 8. A leader steps down only when it receives a message of a newer term; in lesson 5 also when it was removed (rule
-///    13 of the logs), and in lesson 7 when no quorum replies. A candidate becomes a follower only in a newer term, of
-///    the leader of its own term, or when it asks for the next election with PreVote.
-/// 9. A follower follows only a server that sent messages as the leader of its term.
-/// 10. A sticky server, and one without a configuration and without an entry, ignores RequestVote (from lesson 5 on).
+/// 7. Only candidates send RequestVote. Only leaders send AppendEntries and InstallSnapshot.
+/// 8. A leader steps down only when it sees a higher term, is removed (lesson 5; rule 13 in `LogRules`), or loses its
+///    quorum (lesson 7). A candidate becomes a follower only when it sees a higher term, hears from the leader of its
+///    term, or sends PreVotes for the next election.
+/// 9. A follower follows only a server that has sent messages as the leader of the follower's term.
+/// 10. A server ignores RequestVote while it is sticky, or if it has neither a configuration nor log entries (lesson 5
+///     and later).
 struct ElectionRules: Sendable {
   private struct Ballot: Hashable {
     let term: Term
@@ -30,9 +31,9 @@ struct ElectionRules: Sendable {
   private var leaders: [Term: ServerID] = [:]
   private var votes: [Ballot: ServerID] = [:]
   private var candidates: Set<Ballot> = []
-  /// The servers that sent messages as leaders, and of which terms.
+  /// The servers that have sent messages as leaders, with the terms of those messages.
   private var senders: Set<Ballot> = []
-  /// The newest term in which each server has sent or applied something, by the server's number.
+  /// The highest term in which each server has sent a message or applied an entry, indexed by server number.
   private var actedTerm = [Term](repeating: .zero, count: ServerID.allowedNumbers.upperBound + 1)
 
   init(_ configuration: Configuration) {
@@ -55,7 +56,8 @@ struct ElectionRules: Sendable {
 
   // MARK: Messages
 
-  /// Rules 2, 3 and 9: what a message says about votes and leaders. It counts when it is sent, for then it may arrive.
+  /// Rules 2, 3 and 9. Records the votes and leadership claims in a message. They count as soon as the message is sent,
+  /// because it may arrive at any later time.
   private mutating func note(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) {
     switch message {
     case .requestVote(let request), .requestVoteInTransfer(let request):
@@ -98,7 +100,7 @@ struct ElectionRules: Sendable {
         \(after.last), but it carries term \(question.term) and position \(question.last).
         """)
     }
-    // A removed leader may send before it steps down.
+    // A removed leader may send messages just before it steps down.
     if let before = step.before, step.isResignation, message.term == before.term, message.isFromLeader { return }
     try require(
       message.term == after.term, .currentTerm,
@@ -125,7 +127,7 @@ struct ElectionRules: Sendable {
     }
   }
 
-  /// A vote goes to a candidate whose log is at least as up-to-date (§5.4.1).
+  /// Checks that a vote goes only to a candidate whose log is at least as up-to-date as the voter's (§5.4.1).
   private func checkGrant(_ reply: RequestVote.Reply, to candidate: ServerID, in step: Step) throws(Violation) {
     guard reply.granted, let request = step.event.requestForVote, let before = step.before else { return }
     try require(
@@ -177,7 +179,7 @@ struct ElectionRules: Sendable {
       """)
   }
 
-  /// Checks what a server has become, which last acted in `knownTerm`.
+  /// Checks a server's new state. `knownTerm` is the last term that the server acted in before this step.
   private mutating func checkChange(to after: ServerView, in step: Step, _ knownTerm: Term) throws(Violation) {
     try checkVote(after, in: step)
     try checkStepDown(after, in: step)
@@ -215,7 +217,7 @@ struct ElectionRules: Sendable {
       "\(id) follows \(leader) in term \(term), but \(leader) sent no AppendEntries in that term.")
   }
 
-  /// Rule 8. Where the configuration can change, rule 13 of the logs says which leader steps down by itself.
+  /// Rule 8. For servers that support membership changes, rule 13 in `LogRules` checks voluntary step-downs.
   private func checkStepDown(_ after: ServerView, in step: Step) throws(Violation) {
     let isReset = if case .reset = step.event { true } else { false }
     let isRemoval = after.configuration != nil && after.role == .follower(of: nil) && after.term == step.before?.term
@@ -234,7 +236,7 @@ struct ElectionRules: Sendable {
       """)
   }
 
-  /// Votes for a candidate that belong to other terms, if there are any: perhaps they were counted.
+  /// Returns a hint that lists votes for the candidate in other terms, which it may have counted by mistake.
   private func otherVotes(for candidate: ServerID, in term: Term) -> String {
     let voters = ServerSet(bits: .max).filter { voter in
       voter != candidate
@@ -270,7 +272,7 @@ struct ElectionRules: Sendable {
     }
   }
 
-  /// Forgets what a server promised, because its disk was wiped.
+  /// Forgets a server's term and votes after its disk was wiped.
   mutating func forget(_ id: ServerID) {
     actedTerm[id.number] = .zero
     votes = votes.filter { $0.key.server != id }
@@ -278,15 +280,15 @@ struct ElectionRules: Sendable {
 }
 
 extension Step {
-  /// Whether a leader steps down although the event is no message of a newer term. It may have sent messages before.
+  /// Whether a leader stepped down without seeing a higher term. It may have sent messages earlier in the step.
   var isResignation: Bool {
     guard let before, let after, before.isLeader, !after.isLeader else { return false }
     guard case .message(let message, _) = event else { return true }
     return message.term <= before.term
   }
 
-  /// Whether the event is a RequestVote or a PreVote that the server has to ignore. Stickiness does not concern the
-  /// candidate of a leadership-transfer election.
+  /// Whether the event is a RequestVote or PreVote that the server must ignore. Stickiness does not apply to the
+  /// candidate in a leadership transfer.
   var isIgnoredCandidate: Bool {
     guard case .message(let message, _) = event, let before else { return false }
     let isBlank = before.configuration == Configuration.none && before.last == .origin
@@ -299,7 +301,7 @@ extension Step {
 }
 
 extension Step.Event {
-  /// The candidate's request, if the event is one.
+  /// The vote request, if the event delivers one.
   fileprivate var requestForVote: RequestVote? {
     switch self {
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _): request

@@ -1,12 +1,12 @@
 import Simulator
 import Vocabulary
 
-/// What must survive a crash: everything that other servers may rely on.
+/// Checks that a crash loses nothing that other servers may rely on.
 extension LogRules {
   /// Rule 9.
   func checkRecovery(_ change: LogChange, in step: Step) throws(Violation) {
     let id = step.server
-    // A server that is a quorum by itself leads at once, and appends the first entry of its term.
+    // A server that is a quorum by itself becomes the leader at startup and appends the first entry of its term.
     let leads = step.after?.isLeader == true
     let recovered = change.added.prefix { !leads || $0.term != step.after?.term }
     try require(
@@ -25,7 +25,7 @@ extension LogRules {
       """)
   }
 
-  /// Notes what the server acknowledged, and what its state machine applied.
+  /// Records the entries that the server acknowledged or applied.
   mutating func noteAcknowledgements(in step: Step) {
     for effect in step.effects {
       switch effect {
@@ -43,7 +43,7 @@ extension LogRules {
     acknowledged[id.number - 1] = max(acknowledged[id.number - 1], index)
   }
 
-  /// Notes a step in the middle of which the server crashed. Only the effects that were performed are known.
+  /// Records a step that a crash interrupted. Only the effects performed before the crash are known.
   mutating func interrupt(_ step: Step) {
     guard step.event != .crash else { return }
     unknown.insert(step.server)
@@ -61,14 +61,14 @@ extension LogRules {
     noteAcknowledgements(in: step)
   }
 
-  /// Has a server's log be what was committed up to `index`, unless it is already.
+  /// Replaces the copy of a server's log with the committed entries through `index`, unless it already contains them.
   private mutating func install(_ index: Index, at place: Int) {
     guard index.place <= committed.count else { return }
     let log = Array(committed[..<index.place])
     if !logs[place].holds(log.lastPosition) { logs[place] = log }
   }
 
-  /// Stores the entries of the request. Whether the server stored them is sure only if it replied.
+  /// Adds a request's entries to the copy of a server's log. They are known to be stored only if the server replied.
   private mutating func store(_ request: AppendEntries, at place: Int, isAnswered: Bool) {
     guard logs[place].holds(request.previous) else { return }
     let start = Int(request.previous.index.number)

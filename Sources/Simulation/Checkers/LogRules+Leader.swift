@@ -1,7 +1,7 @@
 import Simulator
 import Vocabulary
 
-/// What a leader knows, sends, and commits (Figure 2, Rules for Servers, Leaders; §5.3, §5.4.2).
+/// Checks a leader's progress tracking, requests and commits (Figure 2, Rules for Servers, Leaders; §5.3, §5.4.2).
 extension LogRules {
   /// Checks a leader after its step.
   mutating func checkLeader(_ step: Step) throws(Violation) {
@@ -17,7 +17,7 @@ extension LogRules {
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
     for follower in after.followers {
       let before = wasLeader ? step.before?.followers.first { $0.id == follower.id } : nil
-      // With a server that is added again the leader begins anew.
+      // The leader resets its progress for a server that is added again.
       let isSteady = step.before?.configuration?.voters.contains(follower.id) != false
       let earlier = isSteady ? before?.matchIndex ?? .zero : .zero
       try checkMatchIndex(of: follower, from: earlier, isNew: !wasLeader, in: step)
@@ -28,7 +28,7 @@ extension LogRules {
     try checkCommitment(by: leader, after, before: step.before)
   }
 
-  /// Checks that what a leader sends is what it holds.
+  /// Checks that a leader's requests match its own log and snapshot.
   func checkSent(_ step: Step) throws(Violation) {
     guard let after = step.after, after.isLeader else { return }
     for case .send(.installSnapshot(let chunk), let receiver) in step.effects {
@@ -60,13 +60,14 @@ extension LogRules {
     }
   }
 
-  /// Whether a leader may commit something in this step after it was sent: it decides alone, or others decide now.
+  /// Returns whether the commit index may advance after a request is sent in the same step. This can happen if the
+  /// leader is the only voter or the configuration changed.
   private func mayCommitAfterwards(_ step: Step, _ after: ServerView) -> Bool {
     step.before?.configuration != after.configuration
       || (after.configuration ?? configuration).groups.allSatisfy { $0 == [step.server] }
   }
 
-  /// Rule 8: matchIndex begins at zero, and does not decrease while the server leads.
+  /// Rule 8: matchIndex starts at zero and does not decrease during a term.
   private func checkMatchIndex(
     of follower: Status.Follower, from earlier: Index, isNew: Bool, in step: Step
   ) throws(Violation) {
@@ -82,7 +83,7 @@ extension LogRules {
       "Expected \(leader)'s matchIndex for \(id) not to decrease, but it went from \(earlier) to \(match).")
   }
 
-  /// Rule 8: nextIndex is within the log, and matchIndex is true.
+  /// Rule 8: nextIndex is within the log, and matchIndex is accurate.
   private func checkFollower(
     _ follower: Status.Follower, of leader: ServerID, _ view: ServerView
   ) throws(Violation) {
@@ -93,7 +94,7 @@ extension LogRules {
       \(leader)'s log ends at \(view.last). Expected matchIndex < nextIndex ≤ \(view.last.index.next) for \(id), but \
       matchIndex is \(match) and nextIndex is \(next).
       """)
-    // A follower in a newer term may have lost what it held: this leader was deposed, and does not know it yet.
+    // A follower in a higher term may have truncated its log. This leader is deposed but does not know it yet.
     guard match > .zero, terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else { return }
     let log = logs[leader.number - 1]
     let position = LogPosition(term: log[Int(match.number) - 1].term, index: match)
@@ -133,7 +134,7 @@ extension LogRules {
       """)
   }
 
-  /// In words, the first group of which no majority holds an entry. Nil if a quorum holds it.
+  /// Describes the first voter group in which no majority stores the entry. Returns nil if a quorum stores it.
   private func lackOfQuorum(for position: LogPosition, in configuration: Configuration) -> String? {
     for group in configuration.groups {
       let holders = group.reduce(into: ServerSet()) { if logs[$1.number - 1].holds(position) { $0.insert($1) } }
@@ -145,7 +146,7 @@ extension LogRules {
     return nil
   }
 
-  /// Up to where a leader knows a majority of every group to hold its log.
+  /// Returns the highest index that a majority of every voter group stores, according to the leader's matchIndex.
   private func decidedIndex(_ leader: ServerID, _ view: ServerView) -> Index {
     let decided = (view.configuration ?? configuration).groups.map { group in
       let matches = group.map { id in
@@ -157,5 +158,5 @@ extension LogRules {
   }
 }
 
-/// A number of entries, in words.
+/// Formats a number of entries, such as "1 entry" or "2 entries".
 func count(_ entries: Int) -> String { entries == 1 ? "1 entry" : "\(entries) entries" }

@@ -1,10 +1,10 @@
 import Simulator
 import Vocabulary
 
-/// Which configuration is in force at a server, how one follows another, and which servers start elections (§6; thesis,
-/// chapter 4).
+/// Checks each server's current configuration, the sequence of configurations, and who may start an election (§6;
+/// thesis, chapter 4).
 extension LogRules {
-  /// The configuration that is in force at a server, and its index in the log.
+  /// Returns the configuration that a server should be using, and its index in the log.
   private func configuration(of id: ServerID, base: LogPosition) -> (configuration: Configuration, index: Index) {
     let log = logs[id.number - 1]
     for place in log.indices.reversed() where place >= base.index.place {
@@ -16,7 +16,7 @@ extension LogRules {
     return (wipedServers.contains(id) || !configuration.voters.contains(id) ? .none : configuration, .zero)
   }
 
-  /// Rule 11: the latest configuration in a server's log is in force.
+  /// Rule 11: a server uses the latest configuration in its log.
   func checkConfiguration(of step: Step, _ change: LogChange) throws(Violation) {
     guard let after = step.after, let found = after.configuration else { return }
     let (configuration, index) = configuration(of: step.server, base: after.base)
@@ -24,14 +24,14 @@ extension LogRules {
       found == configuration, .latestConfiguration,
       """
       Expected \(step.server) to use \(configuration), \
-      \(index == .zero ? "its initial or snapshot configuration" : "the latest configuration in its log (index \(index))"), \
-      but it uses \(found).
+      \(index == .zero ? "its initial or snapshot configuration" : "the configuration at log index \(index)"), but it \
+      uses \(found).
       """)
     if case .reset = step.event { return }
     if step.before?.isLeader == true || after.isLeader, step.event != .boot { try checkSuccession(change, in: step) }
   }
 
-  /// Rule 12: a leader's configurations follow each other as C_old, C_old,new, C_new, one at a time.
+  /// Rule 12: a leader appends configurations in the order C_old, C_old,new, C_new, one change at a time.
   private func checkSuccession(_ change: LogChange, in step: Step) throws(Violation) {
     guard let after = step.after, let before = step.before?.configuration else { return }
     var (previous, previousIndex) = (before, indexOfConfiguration(in: change, of: step.server))
@@ -71,8 +71,8 @@ extension LogRules {
     return Index(UInt64((place ?? -1) + 1))
   }
 
-  /// Rule 13: a server that votes in no configuration that may be the cluster's starts no election; and a leader steps
-  /// down by itself when, and only when, a configuration without it is committed.
+  /// Rule 13: a server starts an election only if it is a voter in a configuration that may still be in effect. A
+  /// leader steps down voluntarily if and only if a configuration that excludes it is committed.
   func checkCampaign(_ step: Step) throws(Violation) {
     guard let before = step.before, let after = step.after, let current = after.configuration else { return }
     let id = step.server
@@ -123,7 +123,7 @@ extension LogRules {
     return base != .origin || configuration.voters.contains(id) && !wipedServers.contains(id) ? configuration : .none
   }
 
-  /// Forgets what a server held, because its disk was wiped.
+  /// Forgets a server's log after its disk was wiped.
   mutating func forget(_ id: ServerID) {
     wipedServers.insert(id)
     noteWiped(id)
@@ -134,11 +134,11 @@ extension LogRules {
 }
 
 extension Configuration {
-  /// Whether a leader may append the other configuration after this one.
+  /// Returns whether a leader may append `next` after this configuration.
   fileprivate func isFollowed(by next: Configuration) -> Bool {
     if isJoint { return next.groups == groups.suffix(1) }
     if next.isJoint { return next.groups.first == groups.first && next.groups.count == 2 }
-    // Learners decide nothing: they come and go in one step.
+    // Learners do not affect quorums, so any number of them can change in one step.
     if next.voters == voters { return next.learners != learners }
     return next.voters.symmetricDifference(voters).count == 1
   }

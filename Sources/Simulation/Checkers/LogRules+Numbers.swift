@@ -1,17 +1,17 @@
 import Simulator
 import Vocabulary
 
-/// What must hold of the numbers of requests: they tell a leader which replies are current.
+/// Checks request numbers, which let a leader distinguish current replies from stale ones.
 extension LogRules {
   /// The numbers of one leader's requests to one follower.
   struct Numbers: Sendable {
-    /// The term of the leadership.
+    /// The leader's term.
     var term = Term.zero
     /// The number of the last request, or nil if there was none.
     var last: RequestNumber?
-    /// The number of the last request before matchIndex was known, or nil if it is not known yet.
+    /// The number of the last request sent before matchIndex last changed, or nil if it has not changed yet.
     var confirmed: RequestNumber?
-    /// Whether the follower's disk was wiped in this leadership, and the leader still goes by what it held before.
+    /// Whether the follower's disk was wiped during this term and the leader's matchIndex still describes the old log.
     var isOutdated = false
   }
 
@@ -35,7 +35,7 @@ extension LogRules {
       """)
   }
 
-  /// A leader of lesson 1 has no followers' logs to keep track of, and does not number its heartbeats.
+  /// A lesson 1 leader is exempt, because it tracks no follower progress and does not number its heartbeats.
   private mutating func checkIncrease(
     _ request: Message, _ number: RequestNumber, to receiver: ServerID, in step: Step
   ) throws(Violation) {
@@ -53,32 +53,32 @@ extension LogRules {
     numbers[place].last = number
   }
 
-  /// Notes what a leader knows of a follower, where it knew `earlier`, before the leader sends anything in this step.
+  /// Records a change of a follower's matchIndex from `earlier`. Call this before checking the step's messages.
   mutating func noteMatch(_ follower: Status.Follower, at leader: ServerID, from earlier: Index) {
     let place = pair(leader, follower.id)
     if follower.matchIndex != earlier { numbers[place].confirmed = numbers[place].last }
     if follower.matchIndex < earlier { numbers[place].isOutdated = false }
   }
 
-  /// Notes the servers that a leader does not replicate to. It begins anew with them when they are added again.
+  /// Records which servers a leader no longer replicates to. Their progress starts over if they are added again.
   mutating func noteOthers(_ followers: [Status.Follower], at leader: ServerID) {
     for id in wipedServers where !followers.contains(where: { $0.id == id }) {
       numbers[pair(leader, id)].isOutdated = false
     }
   }
 
-  /// Notes that a server's disk was wiped: what leaders know of it is not true any more.
+  /// Records that a server's disk was wiped, which invalidates every leader's progress for it.
   mutating func noteWiped(_ id: ServerID) {
     for leader in ServerSet(first: logs.count) { numbers[pair(leader, id)].isOutdated = true }
   }
 
-  /// Whether what a leader knows of a follower may be about a log that was wiped since.
+  /// Returns whether a leader's progress for a follower may describe a log that has since been wiped.
   func isOutdated(_ follower: ServerID, at leader: ServerID) -> Bool { numbers[pair(leader, follower)].isOutdated }
 
-  /// Whether matchIndex of a follower becomes zero because the follower does not hold what it acknowledged.
+  /// Returns whether the leader correctly reset matchIndex to zero because the follower lost acknowledged entries.
   ///
-  /// A follower whose disk was wiped reports a conflict at or below matchIndex. The reply is current if its request was
-  /// sent after the one whose reply set matchIndex.
+  /// A follower whose disk was wiped reports a conflict at or below matchIndex. That reply is current if its request
+  /// was sent after matchIndex was last updated.
   func startsOver(_ follower: Status.Follower, of leader: ServerID, from earlier: Index, in step: Step) -> Bool {
     guard follower.matchIndex == .zero, case .message(.appendEntriesReply(let reply), follower.id) = step.event,
       case .conflict(let position, _) = reply.outcome
@@ -87,14 +87,14 @@ extension LogRules {
     return reply.term == step.after?.term && position.index <= earlier && confirmed.map { reply.number > $0 } ?? true
   }
 
-  /// The place of a leader's numbers for a follower.
+  /// Returns the index into `numbers` for a leader and a follower.
   private func pair(_ leader: ServerID, _ follower: ServerID) -> Int {
     (leader.number - 1) * ServerID.allowedNumbers.upperBound + follower.number - 1
   }
 }
 
 extension Message {
-  /// The number of a request that is numbered.
+  /// The request number, if this is a numbered request.
   fileprivate var requestNumber: RequestNumber? {
     switch self {
     case .appendEntries(let request): request.number
@@ -103,7 +103,7 @@ extension Message {
     }
   }
 
-  /// The number of the request to which this is a reply.
+  /// The echoed request number, if this is a reply to a numbered request.
   fileprivate var replyNumber: RequestNumber? {
     switch self {
     case .appendEntriesReply(let reply): reply.number

@@ -1,7 +1,7 @@
 import Simulator
 import Vocabulary
 
-/// How a follower handles a leader's entries (Figure 2, AppendEntries RPC, Receiver implementation).
+/// Checks how a follower handles AppendEntries (Figure 2, AppendEntries RPC, Receiver implementation).
 extension LogRules {
   /// Checks the follower's log, its reply, and its commit index.
   func checkReceiver(of request: AppendEntries, _ change: LogChange, in step: Step) throws(Violation) {
@@ -24,8 +24,8 @@ extension LogRules {
     try checkCommitted(by: request, isStored, from: before.commitIndex, to: after.commitIndex, at: step.server)
   }
 
-  /// Bullets 3 and 4: what conflicts is removed with all that follows it, what is missing is appended, and the rest
-  /// stays.
+  /// Steps 3 and 4 in Figure 2: the follower deletes the first conflicting entry and all that follow it, appends the
+  /// missing entries, and keeps everything else.
   private func checkStored(
     _ request: AppendEntries, _ change: LogChange, over log: [Entry], by id: ServerID
   ) throws(Violation) {
@@ -103,7 +103,7 @@ extension LogRules {
       through index \(index).
       """)
     try require(
-      // What is committed matches any leader's log.
+      // Committed entries match every leader's log.
       index <= max(request.lastIndex, step.before?.commitIndex ?? .zero), .progress,
       """
       Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
@@ -121,7 +121,7 @@ extension LogRules {
     logs[id.number - 1].holds(hint) ? "later" : "not in its log"
   }
 
-  /// Bullet 5: the commit index is the lesser of the leader's and the last new entry's.
+  /// Step 5 in Figure 2: the commit index advances to the minimum of leaderCommit and the request's last index.
   private func checkCommitted(
     by request: AppendEntries, _ isStored: Bool, from before: Index, to after: Index, at id: ServerID
   ) throws(Violation) {

@@ -1,19 +1,19 @@
 import Simulator
 import Vocabulary
 
-/// What must hold of servers that hold their state machine themselves.
+/// Checks servers that contain their own state machine.
 extension LogRules {
-  /// Comparing states costs more than all other checks. So they are compared after every eighth entry: a difference
-  /// does not go away.
+  /// Comparing states is more expensive than all other checks, so it happens only at every eighth entry. A difference
+  /// normally persists until then.
   private static var interval: UInt64 { 8 }
 
-  /// Whether the state is compared after a step.
+  /// Returns whether to compare the server's state after this step.
   func comparesState(after step: Step) -> Bool {
     let applied = applied[step.server.number - 1]
     return applied.number % Self.interval == 0 && applied > .zero && step.effects.contains { $0.changesState }
   }
 
-  /// Rule 5: after the same entries all state machines are the same.
+  /// Rule 5: state machines that have applied the same entries have the same state.
   mutating func check(_ state: (last: Index, data: [UInt8]), after step: Step) throws(Violation) {
     let applied = applied[step.server.number - 1]
     let (last, data) = state

@@ -1,16 +1,16 @@
 import Simulator
 import Vocabulary
 
-/// Which entries a snapshot may replace, and how it is sent and installed (§7, Figures 12 and 13).
+/// Checks how snapshots replace entries, and how they are sent and installed (§7, Figures 12 and 13).
 extension LogRules {
-  /// A snapshot that is being sent to a server, as far as chunks have arrived without a gap.
+  /// Tracks the contiguous prefix of a snapshot that a server has received.
   struct IncomingSnapshot: Sendable {
     var term = Term.zero
     var snapshot: SnapshotMetadata?
     var count = 0
     var isComplete = false
 
-    /// Takes a chunk. A chunk of another snapshot, or of another leader's, begins anew.
+    /// Adds a chunk. A chunk from a different snapshot or term restarts the transfer.
     mutating func take(_ chunk: InstallSnapshot) {
       if chunk.term != term || chunk.snapshot != snapshot {
         self = IncomingSnapshot(term: chunk.term, snapshot: chunk.snapshot)
@@ -23,7 +23,7 @@ extension LogRules {
 
   // MARK: The base of the log
 
-  /// Rule 10: a log begins after the last entry of its snapshot, which is committed.
+  /// Rule 10: a log begins right after its snapshot's last entry, and that entry is committed.
   func checkBase(of state: PersistentState, in step: Step) throws(Violation) {
     guard let after = step.after else { return }
     let (id, base) = (step.server, state.base)
@@ -64,7 +64,7 @@ extension LogRules {
       """)
   }
 
-  /// The configuration as of what is committed at `index`.
+  /// Returns the latest committed configuration at or before `index`.
   func configuration(at index: Index) -> Configuration {
     configurations.last { $0.index <= index }?.configuration ?? configuration
   }
@@ -82,22 +82,22 @@ extension LogRules {
       """)
   }
 
-  /// Notes that a follower has replied to a leader's chunk of a snapshot.
+  /// Records that a leader received a reply to a snapshot chunk.
   mutating func noteTransfer(in step: Step) {
     guard case .message(.installSnapshotReply(let reply), _) = step.event else { return }
-    // A reply of an earlier term may be late.
+    // A reply from an earlier term may arrive late.
     transferTerms[step.server.number - 1] = max(transferTerms[step.server.number - 1], reply.term)
   }
 
-  /// A leader may postpone the compaction of its log after a reply of its term about a snapshot: the follower needs the
-  /// entries after it. How long it may is for the tests to say.
+  /// A leader may postpone compaction once it has received an InstallSnapshot reply in its term, because the follower
+  /// will need the entries after the snapshot. Individual tests check how long it postpones.
   private func mayPostponeCompaction(_ id: ServerID, in after: ServerView) -> Bool {
     after.isLeader && transferTerms[id.number - 1] == after.term
   }
 
   // MARK: State machines
 
-  /// Rule 5: a state machine never goes back, and restores the state that the committed entries lead to.
+  /// Rule 5: a state machine restores only snapshots of committed entries, and never moves backward.
   func checkRestoration(of snapshot: Snapshot, after applied: Index, at id: ServerID) throws(Violation) {
     try require(
       snapshot.last.index >= applied, .stateMachineSafety,
@@ -111,7 +111,7 @@ extension LogRules {
       "\(id)'s state machine restored a snapshot through \(snapshot.last), but that entry is not committed.")
   }
 
-  /// Rule 5: a state machine has the state that the committed entries lead to.
+  /// Rule 5: a state machine's state is the result of applying the committed entries.
   func check(_ machine: DigestMachine, complaint: String?, of id: ServerID) throws(Violation) {
     if let complaint {
       throw Violation(.installation, "\(id)'s state machine cannot restore a snapshot: \(complaint).")
@@ -241,7 +241,7 @@ extension LogRules {
 }
 
 extension [UInt8] {
-  /// Whether the bytes of a snapshot hold a chunk, and the chunk says rightly whether it is the last.
+  /// Returns whether the chunk matches this snapshot at its offset and has the correct `isLast` flag.
   fileprivate func holds(_ chunk: InstallSnapshot) -> Bool {
     let end = chunk.offset + chunk.data.count
     return chunk.offset >= 0 && end <= count && self[chunk.offset..<end].hasSameBytes(as: chunk.data[...])

@@ -1,72 +1,72 @@
 import Simulator
 import Vocabulary
 
-/// What must hold of logs at every single step of a run.
+/// Checks the log invariants after every step.
 ///
-/// The rules keep a copy of every log, as it was after the server's last step, so that they see what a step changes.
-/// A server that is down still holds its log, or at least what it has acknowledged.
+/// The checker keeps a copy of each server's log as of its last step, so that it can tell what a step changed. A server
+/// that is down is assumed to keep its log, or at least the entries that it acknowledged.
 ///
-/// 1. If two logs hold entries at the same position, the entries are equal, and so are all entries before them (Log
-///    Matching).
-/// 2. A leader only appends, and only entries of its own term (Leader Append-Only).
-/// 3. A follower changes its log only for its leader's entries, and as Figure 2 says (`checkReceiver`).
-/// 4. A leader holds every entry that was ever committed (Leader Completeness).
-/// 5. All servers commit and apply the same entry at an index, in order, each once since the server started (State
-///    Machine Safety), and apply all entries that they know to be committed.
-/// 6. The commit index never decreases while a server runs.
-/// 7. What a leader commits is held by a majority, and is of its own term (`checkLeader`).
-/// 8. What a leader knows of a follower's log is true (`checkLeader`), and what it sends is its own log (`checkSent`).
-///    matchIndex only increases, unless the follower reports a conflict below it: then it begins at zero again.
-/// 9. What was acknowledged survives a crash (`checkRecovery`).
-/// 10. A snapshot replaces committed entries only, and no others (`checkBase`, `checkInstallation`).
-/// 11. The latest configuration in a server's log is in force (`checkConfiguration`).
-/// 12. A leader's configurations follow each other as §6 says, one change at a time (`checkSuccession`).
-/// 13. A server starts elections only if it votes in a configuration that may be the cluster's; a leader steps down by
-///     itself when, and only when, a configuration without it is committed (`checkCampaign`).
-/// 14. A reply echoes the number of its request; a leader's requests to a server have increasing numbers
+/// 1. If two logs contain an entry at the same position, they are identical through that entry (Log Matching).
+/// 2. A leader never removes entries, and appends only entries with its own term (Leader Append-Only).
+/// 3. A follower changes its log only at its leader's request, and as Figure 2 specifies (`checkReceiver`).
+/// 4. A leader has every entry that was committed in an earlier term (Leader Completeness).
+/// 5. All servers commit and apply the same entry at each index (State Machine Safety). A server applies every entry
+///    that it knows to be committed, in order, and once per start.
+/// 6. The commit index never decreases while a server is running.
+/// 7. A leader advances its commit index only to an entry from its own term that a majority stores (`checkLeader`).
+/// 8. A leader's progress for each follower is accurate (`checkLeader`), and its requests match its own log
+///    (`checkSent`). matchIndex never decreases, except that it resets to zero if the follower reports a conflict at or
+///    below it.
+/// 9. Acknowledged entries survive a crash (`checkRecovery`).
+/// 10. A snapshot replaces only committed entries (`checkBase`, `checkInstallation`).
+/// 11. A server uses the latest configuration in its log (`checkConfiguration`).
+/// 12. A leader appends configurations in the order that §6 specifies, one change at a time (`checkSuccession`).
+/// 13. A server starts an election only if it is a voter in a configuration that may still be in effect. A leader steps
+///     down voluntarily if and only if a configuration that excludes it is committed (`checkCampaign`).
+/// 14. A reply echoes the number of its request, and a leader's requests to a server have increasing numbers
 ///     (`checkNumbers`).
 ///
-/// A log that was compacted is checked as if it were whole: the committed entries stand before its base.
+/// A compacted log is checked as if it were complete, with the committed entries filling in the part before its base.
 struct LogRules: Sendable {
-  /// All logs, by the servers' places.
+  /// The log of each server, indexed by server number minus one.
   var logs: [[Entry]]
-  /// The term of every server, or that of its last step.
+  /// The term of each server as of its last step.
   private(set) var terms: [Term]
-  /// All that was ever committed, from index 1 on.
+  /// Every entry committed so far, starting at index 1.
   private(set) var committed: [Entry] = []
-  /// A state machine that has applied all of them, and its digests after each.
+  /// A reference state machine that applies every committed entry, and its digest after each one.
   private var reference = DigestMachine(of: 1)
   private(set) var digests: [UInt64] = [0]
-  /// The snapshots that state machines have taken, by the last index of each.
+  /// The snapshots that state machines have taken, keyed by last index.
   var snapshots: [Index: [[UInt8]]] = [:]
-  /// The states of state machines that are part of servers, after some of the entries (lesson 6), and their servers.
+  /// Samples of the servers' own state machines (lesson 6), keyed by applied index, with the server of each sample.
   var states: [Index: (data: [UInt8], owner: ServerID)] = [:]
-  /// The snapshot that is being sent to each server.
+  /// The snapshot that each server is receiving.
   var incoming: [IncomingSnapshot]
-  /// The latest term in which each server received a reply about a snapshot that it sent.
+  /// The latest term in which each server received an InstallSnapshot reply.
   var transferTerms: [Term]
-  /// In which term each of them was committed.
+  /// The term in which each element of `committed` was committed.
   private var commitTerms: [Term] = []
   let configuration: Configuration
   private let compact: Bool
-  /// The servers that lost their disks, and start without a configuration.
+  /// The servers that lost their disks and start without a configuration.
   var wipedServers: ServerSet = []
-  /// The numbers of the leaders' requests, for each pair of servers.
+  /// The request numbers for each pair of leader and follower.
   var numbers: [Numbers]
-  /// The configurations that were ever committed, with their indexes, after the one that the cluster began with.
+  /// The committed configuration entries and their indexes.
   private(set) var configurations: [(index: Index, configuration: Configuration)] = []
-  /// Every entry that was ever in a log, by its position, with the position before it.
+  /// Every entry that has appeared in any log, keyed by position, with the position of its predecessor.
   private var known: [LogPosition: (entry: Entry, previous: LogPosition)] = [:]
-  /// The index up to which each server has applied its log since it started.
+  /// The last index that each server has applied since it started.
   private(set) var applied: [Index]
-  /// The index up to which the entries that a server knows to be committed were checked, since it started.
+  /// The highest commit index that has been checked for each server since it started.
   private var checked: [Index]
-  /// The index up to which each server has acknowledged its log.
+  /// The highest index that each server has acknowledged.
   var acknowledged: [Index]
-  /// The servers whose logs are not known: they are in the middle of a step, crashed in one, or have not started yet.
+  /// The servers whose durable logs are unknown, because they are mid-step, crashed mid-step, or have not started yet.
   var unknown: ServerSet
 
-  /// The rules for this many servers. Whether they `compact` their logs depends on the lesson.
+  /// Creates the checker for `count` servers. `compact` is true if the servers support log compaction.
   init(_ configuration: Configuration, servers count: Int, compact: Bool = false) {
     self.configuration = configuration
     self.compact = compact
@@ -81,8 +81,8 @@ struct LogRules: Sendable {
     numbers = Array(repeating: Numbers(), count: count * ServerID.allowedNumbers.upperBound)
   }
 
-  /// Checks a step of a server, which may still have to wait for its disk. `state` is its persistent state, if the step
-  /// may have changed its log.
+  /// Checks a step. `isWaiting` is true if the server is still waiting for its disk. `state` is the server's persistent
+  /// state, required if the step may have changed its log.
   mutating func check(_ step: Step, isWaiting: Bool = false, state: PersistentState?) throws(Violation) {
     if case .snapshot(let index, let data) = step.event { snapshots[index, default: []].append(data) }
     noteTransfer(in: step)
@@ -104,7 +104,7 @@ struct LogRules: Sendable {
       try checkLeader(step)
       try checkCampaign(step)
     }
-    // While a server waits for its disk, its commit index may rest on entries that are not written yet.
+    // While a server waits for its disk, its commit index may depend on entries that are not durable yet.
     if !isWaiting { try checkCommitted(step) }
     try checkSent(step)
     try checkNumbers(of: step)
@@ -113,7 +113,7 @@ struct LogRules: Sendable {
     if isWaiting { unknown.insert(step.server) } else { try checkAllApplied(step) }
   }
 
-  /// Whether a step may have changed the server's log.
+  /// Returns whether a step may have changed the server's log.
   static func mayChangeLog(_ step: Step) -> Bool {
     if case .message(.appendEntries, _) = step.event { return true }
     if case .message(.installSnapshot, _) = step.event { return true }
@@ -121,7 +121,7 @@ struct LogRules: Sendable {
     return step.before?.last != step.after?.last || step.before?.base != step.after?.base || step.event == .boot
   }
 
-  /// How a step changed a log, which is now as in `state`.
+  /// Computes the difference between the server's previous log and the log in `state`.
   private func change(to state: PersistentState, in step: Step) -> LogChange {
     let before = logs[step.server.number - 1]
     let base = state.base.index.place
@@ -131,7 +131,7 @@ struct LogRules: Sendable {
     return LogChange(from: before, to: state.entries, behind: base, comparing: comparedPlaces(of: step))
   }
 
-  /// The first entry of a log that is compared. Entries before a leader's were compared when they were stored.
+  /// Returns the array index at which the comparison starts. Earlier entries were compared when they were stored.
   private func comparedPlaces(of step: Step) -> Int {
     switch step.event {
     case .boot: 0
@@ -173,7 +173,7 @@ struct LogRules: Sendable {
     }
   }
 
-  /// Rule 1. Every entry is compared with the first one that was ever at its position.
+  /// Rule 1. Compares each entry with the first entry ever seen at its position.
   private mutating func adopt(_ change: LogChange, of place: Int) throws(Violation) {
     guard !change.isEmpty else { return }
     logs[place].removeLast(change.removed.count)
@@ -195,14 +195,14 @@ struct LogRules: Sendable {
     }
   }
 
-  // MARK: What is committed
+  // MARK: Committed entries
 
   /// Rule 4.
   private func checkVictory(_ step: Step) throws(Violation) {
     guard let after = step.after, after.isLeader, step.before?.isLeader != true || step.before?.term != after.term
     else { return }
     let log = logs[step.server.number - 1]
-    // A server may be elected late, in a term that is over. It need not hold what was committed in later terms.
+    // A server may win an election late, after its term is over. It need not have entries committed in later terms.
     guard let place = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
     let last = LogPosition(term: committed[place].term, index: Index(UInt64(place + 1)))
     try require(
@@ -294,7 +294,7 @@ struct LogRules: Sendable {
     }
   }
 
-  /// Rule 5, where a step's effects were all performed.
+  /// Rule 5, for a step whose effects have all been performed.
   private func checkAllApplied(_ step: Step) throws(Violation) {
     guard let after = step.after else { return }
     let place = step.server.number - 1
@@ -307,14 +307,14 @@ struct LogRules: Sendable {
   }
 }
 
-/// How a step changed a log: the first `kept` entries stayed, the rest was removed, and others were added.
+/// The change that a step made to a log: it kept the first `kept` entries, removed the rest, and appended `added`.
 struct LogChange {
   let kept: Int
   let removed: ArraySlice<Entry>
   let added: ArraySlice<Entry>
 
-  /// The difference between a log before and after, which are the same in their first `start` entries. The first
-  /// `base` entries are not among `after`, and are the same too.
+  /// Computes the difference between two logs whose first `start` entries are known to match. `after` omits the first
+  /// `base` entries, which also match.
   init(from before: [Entry], to after: [Entry], behind base: Int = 0, comparing start: Int) {
     var kept = max(base, min(start, before.count, base + after.count))
     while kept < before.count, kept - base < after.count, before[kept] == after[kept - base] { kept += 1 }
@@ -332,7 +332,7 @@ extension [Entry] {
     last.map { LogPosition(term: $0.term, index: Vocabulary.Index(UInt64(count))) } ?? .origin
   }
 
-  /// Whether the log holds an entry at this position.
+  /// Returns whether the log contains an entry at this position. Every log contains the origin.
   func holds(_ position: LogPosition) -> Bool {
     guard position != .origin else { return true }
     let place = position.index.place - 1

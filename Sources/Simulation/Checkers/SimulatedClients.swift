@@ -1,10 +1,10 @@
 import Linearizability
 import Simulator
 
-/// Clients of a service that executes each operation at one moment between its invocation and its response. So their
-/// history is linearizable: an input for tests of a checker.
+/// Generates linearizable histories for testing a checker. It simulates clients of a service that executes each
+/// operation atomically between its invocation and its response.
 public struct SimulatedClients<Model: SequentialModel>: Sendable {
-  /// An open operation.
+  /// An operation in progress.
   private struct Call {
     let operation: Int
     let input: Model.Input
@@ -19,20 +19,20 @@ public struct SimulatedClients<Model: SequentialModel>: Sendable {
 
   private var state: Model.State
   private var history = History<Model>()
-  /// The open operation of each client.
+  /// Each client's operation in progress.
   private var calls: [Call?]
-  /// The numbers under which the clients appear in the history.
+  /// The number under which each client appears in the history.
   private var names: [Int]
   private var nextName: Int
-  /// Operations that clients have given up and that may still take effect.
+  /// Abandoned operations that may still take effect.
   private var lost: [Model.Input] = []
 
-  /// Clients whose history depends on the seed only.
+  /// Creates clients whose history is determined by the seed.
   ///
   /// - Parameters:
-  ///   - losing: the probability that a client gives up before the response. It goes on under another number.
-  ///   - answer: the service's answer in a state.
-  ///   - draw: the input of a client's next operation.
+  ///   - losing: the probability that a client abandons an operation. The client then continues under a new number.
+  ///   - answer: computes the service's output for an input and a state.
+  ///   - draw: generates the input of a client's next operation.
   public init(
     of model: Model, count: Int, seed: UInt64, losing: Double = 0,
     answer: @escaping @Sendable (Model.Input, Model.State) -> Model.Output,
@@ -49,7 +49,7 @@ public struct SimulatedClients<Model: SequentialModel>: Sendable {
     nextName = count
   }
 
-  /// The history up to the invocation of this many operations. Operations that are open then stay pending.
+  /// Runs until the history has this many operations, and returns it. Unfinished operations stay pending.
   public mutating func history(of operations: Int) -> History<Model> {
     while history.operations.count < operations { step() }
     return history

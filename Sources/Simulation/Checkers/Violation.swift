@@ -1,20 +1,20 @@
 import Simulator
 import Vocabulary
 
-/// A property does not hold.
+/// The error thrown when a run violates a property.
 public struct Violation: Error, Hashable {
-  /// The property.
+  /// The violated property.
   public let property: Property
-  /// What was expected, and what happened instead, in a sentence or two.
+  /// The expected and the actual behavior, in a sentence or two.
   public let explanation: String
-  /// Where to look for the mistake: first at the event that broke the property, if one did.
+  /// Advice on where to look for the bug. It starts with the offending event, if there is one.
   public let advice: String
-  /// The same as a drawing for a terminal, if there is one.
+  /// A text diagram of the violation, if any.
   public let drawing: String?
-  /// When the event happened that broke it, or nil if the run as a whole did.
+  /// The time of the offending event, or nil if no single event caused the violation.
   public let moment: Instant?
 
-  /// A violation of `property`. Without advice of its own, that of the property holds.
+  /// Creates a violation. If `advice` is nil, the property's advice is used.
   public init(
     _ property: Property, _ explanation: String, advice: String? = nil, drawing: String? = nil,
     at moment: Instant? = nil
@@ -26,14 +26,14 @@ public struct Violation: Error, Hashable {
     self.moment = moment
   }
 
-  /// The same violation, broken by what a server did in this step.
+  /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
     Violation(property, explanation, advice: "\(step.deed). \(advice)", drawing: drawing, at: step.time)
   }
 }
 
 extension Step {
-  /// What the server did, as an object of "look at": `how S2 handles S1's AppendEntries`.
+  /// A phrase that follows "Where to look:", such as "how S2 handles S1's AppendEntries".
   fileprivate var deed: String {
     switch event {
     case .boot: "what \(server) persisted, and how it recovers that state"
@@ -49,7 +49,7 @@ extension Step {
   }
 }
 
-/// Throws a violation unless a condition holds. Without advice of its own, that of the property holds.
+/// Throws a violation unless `condition` is true. If `advice` is nil, the property's advice is used.
 @inlinable
 public func require(
   _ condition: Bool, _ property: @autoclosure () -> Property, _ explanation: @autoclosure () -> String,
@@ -59,7 +59,7 @@ public func require(
 }
 
 extension Recording {
-  /// Writes that the run broke a rule, after the last event.
+  /// Records a violation after the last event.
   public func fail(with violation: Violation) {
     fail(
       property: violation.property.name, section: violation.property.section, explanation: violation.explanation,

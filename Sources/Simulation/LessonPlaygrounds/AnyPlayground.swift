@@ -12,14 +12,14 @@ package protocol AnyPlayground: Sendable {
   var verbs: [String] { get }
 
   @discardableResult mutating func execute(_ text: String, times: Int) -> Int
-  @discardableResult mutating func perform(_ order: PlaygroundCommand) throws(Violation) -> String?
+  @discardableResult mutating func perform(_ command: PlaygroundCommand) throws(Violation) -> String?
   mutating func next() -> Step?
 }
 
 extension Playground: AnyPlayground {}
 
 extension AnyPlayground {
-  /// Carries out an order once. Returns 1, or 0 if it cannot be carried out.
+  /// Executes a command once. Returns 1, or 0 if the command is invalid or not possible.
   @discardableResult
   package mutating func execute(_ text: String) -> Int { execute(text, times: 1) }
 }

@@ -3,11 +3,11 @@ import Persistence
 import Playground
 import Simulator
 
-/// The server of lesson 7, as a host runs it.
+/// The server type that hosts run for lesson 7.
 public typealias Lesson7Server = Durable<AvailableServer>
 
 extension Playground where Server == Lesson7Server {
-  /// The servers of lesson 7.
+  /// Creates a playground with the servers and commands of lesson 7.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
     Playground(servers: count, seed: seed, trace: trace, abilities: [.propose, .compact, .add, .remove, .lead])
   }

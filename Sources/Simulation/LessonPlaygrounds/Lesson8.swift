@@ -6,11 +6,11 @@ import Reads
 import Simulator
 import Vocabulary
 
-/// The server of lesson 8, as a host runs it.
+/// The server type that hosts run for lesson 8.
 public typealias Lesson8Server = Durable<ReadingServer<Store, AvailableServer>>
 
 extension Playground where Server == Lesson8Server {
-  /// The servers of lesson 8.
+  /// Creates a playground with the servers and commands of lesson 8.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
     Playground(
       servers: count, seed: seed, trace: trace, clients: [ReadingClient<Store>(of: ServerSet(first: count))],

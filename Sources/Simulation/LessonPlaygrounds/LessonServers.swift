@@ -7,7 +7,7 @@ import Vocabulary
 ///
 /// A WebAssembly module contains a single lesson, and is built without this file.
 package struct LessonServers {
-  /// Behaviour that a narrator needs to know about, and that the playground's abilities do not reveal.
+  /// Behavior that a narrator needs to know about and cannot infer from the playground's abilities.
   package enum Feature {
     /// A server asks whether it could win before it starts an election (thesis §9.6).
     case preVote
@@ -16,7 +16,7 @@ package struct LessonServers {
   }
 
   package let features: Set<Feature>
-  /// What a transcript should include because the lesson is about it.
+  /// The transcript details that are relevant to the lesson.
   package let details: Trace.Details
   /// Creates a client of these servers. Nil if they offer no service.
   package let makeClient: ((ServerSet, ServiceSettings) -> any ServiceClient)?

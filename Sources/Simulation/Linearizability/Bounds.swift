@@ -1,38 +1,38 @@
-/// How much a check may spend. Beyond that, its verdict is "unknown".
+/// The resource limits of a check. If one is exceeded, the verdict is "unknown".
 public struct Bounds: Sendable {
-  /// How many steps all searches together may take: operations that they try, and nodes that they expand. It is the
-  /// same number on every machine. Nil stands for half a million and ten for each operation: about a second.
+  /// The maximum total number of search steps, where a step tries an operation or expands a node. Step counts are the
+  /// same on every machine. If nil, the limit is 500,000 plus 10 per operation.
   public var steps: Int?
-  /// How many bytes of memory all searches together may take, about.
+  /// The approximate memory limit for all searches combined, in bytes.
   public var bytes: Int
-  /// The latest moment, by the machine's clock, at which a search may go on.
+  /// The real time at which the search stops, or nil for no time limit.
   public var deadline: ContinuousClock.Instant?
 
-  /// At most this many steps and bytes, and no later than `deadline`.
+  /// Creates resource limits.
   public init(steps: Int? = nil, bytes: Int = 2 << 30, deadline: ContinuousClock.Instant? = nil) {
     self.steps = steps
     self.bytes = bytes
     self.deadline = deadline
   }
 
-  /// The steps for a history of this many operations.
+  /// Returns the step limit for a history with this many operations.
   func steps(for operations: Int) -> Int { steps ?? 500_000 + operations * 10 }
 
-  /// The same bounds, without a limit of time.
+  /// The same bounds without the time limit.
   var withoutDeadline: Bounds { Bounds(steps: steps, bytes: bytes) }
 
-  /// The limit of memory or time that a search of this many bytes has reached.
+  /// Returns the memory or time limit that a search using `bytes` of memory has exceeded, if any.
   func exceeded(by bytes: Int) -> Limit? {
     if bytes > min(self.bytes, Self.maxBytes) { return .bytes }
     if let deadline, ContinuousClock.now > deadline { return .time }
     return nil
   }
 
-  // Beyond this, 32 bits would not be enough to number the nodes.
+  // Above this size, node numbers could overflow 32 bits.
   private static var maxBytes: Int { 32 << 30 }
 }
 
-/// What a search has run out of.
+/// A resource that a search can exhaust.
 enum Limit {
   case steps, bytes, time
 }

@@ -1,15 +1,15 @@
 extension Counterexample {
-  /// An invocation or a response, for a picture of the clients.
+  /// An invocation or a response, for drawing a timeline.
   public struct Moment: Sendable {
     /// The client.
     public let client: Int
-    /// The operation in words; at its response, with the answer.
+    /// A description of the operation. For a response, it includes the output.
     public let words: String
-    /// Whether it is a response.
+    /// Whether this is a response rather than an invocation.
     public let isResponse: Bool
   }
 
-  /// The invocations and the responses of the last operations, in order.
+  /// Returns the invocations and responses of the last `count` operations, in order.
   public func moments(last count: Int = 1000) -> [Moment] {
     let shown = Excerpt(of: self, last: count).shown
     let invocations = shown.map { index in

@@ -1,34 +1,33 @@
 /// A prefix of a history that has no linearization. It ends with a response.
 public struct Counterexample<Model: SequentialModel>: Sendable {
-  /// An operation that was tried where nothing leads on.
+  /// An operation that the search tried at the dead end.
   public struct Attempt: Sendable {
     /// The operation, as an index in `operations`.
     public let operation: Int
-    /// What speaks against it, in words.
+    /// A description of why the operation cannot come next.
     public let contradiction: String
   }
 
-  /// The operations that are invoked before the end, in the order of their invocations. Those that respond later are
-  /// pending.
+  /// The operations invoked within the prefix, in invocation order. Those that respond after the prefix are pending.
   public let operations: [History<Model>.Operation]
-  /// The operation that responds at the end, as an index in `operations`. Its answer is what cannot be explained.
+  /// The index in `operations` of the operation whose response ends the prefix. No linearization explains its output.
   public let responding: Int
-  /// The moment of that response.
+  /// The logical time of that response.
   public let moment: Int
-  /// Whether every shorter prefix has a linearization. If not, the search for the shortest was given up.
+  /// Whether every shorter prefix is known to be linearizable. False if the search for the shortest prefix hit a limit.
   public internal(set) var isShortest: Bool
-  /// A linearization of the first operations that goes as far as any that was found, as indices in `operations`.
+  /// The partial linearization that got farthest, as indices into `operations`.
   public let order: [Int]
-  /// The operation that would have to be linearized next, as an index in `operations`. It differs from `responding`
-  /// where that operation's answer only shows that it cannot have been linearized earlier.
+  /// The index in `operations` of the operation that would have to be linearized next. It differs from `responding` if
+  /// that operation's output only proves that it cannot have been linearized earlier.
   public let stuck: Int
   private let open: [Int]
   /// The state after `order`.
   private let state: Model.State
   let model: Model
 
-  /// The prefix `operations`, of which `responding` is the last to respond and for which a search has found nothing but
-  /// dead ends: one of them, and the state there.
+  /// Creates a counterexample from a prefix that ends with the response of `responding`, a dead end of the failed
+  /// search, and the model's state at that dead end.
   init(
     _ operations: [History<Model>.Operation], responding: Int, _ deadEnd: Search.DeadEnd, in state: Model.State,
     isShortest: Bool, _ model: Model
@@ -44,7 +43,7 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
     open = deadEnd.open
   }
 
-  /// The operations that were tried after `order`, `stuck` first.
+  /// The operations that were tried after `order`, starting with `stuck`.
   public var attempts: [Attempt] {
     ([stuck] + open).map { index in
       let operation = operations[index]
@@ -55,17 +54,17 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
     }
   }
 
-  /// An operation in words.
+  /// Describes an operation.
   func words(of index: Int) -> String {
     model.describe(operations[index].input, answering: operations[index].output)
   }
 
-  /// An operation by its client and in words.
+  /// Describes an operation, including its client.
   func name(of index: Int) -> String { "C\(operations[index].client)'s \(words(of: index))" }
 }
 
 extension Counterexample: CustomStringConvertible {
-  /// What cannot be explained, in a sentence.
+  /// A one-sentence explanation of why the prefix is not linearizable.
   public var description: String {
     let contradiction = attempts.first?.contradiction ?? ""
     let reason =

@@ -1,14 +1,14 @@
-/// The operations of a counterexample that are drawn: the last ones, and those that it is about.
+/// The operations of a counterexample to draw: the most recent ones and those that cause the failure.
 struct Excerpt<Model: SequentialModel> {
   let found: Counterexample<Model>
   /// The operations, as indices in `found.operations`.
   let shown: [Int]
-  /// For each operation of the order its place in it, from 1 on.
+  /// The one-based position of each operation in the partial linearization.
   let numbers: [Int: Int]
-  /// The moments of the invocations and responses that are drawn, in order. The distances between them have no meaning.
+  /// The rank of each drawn invocation and response time. Only their order matters, not the distances between them.
   private let ranks: [Int: Int]
 
-  /// At most `count` operations.
+  /// Selects at most `count` operations.
   init(of found: Counterexample<Model>, last count: Int) {
     self.found = found
     let needed = Set([found.responding, found.stuck])
@@ -21,18 +21,18 @@ struct Excerpt<Model: SequentialModel> {
     ranks = Dictionary(uniqueKeysWithValues: zip(Set(moments).sorted(), 0...))
   }
 
-  /// How many operations are left out.
+  /// The number of omitted operations.
   var omitted: Int { found.operations.count - shown.count }
 
-  /// How many invocations and responses are drawn.
+  /// The number of drawn invocations and responses.
   var moments: Int { ranks.count }
 
-  /// The invocation and the response of an operation, or the end, by their places among those that are drawn.
+  /// Returns the ranks of an operation's invocation and response. A pending operation extends to the end.
   func span(of index: Int) -> (start: Int, end: Int) {
     let operation = found.operations[index]
     return (ranks[operation.invocation] ?? 0, ranks[operation.response ?? found.moment] ?? moments)
   }
 
-  /// The mark beside an operation: its place in the order, or a cross if its answer cannot be explained.
+  /// Returns an operation's label: its position in the linearization, or a cross if its output is impossible.
   func mark(of index: Int) -> String? { index == found.responding ? "✗" : numbers[index].map { "\($0)" } }
 }

@@ -1,14 +1,14 @@
-/// The nodes that a search has still to expand, in two orders.
+/// The nodes that a search has yet to expand, kept in two orders.
 ///
-/// Depth first soon reaches the end of a history that has a linearization. But on the way it linearizes pending
-/// operations that later responses need, and finds out late how few of them are enough. The other order expands nodes
-/// with the fewest linearized pending operations first, and soon exhausts a history that has no linearization. So two
-/// walks take turns, each in its order. They share the visited nodes, and the first to end decides.
+/// Depth-first order quickly reaches the end of a linearizable history. However, it uses up pending operations that
+/// later responses need, and is slow to discover that fewer would suffice. The second order expands the nodes with the
+/// fewest linearized pending operations first, and quickly exhausts a non-linearizable history. Two walks therefore
+/// alternate, one in each order. They share the set of visited nodes, and the first to finish decides.
 struct Frontier {
   /// A node to expand.
   struct Item {
     let node: Int32
-    /// Each node is expanded in two turns: first by the operation that responds, then by all others.
+    /// Each node is expanded in two turns: first with the responding operation, and then with all other operations.
     let isFirstTurn: Bool
   }
 
@@ -16,18 +16,18 @@ struct Frontier {
   private var cheapest: Walk?
   private var isTurnOfCheapest = false
 
-  /// The frontier of a history with this many pending operations.
+  /// Creates the frontier for a history with this many pending operations.
   init(pendingCount: Int) {
     cheapest = pendingCount == 0 ? nil : Walk(lists: pendingCount + 1)
   }
 
-  /// Adds a node for the walk whose turn it is, unless that walk has had it. The node has linearized `pendingCount`
-  /// pending operations.
+  /// Adds a node to the current walk, unless that walk has already seen it. `pendingCount` is the number of pending
+  /// operations that the node has linearized.
   mutating func add(_ node: Int32, pendingCount: @autoclosure () -> Int) {
     if isTurnOfCheapest { cheapest?.add(node, to: pendingCount()) } else { deepest.add(node, to: 0) }
   }
 
-  /// Adds the node where both walks begin.
+  /// Adds the start node to both walks.
   mutating func begin(at node: Int32) {
     deepest.add(node, to: 0)
     cheapest?.add(node, to: 0)
@@ -39,11 +39,11 @@ struct Frontier {
     return isTurnOfCheapest ? cheapest?.next() : deepest.next()
   }
 
-  /// How many bytes of memory the frontier takes.
+  /// The frontier's memory usage in bytes.
   var size: Int { deepest.size + (cheapest?.size ?? 0) }
 }
 
-/// A walk from node to node. Nodes of the lowest list come first, among them the last that was added.
+/// A traversal that takes nodes from the lowest non-empty list, most recently added first.
 private struct Walk {
   private enum Progress: UInt8 {
     case unknown, waiting, begun

@@ -1,28 +1,28 @@
 /// A concurrent history: the invocations and responses of all clients' operations, in the order in which they were
 /// recorded.
 public struct History<Model: SequentialModel>: Sendable {
-  /// One operation of one client.
+  /// One operation by one client.
   public struct Operation: Sendable {
     /// The client that invoked it.
     public let client: Int
-    /// The argument.
+    /// The operation's input.
     public let input: Model.Input
-    /// The answer; nil if it is unknown.
+    /// The operation's output, or nil if it is unknown.
     public fileprivate(set) var output: Model.Output?
-    /// The moment of the invocation: its place in the order of all invocations and responses.
+    /// The logical time of the invocation: its position in the sequence of all invocations and responses.
     public let invocation: Int
-    /// The moment of the response. Nil for a pending operation, which may take effect at any moment after its
+    /// The logical time of the response. Nil for a pending operation, which may take effect at any time after its
     /// invocation, or never.
     public fileprivate(set) var response: Int?
   }
 
-  /// The operations, in the order of their invocations.
+  /// The operations in invocation order.
   public private(set) var operations: [Operation] = []
-  /// How many invocations and responses have been recorded.
+  /// The number of recorded invocations and responses.
   public private(set) var moments = 0
   private var withdrawn: Set<Int> = []
 
-  /// An empty history.
+  /// Creates an empty history.
   public init() {}
 
   /// Records an invocation, and returns the operation's index in `operations`.
@@ -54,7 +54,7 @@ public struct History<Model: SequentialModel>: Sendable {
 }
 
 extension Array {
-  /// The prefix of a history up to a moment, that moment included. Operations that respond later are pending in it.
+  /// Returns the prefix of a history through `moment`, inclusive. Operations that respond later become pending.
   func historyPrefix<Model>(through moment: Int) -> [Element] where Element == History<Model>.Operation {
     prefix { $0.invocation <= moment }.map { operation in
       guard let response = operation.response, response > moment else { return operation }
@@ -64,7 +64,7 @@ extension Array {
     }
   }
 
-  /// The indices of the operations that respond, in the order of their responses.
+  /// Returns the indices of the completed operations in response order.
   func indicesByResponse<Model>() -> [Int] where Element == History<Model>.Operation {
     indices.filter { self[$0].response != nil }.sorted { self[$0].response ?? 0 < self[$1].response ?? 0 }
   }

@@ -1,10 +1,10 @@
 extension KeyValueModel {
-  /// The content of a store.
+  /// The contents of a store.
   ///
-  /// A search makes many states, each from another by a change of one value. So a state is one array, which is quickly
-  /// copied, and keeps a digest of its content, which is quickly updated.
+  /// A search creates many states, each differing from its predecessor in one value. A state is therefore a single
+  /// array, which is cheap to copy, with a hash that is updated incrementally.
   public struct State: Hashable, Sendable {
-    /// In the order of the keys.
+    /// Sorted by key.
     private var pairs: [KeyValuePair] = []
     private var digest: UInt64 = 0
 
@@ -26,7 +26,7 @@ extension KeyValueModel {
       digest ^= pair.share
     }
 
-    /// Adds to the value of a key, or sets it if the key is missing.
+    /// Appends to the value of a key, or sets the value if the key is missing.
     mutating func append(_ text: String, under key: String) {
       let index = index(of: key)
       guard holds(key, at: index) else { return put(text, under: key) }
@@ -42,7 +42,7 @@ extension KeyValueModel {
       digest ^= pairs.remove(at: index).share
     }
 
-    /// The index of a key, or the one where it belongs.
+    /// Returns the index of a key, or its insertion point if it is missing.
     private func index(of key: String) -> Int {
       var (low, high) = (0, pairs.count)
       while low < high {
@@ -54,16 +54,15 @@ extension KeyValueModel {
 
     private func holds(_ key: String, at index: Int) -> Bool { index < pairs.count && pairs[index].key == key }
 
-    /// Hashes the content.
+    /// Hashes the contents.
     public func hash(into hasher: inout Hasher) { hasher.combine(digest) }
 
-    /// Whether two stores have the same content.
+    /// Returns whether two stores have the same contents.
     public static func == (left: State, right: State) -> Bool {
       left.digest == right.digest && left.pairs == right.pairs
     }
 
-    /// About how many bytes of memory the store takes: one of its values is its own, the others it shares with the
-    /// states from which it came.
+    /// The approximate memory usage in bytes, assuming that all values but one are shared with earlier states.
     var size: Int {
       let texts = pairs.reduce(0) { $0 + $1.value.utf8.count }
       return 64 + pairs.count * MemoryLayout<KeyValuePair>.stride + texts / max(1, pairs.count)
@@ -75,13 +74,13 @@ extension KeyValueModel {
 private struct KeyValuePair: Hashable {
   let key: String
   private(set) var value: String
-  /// A digest of both, which can be continued when the value is appended to.
+  /// A hash of the key and value that can be extended when the value is appended to.
   private var digest: UInt64
 
   init(_ key: String, _ value: String) {
     self.key = key
     self.value = value
-    // The byte between the two occurs in no string: where the one ends and the other begins makes a difference.
+    // The separator 0xFF never occurs in UTF-8, so the boundary between key and value affects the hash.
     digest = value.utf8.digest(after: (key.utf8.digest(after: 0xCBF2_9CE4_8422_2325) ^ 0xFF) &* 0x100_0000_01B3)
   }
 
@@ -90,7 +89,7 @@ private struct KeyValuePair: Hashable {
     digest = text.utf8.digest(after: digest)
   }
 
-  /// What the pair adds to the digest of a store.
+  /// The pair's contribution to the store's hash.
   var share: UInt64 {
     let mixed = (digest ^ digest >> 32) &* 0x9E37_79B9_7F4A_7C15
     return mixed ^ mixed >> 29
@@ -98,7 +97,7 @@ private struct KeyValuePair: Hashable {
 }
 
 extension String.UTF8View {
-  /// A digest of these bytes after others with this digest (FNV-1a).
+  /// Extends an FNV-1a hash with these bytes.
   fileprivate func digest(after digest: UInt64) -> UInt64 {
     reduce(digest) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
   }

@@ -1,19 +1,19 @@
-/// A key-value store. A key that was never written, or was deleted, is missing.
+/// The sequential model of a key-value store. A key is missing if it was never written or has been deleted.
 ///
-/// Keys and values are bytes, as a store keeps them. Here each is a string with a character for each byte, which
-/// `text(of:)` makes. Other strings can be equal although their bytes differ: an `é` can be one character, or two.
+/// Keys and values are byte strings, represented here with one character per byte by `text(of:)`. Ordinary Swift
+/// strings would not work, because different bytes can compare equal: `é` can be one code point or two.
 public struct KeyValueModel: SequentialModel {
-  /// The argument of an operation.
+  /// The input of an operation.
   public enum Input: Hashable, Sendable {
     /// Reads the value of a key.
     case get(String)
     /// Sets the value of a key.
     case put(String, String)
-    /// Adds to the end of the value of a key. A missing key counts as an empty value.
+    /// Appends to the value of a key. A missing key counts as an empty value.
     case append(String, String)
     /// Deletes a key.
     case delete(String)
-    /// Sets the value of a key to the last string if it is the one before; nil stands for a missing key.
+    /// Compares and swaps. The payload is the key, the expected value (nil for a missing key), and the new value.
     case compareAndSwap(String, String?, String)
 
     var key: String {
@@ -23,24 +23,24 @@ public struct KeyValueModel: SequentialModel {
     }
   }
 
-  /// The answer of an operation.
+  /// The output of an operation.
   public enum Output: Hashable, Sendable {
-    /// The value of the key; nil for a missing key.
+    /// The value of the key, or nil if the key is missing.
     case value(String?)
-    /// The operation has been executed.
+    /// The operation completed.
     case done
-    /// Whether the value was the expected one, and has been replaced.
+    /// Whether the value matched the expected value and was replaced.
     case swapped(Bool)
   }
 
-  /// The string that stands for these bytes. ASCII stands for itself.
+  /// Returns a string with one character per byte. ASCII text is unchanged.
   public static func text(of bytes: some Sequence<UInt8>) -> String {
     String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))
   }
 
   private let inParts: Bool
 
-  /// A model in which each key is a partition, or in which the whole store is one.
+  /// Creates a model. If `inParts` is true, each key is a partition. Otherwise the whole store is one partition.
   public init(inParts: Bool = true) {
     self.inParts = inParts
   }
@@ -48,7 +48,7 @@ public struct KeyValueModel: SequentialModel {
   /// An empty store.
   public var initial: State { State() }
 
-  /// The answer of an operation.
+  /// Returns the output of an operation in the given state.
   public func answer(to input: Input, in state: State) -> Output {
     switch input {
     case .get(let key): .value(state[key])
@@ -57,7 +57,7 @@ public struct KeyValueModel: SequentialModel {
     }
   }
 
-  /// The store after an operation.
+  /// Returns the store after an operation, or nil if the operation cannot produce `output`.
   public func state(after input: Input, answering output: Output?, in state: State) -> State? {
     guard output == nil || output == answer(to: input, in: state) else { return nil }
     var next = state
@@ -72,29 +72,30 @@ public struct KeyValueModel: SequentialModel {
     return next
   }
 
-  /// A get is a read, and a swap that did not happen.
+  /// Returns true for a get and for a failed swap.
   public func isRead(_ input: Input, answering output: Output?) -> Bool {
     if case .get = input { true } else { output == .swapped(false) }
   }
 
-  /// The key, or nothing where the whole store is one partition.
+  /// Returns the operation's key, or an empty string if the whole store is one partition.
   public func partition(of input: Input) -> String { inParts ? input.key : "" }
 
-  /// About how many bytes of memory a store takes.
+  /// Returns the approximate memory usage of a store, in bytes.
   public func size(of state: State) -> Int { state.size }
 }
 
 // MARK: Look-ahead
 
 extension KeyValueModel {
-  /// Appends only lengthen a value. So they lead to a value if the current one is a prefix of it.
+  /// Appends only extend a value, so they can reach the required value only if the current value is a prefix of it.
   public func canReach(_ output: Output, of input: Input, from state: State) -> Bool {
     guard let needed = Self.value(neededBy: input, answering: output) else { return true }
     guard let present = state[input.key] else { return true }
     return needed?.utf8.starts(with: present.utf8) ?? false
   }
 
-  /// Puts, swaps and deletes replace a value. They bring another one within reach if theirs is a prefix of it.
+  /// Puts, swaps and deletes replace a value. They make the required value reachable if the new value is a prefix of
+  /// it.
   public func enables(_ operation: Input, _ output: Output, of input: Input) -> Bool {
     guard let needed = Self.value(neededBy: input, answering: output) else { return true }
     guard operation.key == input.key else { return false }
@@ -105,8 +106,8 @@ extension KeyValueModel {
     }
   }
 
-  /// The value that the key must have for this answer. The inner nil stands for a missing key, the outer one for any
-  /// value.
+  /// Returns the value that the key must have to produce this output. The inner nil means a missing key, and the outer
+  /// nil means any value.
   private static func value(neededBy input: Input, answering output: Output) -> String?? {
     switch (input, output) {
     case (.get, .value(let value)): .some(value)
@@ -116,10 +117,10 @@ extension KeyValueModel {
   }
 }
 
-// MARK: Words
+// MARK: Descriptions
 
 extension KeyValueModel {
-  /// An operation and its answer.
+  /// Describes an operation and its output.
   public func describe(_ input: Input, answering output: Output?) -> String {
     let key = input.key.inOneLine
     let unknown = output == nil ? " → ?" : ""
@@ -135,7 +136,7 @@ extension KeyValueModel {
     }
   }
 
-  /// The value of the operation's key.
+  /// Describes the value of the operation's key.
   public func describe(_ state: State, for input: Input) -> String {
     "\(input.key.inOneLine) is \(state[input.key].map { words(for: $0) } ?? "missing")"
   }
@@ -144,8 +145,8 @@ extension KeyValueModel {
 }
 
 extension String {
-  /// The text that these bytes are, with escapes for characters that would break a line, or write over it. Bytes that
-  /// are no text stay single characters.
+  /// The bytes decoded as UTF-8, with control and line-breaking characters escaped. If the bytes are not valid UTF-8,
+  /// each stays a separate character.
   fileprivate var inOneLine: String {
     let text = String(validating: unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }, as: UTF8.self) ?? self
     return text.unicodeScalars.contains(where: \.breaksLines)
@@ -157,7 +158,7 @@ extension Unicode.Scalar {
   fileprivate var breaksLines: Bool {
     switch properties.generalCategory {
     case .control, .lineSeparator, .paragraphSeparator, .format: true
-    // With an accent of its own a letter looks like the one that has it already.
+    // A letter with a combining accent would look the same as the precomposed letter.
     case .nonspacingMark: (0x300...0x36F).contains(value)
     default: false
     }

@@ -2,20 +2,20 @@
 public struct LinearizabilityChecker<Model: SequentialModel>: Sendable {
   /// The result of a check.
   public enum Verdict: Sendable {
-    /// There is a linearization: an order of the operations that explains every answer.
+    /// Some order of the operations explains every output.
     case linearizable
-    /// There is none, as this prefix of the history shows.
+    /// No such order exists, as this prefix of the history shows.
     case notLinearizable(Counterexample<Model>)
-    /// The search was given up, for this reason.
+    /// The search stopped without a result. The string gives the reason.
     case unknown(String)
   }
 
   private let model: Model
   private let options: CheckOptions
 
-  /// A checker of histories of this service.
+  /// Creates a checker for histories of the given model.
   ///
-  /// - Parameter isSplitting: whether each partition is searched by itself.
+  /// - Parameter isSplitting: whether to search each partition separately.
   public init(_ model: Model, bounds: Bounds = Bounds(), isSplitting: Bool = true) {
     self.init(model, CheckOptions(bounds: bounds, isSplitting: isSplitting))
   }
@@ -25,17 +25,17 @@ public struct LinearizabilityChecker<Model: SequentialModel>: Sendable {
     self.options = options
   }
 
-  /// Checks a history. If several partitions have no linearization, the counterexample is of the one whose shortest
-  /// prefix without a linearization ends first.
+  /// Checks a history. If several partitions are not linearizable, the counterexample comes from the partition that
+  /// fails earliest.
   public func check(_ history: History<Model>) -> Verdict { model.check(history, options) }
 }
 
-/// How a history is checked.
+/// The options of a check.
 public struct CheckOptions: Sendable {
   let bounds: Bounds
   let isSplitting: Bool
-  /// How many steps a search takes before it looks ahead; nil stands for one for each operation. Most searches end
-  /// before, and look-ahead costs more than they do.
+  /// The number of steps before a search enables look-ahead, or nil for a default that grows with the number of
+  /// operations. Most searches finish sooner, and look-ahead would cost more than they do.
   var stepsBeforeLookahead: Int?
 
   var withoutLookahead: CheckOptions {
@@ -51,18 +51,18 @@ extension SequentialModel {
   }
 }
 
-/// One check of one history.
+/// The state of a check in progress.
 ///
-/// The partitions are searched in rounds. In each round every undecided search may take four times as many steps as in
-/// the round before. So no partition waits for one that is much harder, and the order of the partitions matters little.
+/// Partitions are searched in rounds, and each round allows every undecided search four times as many steps as the
+/// previous one. A hard partition therefore cannot block an easy one, and the order of the partitions matters little.
 private struct Check<Model: SequentialModel> {
   private let model: Model
   private let options: CheckOptions
   /// The operations of each partition.
   private let partitions: [[History<Model>.Operation]]
-  /// The partitions that have a linearization.
+  /// Whether each partition is known to be linearizable.
   private var isLinearizable: [Bool]
-  /// How many steps the rounds have taken.
+  /// The total number of steps taken so far.
   private var stepsTaken = 0
   private let maxSteps: Int
   private var stepsLeft: Int { maxSteps - stepsTaken }
@@ -110,7 +110,7 @@ private struct Check<Model: SequentialModel> {
   }
 
   private mutating func nextRound(through limit: Int) -> LinearizabilityChecker<Model>.Verdict? {
-    // A search is moved from one list to the other: a change of a copy would copy all its nodes.
+    // Move each search between the lists instead of copying it, because mutating a copy would duplicate its nodes.
     var searches = Array(paused.reversed())
     paused = []
     while let (partition, next) = searches.popLast() {
@@ -127,7 +127,7 @@ private struct Check<Model: SequentialModel> {
     paused.append((partition, search))
   }
 
-  /// Goes on with a search. Returns the verdict if that decides the check.
+  /// Resumes a search. Returns the verdict if the search decides the whole check.
   private mutating func run(
     _ search: inout PartitionSearch<Model>, through limit: Int, of partition: Int
   ) -> LinearizabilityChecker<Model>.Verdict? {
@@ -155,11 +155,10 @@ private struct Check<Model: SequentialModel> {
 
   // MARK: The counterexample
 
-  /// The shortest prefix of the history that shows that there is no linearization, after one partition has been
-  /// refuted.
+  /// Finds the shortest non-linearizable prefix of the history, given one partition that is not linearizable.
   ///
-  /// Another partition may have a shorter one. Each is searched up to where the counterexample ends, with as many steps
-  /// as the check has taken before. No clock is read for that: the counterexample is the same in every run.
+  /// Another partition may fail earlier, so each is searched up to the end of the current counterexample, with a budget
+  /// equal to the steps taken so far. The deadline is ignored, so the counterexample is the same in every run.
   private mutating func refute(
     _ partition: Int, _ search: PartitionSearch<Model>, _ deadEnd: Search.DeadEnd
   ) -> Counterexample<Model> {

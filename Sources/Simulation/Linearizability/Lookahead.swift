@@ -1,20 +1,21 @@
-/// Finds nodes from which a later answer is out of reach, before the search has tried every way to it.
+/// Prunes nodes from which a later output is unreachable, without exploring every path to it.
 ///
-/// The answers that are still to come are known: they are in the history. If no operation that can be linearized before
-/// a response leads from a node's state to the answer of that response, the node is a dead end.
+/// All future outputs are known from the history. A node is a dead end if the operations that can be linearized before
+/// some response cannot lead from the node's state to that response's output.
 struct Lookahead {
   private let stages: Stages
   private let numbered: NumberedOperations
   private let transitions: Transitions
   private let successors: SuccessorTable
-  /// For each stage the first one of its partition from there on whose answer depends on the state: a demand.
+  /// For each stage, the next demand in its partition, starting at that stage. A demand is a stage whose output depends
+  /// on the state.
   private let nextDemand: [Int]
-  /// For each demand the next one of its partition.
+  /// For each demand, the following demand in its partition.
   private let demandAfter: [Int]
-  /// For each stage how many operations are invoked before it.
+  /// For each stage, the number of operations invoked before it.
   private let invoked: [Int]
-  /// For each demand the latest invocation before its response of an operation that enables its answer; nil as long as
-  /// it has not been needed.
+  /// For each demand, the latest invocation before its response of an operation that enables its output. Computed
+  /// lazily.
   private var latestEnabler: [Int?]
 
   /// The kinds of the operations that can be linearized between a node and a demand.
@@ -22,11 +23,11 @@ struct Lookahead {
   /// The states that these operations lead to.
   private var reached: [Int32] = []
 
-  /// How many demands are looked at. An operation often leads to one answer and puts the next one out of reach.
+  /// The number of demands to examine. An operation often enables one output and makes the next one unreachable.
   private static var maxDemands: Int { 4 }
-  /// How many states are looked at on the way to the first demand. Beyond that, its answer counts as within reach.
+  /// The maximum number of states to explore for the first demand. Beyond that, its output counts as reachable.
   private static var maxStates: Int { 64 }
-  /// In place of a demand, or of an invocation: there is none.
+  /// The sentinel for a missing demand or invocation.
   private static var none: Int { -1 }
 
   init(
@@ -43,7 +44,7 @@ struct Lookahead {
       let operation = stages.stages[stage].operation
       let (kind, partition) = (numbered.kind(of: operation), numbered.operations[Int(operation)].partition)
       later.append(next[partition] ?? Self.none)
-      // An answer that its own operation enables does not depend on the state: that of a write, for example.
+      // An output that its own operation enables, such as that of a write, does not depend on the state.
       if !transitions.enables(kind, kind) { next[partition] = stage }
       demands[stage] = next[partition] ?? Self.none
     }
@@ -55,8 +56,8 @@ struct Lookahead {
     }
   }
 
-  /// The stage of the first answer that is out of reach from a node, among the next few demands. `node` holds the set
-  /// of linearized operations.
+  /// Returns the stage of the first unreachable output among the next few demands, if any. `node` contains the set of
+  /// linearized operations.
   mutating func stageOutOfReach(from stage: Int, in state: Int32, _ node: [UInt64]) -> Int? {
     var (demand, count) = (nextDemand[stage], 0)
     while demand != Self.none, count < Self.maxDemands {
@@ -65,8 +66,8 @@ struct Lookahead {
         let kind = numbered.kind(of: operation)
         if !transitions.canReach(kind, state) {
           guard isEnabled(demand, kind, at: stage, node) else { return demand }
-          // An operation enables the answer, but others must lead from there to it. For demands after the first, to
-          // find that out costs more than it saves.
+          // Some operation enables the output, but others must still lead from there to it. Checking this pays off only
+          // for the first demand.
           if count == 0, !canAssemble(demand, kind, from: state, at: stage, node) { return demand }
         }
         count += 1
@@ -80,7 +81,7 @@ struct Lookahead {
     Int(operation) < invoked[stage] && stages.isLinearized(operation, in: node)
   }
 
-  /// Whether an operation that can be linearized before a demand enables its answer.
+  /// Returns whether an operation that can be linearized before a demand enables its output.
   private mutating func isEnabled(_ demand: Int, _ kind: Int, at stage: Int, _ node: [UInt64]) -> Bool {
     if latestEnabler(of: demand, kind) > stages.stages[stage].moment { return true }
     collectOpen(at: stage, node)
@@ -109,10 +110,10 @@ struct Lookahead {
 
   // MARK: Assembling
 
-  /// Whether available operations lead to the answer of a demand, in whatever order they are taken.
+  /// Returns whether the available operations, in any order, can lead to a demand's output.
   ///
-  /// This ignores responses before the demand, and lets an operation be taken more than once. So `true` says little;
-  /// `false` is certain.
+  /// This is an overapproximation: it ignores responses before the demand and lets operations repeat. Only `false` is
+  /// conclusive.
   private mutating func canAssemble(
     _ demand: Int, _ kind: Int, from state: Int32, at stage: Int, _ node: [UInt64]
   ) -> Bool {
@@ -134,8 +135,8 @@ struct Lookahead {
     return false
   }
 
-  /// Adds the states from which the answer of a kind can be reached and to which available operations lead. True if
-  /// this cannot show that the answer is out of reach.
+  /// Adds the successors of `state` from which the output of `kind` is reachable. Returns true if the analysis must
+  /// give up and assume that the output is reachable.
   private mutating func takeAvailable(from state: Int32, to kind: Int) -> Bool {
     let isWithinReach = transitions.canReach(kind, state)
     for operation in available {
@@ -145,7 +146,7 @@ struct Lookahead {
       if successor >= 0, successor != state, transitions.canReach(kind, successor) {
         if !reached.contains(successor) { reached.append(successor) }
       } else if isEnabler {
-        // It has no effect in this state, but perhaps in another one.
+        // The operation has no effect in this state, but it may have one in another.
         return true
       }
     }

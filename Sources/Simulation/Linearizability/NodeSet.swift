@@ -1,37 +1,34 @@
-/// The nodes that a search has visited, each with a number. A node is a stage, a state, and the set of open operations
-/// that have been linearized (Lowe's configuration). All nodes stand in one array, a few words each.
+/// The numbered set of nodes that a search has visited. A node consists of a stage, a state, and the set of open
+/// operations that have been linearized (Lowe's "configuration"). All nodes are stored in one array, a few words each.
 ///
-/// A node dominates another if the two differ only in pending operations and it has linearized a subset of those of the
-/// other: every linearization that continues the other continues it as well.
+/// Node A dominates node B if they differ only in pending operations and A has linearized a subset of B's. Every
+/// linearization that extends B then also extends A.
 struct NodeSet {
   private let width: Int
-  /// How many words must be equal for that. The remaining words have a bit for each pending operation.
+  /// The number of words that must be equal for domination. The remaining words have one bit per pending operation.
   private let exactWidth: Int
   private var words: [UInt64] = []
-  /// For each node the next one with the same exact words. None of the nodes that are linked in this way dominates
-  /// another.
+  /// For each node, the next node with the same exact words. No node in such a chain dominates another.
   private var links: [Int32] = []
-  /// An open-addressing hash table: the first of the nodes with the same exact words. At most half of the slots are
-  /// taken.
+  /// An open-addressing hash table of the first node in each chain. Its load factor is at most one half.
   private var slots: [Int32]
   private var taken = 0
-  /// In place of a number: there is no node.
+  /// The sentinel for a missing node.
   private static var none: Int32 { -1 }
-  /// In place of a link: the node is dominated by another.
+  /// The link value that marks a node as dominated.
   private static var dominated: Int32 { -2 }
 
-  /// A set of nodes of `exactWidth` words and `pendingWidth` more.
+  /// Creates a set of nodes that have `exactWidth` exact words and `pendingWidth` words for pending operations.
   init(exactWidth: Int, pendingWidth: Int) {
     self.exactWidth = exactWidth
     width = exactWidth + pendingWidth
     slots = Array(repeating: Self.none, count: 256)
   }
 
-  /// How many nodes there are.
+  /// The number of nodes.
   var count: Int { links.count }
 
-  /// Adds a node and returns its number. A node that is already there, or dominated, is not added: the number is that
-  /// of the other node.
+  /// Adds a node and returns its number. If an equal or dominating node exists, returns that node's number instead.
   mutating func insert(_ node: [UInt64]) -> Int32 {
     let slot = slot(of: node)
     if let better = dominator(of: node, from: slots[slot]) { return better }
@@ -44,7 +41,7 @@ struct NodeSet {
     return number
   }
 
-  /// The node that dominates another one, if any does.
+  /// Returns a node that dominates the given node, if any.
   func dominator(of number: Int32) -> Int32? {
     guard links[Int(number)] == Self.dominated else { return nil }
     let node = Array(words[Int(number) * width..<(Int(number) + 1) * width])
@@ -57,20 +54,20 @@ struct NodeSet {
     for word in 0..<width { node[word] = words[start + word] }
   }
 
-  /// The first word of a node: stage and state.
+  /// Packs a stage and a state into a node's first word.
   static func word(for stage: Int, _ state: Int32) -> UInt64 {
     UInt64(stage) << 32 | UInt64(UInt32(bitPattern: state))
   }
 
-  /// Stage and state of a node, from its first word.
+  /// Unpacks the stage and the state from a node's first word.
   static func position(in word: UInt64) -> (stage: Int, state: Int32) {
     (Int(word >> 32), Int32(truncatingIfNeeded: word))
   }
 
-  /// The stage of a node.
+  /// Returns the stage of a node.
   func stage(of number: Int32) -> Int { Self.position(in: words[Int(number) * width]).stage }
 
-  /// How many pending operations a node has linearized.
+  /// Returns the number of pending operations that a node has linearized.
   func pendingCount(of number: Int32) -> Int {
     let start = Int(number) * width
     return (start + exactWidth..<start + width).reduce(0) { $0 + words[$1].nonzeroBitCount }
@@ -103,7 +100,7 @@ struct NodeSet {
 
   // MARK: Slots
 
-  /// The slot of the nodes with the same exact words, or the free slot where they belong.
+  /// Returns the slot of the chain with the same exact words, or the free slot where that chain belongs.
   private func slot(of node: [UInt64]) -> Int {
     var slot = hash(of: node, from: 0) & (slots.count - 1)
     while slots[slot] != Self.none, !isAlike(slots[slot], node) { slot = (slot + 1) & (slots.count - 1) }
@@ -135,6 +132,6 @@ struct NodeSet {
     return Int(truncatingIfNeeded: hash >> 1)
   }
 
-  /// How many bytes of memory the set takes.
+  /// The set's memory usage in bytes.
   var size: Int { words.capacity * 8 + links.capacity * 4 + slots.count * 4 }
 }

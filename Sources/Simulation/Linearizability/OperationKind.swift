@@ -1,11 +1,11 @@
-/// The argument and the answer of an operation. Operations of one kind differ only in the moments of their invocations
-/// and responses.
+/// The input and output of an operation. Operations of the same kind differ only in their invocation and response
+/// times.
 struct OperationKind<Input: Hashable, Output: Hashable>: Hashable {
   let input: Input
   let output: Output?
 }
 
-/// What the search knows of the operations of one partition, in numbers.
+/// The operations of one partition, with inputs, kinds and partitions replaced by integers for the search.
 struct NumberedOperations {
   /// One operation.
   struct Operation {
@@ -13,18 +13,18 @@ struct NumberedOperations {
     /// `Int.max` for a pending operation.
     let response: Int
     let kind: Int32
-    /// The number of its partition; more than one occurs only in a history that is not split.
+    /// The partition's number. It varies only if the history is not split.
     let partition: Int32
   }
 
-  /// The operations, in the order of their invocations.
+  /// The operations in invocation order.
   private(set) var operations: [Operation] = []
-  /// For each kind the number of its input.
+  /// For each kind, the number of its input.
   private(set) var inputs: [Int32] = []
-  /// For each kind whether it leaves every state as it is.
+  /// For each kind, whether it is read-only.
   private(set) var isRead: [Bool] = []
-  /// For each kind whether only its answer shows that it leaves every state as it is, as that of an exchange that has
-  /// failed. As long as the answer is unknown, such an operation may change the state.
+  /// For each kind, whether it is read-only only because of its output, like a failed compare-and-swap. While its
+  /// output is unknown, such an operation may change the state.
   private(set) var isReadByAnswer: [Bool] = []
 
   func kind(of operation: Int32) -> Int { Int(operations[Int(operation)].kind) }
@@ -58,18 +58,18 @@ extension NumberedOperations {
   }
 }
 
-/// Numbers for values, from 0 on, in the order in which they first occur.
+/// Assigns consecutive numbers to values, starting at 0, in order of first occurrence.
 struct Numbering<Value: Hashable> {
   private(set) var values: [Value] = []
   private var numbers: [Value: Int32] = [:]
 
-  /// No numbers yet, and memory for this many.
+  /// Creates an empty numbering with room for `capacity` values.
   init(capacity: Int) {
     values.reserveCapacity(capacity)
     numbers.reserveCapacity(capacity)
   }
 
-  /// The number of a value: the next number for a value that has not occurred before.
+  /// Returns a value's number, assigning the next number if the value is new.
   mutating func number(of value: Value) -> Int32 {
     if let last = values.last, last == value { return Int32(values.count - 1) }
     if let known = numbers[value] { return known }

@@ -1,10 +1,10 @@
-/// The search for a linearization of one partition, or of a whole history that is not split: `Search`, which works on
-/// numbers, in terms of the model.
+/// Searches one partition, or a whole unsplit history, for a linearization. It translates between the model's types and
+/// the integers that `Search` uses.
 struct PartitionSearch<Model: SequentialModel> {
   private let states: StateTable<Model>
   private var search: Search
 
-  /// A search among these operations, which are in the order of their invocations.
+  /// Creates a search over these operations, which must be in invocation order.
   init(_ operations: [History<Model>.Operation], of model: Model, _ options: CheckOptions) {
     let (numbered, kinds) = NumberedOperations.numbering(operations, of: model)
     states = StateTable(model, kinds)
@@ -12,23 +12,23 @@ struct PartitionSearch<Model: SequentialModel> {
       numbered, states.transitions, stepsBeforeLookahead: options.stepsBeforeLookahead ?? 200 + 2 * operations.count)
   }
 
-  /// Searches on, until it has taken `limit` steps since it began.
+  /// Continues the search until it finishes or has taken `limit` steps in total.
   mutating func run(through limit: Int, within bounds: Bounds) -> Search.Outcome {
     search.run(through: limit, within: bounds)
   }
 
-  /// The dead end that is farthest on after `limit` steps. There must be no linearization.
+  /// Returns the deepest dead end found within `limit` steps. The history must not be linearizable.
   mutating func deadEnd(through limit: Int) -> Search.DeadEnd {
     _ = search.run(through: limit, within: Bounds())
     return search.deadEnd()
   }
 
-  /// How many steps it has taken since it began.
+  /// The total number of steps taken.
   var steps: Int { search.steps }
 
-  /// How many bytes of memory it takes.
+  /// The search's memory usage in bytes.
   var size: Int { search.size }
 
-  /// The state at a dead end.
+  /// Returns the model's state at a dead end.
   func state(at deadEnd: Search.DeadEnd) -> Model.State { states[deadEnd.state] }
 }

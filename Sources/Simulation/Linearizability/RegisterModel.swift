@@ -1,22 +1,22 @@
-/// A register that holds a number: it can be read, written, and compared and swapped.
+/// The sequential model of an integer register with read, write and compare-and-swap operations.
 public struct RegisterModel: SequentialModel {
-  /// The argument of an operation.
+  /// The input of an operation.
   public enum Input: Hashable, Sendable {
     /// Reads the number.
     case read
     /// Writes a number.
     case write(Int)
-    /// Replaces the first number by the second, if the register holds the first.
+    /// Replaces the register's value with the second number if it equals the first.
     case compareAndSwap(Int, Int)
   }
 
-  /// The answer of an operation.
+  /// The output of an operation.
   public enum Output: Hashable, Sendable {
-    /// The number that the register holds; nil if it holds nothing.
+    /// The register's value, or nil if it is empty.
     case number(Int?)
-    /// The operation has been executed.
+    /// The operation succeeded.
     case done
-    /// The register held another number.
+    /// The compare-and-swap failed, because the register had a different value.
     case failed
   }
 
@@ -24,10 +24,10 @@ public struct RegisterModel: SequentialModel {
   public let initial: Int?
   private let labels: [String]
 
-  /// A register that starts empty.
+  /// Creates a register that starts empty.
   public init() { self.init(initial: nil) }
 
-  /// A register with an initial value.
+  /// Creates a register with an initial value.
   ///
   /// - Parameter labels: To check values that aren't integers, number them from 0 and pass their names here.
   ///   Counterexamples then show `labels[n]` in place of `n`.
@@ -36,7 +36,7 @@ public struct RegisterModel: SequentialModel {
     self.labels = labels
   }
 
-  /// The answer of an operation.
+  /// Returns the output of an operation in the given state.
   public func answer(to input: Input, in state: Int?) -> Output {
     switch input {
     case .read: .number(state)
@@ -45,7 +45,7 @@ public struct RegisterModel: SequentialModel {
     }
   }
 
-  /// The number after an operation.
+  /// Returns the register's value after an operation, or nil if the operation cannot produce `output`.
   public func state(after input: Input, answering output: Output?, in state: Int?) -> Int?? {
     guard output == nil || output == answer(to: input, in: state) else { return nil }
     switch input {
@@ -55,22 +55,22 @@ public struct RegisterModel: SequentialModel {
     }
   }
 
-  /// A read is one, and an exchange that did not happen.
+  /// Returns true for a read and for a failed compare-and-swap.
   public func isRead(_ input: Input, answering output: Output?) -> Bool { input == .read || output == .failed }
 
-  /// There is one register.
+  /// Returns 0, because a single register has only one partition.
   public func partition(of input: Input) -> Int { 0 }
 }
 
 // MARK: Look-ahead
 
 extension RegisterModel {
-  /// Only an operation that writes another number leads away from the current one.
+  /// Without an enabling write, an output is reachable only if the register already has the required value.
   public func canReach(_ output: Output, of input: Input, from state: Int?) -> Bool {
     Self.number(neededBy: input, answering: output).map { $0 == state } ?? true
   }
 
-  /// Operations enable an answer if they write the number that it needs.
+  /// An operation enables an output if it writes the value that the output requires.
   public func enables(_ operation: Input, _ output: Output, of input: Input) -> Bool {
     guard let needed = Self.number(neededBy: input, answering: output) else { return true }
     return switch operation {
@@ -79,8 +79,8 @@ extension RegisterModel {
     }
   }
 
-  /// The number that the register must hold for this answer. The inner nil stands for nothing, the outer one for any
-  /// number.
+  /// Returns the value that the register must have to produce this output. The inner nil means an empty register, and
+  /// the outer nil means any value.
   private static func number(neededBy input: Input, answering output: Output) -> Int?? {
     switch (input, output) {
     case (.read, .number(let number)): .some(number)
@@ -90,10 +90,10 @@ extension RegisterModel {
   }
 }
 
-// MARK: Words
+// MARK: Descriptions
 
 extension RegisterModel {
-  /// An operation and its answer.
+  /// Describes an operation and its output.
   public func describe(_ input: Input, answering output: Output?) -> String {
     switch (input, output) {
     case (.read, .number(let number)?): "read → \(label(number))"
@@ -104,7 +104,7 @@ extension RegisterModel {
     }
   }
 
-  /// The number that the register holds.
+  /// Describes the register's value.
   public func describe(_ state: Int?, for input: Input) -> String {
     "the register holds \(label(state))"
   }

@@ -1,78 +1,78 @@
-/// The search for a linearization of a history.
+/// Searches for a linearization of a history.
 ///
-/// It passes from response to response (`Stages`). At a response whose operation has not been linearized, it linearizes
-/// that operation, perhaps after other open ones. A node is a stage, the set of open operations that have been
-/// linearized, and the state. What can follow depends on nothing else, so each node is visited once (Wing and Gong
-/// 1993, Lowe 2017).
+/// The search advances from one response to the next (`Stages`). An operation is open between its invocation and its
+/// response. If the responding operation is not linearized yet, the search linearizes it, possibly after other open
+/// operations. A node consists of a stage, the set of linearized open operations, and the state. The rest of the search
+/// depends only on the node, so each node is visited once (Wing and Gong 1993, Lowe 2017).
 ///
 /// Five rules keep the number of nodes small:
-/// - A read that gives its answer in the current state is linearized at once: it changes nothing for the others.
-/// - Of two open operations with the same argument that are possible, the one that responds first is linearized first.
+/// - A read whose output matches the current state is linearized immediately, because it affects no other operation.
+/// - If two open operations with the same input are both possible, the one that responds first is linearized first.
 /// - An operation that a response does not need stays open (just-in-time linearization).
-/// - Of two nodes that differ only in pending operations, the one that has linearized a subset is enough.
-/// - In a long search, a node is given up as soon as one of the next answers is out of reach (`Lookahead`).
+/// - If two nodes differ only in pending operations, and one has linearized a subset of the other's, only it is kept.
+/// - In a long search, a node is pruned as soon as one of the next outputs is unreachable (`Lookahead`).
 struct Search {
-  /// How a search ends.
+  /// The result of a search.
   enum Outcome {
     /// There is a linearization.
     case linearizable
-    /// There is none.
+    /// There is no linearization.
     case impossible(DeadEnd)
-    /// The search has reached a limit.
+    /// The search reached a limit.
     case undecided(Limit)
   }
 
-  /// A node as far on as any that was visited, at which no operation leads on.
+  /// A deepest visited node, from which no operation makes progress.
   struct DeadEnd {
-    /// The operation that responds there.
+    /// The operation that responds at this node.
     let responding: Int
-    /// The operations that are linearized on the way there, in order.
+    /// The operations linearized on the path to this node, in order.
     let order: [Int]
     /// The other open operations.
     let open: [Int]
-    /// The state there.
+    /// The state at this node.
     let state: Int32
-    /// The operation whose response is the last that the refutation rests on. The prefix up to there has no
-    /// linearization either.
+    /// The operation with the latest response that the refutation depends on. The prefix through that response is not
+    /// linearizable either.
     let decisive: Int
-    /// Whether look-ahead has given up nodes from which the search might have got farther.
+    /// Whether look-ahead pruned nodes from which the search might have gone deeper.
     let isLookedAhead: Bool
   }
 
   private let stages: Stages
   private let numbered: NumberedOperations
   private let transitions: Transitions
-  /// For each pending operation the one before it with the same argument; -1 for none.
+  /// For each pending operation, the previous one with the same input, or -1 if there is none.
   private let earlierAlike: [Int32]
   private let successors: SuccessorTable
   private var nodes: NodeSet
-  /// For each node the one from which it was reached, and by which operation.
+  /// For each node, its parent and the operation that led from the parent to it.
   private var origins: [(node: Int32, operation: Int32)] = []
   private var frontier: Frontier
-  /// How many operations the search has tried, and nodes it has expanded.
+  /// The number of operations tried plus the number of nodes expanded.
   private(set) var steps = 0
   private var turns = 0
   private let stepsBeforeLookahead: Int
   private var lookahead: Lookahead?
 
-  // Where the search is.
+  // The current position of the search.
   private var stage = 0
   private var state: Int32 = 0
-  /// The linearized operations among those that are open, a bit for each, after a word for stage and state.
+  /// The current node: one word for the stage and state, followed by one bit per linearized open operation.
   private var node: [UInt64]
-  /// The operations that have been linearized since the beginning, or since the search went back to a node.
+  /// The operations linearized since the start or since the search last backtracked.
   private var trail: [Int32] = []
 
-  /// The nodes that the current one has led to.
+  /// The successors of the current node.
   private var reached: [Int32] = []
-  /// The first node at the last stage of all that were reached.
+  /// The first node that reached the deepest stage.
   private var farthest: (stage: Int, node: Int32) = (-1, 0)
-  /// The last stage whose answer look-ahead has found out of reach.
+  /// The latest stage whose output look-ahead found unreachable.
   private var lastOutOfReach = -1
-  /// The kinds of operations of which one was tried in vain.
+  /// For each kind, whether an operation of that kind was tried and found impossible.
   private var refused: [Bool]
 
-  /// A search among the operations of `numbered`.
+  /// Creates a search over the operations in `numbered`.
   init(_ numbered: NumberedOperations, _ transitions: Transitions, stepsBeforeLookahead: Int) {
     stages = Stages(numbered)
     self.numbered = numbered
@@ -88,8 +88,7 @@ struct Search {
     if !walk() { frontier.begin(at: currentNode(from: -1, by: -1)) }
   }
 
-  /// Searches on until a linearization is found, all nodes have been expanded, or the search has taken `limit` steps
-  /// since it began.
+  /// Continues until it finds a linearization, exhausts all nodes, or has taken `limit` steps in total.
   mutating func run(through limit: Int, within bounds: Bounds) -> Outcome {
     if isAtEnd { return .linearizable }
     while steps < limit {
@@ -106,14 +105,14 @@ struct Search {
     return .undecided(.steps)
   }
 
-  /// How many bytes of memory the search takes.
+  /// The search's memory usage in bytes.
   var size: Int { nodes.size + successors.size + frontier.size + origins.capacity * 8 }
 
   private var isAtEnd: Bool { stage == stages.stages.count }
 
   // MARK: Walking
 
-  /// Passes all responses whose operations have been linearized. True at the end of the history.
+  /// Advances past all responses whose operations are linearized. Returns true at the end of the history.
   private mutating func walk() -> Bool {
     while !isAtEnd {
       let here = stages.stages[stage]
@@ -131,7 +130,7 @@ struct Search {
     trail.append(read)
   }
 
-  /// The node where the search is, or the visited one that is as good.
+  /// Returns the number of the current node, or of a visited node that dominates it.
   private mutating func currentNode(from origin: Int32, by operation: Int32) -> Int32 {
     node[0] = NodeSet.word(for: stage, state)
     let number = nodes.insert(node)
@@ -148,19 +147,19 @@ struct Search {
     trail.removeAll(keepingCapacity: true)
   }
 
-  /// The state after an operation, or nil if it is not possible here.
+  /// Returns the state after an operation, or nil if the operation is impossible in the current state.
   private mutating func possible(_ operation: Int32) -> Int32? {
     let next = successor(by: operation)
     if next < 0 { refused[numbered.kind(of: operation)] = true }
     return next < 0 ? nil : next
   }
 
-  /// The state after an operation; -1 if there is none.
+  /// Returns the state after an operation, or -1 if the operation is impossible.
   private func successor(by operation: Int32) -> Int32 {
     successors.successor(of: state, by: numbered.kind(of: operation))
   }
 
-  /// Linearizes an operation, and walks on. True at the end of the history.
+  /// Linearizes an operation and advances. Returns true at the end of the history.
   private mutating func linearize(_ operation: Int32, to next: Int32) -> Bool {
     stages.insert(operation, into: &node)
     trail.append(operation)
@@ -170,15 +169,14 @@ struct Search {
 
   // MARK: Deciding
 
-  /// Tries the operations that can be next at a node. True if one leads to the end of the history.
+  /// Tries the operations that can come next at a node. Returns true if one of them reaches the end of the history.
   ///
-  /// All nodes to which it leads are noted before the first of them is expanded: so the search knows which of them are
-  /// detours to another.
+  /// All successors are recorded before any of them is expanded, so that the search can recognize redundant paths.
   private mutating func expand(_ item: Frontier.Item) -> Bool {
     reached.removeAll(keepingCapacity: true)
     if item.isFirstTurn ? tryResponding(at: item.node) : tryOthers(at: item.node) { return true }
-    // The last node added is expanded first: one that has passed the response, and of those the one whose operation
-    // responds first.
+    // The last node added is expanded first. Prefer nodes that have passed the response, and among those the one whose
+    // operation responds first.
     let stage = nodes.stage(of: item.node)
     for hasPassed in [false, true] {
       for node in reached.reversed() where (nodes.stage(of: node) > stage) == hasPassed {
@@ -188,16 +186,16 @@ struct Search {
     return false
   }
 
-  /// First the operation that responds is linearized. The others follow when this leads nowhere.
+  /// The first turn: tries the responding operation. The other operations are tried only if this leads nowhere.
   private mutating func tryResponding(at number: Int32) -> Bool {
     go(to: number)
     let here = stages.stages[stage]
-    // A read that gives its answer here has been linearized already.
+    // A read whose output matches this state has already been linearized.
     guard let first = here.writes.first, stages.writes[first] == here.operation else { return false }
     return tryNext(here.operation, at: number)
   }
 
-  /// Then each of the others is linearized before the one that responds.
+  /// The second turn: tries each other open operation before the responding one.
   private mutating func tryOthers(at number: Int32) -> Bool {
     let here = stages.stages[nodes.stage(of: number)]
     go(to: number)
@@ -220,7 +218,7 @@ struct Search {
     return false
   }
 
-  /// Linearizes an operation if that is possible, and notes the node that it leads to. True at the end of the history.
+  /// Linearizes an operation if possible and records the resulting node. Returns true at the end of the history.
   private mutating func tryNext(_ operation: Int32, at number: Int32) -> Bool {
     steps += 1
     guard let next = possible(operation) else { return false }
@@ -229,7 +227,7 @@ struct Search {
     return false
   }
 
-  /// Whether look-ahead gives up the node where the search is.
+  /// Returns whether look-ahead prunes the current node.
   private mutating func isHopeless() -> Bool {
     guard steps > stepsBeforeLookahead else { return false }
     if lookahead == nil { lookahead = Lookahead(stages, numbered, transitions, successors) }
@@ -238,7 +236,7 @@ struct Search {
     return true
   }
 
-  /// Whether an operation that responds earlier does the same here.
+  /// Returns whether an equivalent operation that responds earlier is possible here.
   private mutating func isPreceded(_ operation: Int32, among writes: Range<Int>) -> Bool {
     let input = numbered.input(of: operation)
     for index in writes {
@@ -251,7 +249,7 @@ struct Search {
     return false
   }
 
-  /// Whether all earlier pending operations with the same argument have been linearized.
+  /// Returns whether all earlier pending operations with the same input have been linearized.
   private func isFirstAlike(_ index: Int) -> Bool {
     let earlier = earlierAlike[index]
     return earlier < 0 || stages.isLinearized(earlier, in: node)
@@ -261,7 +259,7 @@ struct Search {
 // MARK: The dead end
 
 extension Search {
-  /// The dead end that is farthest on of those that were found. It ends the search.
+  /// Returns the deepest dead end found so far. The search cannot continue afterward.
   mutating func deadEnd() -> DeadEnd {
     let here = stages.stages[farthest.stage]
     let responding = Int(here.operation)
@@ -277,13 +275,13 @@ extension Search {
       isLookedAhead: lastOutOfReach >= 0)
   }
 
-  /// Whether the answer of an operation has made no difference.
+  /// Returns whether an operation's output had no influence on the search.
   private func isFree(_ operation: Int) -> Bool {
     let kind = Int(numbered.operations[operation].kind)
     return !refused[kind] && !numbered.isReadByAnswer[kind]
   }
 
-  /// The operations that are linearized on the way to a node, in order. The search is at that node afterwards.
+  /// Returns the operations linearized on the path to a node, in order, and moves the search to that node.
   private mutating func order(to number: Int32) -> [Int] {
     var way: [Int32] = []
     var (number, operation) = origins[Int(number)]
@@ -303,7 +301,7 @@ extension Search {
 }
 
 extension NumberedOperations {
-  /// For each of these operations the last one before it with the same input; -1 for none.
+  /// Returns, for each of these operations, the previous one with the same input, or -1 if there is none.
   fileprivate func earlierAlike(among operations: [Int32]) -> [Int32] {
     var last: [Int32: Int32] = [:]
     return operations.map { last.updateValue($0, forKey: input(of: $0)) ?? -1 }

@@ -1,13 +1,13 @@
-/// Looks for the shortest prefix of a history that has no linearization, in a history that has none.
+/// Finds the shortest non-linearizable prefix of a non-linearizable history.
 ///
-/// A longer prefix has none either. So bisection finds the shortest.
+/// Every extension of such a prefix is also non-linearizable, so binary search applies.
 struct ShortestPrefix<Model: SequentialModel> {
   private let operations: [History<Model>.Operation]
   private let model: Model
   private let options: CheckOptions
-  /// How many steps each search may take.
+  /// The step limit of each search.
   private let limit: Int
-  /// The operations that respond, in the order of their responses. A prefix ends at each response.
+  /// The completed operations in response order. Each response ends a candidate prefix.
   private let responses: [Int]
 
   init(of operations: [History<Model>.Operation], by model: Model, _ options: CheckOptions, _ limit: Int) {
@@ -18,11 +18,11 @@ struct ShortestPrefix<Model: SequentialModel> {
     responses = operations.indicesByResponse()
   }
 
-  /// A search among all operations has ended at this dead end, which tells where to begin.
+  /// Finds the shortest prefix, using the dead end of a search over all operations to narrow the range.
   ///
-  /// The way to the dead end linearizes all that responds before it, even with the answers that come later. So the
-  /// shortest prefix ends at the dead end's response or later: operations that are pending in a prefix may have any
-  /// answer. At the decisive response it ends at the latest.
+  /// The path to the dead end linearizes every operation that responds before it, even when constrained by later
+  /// outputs. A prefix is less constrained, because its pending operations may have any output. The shortest prefix
+  /// therefore ends no earlier than the dead end's response, and no later than the decisive response.
   func counterexample(
     _ deadEnd: Search.DeadEnd, after search: PartitionSearch<Model>
   ) -> Counterexample<Model> {
@@ -30,7 +30,7 @@ struct ShortestPrefix<Model: SequentialModel> {
     let decisive = responses.firstIndex(of: deadEnd.decisive) ?? responses.count - 1
     var found = (end: decisive, deadEnd: deadEnd, state: search.state(at: deadEnd))
     var isShortest = true
-    // Most of the time it is not far. So the first steps are short.
+    // The answer is usually close to the lower bound, so start with small strides.
     var stride = 0
     while low < found.end {
       let middle = min(low + stride, (low + found.end) / 2)
@@ -50,8 +50,8 @@ struct ShortestPrefix<Model: SequentialModel> {
     return counterexample(through: found.end, found.deadEnd, found.state, isShortest: isShortest)
   }
 
-  /// The counterexample that ends at a response. A search without look-ahead may get farther before it is stuck, and
-  /// that shows more.
+  /// Builds the counterexample that ends at a response. It retries without look-ahead, because that search may get
+  /// deeper and produce a more informative dead end.
   private func counterexample(
     through end: Int, _ deadEnd: Search.DeadEnd, _ state: Model.State, isShortest: Bool
   ) -> Counterexample<Model> {

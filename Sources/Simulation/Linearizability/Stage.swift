@@ -1,38 +1,37 @@
-/// One response of a history, and the operations that are open then: invoked before it, without an earlier response.
+/// One response in a history, with the operations that are open at that time: invoked, but not yet completed.
 struct Stage {
   /// The operation that responds.
   let operation: Int32
-  /// The moment of the response.
+  /// The logical time of the response.
   let moment: Int
   /// The open reads, as a range of `Stages.reads`.
   let reads: Range<Int>
-  /// The open operations that may change the state and respond here or later, as a range of `Stages.writes`, in the
-  /// order of their responses. The operation of the stage is the first, unless it is a read.
+  /// The open operations that may change the state and eventually respond, as a range of `Stages.writes` in response
+  /// order. The stage's own operation comes first, unless it is a read.
   let writes: Range<Int>
-  /// The open operations that never respond, as a range of `Stages.pending`, in the order of their invocations.
+  /// The open operations that never respond, as a range of `Stages.pending` in invocation order.
   let pending: Range<Int>
 }
 
-/// A history as the search passes through it: from response to response.
+/// A history arranged as a sequence of responses.
 ///
-/// An invocation excludes no linearization. A response does: its operation must have been linearized by then. So the
-/// search has to decide at responses only, and the decision is which operations to linearize before this response.
+/// An invocation rules out no linearization, but a response does: its operation must be linearized by then. The search
+/// therefore makes decisions only at responses, where it chooses which operations to linearize first.
 ///
-/// The operations of other partitions do not help an operation to respond. So a stage lists those of its own partition.
+/// Operations in other partitions cannot affect an output, so each stage lists only those in its own partition.
 struct Stages {
   /// The responses, in order.
   private(set) var stages: [Stage] = []
   private(set) var reads: [Int32] = []
   private(set) var writes: [Int32] = []
-  /// The operations that never respond and may change the state, partition by partition.
+  /// The operations that never respond and may change the state, grouped by partition.
   private(set) var pending: [Int32] = []
-  /// For each operation its bit in the set of linearized operations; -1 for an operation that needs none, such as a
-  /// read that never responds. Bits of operations that respond are free again after the response. In words of their own
-  /// follow the bits of pending operations.
+  /// Each operation's bit in the set of linearized operations, or -1 if it needs none, like a read that never responds.
+  /// A completed operation's bit is reused after its response. Pending operations use separate words at the end.
   private(set) var bits: [Int]
-  /// How many words of 64 bits the operations that respond take.
+  /// The number of 64-bit words for operations that respond.
   private(set) var respondingWords = 0
-  /// How many words of 64 bits the pending operations take.
+  /// The number of 64-bit words for pending operations.
   var pendingWords: Int { (pending.count + 63) / 64 }
 
   init(_ numbered: NumberedOperations) {
@@ -71,21 +70,21 @@ struct Stages {
 }
 
 extension NumberedOperations {
-  /// Whether an operation never responds and may change the state. A read that never responds matters to nothing.
+  /// Returns whether an operation never responds and may change the state. A read that never responds is irrelevant.
   fileprivate func isPendingWrite(_ operation: Int) -> Bool {
     operations[operation].response == .max && !isRead[Int(operations[operation].kind)]
   }
 }
 
-/// The operations that are open at a moment, by partition.
+/// The currently open operations, by partition.
 private struct OpenOperations {
   private let numbered: NumberedOperations
   private(set) var reads: [[Int32]]
   private(set) var writes: [[Int32]]
-  /// For each partition the invoked operations in the list of pending ones.
+  /// For each partition, the range of pending operations that have been invoked.
   private(set) var pending: [Range<Int>]
   private var freeBits: [Int] = []
-  /// How many bits have been in use at the same time.
+  /// The maximum number of bits in use at the same time.
   private(set) var width = 0
 
   init(_ numbered: NumberedOperations, _ allPending: [Int32]) {
@@ -99,7 +98,7 @@ private struct OpenOperations {
     }
   }
 
-  /// An operation is invoked. Returns its bit, or -1 if it has none here.
+  /// Records an invocation. Returns the operation's bit, or -1 if the operation never responds.
   mutating func invoke(_ index: Int) -> Int {
     let operation = numbered.operations[index]
     let partition = Int(operation.partition)
@@ -120,7 +119,7 @@ private struct OpenOperations {
     return width - 1
   }
 
-  /// An operation responds.
+  /// Records a response.
   mutating func respond(_ index: Int, freeing bit: Int) {
     let partition = Int(numbered.operations[index].partition)
     if numbered.isRead[Int(numbered.operations[index].kind)] {
@@ -135,7 +134,7 @@ private struct OpenOperations {
 // MARK: Sets of linearized operations
 
 extension Stages {
-  /// Whether an open operation is in the set of a node, whose first word is no part of the set.
+  /// Returns whether a node has linearized an open operation. The bit set starts at the node's second word.
   func isLinearized(_ operation: Int32, in node: [UInt64]) -> Bool {
     let bit = bits[Int(operation)]
     return node[1 + bit >> 6] >> UInt64(bit & 63) & 1 == 1

@@ -1,40 +1,39 @@
-/// What a model says about states and kinds of operations, in numbers. The search depends on this and not on the model,
-/// so its code is not generic.
+/// A model's behavior in terms of state numbers and kind numbers. The search uses this type instead of the model, so
+/// that its code is not generic.
 struct Transitions {
-  /// The number of the state after an operation of a kind; -1 if the operation does not give its answer in that state.
+  /// Returns the state after an operation of the given kind, or -1 if its output is impossible in that state.
   let successor: (_ state: Int32, _ kind: Int) -> Int32
-  /// Whether the answer of a kind may be given in a state that follows this one (`SequentialModel.canReach`).
+  /// Returns whether a kind's output is reachable from a state (`SequentialModel.canReach`).
   let canReach: (_ kind: Int, _ state: Int32) -> Bool
-  /// Whether an operation of one kind may bring the answer of another within reach (`SequentialModel.enables`).
+  /// Returns whether an operation can make another kind's output reachable (`SequentialModel.enables`).
   let enables: (_ operation: Int, _ kind: Int) -> Bool
-  /// About how many bytes of memory the states take.
+  /// Returns the approximate memory usage of the states, in bytes.
   let size: () -> Int
 }
 
-/// The states of a model that a search has reached, each with a number. The initial state has the number 0.
+/// Interns the model states that a search has reached. The initial state has number 0.
 ///
-/// The search compares states by their numbers. A state is hashed and compared with others only when an operation
-/// leads to it.
+/// The search compares states by number. A state is hashed and compared in full only when an operation produces it.
 final class StateTable<Model: SequentialModel> {
   private let model: Model
   private let kinds: [OperationKind<Model.Input, Model.Output>]
   private var states: [Model.State] = []
   private var hashes: [Int] = []
-  /// An open-addressing hash table of the states' numbers; -1 for a free slot. At most half of the slots are taken.
+  /// An open-addressing hash table of state numbers, with -1 for a free slot. Its load factor is at most one half.
   private var slots: [Int32] = Array(repeating: -1, count: 64)
   private var stateSize = 0
 
-  /// A table for operations of these kinds.
+  /// Creates a table for operations of these kinds.
   init(_ model: Model, _ kinds: [OperationKind<Model.Input, Model.Output>]) {
     self.model = model
     self.kinds = kinds
     _ = number(of: model.initial)
   }
 
-  /// The state with a number.
+  /// The state with the given number.
   subscript(number: Int32) -> Model.State { states[Int(number)] }
 
-  /// The table as the search sees it.
+  /// The table's non-generic interface for the search.
   var transitions: Transitions {
     Transitions(
       successor: { self.successor(of: $0, by: $1) }, canReach: { self.canReach($0, from: $1) },

@@ -1,6 +1,6 @@
-/// The transitions that a search has computed: the successor of a state by a kind of operations, all in numbers.
+/// A cache of the transitions that a search has computed, keyed by state number and kind number.
 ///
-/// An open-addressing hash table. `Dictionary` holds the same and takes three times as long.
+/// It is a custom open-addressing hash table, because `Dictionary` is much slower here.
 final class SuccessorTable {
   private let transitions: Transitions
   private var slots = Array(repeating: TransitionSlot(), count: 128)
@@ -10,7 +10,7 @@ final class SuccessorTable {
     self.transitions = transitions
   }
 
-  /// The successor of a state by a kind of operations; -1 if there is none.
+  /// Returns the state after an operation of the given kind, or -1 if the operation is impossible.
   func successor(of state: Int32, by kind: Int) -> Int32 {
     let slot = slots[index(of: state, Int32(kind))]
     if slot.state >= 0 { return slot.successor }
@@ -21,10 +21,10 @@ final class SuccessorTable {
     return successor
   }
 
-  /// The slot of a transition, or the free slot where it belongs.
+  /// Returns the slot of a transition, or the free slot where it belongs.
   ///
-  /// Kinds that are looked up together have numbers near each other. So the transitions of one state stand side by side
-  /// in groups of four; larger groups would collide with those of other states.
+  /// Kinds that are looked up together have nearby numbers, so each state's transitions are stored in groups of four
+  /// for locality. Larger groups would collide with those of other states.
   private func index(of state: Int32, _ kind: Int32) -> Int {
     let group = UInt64(UInt32(bitPattern: state)) << 32 | UInt64(UInt32(bitPattern: kind >> 2))
     let hash = Int(truncatingIfNeeded: (group ^ group >> 29) &* 0x9E37_79B9_7F4A_7C15 >> 20)
@@ -41,7 +41,7 @@ final class SuccessorTable {
     for slot in old where slot.state >= 0 { slots[index(of: slot.state, slot.kind)] = slot }
   }
 
-  /// About how many bytes of memory the table and the states take.
+  /// The approximate memory usage of the table and the states, in bytes.
   var size: Int { slots.count * MemoryLayout<TransitionSlot>.stride + transitions.size() }
 }
 

@@ -1,4 +1,4 @@
-/// A counterexample as lines of text: a line for each operation, with a bar from its invocation to its response.
+/// Renders a counterexample as text, with one line per operation and a bar from its invocation to its response.
 ///
 ///     C1  ├──────────┤             put x "1"                       1
 ///     C2       ├──────────────┤    get x → "1"                     2
@@ -11,7 +11,7 @@ struct Timeline<Model: SequentialModel> {
   private var found: Counterexample<Model> { excerpt.found }
   private static var barWidth: Int { 24 }
 
-  /// The last `count` operations before the end, in lines of at most `width` characters.
+  /// Creates a timeline of the last `count` operations, at most `width` characters wide.
   init(_ found: Counterexample<Model>, last count: Int, width: Int) {
     self.width = width
     excerpt = Excerpt(of: found, last: count)
@@ -45,7 +45,7 @@ struct Timeline<Model: SequentialModel> {
     }.joined()
   }
 
-  /// The operations that were tried, and what speaks against them. Many with the same contradiction are counted.
+  /// The operations that were tried and why each failed. Four or more with the same reason are summarized in one line.
   private var contradictions: [String] {
     let attempts = found.attempts
     var lines: [String] = []
@@ -62,8 +62,8 @@ struct Timeline<Model: SequentialModel> {
 }
 
 extension Counterexample {
-  /// The last operations before the end as a timeline for a terminal: the invocation and the response of each, its
-  /// place in the order that goes farthest, and the operations that were tried after that.
+  /// Draws the last `count` operations as a text timeline. It shows each operation's duration, its position in the
+  /// deepest partial linearization, and the operations that were tried next.
   public func timeline(last count: Int = 24, width: Int = 80) -> String {
     Timeline(self, last: count, width: width).text
   }

@@ -2,17 +2,17 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// What the servers of a lesson can be asked for besides: to replicate a command, to change the cluster.
+/// A playground command that only some lessons support, such as proposing a command or changing the membership.
 public struct Ability<Server: RaftServer>: Sendable {
-  /// Asks a server for it. The value is a word or two of the person who plays.
+  /// Executes the command on a server. The string is the argument that the user typed.
   public typealias Request = @Sendable (inout CheckedCluster<Server>, ServerID, String) throws(Violation) -> Void
 
-  /// The first word of the order.
+  /// The command's name.
   let verb: String
-  /// Makes the request, and returns the server's answer in words if there is one.
+  /// Executes the command and returns the server's reply as text, if there is one.
   let request: @Sendable (inout CheckedCluster<Server>, ServerID, String) throws(Violation) -> String?
 
-  /// An ability that is used by orders like `verb S2 value`.
+  /// Creates an ability for commands of the form `verb S2 value`.
   public init(_ verb: String, request: @escaping Request) {
     self.init(answering: verb) { cluster, id, value throws(Violation) in
       try request(&cluster, id, value)
@@ -39,7 +39,7 @@ extension Ability where Server: ReplicatedLog {
 }
 
 extension Ability where Server: CompactedLog {
-  /// Has the state machine of a server return a snapshot, so that the log can be compacted.
+  /// Takes a snapshot of a server's state machine and compacts its log.
   public static var compact: Ability {
     Ability("compact") { cluster, id, _ throws(Violation) in _ = try cluster.compact(id) }
   }
@@ -72,7 +72,7 @@ extension Ability where Server: LeadershipTransferring {
 }
 
 extension Ability where Server: Service {
-  /// Has a client call the service for a command, which is made with the value.
+  /// Makes client C1 call the service. `command` builds the service command from the user's argument.
   public static func call(_ verb: String, _ command: @escaping @Sendable (String) -> [UInt8]) -> Ability {
     Ability(verb) { cluster, _, value in cluster.simulation.call(command(value), by: 1) }
   }

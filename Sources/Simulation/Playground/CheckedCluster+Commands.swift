@@ -3,9 +3,9 @@ import Simulator
 import Vocabulary
 
 extension CheckedCluster {
-  /// Whether an order can be carried out now.
-  func canApply(_ order: PlaygroundCommand, _ abilities: [Ability<Server>]) -> Bool {
-    switch order {
+  /// Returns whether the command is possible in the current state.
+  func canApply(_ command: PlaygroundCommand, _ abilities: [Ability<Server>]) -> Bool {
+    switch command {
     case .step, .run, .heal: true
     case .deliver(let messages), .copy(let messages): !arriving(messages).isEmpty
     case .lose(let messages): !onTheirWay(messages).isEmpty
@@ -19,10 +19,10 @@ extension CheckedCluster {
     }
   }
 
-  /// Carries out an order that can be carried out now, and returns the server's answer if there is one.
-  mutating func apply(_ order: PlaygroundCommand, _ abilities: [Ability<Server>]) throws(Violation) -> String? {
+  /// Executes a command that `canApply` accepts, and returns the server's reply, if any.
+  mutating func apply(_ command: PlaygroundCommand, _ abilities: [Ability<Server>]) throws(Violation) -> String? {
     var answer: String?
-    switch order {
+    switch command {
     case .step: try step(until: .distantFuture)
     case .run(let duration): try run(for: duration)
     case .deliver(.all): try deliverAll()
@@ -55,7 +55,7 @@ extension CheckedCluster {
     }
   }
 
-  /// Delivers messages until none is on its way. Servers that answer each other for ever are stopped.
+  /// Delivers messages until none are in flight. The loop is bounded, in case servers reply to each other forever.
   private mutating func deliverAll() throws(Violation) {
     for _ in 0..<10_000 {
       guard let transit = arriving(.all).first else { return }
@@ -65,7 +65,7 @@ extension CheckedCluster {
 }
 
 extension PersistentState {
-  /// The state of a server whose log has entries of these terms.
+  /// Creates a state whose log has one entry for each of these terms.
   fileprivate init(holding terms: [Term]) {
     let entries = zip(terms, 1...).map { term, index in Entry(term: term, .command(Array("\(term).\(index)".utf8))) }
     self.init(term: terms.max() ?? .zero, entries: entries)

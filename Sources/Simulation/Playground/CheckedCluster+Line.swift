@@ -3,7 +3,7 @@ import Simulator
 import Vocabulary
 
 extension CheckedCluster {
-  /// A server in a line: its role and term, and the terms of its entries, with a bar after the committed ones.
+  /// Describes a server in one line: its role, its term, and the terms of its entries, with `|` after the commit index.
   public func line(of id: ServerID) -> String {
     guard let view = status(id) else { return "  \(id) down" }
     let role =

@@ -3,24 +3,24 @@ import Holes
 import Simulator
 import Vocabulary
 
-/// A cluster for a person to play with: it takes one order at a time, and every rule is checked after every event.
+/// An interactive cluster. It executes one command at a time and checks all rules after every event.
 ///
-/// The same seed and the same orders give the same run, in a browser and in a test.
+/// The same seed and commands produce the same run, whether in a browser or in a test.
 public struct Playground<Server: RaftServer>: Sendable {
-  /// The cluster that is played with.
+  /// The simulated cluster.
   public package(set) var cluster: CheckedCluster<Server>
   private let abilities: [Ability<Server>]
-  /// The rule that was broken. Then nothing goes on.
+  /// The first rule violation, if any. After a violation the playground executes no more commands.
   public private(set) var violation: Violation?
 
-  /// A cluster of servers S1 to S`count`, all of which are down.
+  /// Creates a playground with servers S1 through S`count`. All servers are initially down.
   ///
-  /// - Precondition: `count` is 1 to 64.
+  /// - Precondition: `count` is in the range 1 to 64.
   ///
   /// - Parameters:
-  ///   - trace: keeps or records what happens.
+  ///   - trace: the trace that stores or records the events.
   ///   - clients: the clients of the service, if the servers offer one.
-  ///   - abilities: what these servers can be asked for besides.
+  ///   - abilities: the additional commands that these servers support.
   public init(
     servers count: Int, seed: UInt64, trace: Trace, settings: Settings = .forPlay, clients: [Server.Client] = [],
     abilities: [Ability<Server>] = []
@@ -31,20 +31,20 @@ public struct Playground<Server: RaftServer>: Sendable {
     cluster.simulation.add(clients)
   }
 
-  /// A cluster that is under way, and goes on from where it is.
+  /// Creates a playground that continues from an existing cluster.
   public init(from cluster: CheckedCluster<Server>, abilities: [Ability<Server>]) {
     self.cluster = cluster
     self.cluster.end = nil
     self.abilities = abilities
   }
 
-  /// Carries out an order this many times, or until it cannot be carried out. Returns how often it was.
+  /// Executes a command up to `times` times, stopping when it is no longer possible. Returns the number of executions.
   ///
-  /// `Notes/reference/pages.md` lists the orders.
+  /// `Notes/reference/pages.md` lists the commands.
   @discardableResult
   public mutating func execute(_ text: String, times: Int = 1) -> Int {
-    guard let order = PlaygroundCommand(text) else { return 0 }
-    return execute(order, times: times)
+    guard let command = PlaygroundCommand(text) else { return 0 }
+    return execute(command, times: times)
   }
 
   /// The former name of `execute(_:times:)`.
@@ -52,29 +52,29 @@ public struct Playground<Server: RaftServer>: Sendable {
   @discardableResult
   public mutating func obey(_ text: String, times: Int = 1) -> Int { execute(text, times: times) }
 
-  /// Carries out a parsed order this many times, or until it cannot be carried out. Returns how often it was.
-  package mutating func execute(_ order: PlaygroundCommand, times: Int = 1) -> Int {
+  /// Executes a parsed command up to `times` times, and returns the number of executions.
+  package mutating func execute(_ command: PlaygroundCommand, times: Int = 1) -> Int {
     var done = 0
-    while done < times, violation == nil, cluster.canApply(order, abilities) {
-      apply(order)
+    while done < times, violation == nil, cluster.canApply(command, abilities) {
+      apply(command)
       noteHoles()
       done += 1
     }
     return done
   }
 
-  /// Carries out an order if that is possible now, and returns the server's answer if there is one.
+  /// Executes a command if it is possible, and returns the server's reply, if any.
   ///
   /// Unlike `execute`, it throws a violation to the caller instead of recording it.
   @discardableResult
-  package mutating func perform(_ order: PlaygroundCommand) throws(Violation) -> String? {
-    cluster.canApply(order, abilities) ? try cluster.apply(order, abilities) : nil
+  package mutating func perform(_ command: PlaygroundCommand) throws(Violation) -> String? {
+    cluster.canApply(command, abilities) ? try cluster.apply(command, abilities) : nil
   }
 
-  /// The first words of the orders that only these servers understand.
+  /// The names of the additional commands that these servers support.
   public var verbs: [String] { abilities.map { $0.verb } }
 
-  /// Lets the next event happen, and returns what happened. Nil if a rule was broken.
+  /// Runs the next event and returns its step. Returns nil after a rule violation.
   public mutating func next() -> Step? {
     guard violation == nil else { return nil }
     do throws(Violation) {
@@ -85,16 +85,16 @@ public struct Playground<Server: RaftServer>: Sendable {
     }
   }
 
-  private mutating func apply(_ order: PlaygroundCommand) {
+  private mutating func apply(_ command: PlaygroundCommand) {
     do throws(Violation) {
-      _ = try cluster.apply(order, abilities)
+      _ = try cluster.apply(command, abilities)
     } catch {
       violation = error
       cluster.trace?.recording?.fail(with: error)
     }
   }
 
-  /// Says when the run reaches a part of the student's code that is still to be written.
+  /// Adds a note to the trace for each unfilled hole that the run has reached.
   private mutating func noteHoles() {
     for hole in Holes.reached { cluster.simulation.world.note("hole \(hole) is still open") }
     Holes.forget()
@@ -102,7 +102,7 @@ public struct Playground<Server: RaftServer>: Sendable {
 }
 
 extension Settings {
-  /// Messages hold one entry each, and snapshots come in small chunks, so that a person sees each of them on its way.
+  /// Settings with one entry per message and small snapshot chunks, so that a viewer can follow each of them.
   public static let forPlay = Settings(
     replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)),
     snapshots: SnapshotSettings(chunkSize: 16))

@@ -1,49 +1,49 @@
 import Vocabulary
 
-/// What a person asks of a playground, in words: `step`, `deliver S1 S2`, `fire S1 election`, `propose S2 x`.
+/// A playground command, such as `step`, `deliver S1 S2`, `fire S1 election` or `propose S2 x`.
 package enum PlaygroundCommand: Hashable, Sendable {
-  /// Let the next event happen.
+  /// Run the next event.
   case step
-  /// Let this much time pass.
+  /// Advance simulated time by this duration.
   case run(Duration)
   /// Deliver messages now.
   case deliver(Messages)
-  /// Deliver copies of messages now. The messages themselves stay on their way.
+  /// Deliver copies of messages now. The originals stay in flight.
   case copy(Messages)
-  /// Lose messages.
+  /// Drop messages.
   case lose(Messages)
-  /// Make a timer run out now.
+  /// Make a timer expire now.
   case fire(Timer, ServerID)
-  /// Crash a server that runs: now, or after it has performed this many more effects.
+  /// Crash a running server, either now or after it has performed this many more effects.
   case crash(ServerID, afterEffects: Int?)
-  /// Have a server handle nothing for two election timeouts.
+  /// Pause a server for two election timeouts.
   case pause(ServerID)
   /// Start all servers that are down.
   case startAll
-  /// Start a server that is down. If terms are given, its log holds an entry of each.
+  /// Start a server that is down. If terms are given, its log has one entry for each term.
   case start(ServerID, holding: [Term])
   /// Cut all links of a server.
   case isolate(ServerID)
-  /// Make the cut links of a server work again.
+  /// Restore the cut links of a server.
   case connect(ServerID)
-  /// Split the network in two, with these servers and clients on one side. Only a key gives it; it has no text form.
+  /// Partition the network, with these servers and clients on one side. Available only as a key, not as text.
   case partition(ServerSet, with: [ClientID])
-  /// Repair all links, clocks and disks. Only a key gives it; it has no text form.
+  /// Repair all links, clocks and disks. Available only as a key, not as text.
   case heal
-  /// What only servers of some lessons can be asked for.
+  /// A lesson-specific command (see `Ability`).
   case request(String, ServerID, value: String)
 
-  /// Messages that are on their way.
+  /// A selection of in-flight messages.
   package enum Messages: Hashable, Sendable {
-    /// All of them, and those that are sent because of them.
+    /// All messages, including those sent in response to them.
     case all
-    /// The one with this number.
+    /// The message with this number.
     case numbered(Int)
-    /// The oldest one between two whose names are given: servers, or a client and a server.
+    /// The oldest message from the named sender to the named receiver. Either may be a client.
     case oldest(from: String, to: String)
   }
 
-  /// The order that a text names, or nil if it names none.
+  /// Parses a command. Returns nil if the text is not a valid command.
   package init?(_ text: String) {
     let words = text.split(separator: " ").map { String($0) }
     guard let verb = words.first else { return nil }
@@ -77,7 +77,7 @@ package enum PlaygroundCommand: Hashable, Sendable {
 }
 
 extension PlaygroundCommand.Messages {
-  /// `all`, `17`, `S1 S2`, or `C1 S1`.
+  /// Parses a selection such as `all`, `17`, `S1 S2` or `C1 S1`.
   fileprivate init?(_ words: ArraySlice<String>) {
     guard let first = words.first, let last = words.last else { return nil }
     if first == "all" {
@@ -93,7 +93,7 @@ extension PlaygroundCommand.Messages {
 }
 
 extension ServerID {
-  /// The server with this name, `S1` to `S64`.
+  /// Parses a server name from `S1` to `S64`.
   fileprivate init?(named name: String) {
     guard name.utf8.first == UInt8(ascii: "S"), let number = Int(name.dropFirst()) else { return nil }
     self.init(exactly: number)

@@ -2,7 +2,7 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// A message on its way: between servers, or between a client and a server.
+/// An in-flight message, either between servers or between a client and a server.
 enum Transit {
   case ofServers(Envelope)
   case ofClient(ClientEnvelope)
@@ -29,7 +29,7 @@ enum Transit {
 }
 
 extension CheckedCluster {
-  /// The messages that an order is about, the oldest first.
+  /// Returns the selected in-flight messages, oldest first.
   func onTheirWay(_ messages: PlaygroundCommand.Messages) -> [Transit] {
     let ofServers = simulation.world.inFlight.map { Transit.ofServers($0) }
     let ofClients = simulation.world.inFlightOfClients.map { Transit.ofClient($0) }
@@ -41,13 +41,13 @@ extension CheckedCluster {
     }
   }
 
-  /// Those of them that can arrive now: the receiver is not down.
+  /// Returns the selected messages whose receiver is not down.
   func arriving(_ messages: PlaygroundCommand.Messages) -> [Transit] {
     let down = servers.subtracting(running).map { "\($0)" }
     return onTheirWay(messages).filter { !down.contains($0.ends.receiver) }
   }
 
-  /// Delivers a message, which stays on its way.
+  /// Delivers a copy of a message. The original stays in flight.
   mutating func deliverCopy(of transit: Transit) throws(Violation) {
     switch transit {
     case .ofServers(let envelope): try deliver(envelope)
@@ -64,7 +64,7 @@ extension CheckedCluster {
     try deliverCopy(of: transit)
   }
 
-  /// Loses a message.
+  /// Drops a message.
   mutating func lose(_ transit: Transit) {
     switch transit {
     case .ofServers(let envelope): simulation.world.drop(envelope)

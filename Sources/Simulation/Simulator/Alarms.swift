@@ -1,24 +1,24 @@
 import Vocabulary
 
-/// A timer that may run. At most one event in the queue stands for it: one that comes up too early is scheduled again,
-/// so that a timer that is restarted with every heartbeat does not fill the queue.
+/// The state of one timer. The queue has at most one live event for it, which is rescheduled if it comes due too early.
+/// This keeps a timer that restarts on every heartbeat from filling the queue.
 struct Alarm: Hashable, Sendable {
-  /// When the timer runs out, or `never` if it does not run.
+  /// When the timer expires, or `never` if it is not armed.
   var deadline = Instant.never
-  /// When the event in the queue comes up, or `never` if there is none.
+  /// When the queued event is due, or `never` if there is none.
   var planned = Instant.never
 
-  /// What becomes of an alarm whose event comes up.
+  /// The result of processing a timer's queued event.
   enum Ring {
-    /// Nothing: the timer was stopped, or the event belongs to an earlier run of the timer.
+    /// The event is obsolete: the timer was canceled, or the event belongs to an earlier deadline.
     case outdated
-    /// The timer runs out later than scheduled: at this moment.
+    /// The timer expires later than the event was scheduled.
     case postponed(to: Instant)
-    /// The timer runs out.
+    /// The timer expires now.
     case fired
   }
 
-  /// Its event comes up now. Before `earliest` the timer cannot run out.
+  /// Processes the timer's queued event. The timer cannot expire before `earliest`.
   mutating func ring(at now: Instant, notBefore earliest: Instant = .start) -> Ring {
     guard planned == now else { return .outdated }
     planned = .never
@@ -32,7 +32,7 @@ struct Alarm: Hashable, Sendable {
     return .fired
   }
 
-  /// Sets when the timer runs out, and says whether an event has to be scheduled for that.
+  /// Sets the deadline, and returns whether the caller must schedule a new event.
   mutating func set(to deadline: Instant) -> Bool {
     self.deadline = deadline
     guard planned > deadline else { return false }
@@ -41,17 +41,17 @@ struct Alarm: Hashable, Sendable {
   }
 }
 
-/// The timers of one server, each in the slot in which it was first started.
+/// The timers of one server. Each timer is assigned a slot when it is first armed.
 ///
-/// A server has two timers or three, so a search from the first to the last is faster than any table.
+/// A server has only a few timers, so a linear search is faster than a hash table.
 struct Alarms: Sendable {
   private var timers: [Timer] = []
   private var alarms: [Alarm] = []
 
-  /// The slot of a timer, or nil if the server has never started it.
+  /// Returns the timer's slot, or nil if the timer was never armed.
   func slot(of timer: Timer) -> Int? { timers.firstIndex(of: timer) }
 
-  /// The slot of a timer, which it has from now on.
+  /// Returns the timer's slot, assigning one if necessary.
   mutating func slot(for timer: Timer) -> Int {
     if let slot = slot(of: timer) { return slot }
     timers.append(timer)
@@ -59,7 +59,7 @@ struct Alarms: Sendable {
     return timers.count - 1
   }
 
-  /// The timer in a slot.
+  /// Returns the timer in a slot.
   func timer(in slot: Int) -> Timer { timers[slot] }
 
   subscript(slot: Int) -> Alarm {
@@ -67,12 +67,12 @@ struct Alarms: Sendable {
     _modify { yield &alarms[slot] }
   }
 
-  /// Notes that the events of one moment were moved to a later one.
+  /// Records that the events due at `moment` were moved to `later`.
   mutating func postpone(from moment: Instant, to later: Instant) {
     for slot in alarms.indices where alarms[slot].planned == moment { alarms[slot].planned = later }
   }
 
-  /// Stops all timers. They keep their slots: events for them are still in the queue.
+  /// Cancels all timers. They keep their slots, because queued events still refer to them.
   mutating func stopAll() {
     for slot in alarms.indices { alarms[slot] = Alarm() }
   }

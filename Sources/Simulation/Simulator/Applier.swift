@@ -1,10 +1,10 @@
 import Vocabulary
 
-/// Does the work of a server's state machine, one entry or snapshot after the other. It can be slower than the server.
+/// Feeds entries and snapshots to a server's state machine, one at a time.
 ///
-/// A slow state machine is a matter of every lesson, because its server must not wait for it.
+/// The state machine can lag behind its server in any lesson, because a server must never wait for it.
 struct Applier: Hashable, Sendable {
-  /// What a server can ask for.
+  /// A task for the state machine.
   enum Work: Hashable, Sendable {
     /// Apply an entry.
     case entry(Entry, at: Index)
@@ -14,13 +14,13 @@ struct Applier: Hashable, Sendable {
     case snapshot(through: Index)
   }
 
-  /// Whether it only counts entries, because the state machine is part of the server.
+  /// Whether to track only the applied index, because the server contains the real state machine.
   var onlyCounts = false
-  /// How long an entry takes.
+  /// The time that each task takes.
   var time: ClosedRange<Duration> = .zero ... .zero
-  /// The state.
+  /// The state machine.
   private(set) var machine: DigestMachine
-  /// Why a snapshot could not be restored, in words.
+  /// The error message from a failed snapshot restore, if any.
   private(set) var complaint: String?
   private var waiting: [Work] = []
   private var done = 0
@@ -29,17 +29,17 @@ struct Applier: Hashable, Sendable {
     self.machine = machine
   }
 
-  /// The work that has waited longest.
+  /// The oldest queued task.
   var next: Work? { done < waiting.count ? waiting[done] : nil }
 
-  /// Adds work. True if none was waiting before.
+  /// Queues a task. Returns true if the queue was empty.
   mutating func take(_ work: Work) -> Bool {
     let isIdle = next == nil
     waiting.append(work)
     return isIdle
   }
 
-  /// Does the work that has waited longest, and returns the snapshot if one was to be taken.
+  /// Completes the oldest task. Returns the snapshot if the task was to take one.
   mutating func finish() -> (index: Index, data: [UInt8])? {
     guard let work = next else { return nil }
     done += 1
@@ -60,12 +60,12 @@ struct Applier: Hashable, Sendable {
     return nil
   }
 
-  /// Sets how many bytes a snapshot has at least.
+  /// Sets the minimum size of a snapshot, in bytes.
   mutating func setSnapshotSize(_ bytes: Int) {
     machine.snapshotSize = bytes
   }
 
-  /// Begins anew, with a state machine that has applied nothing.
+  /// Discards all queued tasks and resets the state machine.
   mutating func restart() {
     var fresh = Applier(machine.reset)
     (fresh.time, fresh.onlyCounts) = (time, onlyCounts)

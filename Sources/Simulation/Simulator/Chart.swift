@@ -1,28 +1,28 @@
 import Vocabulary
 
-/// Draws a trace for a terminal: a column per server, time from top to bottom, words at the right.
+/// Draws a trace for a terminal, with one column per server, time running downward, and descriptions on the right.
 ///
 ///        ms   S1     S2     S3
 ///   151.204    @      │      │     S1's election timer expires
-///   153.020    o─────>│      │     RequestVote t1 S1 → S2
-///   153.713    o──────┼────x │     heartbeat t1 S1 → S3 is lost
+///   153.020    o─────>│      │     t1 RequestVote, log ends at 0.0 S1→S2
+///   153.713    o──────┼────x │     t1 heartbeat S1→S3 is lost
 struct Chart: Hashable, Sendable {
   private let servers: Int
-  /// How many clients there are.
+  /// The number of clients.
   var clients = 0
-  /// How many clients have a column each. More clients share one column.
+  /// The maximum number of clients that get their own columns. If there are more, all clients share one column.
   private var clientColumns = 8
-  /// The distance between two columns. Many of them stand closer, to leave space for the words.
+  /// The distance between columns. It shrinks when there are many columns, to leave room for the descriptions.
   private var columnWidth = 6
   private let timeWidth = 10
-  /// The words at the right are at least this wide.
+  /// The minimum width of the descriptions.
   private static let fewestLetters = 24
 
   init(servers: Int) {
     self.servers = servers
   }
 
-  /// The names above the columns.
+  /// The column headings.
   var header: String {
     let clientNames = clients > clientColumns ? ["C1–C\(clients)"] : (0..<clients).map { "C\($0 + 1)" }
     let names = ServerSet(first: servers).map { $0.description } + clientNames
@@ -30,16 +30,16 @@ struct Chart: Hashable, Sendable {
     return "ms".leftPadded(to: timeWidth) + "  " + columns.joined()
   }
 
-  /// What happened, in words.
+  /// Returns the description of an event or effect.
   func words(for happening: Trace.Happening) -> String { drawing(of: happening).words }
 
-  /// A line of the chart.
+  /// Returns the chart line for a record.
   func line(for record: Trace.Record) -> String {
     let (lanes, words) = drawing(of: record.happening)
     return record.time.description.leftPadded(to: timeWidth) + "  " + lanes + " " + words
   }
 
-  /// The chart as it fits a terminal.
+  /// Returns a copy of the chart whose layout fits a terminal of the given width.
   func fitting(columns: Int) -> Chart {
     var chart = self
     if laneCount > 4 { chart.columnWidth = 4 }
@@ -47,7 +47,7 @@ struct Chart: Hashable, Sendable {
     return chart
   }
 
-  /// A line of the chart that is at most so wide; its words go on in further lines.
+  /// Returns the chart lines for a record, wrapping its description to the given width.
   func lines(for record: Trace.Record, columns: Int) -> [String] {
     let (lanes, words) = drawing(of: record.happening)
     let width = max(Self.fewestLetters, columns - timeWidth - lanes.count - 3)
@@ -112,7 +112,7 @@ struct Chart: Hashable, Sendable {
     }
   }
 
-  /// What happens at clients, or between clients and servers.
+  /// Draws an event that involves a client.
   private func clientDrawing(of happening: Trace.Happening) -> (lanes: String, words: String) {
     switch happening {
     case .called(let command, let id): (lanes(id, "u"), "\(id)'s user submits \(Entry.Content.command(command))")
@@ -152,7 +152,7 @@ struct Chart: Hashable, Sendable {
     (0..<laneCount).map { ($0 == column ? mark : "│").padded(to: columnWidth) }.joined()
   }
 
-  /// An arrow from lane to lane, whose end tells whether the message arrived.
+  /// Draws an arrow between two columns. The `end` character shows whether the message arrived.
   private func arrow(_ sender: Int, _ receiver: Int, _ end: Character) -> String {
     var cells = Array(lanes(at: nil, ""))
     let (start, goal) = (sender * columnWidth, receiver * columnWidth)
@@ -182,7 +182,7 @@ extension Message {
 }
 
 extension Trace.Loss {
-  /// What became of the message, as it follows "the message …".
+  /// A description that completes the sentence "The message …".
   var words: String {
     switch self {
     case .linkIsCut: "is lost: the link is cut"

@@ -1,70 +1,70 @@
 import Vocabulary
 
-/// The clients of a service, and all calls and their outcomes.
+/// The clients of a service, with the history of their calls.
 ///
-/// A client is a value that was added to the simulation, or it is played by a script, which sends its requests and
-/// reads the responses.
+/// A client is either a value added to the simulation or a scripted client, for which the test sends requests and reads
+/// responses directly.
 public struct Clients<Client: ServiceClient>: Sendable {
   private struct Slot: Sendable {
-    /// The client, or nil if a script plays it.
+    /// The client, or nil for a scripted client.
     var client: Client?
-    /// Its open calls, as places in `calls`, the oldest first.
+    /// The client's pending calls as indices into `calls`, oldest first.
     var open: [Int] = []
-    /// How many calls it has made.
+    /// The number of calls that the client has made.
     var count = 0
-    /// The responses that arrived at a client that a script plays.
+    /// The responses that a scripted client has received.
     var responses: [(response: Response, server: ServerID)] = []
   }
 
   /// All calls, in the order in which they began.
   public private(set) var calls: [Call] = []
-  /// The beginnings and ends of all calls, in order.
+  /// The start and end events of all calls, in order.
   public private(set) var moments: [CallMoment] = []
-  /// How many calls have ended.
+  /// The number of completed calls.
   public private(set) var ended = 0
-  /// What the users call for when their clients are idle.
+  /// The workload that generates commands for idle clients.
   var plan: CallPlan?
   private var slots: [Slot] = []
 
-  /// How many clients there are, with those that a script plays.
+  /// The number of clients, including scripted ones.
   var count: Int { slots.count }
 
-  /// All clients that were added.
+  /// The identifiers of all clients except scripted ones.
   public var ids: [ClientID] {
     slots.indices.filter { slots[$0].client != nil }.map { ClientID($0 + 1) }
   }
 
-  /// A client, or nil if a script plays it, or if there is none of this name.
+  /// The client with this identifier, or nil if it is scripted or does not exist.
   public subscript(id: ClientID) -> Client? { id.number <= slots.count ? slots[id.position].client : nil }
 
-  /// The responses that have arrived at a client that a script plays, the oldest first.
+  /// Returns the responses that a scripted client has received, oldest first.
   public func responses(to id: ClientID) -> [(response: Response, server: ServerID)] {
     id.number <= slots.count ? slots[id.position].responses : []
   }
 
-  /// Adds a client. Its name is the next that is free.
+  /// Adds a client under the next free identifier.
   mutating func add(_ client: Client) { slots.append(Slot(client: client)) }
 
-  /// Makes sure that there is a client of this name, if only one that a script plays.
+  /// Ensures that the identifier exists, adding scripted clients as needed.
   mutating func make(_ id: ClientID) {
     while slots.count < id.number { slots.append(Slot()) }
   }
 
   // MARK: Events
 
-  /// Passes a response to a client, or keeps it for the script.
+  /// Delivers a response to a client, or stores it if the client is scripted.
   mutating func receive(_ response: Response, from server: ServerID, at id: ClientID) -> [ClientEffect] {
     if let effects = slots[id.position].client?.receive(response, from: server) { return effects }
     slots[id.position].responses.append((response, server))
     return []
   }
 
-  /// Passes the timeout of its retry timer to a client.
+  /// Delivers the expiration of a client's retry timer.
   mutating func retryTimerFired(at id: ClientID) -> [ClientEffect] {
     slots[id.position].client?.retryTimerFired() ?? []
   }
 
-  /// Has a client call the service.
+  /// Starts a call on a client.
   mutating func call(_ command: [UInt8], by id: ClientID, at now: Instant) -> [ClientEffect] {
     slots[id.position].open.append(calls.count)
     slots[id.position].count += 1
@@ -73,7 +73,7 @@ public struct Clients<Client: ServiceClient>: Sendable {
     return slots[id.position].client?.call(command) ?? []
   }
 
-  /// Ends the oldest open call of a client. False if it has none.
+  /// Completes a client's oldest pending call. Returns false if it has none.
   mutating func end(_ outcome: CallOutcome, of id: ClientID, at now: Instant) -> Bool {
     guard !slots[id.position].open.isEmpty else { return false }
     let place = slots[id.position].open.removeFirst()
@@ -84,7 +84,7 @@ public struct Clients<Client: ServiceClient>: Sendable {
     return true
   }
 
-  /// What the user of a client calls for now, if the client is idle and there is a plan.
+  /// Returns the client's next command from the plan, or nil if the client is busy or there is no plan.
   func next(of id: ClientID, _ random: inout Random) -> [UInt8]? {
     let slot = slots[id.position]
     guard slot.client != nil, slot.open.isEmpty else { return nil }
@@ -92,27 +92,27 @@ public struct Clients<Client: ServiceClient>: Sendable {
   }
 }
 
-/// What a client's user calls for next, given the number of calls that the client has made. Nil: nothing.
+/// A workload. Given a client and the number of calls it has made, it returns the next command, or nil for none.
 public typealias CallPlan = @Sendable (ClientID, Int, inout Random) -> [UInt8]?
 
-/// One call, as the user of a client sees it.
+/// One call, from the perspective of the client's user.
 public struct Call: Sendable {
-  /// The client that was called.
+  /// The client that made the call.
   public let client: ClientID
-  /// What was called for.
+  /// The submitted command.
   public let command: [UInt8]
   /// When the call began.
   public let start: Instant
-  /// The outcome; nil as long as none was reported.
+  /// The outcome, or nil while the call is pending.
   public internal(set) var outcome: CallOutcome?
   /// When the outcome was reported.
   public internal(set) var end: Instant?
 }
 
-/// A moment at which a call began or ended.
+/// The start or end of a call.
 public enum CallMoment: Sendable {
-  /// The call at this place began.
+  /// The call at this index in `calls` began.
   case began(Int)
-  /// The call at this place ended.
+  /// The call at this index in `calls` ended.
   case ended(Int)
 }

@@ -1,9 +1,9 @@
-/// What has occurred in a run, counted.
+/// Counts the notable events in a run.
 ///
-/// A test names what it must have covered, and fails if one of its counters is zero: a scenario in which nothing was
-/// lost says nothing about lost messages.
+/// A test lists the counters that it must cover, and fails if any of them stays zero. For example, a run that lost no
+/// messages proves nothing about message loss.
 public struct Coverage: Hashable, Sendable {
-  /// Something that can occur in a run.
+  /// A kind of event that is counted.
   public enum Counter: Int, CaseIterable, Sendable {
     /// A server started an election.
     case election
@@ -37,46 +37,46 @@ public struct Coverage: Hashable, Sendable {
     case committedConfiguration
     /// A server ignored a RequestVote because of leader stickiness, or because it belongs to no cluster.
     case ignoredCandidate
-    /// A server asked with PreVote whether it would be elected.
+    /// A server sent PreVote requests.
     case preVote
-    /// A leader stepped down because no quorum replied to it.
+    /// A leader stepped down because it did not hear from a quorum.
     case quorumLoss
-    /// A leader's request to succeed it arrived.
+    /// A server received a TimeoutNow request.
     case timeoutNow
-    /// A server installed a snapshot of its leader.
+    /// A server installed a snapshot from its leader.
     case installedSnapshot
-    /// A call of a client was completed.
+    /// A client completed a call.
     case completedCall
-    /// A client's retry timer ran out.
+    /// A client's retry timer expired.
     case retry
     /// A client was redirected to another server.
     case redirect
-    /// A client's session had expired.
+    /// A client learned that its session had expired.
     case expiredSession
-    /// A leader asked whether it still leads.
+    /// A leader started a round of leadership confirmation.
     case readRound
-    /// A client's command was answered in the event in which it arrived.
+    /// A server executed a client's command in the same event in which it arrived.
     case immediateAnswer
-    /// A read returned an old value, in a test that expects it.
+    /// A read returned a stale value in a test that expects stale reads.
     case staleRead
   }
 
   private var counts = [Int](repeating: 0, count: Counter.allCases.count)
-  /// Events that servers and clients have handled.
+  /// The number of events that servers and clients have handled.
   public internal(set) var events = 0
-  /// Bytes of all messages that were sent, as a compact encoding would have them.
+  /// The total size of all sent messages, in bytes, assuming a compact encoding.
   public internal(set) var bytes = 0
 
-  /// Nothing has occurred yet.
+  /// Creates coverage with all counters at zero.
   public init() {}
 
-  /// How often this has occurred.
+  /// The value of a counter.
   public subscript(counter: Counter) -> Int {
     get { counts[counter.rawValue] }
     set { counts[counter.rawValue] = newValue }
   }
 
-  /// Adds what has occurred in another run.
+  /// Adds the counts from another run.
   public static func += (total: inout Coverage, run: Coverage) {
     for counter in Counter.allCases { total[counter] += run[counter] }
     total.events += run.events
@@ -85,7 +85,7 @@ public struct Coverage: Hashable, Sendable {
 }
 
 extension Coverage.Counter: CustomStringConvertible {
-  /// What is counted, in a few words.
+  /// A short description of the counted event.
   public var description: String {
     switch self {
     case .election: "an election"

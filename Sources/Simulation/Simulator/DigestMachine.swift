@@ -1,20 +1,20 @@
 import Vocabulary
 
-/// A state machine whose state is a digest of all entries that it applied.
+/// A state machine whose state is a hash of all applied entries.
 ///
-/// Only lesson 6 gives commands a meaning. But every lesson needs to know whether two state machines applied the same
-/// entries in the same order, and whether a snapshot arrives as it was taken.
+/// Commands have no meaning before lesson 6. The hash still lets the checkers verify that two state machines applied
+/// the same entries in the same order, and that a snapshot arrived intact.
 public struct DigestMachine: Hashable, Sendable {
-  /// The last entry that was applied.
+  /// The index of the last applied entry.
   public private(set) var applied = Index.zero
-  /// The digest of all entries up to there.
+  /// The hash of all applied entries.
   public private(set) var digest: UInt64 = 0
-  /// The server whose state machine it is.
+  /// The server that this state machine belongs to.
   private let owner: ServerID
-  /// How many bytes a snapshot has at least.
+  /// The minimum size of a snapshot, in bytes.
   var snapshotSize: Int
 
-  /// A server's state machine that has applied nothing, and whose snapshots have at least this many bytes.
+  /// Creates an empty state machine whose snapshots are at least `snapshotSize` bytes long.
   public init(of owner: ServerID, snapshotSize: Int = 40) {
     self.owner = owner
     self.snapshotSize = snapshotSize
@@ -33,7 +33,7 @@ public struct DigestMachine: Hashable, Sendable {
     }
   }
 
-  /// Notes what another state machine has applied. The digest means nothing from now on.
+  /// Advances the applied index without hashing the entries. The digest is meaningless afterward.
   mutating func skip(to index: Index) { applied = index }
 
   private mutating func mix(_ number: UInt64) {
@@ -41,13 +41,13 @@ public struct DigestMachine: Hashable, Sendable {
     digest ^= digest >> 29
   }
 
-  /// The same state machine before it applied anything.
+  /// A copy of this state machine in its initial state.
   var reset: DigestMachine { DigestMachine(of: owner, snapshotSize: snapshotSize) }
 
   // MARK: Snapshots
 
-  /// All of the state: the index, the digest, the server, and pages of words, each of which begins with a number of
-  /// its own. Two servers' snapshots are different bytes, even of the same state, as those of real ones may be.
+  /// The serialized state: the applied index, the digest and the owner, followed by filler blocks that each start with
+  /// a distinct number. As with real state machines, two servers produce different bytes for the same state.
   public var snapshot: [UInt8] { bytes(by: UInt64(owner.number), size: snapshotSize) }
 
   private func bytes(by maker: UInt64, size: Int) -> [UInt8] {
@@ -70,7 +70,7 @@ public struct DigestMachine: Hashable, Sendable {
     }
   }
 
-  /// Restores the state of a snapshot. False, and nothing changes, if the bytes are no snapshot.
+  /// Restores the state from a snapshot. Returns false and leaves the state unchanged if the snapshot is invalid.
   public mutating func restore(_ snapshot: [UInt8]) -> Bool {
     guard snapshot.count >= 8 * Self.headerWords else { return false }
     let header = (0..<Self.headerWords).map { word in
@@ -88,7 +88,7 @@ public struct DigestMachine: Hashable, Sendable {
 }
 
 extension ArraySlice<UInt8> {
-  /// Whether these are the same bytes, eight at a time: `==` takes seconds for a large snapshot in a debug build.
+  /// Compares two slices eight bytes at a time, because `==` is very slow for large snapshots in a debug build.
   public func hasSameBytes(as other: ArraySlice<UInt8>) -> Bool {
     guard count == other.count else { return false }
     return withUnsafeBytes { left in

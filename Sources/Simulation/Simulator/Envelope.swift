@@ -1,33 +1,33 @@
 import Vocabulary
 
-/// A message between servers that was sent.
+/// A message between servers, with its sender and receiver.
 public struct Envelope: Hashable, Sendable {
-  /// How many messages were sent before it in this run. The copies of a message share its number.
+  /// The message's sequence number within the run. Duplicates share the number of the original.
   public let number: Int
-  /// The server that sent it.
+  /// The sending server.
   public let sender: ServerID
-  /// The server that it is sent to.
+  /// The destination server.
   public let receiver: ServerID
-  /// What was sent.
+  /// The message.
   public let message: Message
 }
 
-/// A client's request that was sent to a server, or a server's response to a client.
+/// A request from a client to a server, or a response from a server to a client.
 public struct ClientEnvelope: Hashable, Sendable {
-  /// What was sent.
+  /// The payload of a client envelope.
   public enum Content: Hashable, Sendable {
-    /// The client sent this to the server.
+    /// A request from the client to the server.
     case request(Request)
-    /// The server sent this to the client.
+    /// A response from the server to the client.
     case response(Response)
   }
 
-  /// How many messages were sent before it in this run. The copies of a message share its number.
+  /// The message's sequence number within the run. Duplicates share the number of the original.
   public let number: Int
-  /// The client that sent the request, or that the response is sent to.
+  /// The client that sends the request or receives the response.
   public let client: ClientID
-  /// The server that the request is sent to, or that sent the response.
+  /// The server that receives the request or sends the response.
   public let server: ServerID
-  /// What was sent.
+  /// The request or response.
   public let content: Content
 }

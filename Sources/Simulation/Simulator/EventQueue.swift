@@ -1,25 +1,25 @@
 import Vocabulary
 
-/// What is going to happen in a simulation.
+/// A scheduled event in a simulation.
 enum Event: Hashable, Sendable {
   /// A message arrives.
   case arrival(Envelope)
-  /// A client's request arrives, or a server's response to a client.
+  /// A client request or a server response arrives.
   case clientArrival(ClientEnvelope)
-  /// A timer may have run out: that in this slot.
+  /// The timer in this slot may have expired.
   case alarm(Int, of: ServerID)
-  /// A client's retry timer may have run out.
+  /// A client's retry timer may have expired.
   case retry(ClientID)
-  /// A paused server goes on.
+  /// A paused server resumes.
   case resumption(of: ServerID)
-  /// A state machine has finished an entry, or a snapshot.
+  /// A state machine finishes its current task.
   case work(of: ServerID)
   /// A state machine has taken a snapshot.
   case snapshot(through: Index, [UInt8], of: ServerID)
 }
 
 extension Event {
-  /// Whether it is something that this server handles: while the server is paused, it waits.
+  /// Returns whether this server handles the event. Such events are deferred while the server is paused.
   func isHandled(by id: ServerID) -> Bool {
     switch self {
     case .arrival(let envelope): envelope.receiver == id
@@ -30,9 +30,9 @@ extension Event {
   }
 }
 
-/// The events to come, the earliest first, and of the same moment the one that was scheduled first.
+/// A priority queue of scheduled events. Events with the same time are processed in the order they were scheduled.
 ///
-/// A binary heap moves small keys only; the events, which are large, stay where they were put.
+/// The binary heap contains only small keys. The events themselves are large, so they stay in fixed slots.
 struct EventQueue: Hashable, Sendable {
   private struct Key: Hashable, Sendable {
     let time: Instant
@@ -49,7 +49,7 @@ struct EventQueue: Hashable, Sendable {
   private var freeSlots: [Int] = []
   private var planned: UInt64 = 0
 
-  /// When the next event happens, if any is scheduled.
+  /// The time of the next event, or nil if the queue is empty.
   var nextTime: Instant? { heap.first?.time }
 
   mutating func plan(_ event: Event, at time: Instant) {
@@ -66,7 +66,7 @@ struct EventQueue: Hashable, Sendable {
     siftUp(heap.count - 1)
   }
 
-  /// Takes out the next event. Nil stands for one that was cancelled.
+  /// Removes and returns the next event. Returns nil if that event was canceled or the queue is empty.
   mutating func takeNext() -> Event? {
     guard let slot = heap.first?.slot else { return nil }
     let last = heap.removeLast()
@@ -77,28 +77,28 @@ struct EventQueue: Hashable, Sendable {
     return event
   }
 
-  /// The messages on their way, in the order in which they were sent.
+  /// The messages in flight between servers, in the order they were sent.
   var envelopes: [Envelope] {
     slots.compactMap { if case .arrival(let envelope)? = $0 { envelope } else { nil } }
       .sorted { $0.number < $1.number }
   }
 
-  /// The messages between clients and servers on their way, in the order in which they were sent.
+  /// The messages in flight between clients and servers, in the order they were sent.
   var clientEnvelopes: [ClientEnvelope] {
     slots.compactMap { if case .clientArrival(let envelope)? = $0 { envelope } else { nil } }
       .sorted { $0.number < $1.number }
   }
 
-  /// Cancels the arrival of a message, and of a single copy if there are more. False if it is not on its way.
+  /// Cancels the arrival of one copy of a message. Returns false if the message is not in flight.
   mutating func cancel(_ arrival: Event) -> Bool {
-    // The slot stays taken until its key comes up, so that no other event can be cancelled by mistake.
+    // The slot is freed only when its key leaves the heap. Otherwise the stale key could refer to another event.
     guard let slot = slots.firstIndex(of: arrival) else { return false }
     slots[slot] = nil
     return true
   }
 
-  /// Moves the events of one moment that a server handles to a later one. They keep their order, and happen before all
-  /// that is planned for that moment from now on.
+  /// Moves a server's events from `moment` to `later`. They keep their order, and precede any events that are scheduled
+  /// for `later` after this call.
   mutating func postpone(from moment: Instant, to later: Instant, of id: ServerID) {
     let keys = heap.filter { $0.time == moment && slots[$0.slot]?.isHandled(by: id) == true }
     for key in keys.sorted(by: { $0.precedes($1) }) {
@@ -120,7 +120,7 @@ struct EventQueue: Hashable, Sendable {
     heap[child] = key
   }
 
-  /// Puts the key in at the top.
+  /// Inserts the key at the root and sifts it down.
   private mutating func siftDown(_ key: Key) {
     var parent = 0
     let count = heap.count

@@ -1,11 +1,11 @@
 import Vocabulary
 
-/// Which faults occur in a run, and how many of each.
+/// The kinds and rates of faults in a run.
 ///
-/// Every run draws a mix of its own, in which about half of the faults do not occur at all: some bugs show only where
-/// one fault is frequent, others only where another does not get in the way (swarm testing).
+/// Each run draws its own mix, in which about half of the fault kinds are disabled (swarm testing). Some bugs appear
+/// only when one fault is frequent, and others only when another fault is absent.
 public struct FaultMix: Hashable, Sendable {
-  /// A fault that occurs now and then.
+  /// A fault that is injected at random intervals.
   public enum Disturbance: Hashable, Sendable, CaseIterable {
     case crash, restart, pause, isolation, partition, oneWayCut, flapping, slowLink, wrongClock, mending
   }
@@ -14,19 +14,19 @@ public struct FaultMix: Hashable, Sendable {
   public var loss = 0.0
   /// The probability that a message arrives twice.
   public var duplication = 0.0
-  /// The probability that a message is delayed for long.
+  /// The probability that a message is delayed significantly.
   public var delay = 0.0
-  /// The faults that occur now and then.
+  /// The disturbances that are enabled.
   public var disturbances: [Disturbance] = []
-  /// How much time passes between two disturbances.
+  /// The time between two disturbances.
   public var quiet: ClosedRange<Duration> = .milliseconds(20) ... .milliseconds(500)
 
-  /// No faults.
+  /// Creates a mix without faults.
   public init() {}
 }
 
 extension World {
-  /// A mix of faults for this run.
+  /// Draws a random fault mix for this run.
   public mutating func drawFaults() -> FaultMix {
     var mix = FaultMix()
     if random.chance(0.5) { mix.loss = Double(random.below(40)) / 100 }
@@ -36,7 +36,7 @@ extension World {
     return mix
   }
 
-  /// Sets the loss, duplication and delay of all links.
+  /// Sets the loss, duplication and delay rates of all links.
   public mutating func setLinks(_ mix: FaultMix) {
     network.changeAll { link in
       link.loss = mix.loss
@@ -46,20 +46,20 @@ extension World {
     note("message fault rates: loss \(mix.loss), duplication \(mix.duplication), delay \(mix.delay)")
   }
 
-  /// How much time passes until the next disturbance.
+  /// Draws the time until the next disturbance.
   public mutating func quiet(in mix: FaultMix) -> Duration {
     .nanoseconds(random.nanoseconds(in: mix.quiet))
   }
 
-  /// What the host of the servers has to do.
+  /// A disturbance that the caller must perform, because the world does not own the servers.
   public enum Blow: Hashable, Sendable {
-    /// The server crashes.
+    /// Crash the server.
     case crash(ServerID)
-    /// The server starts again.
+    /// Restart the server.
     case start(ServerID)
   }
 
-  /// Draws a disturbance. Crashes and starts are returned, for the host of the servers to perform.
+  /// Injects a random disturbance. A crash or restart is returned for the caller to perform.
   public mutating func disturb(_ mix: FaultMix) -> Blow? {
     guard let disturbance = random.element(of: mix.disturbances) else { return nil }
     switch disturbance {

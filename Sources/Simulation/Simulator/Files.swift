@@ -1,8 +1,8 @@
 import Vocabulary
 
-/// The files of a disk in memory.
+/// The files of an in-memory disk.
 ///
-/// A server has one or two, so to compare their names is faster than to hash one with every write.
+/// A server has only one or two files, so a linear search is faster than hashing the name on every write.
 struct Files: Hashable, Sendable {
   private struct File: Hashable {
     var name: String
@@ -11,22 +11,22 @@ struct Files: Hashable, Sendable {
 
   private var list: [File]
 
-  /// Files with these names.
+  /// Creates the files from their names and contents.
   init(_ files: [String: [UInt8]]) {
     list = files.sorted { $0.key < $1.key }.map { File(name: $0.key, bytes: $0.value) }
   }
 
-  /// All of them, by their names.
+  /// The contents of all files, keyed by name.
   var byName: [String: [UInt8]] {
     list.reduce(into: [:]) { $0[$1.name] = $1.bytes }
   }
 
-  /// Changes the bytes of a file, which is made if it is not there.
+  /// Modifies the contents of a file, creating the file if necessary.
   mutating func change(_ name: String, _ change: (inout [UInt8]) -> Void) {
     change(&list[place(for: name)].bytes)
   }
 
-  /// Makes a change.
+  /// Applies a change.
   mutating func perform(_ write: DiskWrite) {
     switch write {
     case .bytes(let bytes, let name, let offset): list[place(for: name)].bytes.write(bytes, at: offset)

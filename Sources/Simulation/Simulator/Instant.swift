@@ -1,4 +1,4 @@
-/// A moment of simulated time, to the nanosecond. It is independent of every real clock.
+/// A point in simulated time, with nanosecond resolution. It is unrelated to any real clock.
 public struct Instant: Hashable, Comparable, Sendable {
   /// Nanoseconds since the run began.
   public let nanoseconds: Int64
@@ -7,34 +7,34 @@ public struct Instant: Hashable, Comparable, Sendable {
     self.nanoseconds = nanoseconds
   }
 
-  /// When a run begins.
+  /// The start of a run.
   public static let start = Instant(nanoseconds: 0)
-  /// Centuries later: no run takes so long.
+  /// A time more than a century after the start, which no run reaches.
   public static let distantFuture = Instant(nanoseconds: .max / 2)
-  /// Later than anything that happens.
+  /// A sentinel that is later than any event.
   static let never = Instant(nanoseconds: .max)
 
-  /// How long after `earlier` this is.
+  /// Returns the time elapsed since `earlier`.
   public func duration(since earlier: Instant) -> Duration {
     .nanoseconds(nanoseconds - earlier.nanoseconds)
   }
 
-  /// The moment that comes a duration later.
+  /// Returns the instant that is `duration` later.
   public static func + (instant: Instant, duration: Duration) -> Instant {
     Instant(nanoseconds: instant.nanoseconds + duration.nanoseconds)
   }
 
-  /// The moment that comes this many nanoseconds later.
+  /// Returns the instant that is this many nanoseconds later.
   func later(by nanoseconds: Int64) -> Instant {
     Instant(nanoseconds: self.nanoseconds + nanoseconds)
   }
 
-  /// Earlier moments come first.
+  /// Orders instants chronologically.
   public static func < (earlier: Instant, later: Instant) -> Bool { earlier.nanoseconds < later.nanoseconds }
 }
 
 extension Instant: CustomStringConvertible {
-  /// Milliseconds since the run began, to the microsecond: `151.204`.
+  /// The milliseconds since the run began, with three decimals, such as `151.204`.
   public var description: String {
     let (milliseconds, rest) = nanoseconds.quotientAndRemainder(dividingBy: 1_000_000)
     let microseconds = String(rest / 1000)

@@ -1,26 +1,26 @@
 import Vocabulary
 
-/// The surroundings of one server: its clock and timers, its disk, its state machine, and their faults.
+/// The simulated machine of one server: its clock, timers, disk and state machine, and their faults.
 struct Machine: Sendable {
-  /// Whether the server runs.
+  /// Whether the server is running.
   var isUp = false
   var alarms = Alarms()
   var disk = MemoryDisk()
   var applier: Applier
-  /// How fast the clock runs: a timer on a machine at rate 2 takes twice as long.
+  /// The factor applied to timer durations. At 2, timers take twice as long.
   var clockRate = 1.0
-  /// Until when the server is paused, or nil.
+  /// When the server resumes, or nil if it is not paused.
   var stalledUntil: Instant?
-  /// Effects that wait for the disk.
+  /// The effects that are waiting for the disk.
   var unperformed: [Effect] = []
-  /// Effects of events that will share a sync.
+  /// The effects of the events that will share the next sync.
   var group = GroupCommit()
-  /// The server's status when all its effects had been performed. It is recorded only for `World.groupSchedule`.
+  /// The server's status when it last had no pending effects. Recorded only for `World.groupSchedule`.
   var durable: Status?
-  /// After how many more effects the server crashes, or nil.
+  /// The number of effects to perform before an injected crash, or nil if no crash is scheduled.
   var effectsBeforeCrash: Int?
 
-  /// Loses what a crash loses.
+  /// Discards all volatile state, as a crash does.
   mutating func crash(keeping kept: PersistentState, _ random: inout Random) {
     disk.crash(keeping: kept, &random)
     applier.restart()
@@ -32,13 +32,13 @@ struct Machine: Sendable {
 }
 
 extension ServerID {
-  /// The server's place in an array of all.
+  /// The server's zero-based index in an array of all servers.
   @inlinable
   var position: Int { number - 1 }
 }
 
 extension ClientID {
-  /// The client's place in an array of all.
+  /// The client's zero-based index in an array of all clients.
   @inlinable
   var position: Int { number - 1 }
 }

@@ -1,54 +1,55 @@
 import Vocabulary
 
-/// A server's disk in memory, as far as a crash is concerned.
+/// An in-memory disk that simulates the effects of crashes.
 ///
-/// What a crash does to the changes since the last `sync` depends on the disk's `faults`, and on the seed.
+/// Which unsynced changes survive a crash depends on the disk's `faults` and on the seed.
 public struct MemoryDisk: Disk, Hashable, Sendable {
-  /// What a disk can do to its server.
+  /// The faults that a disk can exhibit.
   public struct Faults: Hashable, Sendable {
-    /// Whether of the changes that were not synced any may be missing after a crash, not just the last ones.
+    /// Whether a crash can lose any subset of the unsynced changes, instead of only the most recent ones.
     public var forgetsAnyWrite = false
-    /// Whether a crash may leave only a part of the last write.
+    /// Whether a crash can leave the last write incomplete.
     public var tearsWrites = false
-    /// The probability that a crash flips one bit of what was not synced.
+    /// The probability that a crash flips one bit in the unsynced data.
     public var bitFlip = 0.0
-    /// How many more changes and syncs succeed. After them every one fails, and its server stops.
+    /// The number of changes and syncs that will still succeed, or nil for no limit. After that, every operation fails
+    /// and stops the server.
     public var operationsBeforeFailure: Int?
-    /// How long a sync takes. Meanwhile its server does nothing else.
+    /// The duration of a sync. The server is blocked during this time.
     public var syncTime: ClosedRange<Duration> = .zero ... .zero
 
-    /// A disk that loses what was not synced, and does nothing worse.
+    /// Creates the default faults: a crash can lose unsynced changes, but nothing else goes wrong.
     public init() {}
   }
 
-  /// What the disk does to its server.
+  /// The faults of this disk.
   public var faults = Faults()
-  /// What the host keeps for a server that does not write for itself.
+  /// The state that the host preserves for a server that does not write to disk itself.
   private(set) var kept: PersistentState
-  /// How many changes and syncs it was asked for.
+  /// The number of changes and syncs requested so far.
   public private(set) var writes = 0, syncs = 0
   private var durable: Files
   private var unsynced: [DiskWrite] = []
-  /// Why a change was refused. Until the next crash everything is refused for it.
+  /// The error from an invalid change. Every operation fails with it until the next crash.
   private var refusal: DiskFailure?
 
-  /// A disk that holds this.
+  /// Creates a disk with the given contents.
   public init(_ image: DiskImage = DiskImage()) {
     kept = image.kept
     durable = Files(image.files)
   }
 
-  /// All files, with the changes that are not synced.
+  /// Returns all files, including unsynced changes.
   public func files() -> [String: [UInt8]] {
     var files = durable
     for write in unsynced { files.perform(write) }
     return files.byName
   }
 
-  /// All that a server finds when it starts.
+  /// The contents that a server would find at startup.
   public var image: DiskImage { DiskImage(kept: kept, files: files()) }
 
-  /// Makes a change.
+  /// Applies a change. It is not durable until the next sync.
   public mutating func perform(_ write: DiskWrite) throws(DiskFailure) {
     writes += 1
     try operate("to change \(write.file)")
@@ -61,7 +62,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     unsynced.append(write)
   }
 
-  /// Makes all changes before it durable.
+  /// Makes all earlier changes durable.
   public mutating func sync() throws(DiskFailure) {
     syncs += 1
     try operate("to sync")
@@ -69,12 +70,13 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     unsynced.removeAll(keepingCapacity: true)
   }
 
-  /// Replaces the bytes of a file, as a failing disk does.
+  /// Modifies the durable contents of a file to simulate corruption.
   public mutating func damage(_ file: String, _ change: (inout [UInt8]) -> Void) {
     durable.change(file, change)
   }
 
-  /// Loses what a crash may lose. `kept` is what the host keeps for servers that do not write for themselves.
+  /// Simulates a crash, which may lose or damage unsynced changes. `kept` is the state that the host preserves for a
+  /// server that does not write to disk itself.
   public mutating func crash(keeping kept: PersistentState, _ random: inout Random) {
     var survivors: [DiskWrite]
     if faults.forgetsAnyWrite {
@@ -103,7 +105,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
 }
 
 extension DiskWrite {
-  /// The change as far as it came, which may be nowhere.
+  /// Returns a random, possibly empty prefix of the write.
   fileprivate func torn(_ random: inout Random) -> DiskWrite {
     guard case .bytes(let bytes, let file, let offset) = self else { return self }
     return .bytes(Array(bytes.prefix(Int(random.below(UInt64(bytes.count) + 1)))), of: file, at: offset)

@@ -1,7 +1,7 @@
 import Vocabulary
 
 extension Message {
-  /// The message's length in bytes where every number takes eight, and the kind one.
+  /// The message's nominal size in bytes, counting eight bytes per number and one for the kind.
   var size: Int {
     switch self {
     case .requestVote: 1 + 24
@@ -22,12 +22,12 @@ extension Message {
 }
 
 extension Configuration {
-  /// A word for each group, and one for the learners if there are any.
+  /// Eight bytes per voter group, plus eight if there are learners.
   fileprivate var size: Int { 8 * (groups.count + (learners.isEmpty ? 0 : 1)) }
 }
 
 extension ClientEnvelope {
-  /// The message's length in bytes where every number takes eight, and the kind one.
+  /// The message's nominal size in bytes, counting eight bytes per number and one for the kind.
   var size: Int {
     switch content {
     case .request(let request): 1 + 8 + request.call.size

@@ -1,8 +1,8 @@
 import Vocabulary
 
-/// One direction between two servers, or between a client and a server.
+/// A one-way connection between two servers, or between a client and a server.
 public struct Link: Hashable, Sendable {
-  /// How long a message takes. Where this is a range, a later message can overtake an earlier one.
+  /// The range of message latencies. If the latency varies, messages can be reordered.
   public var latency: ClosedRange<Duration> {
     get { .nanoseconds(nanoseconds.lowerBound) ... .nanoseconds(nanoseconds.upperBound) }
     set { nanoseconds = newValue.lowerBound.nanoseconds...newValue.upperBound.nanoseconds }
@@ -13,44 +13,44 @@ public struct Link: Hashable, Sendable {
   public var loss = 0.0
   /// The probability that a message arrives twice.
   public var duplication = 0.0
-  /// The probability that a message takes up to `longestDelay` more, and is overtaken by many others.
+  /// The probability that a message is delayed by up to `longestDelay`, which lets many later messages overtake it.
   public var delay = 0.0
-  /// How much longer a delayed message takes at most.
+  /// The maximum extra latency of a delayed message.
   public var longestDelay = Duration.seconds(1)
-  /// Whether all messages are lost.
+  /// Whether the link drops all messages.
   public var isCut = false
-  /// How many bytes go over the link in a second, one message after another. Nil: their number makes no difference.
+  /// The bandwidth in bytes per second, or nil for unlimited bandwidth. Messages are transmitted one at a time.
   public var bytesPerSecond: Int?
-  /// If set, the link works for as long as this, then loses everything for as long again, and so on.
+  /// If set, the link alternates between working and dropping everything, each for this duration.
   public var flapping: Duration?
 
-  /// A link that works, with this latency.
+  /// Creates a healthy link with the given latency.
   public init(latency: ClosedRange<Duration> = .milliseconds(1) ... .milliseconds(5)) {
     nanoseconds = latency.lowerBound.nanoseconds...latency.upperBound.nanoseconds
   }
 
-  /// Whether what is sent now is lost for sure.
+  /// Returns whether the link drops every message sent at this time.
   func isDown(at now: Instant) -> Bool {
     guard !isCut else { return true }
     guard let flapping else { return false }
     return (now.nanoseconds / max(1, flapping.nanoseconds)) % 2 == 1
   }
 
-  /// How long a message takes that is sent now, in nanoseconds.
+  /// Draws the latency of a message, in nanoseconds.
   func travelTime(_ random: inout Random) -> Int64 {
     let usual = random.number(in: nanoseconds)
     return random.chance(delay) ? usual + random.number(in: 0...longestDelay.nanoseconds) : usual
   }
 }
 
-/// Where each link stands in a list of all: first those between servers, then those of one client after another.
+/// Maps links to array indices. The links between servers come first, followed by the links of each client.
 ///
-/// A client has links to and from servers only, so that there can be ten thousand clients.
+/// Clients have no links to each other, so the array grows linearly and can support thousands of clients.
 struct LinkPlaces: Hashable, Sendable {
   let servers: Int
   var clients = 0
 
-  /// How many links there are.
+  /// The number of links.
   var count: Int { servers * servers + 2 * servers * clients }
 
   func link(from sender: ServerID, to receiver: ServerID) -> Int { sender.position * servers + receiver.position }
@@ -62,7 +62,7 @@ struct LinkPlaces: Hashable, Sendable {
   func responses(of server: ServerID, to client: ClientID) -> Int { requests(of: client, to: server) + 1 }
 }
 
-/// The links between all servers, and those between clients and servers, one for each direction.
+/// All links between servers and between clients and servers. Each direction is a separate link.
 public struct Network: Hashable, Sendable {
   private(set) var places: LinkPlaces
   private var links: [Link]
@@ -80,13 +80,13 @@ public struct Network: Hashable, Sendable {
     set { links[places.link(from: sender, to: receiver)] = newValue }
   }
 
-  /// The link over which a client's requests go to a server.
+  /// The link that carries a client's requests to a server.
   public subscript(requestsOf client: ClientID, to server: ServerID) -> Link {
     get { links[places.requests(of: client, to: server)] }
     set { links[places.requests(of: client, to: server)] = newValue }
   }
 
-  /// The link over which a server's responses go to a client.
+  /// The link that carries a server's responses to a client.
   public subscript(responsesOf server: ServerID, to client: ClientID) -> Link {
     get { links[places.responses(of: server, to: client)] }
     set { links[places.responses(of: server, to: client)] = newValue }
@@ -94,13 +94,13 @@ public struct Network: Hashable, Sendable {
 
   subscript(place: Int) -> Link { links[place] }
 
-  /// Makes links to and from this many clients in all. New links are healthy.
+  /// Grows the network to `count` clients. New links are healthy.
   mutating func setClients(_ count: Int) {
     places.clients = count
     links += Array(repeating: healthy, count: places.count - links.count)
   }
 
-  /// Changes all links alike.
+  /// Applies the same change to every link.
   public mutating func changeAll(_ change: (inout Link) -> Void) {
     for index in links.indices { change(&links[index]) }
   }
@@ -123,7 +123,7 @@ public struct Network: Hashable, Sendable {
     setCut(true, between: client, and: group)
   }
 
-  /// Makes the cut links between a client and these servers work again, in both directions.
+  /// Restores the cut links between a client and these servers, in both directions.
   public mutating func mend(_ client: ClientID, to group: ServerSet) {
     setCut(false, between: client, and: group)
   }
@@ -135,24 +135,24 @@ public struct Network: Hashable, Sendable {
     }
   }
 
-  /// Makes the cut links from `senders` to `receivers` work again, in that direction only.
+  /// Restores the cut links from `senders` to `receivers`, in that direction only.
   public mutating func mend(from senders: ServerSet, to receivers: ServerSet) {
     for sender in senders {
       for receiver in receivers where receiver != sender { self[sender, receiver].isCut = false }
     }
   }
 
-  /// Makes every link what it was at the beginning.
+  /// Resets every link to its initial, healthy state.
   public mutating func heal() {
     links = Array(repeating: healthy, count: places.count)
   }
 }
 
-/// What went over a link, whether it arrived or not.
+/// The traffic sent over a link, including lost messages.
 public struct Traffic: Hashable, Sendable {
-  /// How many messages.
+  /// The number of messages.
   public private(set) var messages = 0
-  /// How many bytes, as a compact encoding would have them.
+  /// The number of bytes, assuming a compact encoding.
   public private(set) var bytes = 0
 
   mutating func count(_ size: Int) {

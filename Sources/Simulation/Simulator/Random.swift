@@ -1,15 +1,15 @@
-/// The only source of randomness in a simulation: SplitMix64, which gives the same numbers on every machine.
+/// The only source of randomness in a simulation. It uses SplitMix64 and yields the same sequence on every machine.
 ///
-/// The draws are written out here, because the standard library does not promise that its own stay as they are.
+/// The sampling methods are implemented here because the standard library's algorithms may change between releases.
 public struct Random: Hashable, Sendable {
   private var state: UInt64
 
-  /// The generator of a run. Two generators with the same seed draw the same.
+  /// Creates a generator. The same seed always yields the same sequence.
   public init(seed: UInt64) {
     state = seed
   }
 
-  /// The next 64 random bits.
+  /// Returns the next 64 random bits.
   public mutating func next() -> UInt64 {
     state &+= 0x9E37_79B9_7F4A_7C15
     var bits = state
@@ -18,30 +18,30 @@ public struct Random: Hashable, Sendable {
     return bits ^ (bits >> 31)
   }
 
-  /// A number from 0 up to, but not including, `bound`. No number is drawn where there is only one.
+  /// Returns a random number in `0..<bound`. If `bound` is at most 1, returns 0 without advancing the generator.
   public mutating func below(_ bound: UInt64) -> UInt64 {
     bound > 1 ? next().multipliedFullWidth(by: bound).high : 0
   }
 
-  /// A number of the range.
+  /// Returns a random number in the range.
   public mutating func number(in range: ClosedRange<Int64>) -> Int64 {
     range.lowerBound + Int64(below(UInt64(range.upperBound - range.lowerBound) + 1))
   }
 
-  /// A duration of the range, in nanoseconds.
+  /// Returns a random duration in the range, in nanoseconds.
   public mutating func nanoseconds(in range: ClosedRange<Duration>) -> Int64 {
     let least = range.lowerBound.nanoseconds
     return range.lowerBound == range.upperBound ? least : number(in: least...range.upperBound.nanoseconds)
   }
 
-  /// True with the given probability. Nothing is drawn for 0 and 1.
+  /// Returns true with the given probability. Probabilities 0 and 1 do not advance the generator.
   public mutating func chance(_ probability: Double) -> Bool {
     guard probability > 0 else { return false }
     guard probability < 1 else { return true }
     return Double(next() >> 11) * 0x1p-53 < probability
   }
 
-  /// One of the elements, or nil if there is none.
+  /// Returns a random element, or nil if the array is empty.
   public mutating func element<Element>(of elements: [Element]) -> Element? {
     elements.isEmpty ? nil : elements[Int(below(UInt64(elements.count)))]
   }

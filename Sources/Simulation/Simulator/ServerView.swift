@@ -1,31 +1,31 @@
 import Vocabulary
 
-/// What a server shows of itself, for the checkers, for a trace, and for people: Figure 2's state, and what later
-/// lessons add to it.
+/// A server's observable state, for checkers, traces and displays: the state from Figure 2 and the additions of later
+/// lessons.
 public struct ServerView: Hashable, Sendable {
   /// The latest term the server has seen: the paper's `currentTerm`.
   public let term: Term
-  /// The candidate that received its vote in this term: the paper's `votedFor`.
+  /// The candidate that the server voted for in this term: the paper's `votedFor`.
   public let vote: ServerID?
-  /// Its role in this term.
+  /// The server's role in this term.
   public let role: Role
-  /// The position of its last entry.
+  /// The position of the last log entry.
   public let last: LogPosition
-  /// The position before the first entry that it still holds.
+  /// The position just before the first entry that is still in the log.
   public let base: LogPosition
-  /// The highest index it knows to be committed.
+  /// The highest index known to be committed.
   public let commitIndex: Index
-  /// The configuration that is in force, or nil for a server whose configuration never changes.
+  /// The current configuration, or nil if the server does not support membership changes.
   public let configuration: Configuration?
-  /// The index of that configuration's entry, or zero if it is not in the log.
+  /// The index of that configuration (see `MembershipStatus.index`), or zero if `configuration` is nil.
   public let configurationIndex: Index
-  /// Leader stickiness (§6): whether the server leads, or received a message of its leader within the minimum election
-  /// timeout.
+  /// Whether the server is the leader or has heard from its leader within the minimum election timeout (leader
+  /// stickiness, §6).
   public let isSticky: Bool
-  /// What a leader knows of its followers' logs, in the order of their identifiers. Empty for every other server.
+  /// The replication progress of each follower, sorted by identifier. Empty unless the server is the leader.
   public let followers: [Status.Follower]
 
-  /// What a server shows.
+  /// Creates a view from a server's status.
   public init(_ status: Status, base: LogPosition = .origin, membership: MembershipStatus? = nil) {
     term = status.term
     vote = status.vote
@@ -39,12 +39,12 @@ public struct ServerView: Hashable, Sendable {
     followers = status.followers
   }
 
-  /// What a server shows.
+  /// Captures the current state of a server.
   @inlinable
   public init<Server: RaftServer>(of server: borrowing Server) {
     self.init(server.status, base: server.base, membership: server.membership)
   }
 
-  /// Whether the server leads.
+  /// Whether the server is the leader.
   public var isLeader: Bool { role == .leader }
 }

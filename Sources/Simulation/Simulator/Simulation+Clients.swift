@@ -2,38 +2,38 @@ import Vocabulary
 
 /// Clients of the service.
 extension Simulation {
-  /// Puts clients on the network. Their names are the next that are free: C1, C2 and so on.
+  /// Adds clients to the network under the next free identifiers: C1, C2 and so on.
   public mutating func add(_ clients: [Server.Client]) {
     for client in clients { self.clients.add(client) }
     world.makeClients(self.clients.count)
   }
 
-  /// A client itself, or nil if a script plays it.
+  /// Returns a client, or nil if it is scripted.
   public func client(_ id: ClientID) -> Server.Client? { clients[id] }
 
-  /// Has a client call the service, which has to be one that was added.
+  /// Starts a call on a client. The client must have been added with `add(_:)`.
   public mutating func call(_ command: [UInt8], by id: ClientID) {
     precondition(clients[id] != nil, "\(id) was not added to the simulation")
     world.beginCall(command, by: id)
     perform(clients.call(command, by: id, at: world.now), of: id)
   }
 
-  /// Sets what idle clients call for from now on. Nil: nothing.
+  /// Sets the workload that generates commands for idle clients. Nil stops it.
   public mutating func setPlan(_ plan: CallPlan?) {
     clients.plan = plan
     for id in clients.ids { followPlan(of: id) }
   }
 
-  /// Delivers a request to a server now that the script made up, as if a client had sent it; the response goes over the
-  /// network. Nil if the server is down or paused.
+  /// Delivers a scripted request to a server immediately, as if `client` had sent it. The response travels over the
+  /// network. Returns nil if the server is down or paused.
   public mutating func send(_ request: Request, from client: ClientID, to server: ServerID) -> Step? {
     clients.make(client)
     world.makeClients(clients.count)
     return world.handlesEvents(server) ? handle(.request(request, from: client), by: server) : nil
   }
 
-  /// Delivers a copy of a request or a response now that is, or once was, on its way. Nil if it went to a client, or if
-  /// the server is down or paused.
+  /// Immediately delivers a copy of a request or response that was sent earlier. Returns nil if the receiver is a
+  /// client, or a server that is down or paused.
   public mutating func deliverCopy(of envelope: ClientEnvelope) -> Step? {
     switch world.arrive(envelope) {
     case .server(let event, let id)?: return handle(event, by: id)
@@ -71,13 +71,13 @@ extension Simulation {
 }
 
 extension World {
-  /// Notes that a client is about to handle a call.
+  /// Records that a client is about to handle a call.
   fileprivate mutating func beginCall(_ command: [UInt8], by id: ClientID) {
     coverage.events += 1
     trace?.add(.called(command, id), at: now)
   }
 
-  /// Notes that a client is about to handle a response.
+  /// Records that a client is about to handle a response.
   fileprivate mutating func begin(_ response: Response, from server: ServerID, at id: ClientID) {
     coverage.events += 1
     switch response.answer {
@@ -88,7 +88,7 @@ extension World {
     trace?.add(.responded(response, server, id), at: now)
   }
 
-  /// Notes that a client is about to handle the timeout of its retry timer.
+  /// Records that a client is about to handle the expiration of its retry timer.
   fileprivate mutating func beginRetry(at id: ClientID) {
     coverage.events += 1
     coverage[.retry] += 1

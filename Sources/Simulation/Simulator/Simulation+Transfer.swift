@@ -1,8 +1,8 @@
 import Vocabulary
 
-/// Administrators who move the leadership.
+/// Leadership transfer.
 extension Simulation where Server: LeadershipTransferring {
-  /// Requests a leadership transfer from a server. Nil if it is down or paused.
+  /// Asks a server to transfer its leadership. Returns nil if the server is down or paused.
   public mutating func transferLeadership(
     to target: ServerID?, at id: ServerID
   ) -> (answer: TransferAnswer, step: Step)? {

@@ -1,22 +1,22 @@
 import Vocabulary
 
-/// A cluster in a world of its own, all of it decided by one seed.
+/// A deterministic simulation of a cluster, driven by a single seed.
 ///
-/// Time is virtual and moves from event to event. The same seed and the same calls give the same run, to the byte, on
-/// every machine. The simulation is a value: a copy is another world that can go its own way from here.
+/// Time is virtual and jumps from one event to the next. The same seed and the same calls produce an identical run on
+/// every machine. A simulation is a value, so a copy can continue independently of the original.
 ///
-/// The simulation does not check anything. It returns what happened, one event at a time (`Step`).
+/// The simulation checks no invariants. It only reports each event as a `Step`.
 ///
-/// The functions that every event goes through are inlinable: a release build then makes a version of them for each
-/// type of server, which is 1.5 times as fast.
+/// The functions on the path of every event are inlinable, so that a release build can specialize them for each server
+/// type.
 public struct Simulation<Server: RaftServer>: Sendable {
-  /// The cluster that the servers are started in.
+  /// The cluster's initial configuration.
   public let configuration: Configuration
-  /// What the servers are started with.
+  /// The settings that the servers start with.
   public let settings: Settings
-  /// Servers that lost their disks: they start without a configuration, although they were in the cluster once.
+  /// The servers that lost their disks. They start without a configuration, even if they were initial members.
   public var wipedServers: ServerSet = []
-  /// Time, the network, the machines, and random choices.
+  /// The environment: time, the network, the machines and randomness.
   public var world: World
   /// The clients of the service, and their calls.
   public internal(set) var clients = Clients<Server.Client>()
@@ -25,9 +25,9 @@ public struct Simulation<Server: RaftServer>: Sendable {
   @usableFromInline
   var views: [ServerView?]
 
-  /// Servers S1 to S`count`, none of which is started.
+  /// Creates a simulation of servers S1 through S`count`. All servers are initially down.
   ///
-  /// - Precondition: `count` is 1 to 64.
+  /// - Precondition: `count` is in the range 1 to 64.
   public init(
     servers count: Int, configuration: Configuration? = nil, settings: Settings = Settings(), link: Link = Link(),
     seed: UInt64
@@ -39,23 +39,24 @@ public struct Simulation<Server: RaftServer>: Sendable {
     views = Array(repeating: nil, count: count)
   }
 
-  /// The server itself, or nil while it is down.
+  /// Returns a server, or nil if it is down.
   public func server(_ id: ServerID) -> Server? { servers[id.position] }
 
-  /// What a server must not lose in a crash, or nil while it is down.
+  /// Returns a server's persistent state, or nil if it is down.
   public func persistentState(of id: ServerID) -> PersistentState? { servers[id.position]?.persistent }
 
-  /// What a server shows of itself, or nil while it is down.
+  /// Returns a server's observable state, or nil if it is down.
   public func status(_ id: ServerID) -> ServerView? { views[id.position] }
 
-  /// The configuration that a server starts with: none, if it is not in the cluster from the beginning.
+  /// Returns the configuration that a server starts with. It is `.none` unless the server is an initial member and
+  /// still has its disk.
   public func initialConfiguration(of id: ServerID) -> Configuration {
     configuration.voters.contains(id) && !wipedServers.contains(id) ? configuration : .none
   }
 
   // MARK: Time
 
-  /// Lets the next event happen, if it comes at `end` or before it. Otherwise it is `end` now, and the answer is nil.
+  /// Advances to the next server event and returns it. If there is none by `end`, advances to `end` and returns nil.
   @inlinable
   public mutating func step(until end: Instant) -> Step? {
     while let occurrence = world.next(until: end) {
@@ -85,7 +86,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
     }
   }
 
-  /// Performs the effects of an event, and returns what happened.
+  /// Performs the effects of an event and returns the resulting step.
   @inlinable
   mutating func conclude(_ event: Step.Event, at id: ServerID, asked: [Effect]) -> Step {
     let before = views[id.position]
@@ -116,7 +117,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
     return ServerView(of: server)
   }
 
-  /// Has the state machine that is part of a server take a snapshot.
+  /// Takes a snapshot of a server's own state machine and schedules its delivery to the server.
   @usableFromInline
   mutating func returnSnapshot(to id: ServerID) {
     guard let (last, data) = servers[id.position]?.stateMachineSnapshot else { return }
@@ -125,9 +126,9 @@ public struct Simulation<Server: RaftServer>: Sendable {
 
   // MARK: Starting and crashing
 
-  /// Starts a server from what its disk holds. A server that runs is left as it is, and the result is nil.
+  /// Starts a server from the contents of its disk. Returns nil if the server is already running.
   ///
-  /// - Throws: `BootFailure` if the server cannot read its disk. It stays down.
+  /// - Throws: `BootFailure` if the server cannot read its disk. The server stays down.
   public mutating func boot(_ id: ServerID) throws(BootFailure) -> Step? {
     guard servers[id.position] == nil else { return nil }
     world.begin(.boot, at: id)
@@ -138,7 +139,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
     return conclude(.boot, at: id, asked: effects)
   }
 
-  /// Crashes a server between two events. Nil if it is down already.
+  /// Crashes a server between two events. Returns nil if it is already down.
   public mutating func crash(_ id: ServerID) -> Step? {
     guard servers[id.position] != nil else { return nil }
     let before = views[id.position]
@@ -156,14 +157,14 @@ public struct Simulation<Server: RaftServer>: Sendable {
   }
 }
 
-/// A run by hand: deliver this, drop that, fire this timer. No time passes meanwhile.
+/// Manual control of messages and timers. These methods do not advance time.
 extension Simulation {
-  /// Delivers a message now that is on its way. Nil if it is not, or if its receiver is down.
+  /// Delivers an in-flight message immediately. Returns nil if it is not in flight or its receiver is down.
   public mutating func deliver(_ envelope: Envelope) -> Step? {
     world.take(envelope) ? handle(.message(envelope.message, from: envelope.sender), by: envelope.receiver) : nil
   }
 
-  /// Delivers a copy of a message that is, or once was, on its way. Nil if its receiver is down.
+  /// Delivers a copy of a message that was sent earlier. Returns nil if its receiver is down.
   public mutating func deliverCopy(of envelope: Envelope) -> Step? {
     guard world.isUp(envelope.receiver) else { return nil }
     world.coverage[.duplicateMessage] += 1
@@ -171,12 +172,12 @@ extension Simulation {
     return handle(.message(envelope.message, from: envelope.sender), by: envelope.receiver)
   }
 
-  /// Delivers a message to a server that the script made up. Nil if the server is down.
+  /// Delivers a message that the caller constructed. Returns nil if the receiver is down.
   public mutating func hand(_ message: Message, from sender: ServerID, to receiver: ServerID) -> Step? {
     world.isUp(receiver) ? handle(.message(message, from: sender), by: receiver) : nil
   }
 
-  /// Makes a timer run out now. Nil if it does not run.
+  /// Makes a timer expire immediately. Returns nil if it is not armed.
   public mutating func fire(_ timer: Timer, of id: ServerID) -> Step? {
     guard world.stop(timer, of: id) else { return nil }
     world.beginFiring(timer, of: id)
@@ -184,7 +185,7 @@ extension Simulation {
   }
 }
 
-/// State machines, which return snapshots.
+/// Log compaction.
 extension Simulation {
   @usableFromInline
   mutating func compact(_ id: ServerID, through index: Index, _ data: [UInt8]) -> [Effect] {
@@ -197,7 +198,8 @@ extension Simulation {
 }
 
 extension Simulation where Server: CompactedLog {
-  /// Has a server's state machine take a snapshot now, and return it. Nil if the server is down or paused.
+  /// Takes a snapshot of a server's state machine and passes it to the server. Returns nil if the server is down or
+  /// paused.
   public mutating func compact(_ id: ServerID) -> Step? {
     guard world.handlesEvents(id) else { return nil }
     let machine = world.stateMachine(of: id)
@@ -206,9 +208,9 @@ extension Simulation where Server: CompactedLog {
   }
 }
 
-/// Clients, played by a script.
+/// Scripted proposals.
 extension Simulation where Server: ReplicatedLog {
-  /// Proposes a command to a server. Nil if it is down or paused.
+  /// Proposes a command to a server. Returns nil if the server is down or paused.
   @inlinable
   public mutating func propose(_ command: [UInt8], to id: ServerID) -> (answer: Proposal, step: Step)? {
     guard world.handlesEvents(id) else { return nil }
@@ -219,14 +221,14 @@ extension Simulation where Server: ReplicatedLog {
   }
 }
 
-/// Administrators, played by a script.
+/// Scripted membership changes.
 extension Simulation where Server: Reconfigurable {
-  /// Requests a membership change from a server. Nil if it is down or paused.
+  /// Requests a membership change from a server. Returns nil if the server is down or paused.
   public mutating func change(_ change: MembershipChange, at id: ServerID) -> (answer: ChangeAnswer, step: Step)? {
     ask(.change(change), of: id) { server in server.change(change) }
   }
 
-  /// Declares these servers to be the cluster, at one of them. Nil if it is down or paused.
+  /// Calls `resetPeers` on a server. Returns nil if the server is down or paused.
   public mutating func resetPeers(to voters: ServerSet, at id: ServerID) -> (answer: ChangeAnswer, step: Step)? {
     ask(.reset(voters), of: id) { server in server.resetPeers(to: voters) }
   }

@@ -1,46 +1,46 @@
 import Vocabulary
 
-/// One event of a run, seen from outside: what a server handled, what it was before and after, and its effects.
+/// The record of one event: the server that handled it, the server's state before and after, and its effects.
 public struct Step: Sendable {
-  /// What a server can handle.
+  /// An event at a server.
   public enum Event: Hashable, Sendable {
-    /// It starts, for the first time or after a crash.
+    /// The server starts, for the first time or after a crash.
     case boot
     /// A message arrives.
     case message(Message, from: ServerID)
     /// A client's request arrives.
     case request(Request, from: ClientID)
-    /// A timer runs out.
+    /// A timer expires.
     case timer(Timer)
     /// A client proposes a command.
     case proposal([UInt8])
-    /// The state machine returns a snapshot, of which the entry at this index is the last.
+    /// The state machine returns a snapshot that includes the entries through this index.
     case snapshot(through: Index, [UInt8])
     /// An administrator requests a membership change.
     case change(MembershipChange)
-    /// An administrator declares these servers to be the cluster.
+    /// An administrator forces a new set of voters.
     case reset(ServerSet)
-    /// An administrator requests a leadership transfer, to this server or to the best one.
+    /// An administrator requests a leadership transfer. If the target is nil, the leader picks one.
     case transfer(to: ServerID?)
-    /// It goes on with the effects of an earlier event, which had to wait for its disk.
+    /// The server resumes the effects of an earlier event that were waiting for the disk.
     case resumption
-    /// It crashes between two events.
+    /// The server crashes between two events.
     case crash
   }
 
   /// When the server handled the event.
   public let time: Instant
-  /// The server that handled it.
+  /// The server that handled the event.
   public let server: ServerID
-  /// What it handled.
+  /// The event.
   public let event: Event
-  /// What it was before, or nil if it was not running.
+  /// The server's state before the event, or nil if it was down.
   public let before: ServerView?
-  /// What it is after, or nil if it has crashed.
+  /// The server's state after the event, or nil if it crashed.
   public let after: ServerView?
-  /// The effects that were performed, in order. Those that a crash cut off are not among them.
+  /// The effects that were performed, in order. Effects that a crash prevented are excluded.
   public let effects: [Effect]
-  /// Whether the server is another one after it. Many rules ask for this, and have nothing to check if it is not.
+  /// Whether `after` differs from `before`. Many rules skip their checks if it does not.
   public let isChange: Bool
 
   @usableFromInline
@@ -54,17 +54,17 @@ public struct Step: Sendable {
     isChange = after != before
   }
 
-  /// The messages that it sent, in order.
+  /// The messages that the server sent, in order.
   public var sent: [(message: Message, receiver: ServerID)] {
     effects.compactMap { if case .send(let message, let receiver) = $0 { (message, receiver) } else { nil } }
   }
 
-  /// The responses that it sent to clients, in order.
+  /// The responses that the server sent to clients, in order.
   public var responses: [(response: Response, client: ClientID)] {
     effects.compactMap { if case .respond(let response, let client) = $0 { (response, client) } else { nil } }
   }
 
-  /// Whether it started this timer, or restarted it.
+  /// Returns whether the server armed or restarted the timer.
   public func arms(_ timer: Timer) -> Bool {
     effects.contains { if case .arm(timer, _) = $0 { true } else { false } }
   }

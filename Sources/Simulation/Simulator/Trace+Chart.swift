@@ -1,16 +1,16 @@
 import Vocabulary
 
-/// The end of a run, drawn for a terminal.
+/// Terminal output of the end of a run.
 extension Trace {
-  /// The last lines of the trace, without sent messages and timers, below a line with the servers' names.
+  /// Draws the end of the trace as a chart, omitting send events and the arming and canceling of timers.
   ///
-  /// Idle heartbeats that follow each other are one line. Where there are clients, they are left out.
+  /// Consecutive idle heartbeats are collapsed into one line. If the run has clients, they are omitted entirely.
   ///
   /// - Parameters:
-  ///   - count: how many things are shown that happened.
-  ///   - known: how many of the first records are left out.
-  ///   - end: the time at which the chart ends, if that is not the end of the run.
-  ///   - columns: how wide the chart may be. Longer lines go on below.
+  ///   - count: the maximum number of records to show.
+  ///   - known: the number of records to skip at the start.
+  ///   - end: the time at which the chart ends, or nil for the end of the run.
+  ///   - columns: the maximum width. Longer lines are wrapped.
   public func chart(last count: Int, after known: Int = 0, until end: Instant? = nil, columns: Int = 100) -> String {
     let seen = records.dropFirst(known).filter { $0.happening.isSeenFromOutside && $0.time <= end ?? $0.time }
     let marked = Self.markingIdle(seen)
@@ -20,11 +20,11 @@ extension Trace {
     return ([chart.header] + (lines.isEmpty ? ["  nothing has happened yet"] : lines)).joined(separator: "\n")
   }
 
-  /// From so many heartbeats and replies on, they are one line.
+  /// The minimum number of consecutive heartbeats and replies that are collapsed into one line.
   private static let fewestFolded = 6
 
-  /// Marks the heartbeats and the replies that are as the one before. A first loss, a refusal and a new acknowledgement
-  /// may explain a failure, and so may the last record.
+  /// Marks heartbeats and replies that add no information. A first loss, a refusal, a new acknowledgment and the final
+  /// record are never marked, because they may explain a failure.
   private static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
     var matched: [ServerID: Index] = [:]
     var unreached: Set<ServerID> = []
@@ -41,7 +41,7 @@ extension Trace {
     return records.indices.map { (records[$0], isIdle(records[$0].happening) && $0 < records.count - 1) }
   }
 
-  /// The records with one in the place of many idle ones.
+  /// Replaces each long sequence of idle records with a summary.
   private static func folded(_ records: [(record: Record, isIdle: Bool)]) -> [Record] {
     var result: [Record] = []
     var heartbeats: [Record] = []
@@ -65,7 +65,7 @@ extension Trace {
 }
 
 extension Trace.Happening {
-  /// A chart shows messages where they arrive or are lost; when they were sent, and the timers, only a full trace.
+  /// Whether a chart shows the record. Send events and timer changes appear only in the full trace.
   fileprivate var isSeenFromOutside: Bool {
     switch self {
     case .sent, .started, .stopped, .clientMessageSent, .retryStarted, .retryStopped: false
@@ -73,7 +73,7 @@ extension Trace.Happening {
     }
   }
 
-  /// The configurations that a message brings, as they follow its words.
+  /// The configurations that a message carries, as a suffix for its description.
   var configurations: String {
     guard case .met(.message(.appendEntries(let request), _), _) = self else { return "" }
     return request.entries.reduce(into: "") { words, entry in

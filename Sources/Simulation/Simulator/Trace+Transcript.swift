@@ -1,25 +1,24 @@
-/// A trace as text that can be read as a story, and compared by `diff`: it has no times, and stays the same as long as
-/// the servers do the same.
+/// A trace as readable text without timestamps. The text changes only when the servers' behavior does, so it works well
+/// with `diff`.
 extension Trace {
-  /// What a transcript tells besides messages, roles and terms.
+  /// Optional details that a transcript includes in addition to messages, roles and terms.
   public struct Details: OptionSet, Sendable {
-    /// A bit for each detail.
+    /// The bit mask of the details.
     public let rawValue: Int
 
-    /// Details with these bits.
+    /// Creates a set of details from a bit mask.
     public init(rawValue: Int) { self.rawValue = rawValue }
 
-    /// Heartbeats, and the replies of followers.
+    /// Heartbeats and the followers' replies.
     public static let heartbeats = Details(rawValue: 1)
-    /// What is written to disks, and when they are synced.
+    /// Disk writes and syncs.
     public static let disks = Details(rawValue: 2)
   }
 
-  /// What has happened since the trace had `count` records: a line for each event, which ends with what the server has
-  /// become.
+  /// Describes the records after the first `count`. Each line describes one event and the resulting changes.
   public func transcript(after count: Int = 0, with details: Details) -> [String] {
     var lines: [String] = []
-    // The name that the last effect begins with. What else the same server does is said without it.
+    // The subject of the previous effect. Further effects of the same server omit it.
     var name = " "
     for record in records.dropFirst(count) where record.happening.isTold(details) {
       let words = chart.words(for: record.happening)
@@ -44,7 +43,7 @@ extension Trace.Happening {
     }
   }
 
-  /// Whether it is something that a server does because of an event.
+  /// Whether the record describes a server's reaction to an event.
   fileprivate var isEffect: Bool {
     switch self {
     case .became, .answered, .compacted, .changed, .announced, .restored, .wrote, .synced, .reported: true

@@ -2,112 +2,112 @@ import Vocabulary
 
 /// Every event and effect of a run, in order.
 ///
-/// A simulation keeps a trace only if it is given one: a run without a trace does not pay for it.
+/// Tracing is optional, and a run without a trace has no tracing overhead.
 public struct Trace: Sendable {
-  /// Why a message does not arrive.
+  /// The reason why a message was lost.
   public enum Loss: Hashable, Sendable {
     /// The link is cut.
     case linkIsCut
-    /// The link loses some messages, and this was one.
+    /// The link lost the message at random.
     case linkIsLossy
-    /// The receiver does not run.
+    /// The receiver is down.
     case receiverIsDown
-    /// The script says so.
+    /// The test dropped the message.
     case dropped
   }
 
-  /// Something that happened.
+  /// An event or effect in a trace.
   public enum Happening: Hashable, Sendable {
     /// A server is about to handle an event.
     case met(Step.Event, ServerID)
-    /// A server is about to handle a timer that the script makes run out.
+    /// A server is about to handle a timer that the test forced to expire.
     case fired(Timer, ServerID)
-    /// A server's term, vote or role has changed.
+    /// A server's term, vote or role changed.
     case became(ServerView, ServerID)
-    /// A server answered a proposal.
+    /// A server replied to a proposal.
     case answered(Proposal, ServerID)
-    /// A server answered its state machine, which had returned a snapshot.
+    /// A server returned the outcome of a compaction.
     case compacted(Compaction, ServerID)
-    /// A server answered an administrator.
+    /// A server replied to an administrator.
     case changed(ChangeAnswer, ServerID)
     /// A server reported the outcome of a membership change.
     case announced(ChangeOutcome, ServerID)
     /// A message was sent.
     case sent(Envelope)
-    /// A message will not arrive.
+    /// A message was lost.
     case lost(Envelope, Loss)
-    /// A timer was started.
+    /// A timer was armed.
     case started(Timer, ServerID, until: Instant)
-    /// A timer was stopped.
+    /// A timer was canceled.
     case stopped(Timer, ServerID)
     /// A server wrote to its disk.
     case wrote(DiskWrite, ServerID)
     /// A server made its writes durable.
     case synced(ServerID)
-    /// An entry was handed to the state machine.
+    /// An entry was passed to the state machine.
     case applied(Entry, Index, ServerID)
-    /// A snapshot went to the state machine.
+    /// A snapshot was passed to the state machine.
     case restored(SnapshotMetadata, ServerID)
     /// A server crashed.
     case crashed(ServerID)
-    /// A server is paused.
+    /// A server was paused.
     case paused(ServerID)
     /// A client is about to handle a user's call.
     case called([UInt8], ClientID)
     /// A client is about to handle a server's response.
     case responded(Response, ServerID, ClientID)
-    /// A client is about to handle the timeout of its retry timer.
+    /// A client is about to handle the expiration of its retry timer.
     case retried(ClientID)
     /// A client reported the outcome of a call to its user.
     case reported(CallOutcome, ClientID)
     /// A request or a response was sent.
     case clientMessageSent(ClientEnvelope)
-    /// A request or a response will not arrive.
+    /// A request or a response was lost.
     case clientMessageLost(ClientEnvelope, Loss)
-    /// A client's retry timer was started.
+    /// A client's retry timer was armed.
     case retryStarted(ClientID, until: Instant)
-    /// A client's retry timer was stopped.
+    /// A client's retry timer was canceled.
     case retryStopped(ClientID)
-    /// A remark.
+    /// A free-form note.
     case noted(String)
   }
 
-  /// Something that happened, and when.
+  /// A timestamped event or effect.
   public struct Record: Hashable, Sendable {
-    /// When.
+    /// The simulated time.
     public let time: Instant
-    /// What.
+    /// The event or effect.
     public let happening: Happening
   }
 
-  /// What happened, the latest last.
+  /// All records, oldest first.
   public private(set) var records: [Record] = []
-  /// A hash of the whole trace: two runs that differ anywhere differ in it.
+  /// A hash of the whole trace, for checking that two runs are identical.
   public private(set) var digest = Digest()
-  /// Is called with every line as it is written, with an event before it is handled.
+  /// Called with each line as it is written. An event's line is written before the event is handled.
   public var echo: (@Sendable (String) -> Void)?
-  /// The run as data, if it is recorded.
+  /// The JSON recording of the run, if enabled.
   public var recording: Recording?
   private let isOnlyRecorded: Bool
   private(set) var chart: Chart
 
-  /// The trace of a run of this many servers.
+  /// Creates an empty trace for a cluster of `count` servers.
   public init(servers count: Int) {
     chart = Chart(servers: count)
     isOnlyRecorded = false
   }
 
-  /// A trace that passes everything on to a recording, and keeps nothing: a run may be played for hours.
+  /// Creates a trace that forwards everything to a recording and stores nothing, so that a run can last for hours.
   public init(_ recording: Recording, servers count: Int) {
     chart = Chart(servers: count)
     self.recording = recording
     isOnlyRecorded = true
   }
 
-  /// There are this many clients from now on.
+  /// Updates the number of clients in the chart.
   mutating func setClients(_ count: Int) { chart.clients = count }
 
-  /// The line with the servers' names, which stands above all others.
+  /// The chart's header line, which contains the servers' names.
   public var header: String { chart.header }
 
   mutating func add(_ happening: Happening, at time: Instant) {
@@ -122,7 +122,7 @@ public struct Trace: Sendable {
 }
 
 extension Trace.Happening {
-  /// Whether it is about a heartbeat, or the reply to one.
+  /// Whether the record concerns a heartbeat or an AppendEntries reply.
   var isHeartbeat: Bool {
     switch self {
     case .met(.timer(.heartbeat), _), .met(.message(.appendEntriesReply, _), _): true
@@ -134,23 +134,23 @@ extension Trace.Happening {
   }
 }
 
-/// A hash of text that is the same in every process and on every machine (FNV-1a).
+/// A hash of text that is stable across processes and machines (FNV-1a).
 public struct Digest: Hashable, Sendable, CustomStringConvertible {
   private var state: UInt64 = 0xCBF2_9CE4_8422_2325
 
-  /// The digest of nothing.
+  /// Creates the digest of empty input.
   public init() {}
 
   /// The digest as a number.
   public var number: UInt64 { state }
 
-  /// Goes on with a line.
+  /// Adds a line to the digest.
   public mutating func add(_ line: String) {
     for byte in line.utf8 { state = (state ^ UInt64(byte)) &* 0x0000_0100_0000_01B3 }
     state = (state ^ 0x0A) &* 0x0000_0100_0000_01B3
   }
 
-  /// Sixteen hexadecimal digits.
+  /// The digest as 16 hexadecimal digits.
   public var description: String {
     let digits = String(state, radix: 16)
     return String(repeating: "0", count: 16 - digits.count) + digits

@@ -1,11 +1,11 @@
 import Vocabulary
 
-/// Clients, as far as the world is concerned: their links, and their retry timers.
+/// The links and retry timers of clients.
 extension World {
-  /// How many clients there are.
+  /// The number of clients.
   public var clients: Int { network.places.clients }
 
-  /// Puts clients on the network, so that there are this many. Nothing changes if there are as many already.
+  /// Grows the network to at least `count` clients.
   mutating func makeClients(_ count: Int) {
     guard count > clients else { return }
     network.setClients(count)
@@ -14,20 +14,20 @@ extension World {
     trace?.setClients(count)
   }
 
-  /// The requests and the responses on their way, in the order in which they were sent.
+  /// The requests and responses in flight, in the order they were sent.
   public var inFlightOfClients: [ClientEnvelope] { queue.clientEnvelopes }
 
-  /// The requests that a client sent to a server so far.
+  /// Returns the traffic that a client has sent to a server.
   public func traffic(ofRequestsFrom client: ClientID, to server: ServerID) -> Traffic {
     usage[network.places.requests(of: client, to: server)].traffic
   }
 
-  /// The responses that a server sent to a client so far.
+  /// Returns the traffic that a server has sent to a client.
   public func traffic(ofResponsesFrom server: ServerID, to client: ClientID) -> Traffic {
     usage[network.places.responses(of: server, to: client)].traffic
   }
 
-  /// When the retry timer of a client runs out, or nil if it does not run.
+  /// Returns when a client's retry timer expires, or nil if it is not armed.
   public func retryDeadline(of client: ClientID) -> Instant? {
     let deadline = retryAlarms[client.position].deadline
     return deadline == .never ? nil : deadline
@@ -40,18 +40,18 @@ extension World {
     note("the network is partitioned between \(client) and \(group)")
   }
 
-  /// Makes the cut links between a client and these servers work again, in both directions.
+  /// Restores the cut links between a client and these servers, in both directions.
   public mutating func mend(_ client: ClientID, to group: ServerSet) {
     network.mend(client, to: group)
     note("\(client) is reconnected to \(group)")
   }
 
-  /// Takes a request or a response from its way. It can still be delivered, as a copy.
+  /// Removes an in-flight request or response from the network. The caller can still deliver a copy later.
   public mutating func withhold(_ envelope: ClientEnvelope) {
     _ = queue.cancel(.clientArrival(envelope))
   }
 
-  /// Loses a request or a response that is on its way.
+  /// Drops an in-flight request or response.
   public mutating func drop(_ envelope: ClientEnvelope) {
     if queue.cancel(.clientArrival(envelope)) { lose(envelope, because: .dropped) }
   }
@@ -110,7 +110,7 @@ extension World {
 
   // MARK: Effects
 
-  /// Performs what a client asks for. Outcomes of calls are the simulation's business.
+  /// Performs a client's effects. `report` is only traced here, because `Simulation` records call outcomes.
   mutating func perform(_ effects: [ClientEffect], of client: ClientID) {
     for effect in effects {
       switch effect {

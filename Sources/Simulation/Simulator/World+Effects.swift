@@ -1,25 +1,26 @@
 import Vocabulary
 
-/// A server's effects, performed by its machine.
+/// Performs a server's effects on its simulated machine.
 extension World {
-  /// How far a machine came with the effects of an event.
+  /// The number of an event's effects that were performed, and whether the server crashed.
   @usableFromInline
   enum Progress {
-    /// It has performed them, or will perform the rest after a wait.
+    /// This many effects were performed. Any others will follow after a wait.
     case went(Int)
-    /// It has performed this many, and crashed.
+    /// This many effects were performed, and then the server crashed.
     case crashed(after: Int)
   }
 
-  /// Performs the effects of an event in order, until the end, a crash, or a sync that takes time.
+  /// Performs an event's effects in order, stopping early at a crash or at a sync that takes time.
   ///
-  /// With `groupCommit` those of a resumption only. Others wait for it behind a sync, or behind effects that wait.
+  /// With `groupCommit`, effects are deferred to the next resumption if they include a sync or if earlier effects are
+  /// still waiting.
   @usableFromInline
   mutating func perform(_ effects: [Effect], of id: ServerID, after event: Step.Event) -> Progress {
     guard groupCommit, event != .resumption, isWaiting(id) || effects.contains(.sync) else {
       return perform(effects, of: id)
     }
-    // Events of the same moment are in the queue already: the server handles them first, and they share the sync.
+    // Other events for this instant are already queued, so the server handles them first and they share the sync.
     if !isWaiting(id) { queue.plan(.resumption(of: id), at: now) }
     machines[id.position].group.add(effects)
     return .went(0)
@@ -42,7 +43,7 @@ extension World {
     return left <= 0
   }
 
-  /// False if the disk failed, with which no server can go on.
+  /// Performs one effect. Returns false if the disk failed, which stops the server.
   private mutating func perform(_ effect: Effect, of id: ServerID) -> Bool {
     switch effect {
     case .send(let message, let receiver): send(message, from: id, to: receiver)
@@ -59,7 +60,7 @@ extension World {
     case .restore(let snapshot):
       trace?.add(.restored(snapshot.metadata, id), at: now)
       enqueue(.restoration(snapshot), to: id)
-    // A server that has a state machine inside is asked for the snapshot when all effects are performed.
+    // If the server contains its state machine, the snapshot is taken after all effects have been performed.
     case .takeSnapshot(let index):
       if !machines[id.position].applier.onlyCounts { enqueue(.snapshot(through: index), to: id) }
     case .announce(let outcome):
@@ -99,7 +100,7 @@ extension World {
     return true
   }
 
-  /// False if the disk fails.
+  /// Runs a disk operation. Returns false if it fails.
   private mutating func attempt(_ id: ServerID, _ operation: (inout MemoryDisk) throws(DiskFailure) -> Void) -> Bool {
     do throws(DiskFailure) {
       try operation(&machines[id.position].disk)
@@ -110,14 +111,14 @@ extension World {
     }
   }
 
-  /// Lets a server handle nothing for a while.
+  /// Blocks a server from handling events for the given duration.
   mutating func stall(_ id: ServerID, for duration: Duration) {
     let earlier = machines[id.position].stalledUntil ?? now
     let until = max(now + duration, earlier)
     machines[id.position].stalledUntil = until
     queue.plan(.resumption(of: id), at: until)
     guard earlier > now, earlier < until else { return }
-    // What waits for the server stays ahead of what comes later: a timer that ran out, of a request that relies on it.
+    // Deferred events must stay ahead of later ones. For example, an expired timer must precede a later request.
     queue.postpone(from: earlier, to: until, of: id)
     machines[id.position].alarms.postpone(from: earlier, to: until)
   }
@@ -129,8 +130,7 @@ extension World {
     if isIdle { planWork(of: id) }
   }
 
-  /// Schedules the moment when the state machine is done with what has waited longest. Work that takes no time is done
-  /// at once.
+  /// Schedules the completion of the state machine's oldest task. Tasks that take no time complete immediately.
   mutating func planWork(of id: ServerID) {
     while machines[id.position].applier.next != nil {
       let time = random.nanoseconds(in: machines[id.position].applier.time)
@@ -139,14 +139,14 @@ extension World {
     }
   }
 
-  /// Lets the state machine do what has waited longest. A snapshot that it makes goes to the server.
+  /// Completes the state machine's oldest task. If it produces a snapshot, schedules its delivery to the server.
   mutating func finishWork(of id: ServerID) {
     guard let (index, data) = machines[id.position].applier.finish() else { return }
     coverage[.snapshot] += 1
     queue.plan(.snapshot(through: index, data, of: id), at: now)
   }
 
-  /// Returns a snapshot to the server that holds the state machine itself.
+  /// Schedules the delivery of a snapshot to a server that contains its own state machine.
   @usableFromInline
   mutating func returnSnapshot(_ data: [UInt8], through last: Index, to id: ServerID) {
     coverage[.snapshot] += 1
@@ -160,19 +160,19 @@ extension World {
     let size = message.size
     count(size)
     trace?.add(.sent(envelope), at: now)
-    // A message to a server that does not exist is lost like one to a server that is down.
+    // A message to a nonexistent server is lost, as if the server were down.
     guard servers.contains(receiver) else { return lose(envelope, because: .receiverIsDown) }
     let place = network.places.link(from: sender, to: receiver)
     if let reason = travel(.arrival(envelope), over: place, size: size) { lose(envelope, because: reason) }
   }
 
-  /// Counts a message that is sent.
+  /// Counts a sent message.
   mutating func count(_ size: Int) {
     coverage[.message] += 1
     coverage.bytes += size
   }
 
-  /// Schedules the arrival of a message, or of two copies of it. The result is why it is lost, or nil if it is not.
+  /// Schedules the arrival of a message and possibly a duplicate. Returns the reason if the message is lost instead.
   mutating func travel(_ arrival: Event, over place: Int, size: Int) -> Trace.Loss? {
     usage[place].traffic.count(size)
     let link = network[place]
@@ -187,7 +187,7 @@ extension World {
     return nil
   }
 
-  /// When the last byte of a message leaves, after those that were sent before it.
+  /// Returns when the last byte of a message leaves the sender, given the messages queued before it.
   private mutating func leave(over link: Link, _ place: Int, _ size: Int) -> Instant {
     guard let speed = link.bytesPerSecond else { return now }
     return usage[place].leave(at: now, taking: Int64(size) * 1_000_000_000 / Int64(max(1, speed)))
@@ -195,7 +195,7 @@ extension World {
 }
 
 extension Effect {
-  /// Whether the host is asked for a snapshot.
+  /// Whether the effect is `takeSnapshot`.
   @usableFromInline
   var asksForSnapshot: Bool { if case .takeSnapshot = self { true } else { false } }
 }

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// What can go wrong around the servers, on request.
+/// Fault injection.
 extension World {
   /// Cuts the links between the two sides, in both directions.
   public mutating func partition(_ side: ServerSet, from other: ServerSet) {
@@ -14,7 +14,7 @@ extension World {
     partition([id], from: servers.subtracting([id]))
   }
 
-  /// Makes all cut links of a server work again, in both directions.
+  /// Restores all cut links of a server, in both directions.
   public mutating func reconnect(_ id: ServerID) {
     let others = servers.subtracting([id])
     network.mend(from: [id], to: others)
@@ -29,13 +29,13 @@ extension World {
     note("messages from \(senders) to \(receivers) are blocked")
   }
 
-  /// Makes the cut links from `senders` to `receivers` work again, in that direction only.
+  /// Restores the cut links from `senders` to `receivers`, in that direction only.
   public mutating func mend(from senders: ServerSet, to receivers: ServerSet) {
     network.mend(from: senders, to: receivers)
     note("messages from \(senders) to \(receivers) are delivered again")
   }
 
-  /// Pauses a server: it handles nothing, and its clock goes on.
+  /// Pauses a server. It handles no events, but its clock keeps running.
   public mutating func pause(_ id: ServerID, for duration: Duration) {
     guard machines[id.position].isUp else { return }
     coverage[.pause] += 1
@@ -43,34 +43,34 @@ extension World {
     stall(id, for: duration)
   }
 
-  /// Sets how long a second takes on a server's clock, from the next start of a timer on: at 2, two seconds.
+  /// Scales the duration of the timers that a server arms from now on. At a rate of 2, they take twice as long.
   public mutating func setClockRate(_ rate: Double, of id: ServerID) {
     machines[id.position].clockRate = rate
     note("\(id)'s timers take \(rate) times as long")
   }
 
-  /// Sets how long a server's state machine takes for an entry. Meanwhile the server goes on, and further entries wait.
+  /// Sets the time that a server's state machine takes per entry. Entries queue up without blocking the server.
   public mutating func setApplyTime(_ time: ClosedRange<Duration>, of id: ServerID) {
     machines[id.position].applier.time = time
     note("\(id)'s state machine takes \(time) per entry")
   }
 
-  /// Sets how many bytes the snapshots of a server's state machine have at least.
+  /// Sets the minimum size, in bytes, of the snapshots of a server's state machine.
   public mutating func setSnapshotSize(_ bytes: Int, of id: ServerID) {
     machines[id.position].applier.setSnapshotSize(bytes)
   }
 
-  /// Puts another disk into the machine of a server that is down.
+  /// Replaces the disk of a server that is down.
   public mutating func setDisk(_ image: DiskImage, of id: ServerID) {
     machines[id.position].disk = MemoryDisk(image)
   }
 
-  /// Sets what a server's disk can do to it.
+  /// Sets the faults of a server's disk.
   public mutating func setDiskFaults(_ faults: MemoryDisk.Faults, of id: ServerID) {
     machines[id.position].disk.faults = faults
   }
 
-  /// Makes the links, the clocks and the disks work as at the beginning. Servers that are down stay down.
+  /// Clears all link, clock, state machine and disk faults. Servers that are down stay down.
   public mutating func heal() {
     network.heal()
     for place in machines.indices {

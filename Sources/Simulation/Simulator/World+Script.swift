@@ -1,46 +1,46 @@
 import Vocabulary
 
-/// What a script can do to servers and messages.
+/// Manual control of servers and messages.
 extension World {
-  /// The messages on their way, in the order in which they were sent.
+  /// The messages in flight between servers, in the order they were sent.
   public var inFlight: [Envelope] { queue.envelopes }
 
-  /// The disk of a server.
+  /// Returns a server's disk.
   public func disk(of id: ServerID) -> MemoryDisk { machines[id.position].disk }
 
-  /// Changes what is on the disk of a server that is down.
+  /// Modifies the disk of a server that is down.
   public mutating func changeDisk(of id: ServerID, _ change: (inout MemoryDisk) -> Void) {
     change(&machines[id.position].disk)
   }
 
-  /// Whether a server runs.
+  /// Returns whether a server is running.
   public func isUp(_ id: ServerID) -> Bool { machines[id.position].isUp }
 
-  /// Whether a server runs, and is not paused.
+  /// Returns whether a server is running and not paused.
   @usableFromInline
   func handlesEvents(_ id: ServerID) -> Bool { isUp(id) && machines[id.position].stalledUntil == nil }
 
-  /// Whether effects of a server wait for its disk.
+  /// Returns whether a server has effects that are waiting for its disk.
   public func isWaiting(_ id: ServerID) -> Bool {
     !machines[id.position].unperformed.isEmpty || !machines[id.position].group.isEmpty
   }
 
-  /// Takes a message from its way. It can still be delivered, as a copy.
+  /// Removes an in-flight message from the network. The caller can still deliver a copy later.
   public mutating func withhold(_ envelope: Envelope) {
     _ = queue.cancel(.arrival(envelope))
   }
 
-  /// Loses a message that is on its way.
+  /// Drops an in-flight message.
   public mutating func drop(_ envelope: Envelope) {
     if queue.cancel(.arrival(envelope)) { lose(envelope, because: .dropped) }
   }
 
-  /// Lets a server crash after it has performed this many more effects, and before the next one.
+  /// Schedules a crash. The server performs `count` more effects and crashes before the next one.
   public mutating func crash(_ id: ServerID, afterEffects count: Int) {
     if isUp(id) { machines[id.position].effectsBeforeCrash = max(0, count) }
   }
 
-  /// Takes a message from its way to deliver it. False if it is not on its way, or if its receiver is down.
+  /// Removes a message from the network for delivery. Returns false if it is not in flight or its receiver is down.
   mutating func take(_ envelope: Envelope) -> Bool {
     guard queue.cancel(.arrival(envelope)) else { return false }
     guard isUp(envelope.receiver) else {
@@ -51,14 +51,14 @@ extension World {
     return true
   }
 
-  /// Stops a timer. False if it does not run.
+  /// Cancels a timer. Returns false if it was not armed.
   mutating func stop(_ timer: Timer, of id: ServerID) -> Bool {
     guard deadline(of: timer, at: id) != nil else { return false }
     if let slot = machines[id.position].alarms.slot(of: timer) { machines[id.position].alarms[slot].deadline = .never }
     return true
   }
 
-  /// Takes the effects that a server had to wait for.
+  /// Removes and returns the effects that were waiting for a server's disk.
   @usableFromInline
   mutating func takeUnperformed(of id: ServerID) -> [Effect] {
     defer {
@@ -75,13 +75,13 @@ extension World {
     if !isWaiting(id) { machines[id.position].durable = status }
   }
 
-  /// Marks a server as running. One that holds its state machine itself needs none beside it.
+  /// Marks a server as running. If the server contains its state machine, the host only tracks the applied index.
   mutating func start(_ id: ServerID, holdsStateMachine: Bool) {
     machines[id.position].isUp = true
     machines[id.position].applier.onlyCounts = holdsStateMachine
   }
 
-  /// Takes a server down. `kept` is what outlives the crash for a server that does not write for itself.
+  /// Crashes a server. `kept` is the state to preserve for a server that does not write to disk itself.
   @usableFromInline
   mutating func crash(_ id: ServerID, keeping kept: PersistentState) {
     coverage[.crash] += 1

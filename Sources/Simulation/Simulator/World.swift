@@ -1,38 +1,38 @@
 import Vocabulary
 
-/// Everything but the servers and the clients: time, the network, the machines, and random choices.
+/// The environment of a simulation: time, the network, the machines and randomness.
 ///
-/// The world knows what is going to happen. It gives its next event to the server or the client that handles it, and
-/// performs the effects. The world does not depend on the kind of server.
+/// The world owns the event queue. It yields the next event for a server or client to handle, and performs the
+/// resulting effects. It is independent of the server type.
 public struct World: Sendable {
-  /// The current moment.
+  /// The current simulated time.
   public internal(set) var now = Instant.start
   /// The links between the servers, and between clients and servers.
   public var network: Network
-  /// What has occurred so far.
+  /// The counts of notable events so far.
   public var coverage = Coverage()
-  /// The outcomes of membership changes that were reported to administrators, the latest last.
+  /// The outcomes of membership changes that were reported to administrators, oldest first.
   public internal(set) var outcomes: [ChangeOutcome] = []
-  /// The outcomes of leadership transfers that were reported to administrators, the latest last.
+  /// The outcomes of leadership transfers that were reported to administrators, oldest first.
   public internal(set) var transferOutcomes: [TransferOutcome] = []
-  /// Whether a server's events share a sync, if they happen at the same moment or while the last sync is under way.
-  /// Otherwise each event that writes to the disk has a sync of its own.
+  /// Whether a server's events share a sync when they occur at the same instant or during the previous sync. If false,
+  /// each event that writes to disk has its own sync.
   ///
-  /// The effects of such events are performed together, as those of a resumption. The rules of a `CheckedCluster`
-  /// compare the effects of a step with the event that caused them, so it plays without group commit.
+  /// The effects of grouped events are performed together in a `resumption` step. `CheckedCluster` does not use group
+  /// commit, because its rules match the effects of each step to the event that caused them.
   public var groupCommit = false
-  /// With `groupCommit`: orders a group's effects, given the server's status when all its earlier effects had been
-  /// performed. `GroupCommit.schedule(after:)` is the order of the real cluster. Nil performs the shared sync first.
+  /// Orders a group's effects when `groupCommit` is enabled, given the server's status when it last had no pending
+  /// effects. The real cluster uses `GroupCommit.schedule(after:)`. If nil, the shared write and sync come first.
   public var groupSchedule: (@Sendable (GroupCommit, _ durable: Status?) -> [Effect])?
-  /// All events so far, if a trace is kept.
+  /// The trace of the run, or nil if tracing is disabled.
   public var trace: Trace?
 
-  /// The machines of all servers, in the order of their names.
+  /// The machines of all servers, sorted by identifier.
   var machines: [Machine]
   var queue = EventQueue()
   /// The only source of randomness.
   public var random: Random
-  /// What went over each link so far, by the link's place.
+  /// The usage of each link, indexed as in `LinkPlaces`.
   var usage: [LinkUsage]
   /// The clients' retry timers.
   var retryAlarms: [Alarm] = []
@@ -47,26 +47,26 @@ public struct World: Sendable {
   /// All servers, running or not.
   public var servers: ServerSet { ServerSet(first: machines.count) }
 
-  /// The servers that run, including those that are paused.
+  /// The running servers, including paused ones.
   public var running: ServerSet {
     servers.reduce(into: []) { if machines[$1.position].isUp { $0.insert($1) } }
   }
 
-  /// The index up to which a server's state machine has applied the log since the server started.
+  /// Returns the index of the last entry that a server's state machine has applied since the server started.
   public func applied(by id: ServerID) -> Index { stateMachine(of: id).applied }
 
-  /// A server's state machine.
+  /// Returns a server's state machine.
   public func stateMachine(of id: ServerID) -> DigestMachine { machines[id.position].applier.machine }
 
-  /// Why a state machine could not restore a snapshot, in words, or nil.
+  /// Returns the error message if a server's state machine failed to restore a snapshot.
   public func complaint(of id: ServerID) -> String? { machines[id.position].applier.complaint }
 
-  /// What was sent from one server to another so far.
+  /// Returns the traffic that one server has sent to another.
   public func traffic(from sender: ServerID, to receiver: ServerID) -> Traffic {
     usage[network.places.link(from: sender, to: receiver)].traffic
   }
 
-  /// When the timer of a server runs out, or nil if it does not run.
+  /// Returns when a server's timer expires, or nil if it is not armed.
   public func deadline(of timer: Timer, at id: ServerID) -> Instant? {
     guard let slot = machines[id.position].alarms.slot(of: timer) else { return nil }
     let deadline = machines[id.position].alarms[slot].deadline
@@ -75,19 +75,19 @@ public struct World: Sendable {
 
   // MARK: Events
 
-  /// What a server or a client has to handle.
+  /// An event for a server or client to handle.
   @usableFromInline
   enum Occurrence {
-    /// A server has to handle this.
+    /// An event for a server.
     case server(Step.Event, ServerID)
     /// A response arrives at a client.
     case response(Response, from: ServerID, to: ClientID)
-    /// A client's retry timer runs out.
+    /// A client's retry timer expires.
     case retry(ClientID)
   }
 
-  /// Lets time pass up to the next event that a server or a client handles, or up to `end` if there is none before it.
-  /// Without an end no time passes then.
+  /// Advances time to the next event for a server or client. If there is none by `end`, advances to `end` (unless it is
+  /// `distantFuture`) and returns nil.
   @usableFromInline
   mutating func next(until end: Instant) -> Occurrence? {
     while let time = queue.nextTime, time <= end {
@@ -98,7 +98,7 @@ public struct World: Sendable {
     return nil
   }
 
-  /// The result is nil where there is nothing to handle: the message's receiver is down, the timer was restarted.
+  /// Processes a queued event. Returns nil if there is nothing to deliver, for example because the receiver is down.
   private mutating func process(_ event: Event) -> Occurrence? {
     switch event {
     case .arrival(let envelope): arrive(envelope)
@@ -112,8 +112,8 @@ public struct World: Sendable {
   }
 
   private mutating func work(of id: ServerID) -> Occurrence? {
-    // After a crash this event may belong to the earlier run of the state machine: then it has nothing to finish, or
-    // finishes its successor's work early.
+    // After a crash, this event may be left over from the previous state machine. It then either does nothing or
+    // completes a task of the new state machine early.
     finishWork(of: id)
     planWork(of: id)
     return nil
@@ -160,16 +160,16 @@ public struct World: Sendable {
   }
 }
 
-/// What went over a link so far.
+/// The usage statistics and transmit queue of a link.
 struct LinkUsage: Hashable, Sendable {
-  /// All that was sent.
+  /// The total traffic sent.
   var traffic = Traffic()
-  /// The number of the last message that arrived.
+  /// The highest message number that has arrived.
   private var lastArrived = -1
-  /// When the last byte leaves that was sent over a slow link.
+  /// When the link finishes transmitting its queued messages, if its bandwidth is limited.
   private var departure = Instant.start
 
-  /// Counts a message that arrives, and returns whether it was sent before one that has arrived already.
+  /// Records an arrival, and returns whether a later message has already arrived.
   mutating func isReordered(_ number: Int) -> Bool {
     guard number < lastArrived else {
       lastArrived = number
@@ -178,7 +178,7 @@ struct LinkUsage: Hashable, Sendable {
     return true
   }
 
-  /// When a message leaves: after those that were sent before it.
+  /// Queues a message behind earlier ones, and returns when its transmission ends.
   mutating func leave(at now: Instant, taking nanoseconds: Int64) -> Instant {
     departure = max(now, departure).later(by: nanoseconds)
     return departure

@@ -1,10 +1,10 @@
 import KeyValue
 import Linearizability
 
-// The simulator records commands and results as bytes. The linearizability checker needs what the bytes stand for.
+// The simulator records commands and results as bytes. These initializers decode them for the linearizability checker.
 
 extension KeyValueModel.Input {
-  /// The operation that the bytes of a command stand for.
+  /// Decodes a store command.
   public init(_ bytes: [UInt8]) {
     switch try? StoreCommand(bytes) {
     case .get(let key): self = .get(text(key.utf8))
@@ -19,7 +19,7 @@ extension KeyValueModel.Input {
 }
 
 extension KeyValueModel.Output {
-  /// The answer that the bytes of a result stand for. A result that the model does not know fits no state.
+  /// Decodes a store result. A result that the model does not support becomes a placeholder that fails the check.
   public init(_ bytes: [UInt8]) {
     switch try? StoreResult(bytes) {
     case .value(let value): self = .value(value.map { text($0) })

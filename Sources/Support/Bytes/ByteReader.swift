@@ -1,10 +1,11 @@
-/// Reads numbers and byte strings from untrusted bytes, from the first to the last.
+/// Reads integers and byte strings sequentially from untrusted input.
 ///
-/// No length that the bytes claim is trusted: what is not there is an error, and no more memory is used than they take.
+/// Every length is checked against the remaining input. Reading past the end throws, and the reader never allocates
+/// more memory than the size of the input.
 @usableFromInline
 package struct ByteReader {
   @usableFromInline let all: ArraySlice<UInt8>
-  /// So many of them were read.
+  /// The number of bytes consumed so far.
   @usableFromInline var offset = 0
 
   package init(_ bytes: ArraySlice<UInt8>) {
@@ -26,19 +27,19 @@ package struct ByteReader {
     return all.withUnsafeBufferPointer { Array($0[start..<start + count]) }
   }
 
-  /// The next bytes, where they are.
+  /// Consumes the next `count` bytes and returns them without copying.
   package mutating func slice(_ count: Int) throws(Undecodable) -> ArraySlice<UInt8> {
     let start = all.startIndex + (try advance(by: count))
     return all[start..<start + count]
   }
 
-  /// All bytes that are left.
+  /// Consumes and returns all remaining bytes.
   package mutating func remainder() -> [UInt8] {
     defer { offset = all.count }
     return Array(copying: all.dropFirst(offset))
   }
 
-  /// Goes past so many bytes, and returns the offset of the first.
+  /// Skips `count` bytes and returns the offset of the first one.
   @inlinable
   mutating func advance(by count: Int) throws(Undecodable) -> Int {
     guard count <= all.count - offset else { throw Undecodable("the data is truncated") }
@@ -48,17 +49,17 @@ package struct ByteReader {
 }
 
 extension [UInt8] {
-  /// A copy of some bytes. `Array(bytes)` first asks the runtime whether the two can share their memory.
+  /// Copies a slice. This avoids the runtime check for shareable storage that `Array(bytes)` performs.
   @inlinable
   package init(copying bytes: ArraySlice<UInt8>) { self = bytes.withUnsafeBufferPointer { Array($0) } }
 
-  /// Adds a number, the lowest byte first.
+  /// Appends an integer in little-endian order.
   @inlinable
   package mutating func append(number: some FixedWidthInteger) {
     Swift.withUnsafeBytes(of: number.littleEndian) { append(contentsOf: $0.assumingMemoryBound(to: UInt8.self)) }
   }
 
-  /// Writes a number over four bytes, the lowest first.
+  /// Overwrites the four bytes at `place` with an integer in little-endian order.
   package mutating func replace(number: UInt32, at place: Int) {
     precondition(place >= 0 && place <= count - 4)
     withUnsafeMutableBytes { $0.storeBytes(of: number.littleEndian, toByteOffset: place, as: UInt32.self) }
@@ -66,17 +67,17 @@ extension [UInt8] {
 }
 
 extension String {
-  /// The text that bytes are; nil if they are not UTF-8.
+  /// Decodes UTF-8, or returns nil if the bytes are invalid.
   package init?(utf8 bytes: ArraySlice<UInt8>) {
     self.init(decoding: bytes, as: UTF8.self)
-    // What is not UTF-8 is replaced by other characters. To compare is faster than `String(validating:as:)`.
+    // Decoding replaces invalid sequences, so a comparison detects them. This is faster than `String(validating:as:)`.
     guard bytes.allSatisfy({ $0 < 0x80 }) || utf8.elementsEqual(bytes) else { return nil }
   }
 }
 
-/// Bytes are not what they should be.
+/// The error thrown when bytes cannot be decoded.
 public struct Undecodable: Error, Hashable, CustomStringConvertible {
-  /// What is wrong with them.
+  /// The reason why decoding failed.
   public let description: String
 
   @usableFromInline

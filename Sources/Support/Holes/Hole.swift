@@ -2,20 +2,20 @@
   import Synchronization
 #endif
 
-/// A part of a lab that is still to be written. It does nothing but record that a run reached it.
+/// Marks a hole: a function body that the student has yet to write. The call only records that the hole was reached.
 ///
-/// - Parameter name: the lesson and the number of the hole, as in `1.3`.
+/// - Parameter name: the lesson number and hole number, such as `1.3`.
 public func hole(_ name: String) { Holes.reach(name) }
 
-/// A part of a lab that is still to be written, with a harmless value to go on with.
+/// Marks a hole in a function that returns a value. It returns `harmless` so that the run can continue.
 public func hole<Value>(_ name: String, _ harmless: Value) -> Value {
   hole(name)
   return harmless
 }
 
-/// The holes that runs of this process reached.
+/// Tracks which holes this process has reached.
 public enum Holes {
-  /// The holes reached so far, the lowest number first.
+  /// The holes reached so far, in ascending order.
   public static var reached: [String] {
     names.sorted { numbers(in: $0).lexicographicallyPrecedes(numbers(in: $1)) }
   }
@@ -25,12 +25,12 @@ public enum Holes {
   }
 
   #if hasFeature(Embedded)
-    // A page has one thread.
+    // The WebAssembly build is single-threaded.
     nonisolated(unsafe) private static var names: Set<String> = []
 
     fileprivate static func reach(_ name: String) { names.insert(name) }
 
-    /// Forgets the holes reached so far.
+    /// Clears the list of reached holes.
     public static func forget() { names = [] }
   #else
     private static let all = Mutex<Set<String>>([])
@@ -38,7 +38,7 @@ public enum Holes {
 
     fileprivate static func reach(_ name: String) { all.withLock { _ = $0.insert(name) } }
 
-    /// Forgets the holes reached so far.
+    /// Clears the list of reached holes.
     public static func forget() { all.withLock { $0 = [] } }
   #endif
 }

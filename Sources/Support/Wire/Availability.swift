@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What lesson 7 adds to messages, answers and settings.
+// Encodings of the messages, replies and settings that lesson 7 adds.
 
 extension PreVote: WireValue {
   package func encode(into bytes: inout [UInt8]) {

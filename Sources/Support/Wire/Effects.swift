@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What a server asks of its host.
+// Encodings of effects.
 
 extension Effect: WireValue {
   package func encode(into bytes: inout [UInt8]) {
@@ -53,10 +53,10 @@ extension Effect: WireValue {
 }
 
 extension ByteReader {
-  /// The longest duration of a timer: some decades. Hosts add it to the present time.
+  /// The maximum duration of a timer. It is limited to decades so that a host can add it to the current time.
   private static var maxTimeout: Duration { .seconds(Int64(1) << 31) }
 
-  /// Reads from which range the duration of a timer is drawn.
+  /// Reads the duration range of a timer.
   mutating func timeout() throws(Undecodable) -> ClosedRange<Duration> {
     let range: ClosedRange<Duration> = try value()
     guard range.upperBound <= Self.maxTimeout else { throw Undecodable("a timer duration exceeds the maximum") }

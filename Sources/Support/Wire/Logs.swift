@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What is in a log, and what replaces its beginning.
+// Encodings of log entries, configurations and snapshots.
 
 extension Configuration: WireValue {
   package func encode(into bytes: inout [UInt8]) {

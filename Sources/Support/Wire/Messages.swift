@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What servers send to each other.
+// Encodings of the messages between servers.
 
 extension Message: WireValue {
   package func encode(into bytes: inout [UInt8]) {
@@ -45,7 +45,7 @@ extension Message: WireValue {
 }
 
 extension [UInt8] {
-  /// Adds a case of an enumeration, and the value that it holds.
+  /// Appends an enum case's tag and its payload.
   package mutating func encode(_ kind: UInt8, _ value: some WireValue) {
     append(kind)
     value.encode(into: &self)

@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// Numbers and names: terms, indexes, servers, clients, durations.
+// Encodings of terms, indexes, identifiers and durations.
 
 extension Term: WireValue {
   package func encode(into bytes: inout [UInt8]) { bytes.append(number: number) }
@@ -59,7 +59,7 @@ extension Timer: WireValue {
   package init(from reader: inout ByteReader) throws(Undecodable) { self.init(try reader.text()) }
 }
 
-/// Seconds and attoseconds. A duration on the wire is not negative, and no longer than a session can last.
+/// Encoded as seconds and attoseconds. A valid duration is between zero and the maximum session lifetime.
 extension Duration: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     bytes.append(number: components.seconds)

@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What lesson 8 adds to messages, requests and settings.
+// Encodings of the messages, requests and settings that lesson 8 adds.
 
 extension ConfirmLeadership: WireValue {
   package func encode(into bytes: inout [UInt8]) {

@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What a server shows of itself, and how it answers to those who are not servers.
+// Encodings of a server's status and of its replies to the host and to administrators.
 
 extension Role: WireValue {
   package func encode(into bytes: inout [UInt8]) {

@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-// What clients and servers send to each other.
+// Encodings of the messages between clients and servers.
 
 extension Request: WireValue {
   package func encode(into bytes: inout [UInt8]) {

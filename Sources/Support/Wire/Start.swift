@@ -1,9 +1,9 @@
 import Bytes
 import Vocabulary
 
-// What a server is started with, and why it cannot start.
+// Encodings of a server's startup arguments and startup errors.
 
-/// The files stand in the order of their names.
+/// The files are encoded in order of name.
 extension DiskImage: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     kept.encode(into: &bytes)
@@ -134,7 +134,7 @@ extension SessionLimits: WireValue {
 }
 
 extension [UInt8] {
-  /// Adds a limit, or that there is none.
+  /// Appends an optional limit.
   fileprivate mutating func encode(limit: Int?) {
     (limit != nil).encode(into: &self)
     if let limit { encode(size: limit) }
@@ -142,6 +142,6 @@ extension [UInt8] {
 }
 
 extension ByteReader {
-  /// Reads a limit; nil if there is none.
+  /// Reads an optional limit.
   fileprivate mutating func limit() throws(Undecodable) -> Int? { try value() as Bool ? try size() : nil }
 }

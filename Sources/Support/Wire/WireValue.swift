@@ -1,74 +1,73 @@
 import Bytes
 
-/// A value of the vocabulary as bytes: what servers send to each other, and to their hosts in other processes.
+/// A type with a binary encoding, used between servers and between a server and a host in another process.
 ///
-/// A value has one form: bytes that can be decoded are those that the value is encoded as. Numbers take eight bytes,
-/// the lowest first; a case of an enumeration is a byte, and what it holds follows; a list, a text and a row of bytes
-/// begin with their length in four bytes.
+/// The encoding is canonical: each value has exactly one valid encoding. Integers take eight bytes, little-endian. An
+/// enum is a one-byte tag followed by its payload. Arrays, strings and byte strings start with a four-byte length.
 ///
-/// A decoder trusts no byte: bytes that are no value are an error, and no length in them is trusted. Terms and indexes
-/// can be any number, as in a message that a server receives: there may be none after it.
+/// Decoders treat their input as untrusted. They check every length and throw on invalid data. Terms and indexes are
+/// not range-checked, so a decoded value may be the maximum integer, which has no successor.
 package protocol WireValue {
-  /// Adds the value's bytes at the end.
+  /// Appends the encoding of the value.
   func encode(into bytes: inout [UInt8])
 
-  /// Reads a value.
+  /// Decodes a value from the reader.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the bytes are invalid.
   init(from reader: inout ByteReader) throws(Undecodable)
 }
 
 extension WireValue {
-  /// The value's bytes.
+  /// The encoding of the value.
   package var encoded: [UInt8] {
     var bytes: [UInt8] = []
-    // Enough for most messages, which would otherwise be moved several times while they grow.
+    // Enough for most messages, which avoids reallocating as the buffer grows.
     bytes.reserveCapacity(192)
     encode(into: &bytes)
     return bytes
   }
 
-  /// The value that is encoded as exactly these bytes.
+  /// Decodes a value that occupies all of the given bytes.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the bytes are invalid.
   package init(decoding bytes: ArraySlice<UInt8>) throws(Undecodable) {
     var reader = ByteReader(bytes)
     self = try reader.value()
     guard reader.isAtEnd else { throw Undecodable("the data has trailing bytes") }
   }
 
-  /// The value that is encoded as exactly these bytes.
+  /// Decodes a value that occupies all of the given bytes.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the bytes are invalid.
   package init(decoding bytes: [UInt8]) throws(Undecodable) { try self.init(decoding: bytes[...]) }
 }
 
-// MARK: Parts of values
+// MARK: Primitives
 
 extension [UInt8] {
-  /// Adds bytes, after their number.
+  /// Appends a length-prefixed byte string.
   ///
-  /// - Precondition: there are fewer than 2^32 of them.
+  /// - Precondition: the length is less than 2^32.
   package mutating func encode(bytes: [UInt8]) {
     append(number: UInt32(bytes.count))
     append(contentsOf: bytes)
   }
 
-  /// Adds a text in UTF-8.
+  /// Appends a string as length-prefixed UTF-8.
   package mutating func encode(text: String) {
     append(number: UInt32(text.utf8.count))
     append(contentsOf: text.utf8)
   }
 
-  /// Adds values, after their number.
+  /// Appends a length-prefixed list of values.
   ///
-  /// - Precondition: there are fewer than 2^32 of them.
+  /// - Precondition: the length is less than 2^32.
   package mutating func encode(list: some Collection<some WireValue>) {
     append(number: UInt32(list.count))
     for value in list { value.encode(into: &self) }
   }
 
-  /// Adds a size or a limit.
+  /// Appends a size or a limit.
   package mutating func encode(size: Int) { append(number: Int64(size)) }
 }
 
@@ -76,20 +75,20 @@ extension ByteReader {
   /// Reads a value.
   package mutating func value<Value: WireValue>() throws(Undecodable) -> Value { try Value(from: &self) }
 
-  /// Reads a size or a limit. It is not negative, and so small that two of them can be added.
+  /// Reads a size or a limit. The result is non-negative and small enough that adding two of them cannot overflow.
   package mutating func size() throws(Undecodable) -> Int {
     let number: UInt64 = try number()
     guard number <= UInt64(Int.max / 2) else { throw Undecodable("the size \(number) is too large") }
     return Int(number)
   }
 
-  /// Reads bytes that follow their number.
+  /// Reads a length-prefixed byte string.
   package mutating func byteString() throws(Undecodable) -> [UInt8] {
     let length: UInt32 = try number()
     return try bytes(Int(clamping: length))
   }
 
-  /// Reads a text.
+  /// Reads a length-prefixed UTF-8 string.
   package mutating func text() throws(Undecodable) -> String {
     guard let text = String(validating: try byteString(), as: UTF8.self) else {
       throw Undecodable("a string is not valid UTF-8")
@@ -97,7 +96,7 @@ extension ByteReader {
     return text
   }
 
-  /// Reads values that follow their number. No memory is set aside for values that are not there.
+  /// Reads a length-prefixed list of values. It does not reserve memory based on the untrusted length.
   package mutating func list<Value: WireValue>() throws(Undecodable) -> [Value] {
     let length: UInt32 = try number()
     var values: [Value] = []
@@ -105,7 +104,7 @@ extension ByteReader {
     return values
   }
 
-  /// The complaint about a byte that stands for no case.
+  /// Returns the error for an unknown enum tag.
   package func noCase(_ byte: UInt8, of kind: String) -> Undecodable { Undecodable("\(byte) is not a valid \(kind)") }
 }
 

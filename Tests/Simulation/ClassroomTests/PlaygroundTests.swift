@@ -25,7 +25,7 @@ struct PlaygroundTests {
     }
 
     @discardableResult
-    mutating func execute(_ order: String, times: Int = 1) -> Int { playground.execute(order, times: times) }
+    mutating func execute(_ command: String, times: Int = 1) -> Int { playground.execute(command, times: times) }
 
     var text: String { String(decoding: lines.bytes.withLock { $0 }, as: UTF8.self) }
 
@@ -63,7 +63,7 @@ struct PlaygroundTests {
     let run = Recording(servers: 3) { _ in }
     var played = Playground<Durable<AvailableServer>>.ofLesson(servers: 3, seed: 1, trace: Trace(run, servers: 3))
     for command in ["start all", "fire S1 election", "deliver all", "fire S1 quorum check"] {
-      #expect(played.execute(command) == 1, "\(order)")
+      #expect(played.execute(command) == 1, "\(command)")
     }
   }
 
@@ -93,13 +93,13 @@ struct PlaygroundTests {
     // The client retries, and knows its leader from then on.
     for command in ["run 1000", "deliver all", "put S1 two"] { played.execute(command) }
     for command in ["copy C1 S1", "deliver C1 S1", "deliver S1 S2", "deliver S2 S1", "lose S1 C1"] {
-      #expect(played.execute(command) == 1, "\(order)")
+      #expect(played.execute(command) == 1, "\(command)")
     }
     let text = String(decoding: lines.bytes.withLock { $0 }, as: UTF8.self)
     #expect(text.matches(of: /"is":"lose"/).count == 2)
   }
 
-  @Test("what cannot be done now, and what is no order, changes nothing")
+  @Test("invalid and impossible commands change nothing")
   func refusals() {
     var played = Played()
     let before = played.text
@@ -108,7 +108,7 @@ struct PlaygroundTests {
       "fly S1", "crash S0",
     ]
     for command in orders {
-      #expect(played.execute(command) == 0, "\(order)")
+      #expect(played.execute(command) == 0, "\(command)")
     }
     #expect(played.text == before)
     #expect(played.execute("crash S1") == 1)

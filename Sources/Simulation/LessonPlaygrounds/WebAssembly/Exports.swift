@@ -2,43 +2,43 @@ import Playground
 import Simulator
 import Vocabulary
 
-// What a page calls. The module has the servers of one lesson, so `ofLesson` can mean no others.
+// The functions that the web page calls. A module contains only one lesson, so `ofLesson` is unambiguous.
 
-nonisolated(unsafe) private var executeCommand: ((_ order: String, _ times: Int) -> Int)?
-/// Where the page writes its orders.
+nonisolated(unsafe) private var executeCommand: ((_ command: String, _ times: Int) -> Int)?
+/// The buffer into which the page writes a command.
 nonisolated(unsafe) private let input = UnsafeMutablePointer<UInt8>.allocate(capacity: maxCommandBytes)
-/// What was recorded since the last call.
+/// The lines recorded by the last call.
 nonisolated(unsafe) private var output: [UInt8] = []
 private let maxCommandBytes = 256
 
-/// Begins a run with servers S1 to S`servers`. False, and nothing changes, if there cannot be this many.
+/// Starts a run with servers S1 through S`servers`. Returns false and changes nothing if the count is out of range.
 @_cdecl("begin")
 public func begin(seed: UInt64, servers: Int32) -> Bool {
   guard ServerID.allowedNumbers.contains(Int(servers)) else { return false }
   output = []
   let trace = Trace(Recording(servers: Int(servers)) { output += $0 }, servers: Int(servers))
   var playground = Playground.ofLesson(servers: Int(servers), seed: seed, trace: trace)
-  executeCommand = { order, times in playground.execute(order, times: times) }
+  executeCommand = { command, times in playground.execute(command, times: times) }
   return true
 }
 
-/// Where an order is to be written, in at most 256 bytes.
+/// Returns the command buffer, which has room for 256 bytes.
 @_cdecl("order")
 public func order() -> UnsafeMutablePointer<UInt8> { input }
 
-/// Carries out the order of this length, as often as it is asked for. Returns how often it could be carried out.
+/// Executes the `length`-byte command in the buffer up to `times` times. Returns the number of executions.
 @_cdecl("obey")
 public func obey(length: Int32, times: Int32) -> Int32 {
   output.removeAll(keepingCapacity: true)
   guard (0...maxCommandBytes).contains(Int(length)) else { return 0 }
-  let order = String(decoding: UnsafeBufferPointer(start: input, count: Int(length)), as: UTF8.self)
-  return Int32(executeCommand?(order, Int(times)) ?? 0)
+  let command = String(decoding: UnsafeBufferPointer(start: input, count: Int(length)), as: UTF8.self)
+  return Int32(executeCommand?(command, Int(times)) ?? 0)
 }
 
-/// The lines that were recorded since the run began, or by the last order.
+/// Returns the lines recorded by the last call to `begin` or `obey`.
 @_cdecl("recorded")
 public func recorded() -> UnsafePointer<UInt8>? { output.withUnsafeBufferPointer { $0.baseAddress } }
 
-/// How many bytes they have.
+/// Returns the length of the recorded lines, in bytes.
 @_cdecl("recorded_length")
 public func recordedLength() -> Int32 { Int32(output.count) }

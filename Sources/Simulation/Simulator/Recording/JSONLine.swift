@@ -1,26 +1,26 @@
 import Vocabulary
 
-/// A JSON object on a line of its own, written from left to right.
+/// A builder for a single-line JSON object.
 ///
-/// It is made of bytes, not of strings: a page plays a hundred thousand events a second, each with several lines.
+/// It writes bytes instead of strings for speed, because the browser playground records several lines for every event.
 struct JSONLine {
-  /// Who a line is about.
+  /// The subject of a line.
   enum Actor: Hashable {
     case server(ServerID)
     case client(ClientID)
   }
 
   private var bytes: [UInt8] = []
-  /// The server or the client that the line is about, or nil if it is about the network, or the whole run.
+  /// The server or client that the line is about, or nil if it is about the network or the whole run.
   let actor: Actor?
 
-  /// A line about something that a server did, or that happened to it.
+  /// Starts a line about a server.
   init(_ kind: StaticString, by server: ServerID) { self.init(kind, actor: .server(server)) }
 
-  /// A line about something that a client did, or that happened to it.
+  /// Starts a line about a client.
   init(_ kind: StaticString, by client: ClientID) { self.init(kind, actor: .client(client)) }
 
-  /// A line about the network, or the whole run.
+  /// Starts a line about the network or the whole run.
   init(_ kind: StaticString) { self.init(kind, actor: nil) }
 
   private init(_ kind: StaticString, actor: Actor?) {
@@ -31,7 +31,7 @@ struct JSONLine {
     quote(kind)
   }
 
-  /// The line as it stands in a file, after a line about this server or client: the same one is not named again.
+  /// Completes the line and returns its bytes. The `by` field is omitted if the actor equals `last`.
   consuming func finished(after last: Actor? = nil) -> [UInt8] {
     if let actor, actor != last {
       key("by")
@@ -56,21 +56,21 @@ struct JSONLine {
     return self
   }
 
-  /// The name of a server, or null.
+  /// Adds a member whose value is a server's name, or null.
   consuming func with(_ name: StaticString, _ server: ServerID?) -> JSONLine {
     key(name)
     if let server { self.name(.server(server)) } else { bytes += "null".utf8 }
     return self
   }
 
-  /// The name of a client.
+  /// Adds a member whose value is a client's name.
   consuming func with(_ name: StaticString, _ client: ClientID) -> JSONLine {
     key(name)
     self.name(.client(client))
     return self
   }
 
-  /// A list, whose values `write` adds.
+  /// Adds a member whose value is an array. `write` adds the elements.
   consuming func with(_ name: StaticString, _ write: (inout JSONLine) -> Void) -> JSONLine {
     key(name)
     list(write)
@@ -79,7 +79,7 @@ struct JSONLine {
 
   // MARK: Values
 
-  /// Adds a list, whose values `write` adds.
+  /// Adds an array. `write` adds the elements.
   mutating func list(_ write: (inout JSONLine) -> Void) {
     separate()
     bytes.append(UInt8(ascii: "["))
@@ -87,13 +87,13 @@ struct JSONLine {
     bytes.append(UInt8(ascii: "]"))
   }
 
-  /// Adds a number. None in a recording is negative.
+  /// Adds a number. Recordings contain no negative numbers.
   mutating func number(_ number: some BinaryInteger) {
     separate()
     digits(of: UInt64(clamping: number))
   }
 
-  /// Adds the name of a server or a client, `S1` or `C1`.
+  /// Adds the name of a server or client, such as `S1` or `C1`.
   mutating func name(_ actor: Actor) {
     separate()
     bytes.append(UInt8(ascii: "\""))
@@ -108,13 +108,13 @@ struct JSONLine {
     bytes.append(UInt8(ascii: "\""))
   }
 
-  /// Adds words. No `<` is left in them, so that they can stand in a page.
+  /// Adds a string. It also escapes `<`, so that the JSON can be embedded in HTML.
   mutating func string(_ words: String) {
     separate()
     bytes.append(UInt8(ascii: "\""))
     var words = words
     words.withUTF8 { text in
-      // Few words need it.
+      // Most strings need no escaping.
       if text.contains(where: Self.isSpecial) { escape(text) } else { bytes.append(contentsOf: text) }
     }
     bytes.append(UInt8(ascii: "\""))
@@ -161,7 +161,7 @@ struct JSONLine {
     bytes.append(UInt8(ascii: "\""))
   }
 
-  /// Adds a comma, unless the value is the first one here.
+  /// Adds a comma unless the value is the first in its object or array, or follows a key.
   private mutating func separate() {
     switch bytes.last {
     case UInt8(ascii: "{"), UInt8(ascii: "["), UInt8(ascii: ":"): break

@@ -1,13 +1,13 @@
 import Vocabulary
 
-/// What a recording has written of a server's state so far, so that it writes no more than what changes.
+/// The last recorded state of a server. A recording compares against it to write only the changes.
 struct RecordedState: Hashable, Sendable {
   let view: ServerView
   let entries: [Entry]
 
   private var firstIndex: Int { min(view.base.index.place, .max / 2) + 1 }
 
-  /// The line that leads from an earlier state to this one, or nil if nothing has changed that a person can see.
+  /// Returns a line with the changes since `earlier`, or nil if there are none.
   func line(for id: ServerID, since earlier: RecordedState?) -> JSONLine? {
     guard self != earlier else { return nil }
     let before = earlier?.view
@@ -48,7 +48,7 @@ struct RecordedState: Hashable, Sendable {
     }
   }
 
-  /// Adds the index up to which the log is as it was, and the entries after it, each as its term and its content.
+  /// Adds the last index of the unchanged log prefix, and the term and content of each entry after it.
   private func line(_ line: consuming JSONLine, withLogSince earlier: RecordedState?) -> JSONLine {
     let kept = lastCommonIndex(with: earlier)
     return line.with("kept", kept).with("added") { line in

@@ -1,20 +1,19 @@
 import Vocabulary
 
-/// A run as data, for a page that shows it: a line of JSON for everything that happens, and for every state that a
-/// server reaches.
+/// Records a run as JSON Lines for the browser viewer, with one line per event, effect and state change.
 ///
-/// `is` says what a line is about, `by` which server or client, and `at` when it happened, in nanoseconds of simulated
-/// time; a line without `at` or `by` has those of the line before. A line about a server's state has only what has
-/// changed. `Notes/reference/pages.md` lists all lines.
+/// In each line, `is` is the kind of record, `by` is the server or client, and `at` is the simulated time in
+/// nanoseconds. If `at` or `by` is missing, it is the same as in the previous line. A state line contains only the
+/// fields that changed. `Notes/reference/pages.md` documents the format.
 public struct Recording: Sendable {
-  /// Is called with every line as it is written, with that of an event before the event is handled.
+  /// Called with each line as it is written. An event's line is written before the event is handled.
   private let write: @Sendable ([UInt8]) -> Void
-  /// The number of the message that arrives, until its receiver handles it. A message that a script made up has none.
+  /// The number of the message being delivered. Nil for a message that a test constructed.
   var arriving: Int?
   private var moment: Instant?
-  /// The server or the client that the last line was about.
+  /// The subject of the previous line.
   private var actor: JSONLine.Actor?
-  /// The words of the last message that was sent. The next one often has the same.
+  /// The description of the last sent message. It is omitted from the next line if it is the same.
   private var lastWords = ""
   private var states: [RecordedState?]
   private var cutLinks: [Connection] = []
@@ -24,24 +23,23 @@ public struct Recording: Sendable {
     let receiver: ServerID
   }
 
-  /// A recording of a run of this many servers, which has just begun. `write` receives its lines, each of which ends
-  /// with a line feed.
+  /// Starts a recording of a cluster of `count` servers. `write` receives each line, including its trailing newline.
   public init(servers count: Int, write: @escaping @Sendable ([UInt8]) -> Void) {
     self.write = write
     states = Array(repeating: nil, count: count)
     write(JSONLine("run").with("format", 1).with("servers", count).finished())
   }
 
-  /// Writes what a person can ask of the servers besides, a verb each.
+  /// Records the verbs of the additional playground commands that these servers support.
   public func add(orders: [String]) {
     write(JSONLine("orders").with("verbs") { line in for verb in orders { line.string(verb) } }.finished())
   }
 
-  /// Writes that the run broke a rule.
+  /// Records a rule violation.
   ///
   /// - Parameters:
-  ///   - drawing: shows it in lines of text.
-  ///   - moment: that of the event that broke the rule; nil if the run as a whole did.
+  ///   - drawing: a text diagram of the violation.
+  ///   - moment: the time of the offending event, or nil if no single event caused the violation.
   public func fail(
     property: String, section: String, explanation: String, drawing: String? = nil, causedAt moment: Instant? = nil
   ) {
@@ -51,7 +49,7 @@ public struct Recording: Sendable {
     write(line.finished())
   }
 
-  /// Writes what happened, unless the state that follows says the same. Its words are those of the chart.
+  /// Records an event or effect, using the chart's description. Records that the next state line implies are skipped.
   mutating func add(_ happening: Trace.Happening, at time: Instant, in chart: Chart) {
     if case .crashed(let id) = happening { states[id.position] = nil }
     if let (line, words) = happening.sending {
@@ -63,7 +61,7 @@ public struct Recording: Sendable {
     arriving = nil
   }
 
-  /// Writes what has changed of a server.
+  /// Records the changes to a server's state.
   mutating func add(_ view: ServerView, entries: [Entry], of id: ServerID) {
     let state = RecordedState(view: view, entries: entries)
     guard let line = state.line(for: id, since: states[id.position]) else { return }
@@ -71,7 +69,7 @@ public struct Recording: Sendable {
     add(line)
   }
 
-  /// Writes which links between servers are cut, if others are than before.
+  /// Records the set of cut links between servers, if it has changed.
   mutating func add(_ network: Network, of servers: ServerSet) {
     let cut = servers.flatMap { sender in
       servers.filter { $0 != sender && network[sender, $0].isCut }.map { Connection(sender: sender, receiver: $0) }

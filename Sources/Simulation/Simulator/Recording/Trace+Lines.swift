@@ -1,14 +1,14 @@
 import Vocabulary
 
 extension Trace.Happening {
-  /// The line of a recording for it, or nil where the server's next state says it. Most lines need no words of the
-  /// chart.
+  /// Returns the recording line for this event or effect, or nil if another line covers it. The description is computed
+  /// lazily, because most lines do not need it.
   func line(arriving number: Int?, in chart: Chart) -> JSONLine? {
     var words: String { chart.words(for: self) }
     return switch self {
     case .met(let event, let id): event.line(at: id, arriving: number, in: chart)
     case .fired(let timer, let id): JSONLine("timeout", by: id).with("timer", timer.name).with("text", words)
-    // The words of a message follow (`sending`).
+    // Sent messages are handled by `sending`.
     case .became, .sent, .clientMessageSent: nil
     case .answered(_, let id), .compacted(_, let id), .changed(_, let id), .announced(_, let id), .restored(_, let id):
       JSONLine("effect", by: id).with("text", words)
@@ -26,7 +26,7 @@ extension Trace.Happening {
     }
   }
 
-  /// If it is that a message is sent: the line for it, and the words that belong to the line.
+  /// The line and description for a sent message, or nil for any other record.
   var sending: (line: JSONLine, words: String)? {
     switch self {
     case .sent(let envelope):
@@ -46,7 +46,7 @@ extension Trace.Happening {
     }
   }
 
-  /// What happens at clients, or between clients and servers.
+  /// Returns the line for an event that involves a client.
   private func clientLine(arriving number: Int?, in chart: Chart) -> JSONLine? {
     var words: String { chart.words(for: self) }
     return switch self {
@@ -85,7 +85,7 @@ extension JSONLine {
     with(name, moment.nanoseconds)
   }
 
-  /// The number of a message that was sent. Of one that a script made up `describe` says everything.
+  /// Adds the message's number. A message that a test constructed has no number, so `describe` adds its details.
   fileprivate consuming func with(
     messageNumbered number: Int?, orElse describe: (consuming JSONLine) -> JSONLine
   ) -> JSONLine {
