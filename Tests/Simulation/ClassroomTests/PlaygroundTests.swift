@@ -103,11 +103,11 @@ struct PlaygroundTests {
   func refusals() {
     var played = Played()
     let before = played.text
-    let orders = [
+    let commands = [
       "", "crash", "crash S9", "start S1", "start all", "deliver 99", "deliver S1 S1", "run", "run -1", "fire S1 tea",
       "fly S1", "crash S0",
     ]
-    for command in orders {
+    for command in commands {
       #expect(played.execute(command) == 0, "\(command)")
     }
     #expect(played.text == before)
