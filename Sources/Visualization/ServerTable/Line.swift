@@ -1,8 +1,8 @@
 import Console
 
-/// How a piece of text looks, where there are colours.
+/// The color and weight of text on a terminal.
 package struct Look: Hashable, Sendable {
-  /// The numbers that a terminal knows it by; nothing for plain text.
+  /// The ANSI SGR parameters; empty for plain text.
   package let code: String
 
   package static let plain = Look(code: "")
@@ -13,20 +13,20 @@ package struct Look: Hashable, Sendable {
   package static let bad = Look(code: "1;31")
   package static let notice = Look(code: "36")
 
-  /// An entry of this term: each term has another colour than the one before. What is committed is bold.
+  /// The style of a log entry. Consecutive terms have different colors, and committed entries are bold.
   package static func entry(of term: UInt64, isCommitted: Bool) -> Look {
     let colours = [36, 33, 35, 32]
     return Look(code: "\(isCommitted ? "1;" : "")\(colours[Int(term % UInt64(colours.count))])")
   }
 }
 
-/// A line of a picture. What is in it takes one column for each character.
+/// A line of styled text in which every character is one column wide.
 package struct Line: Hashable, Sendable {
   private struct Span: Hashable, Sendable {
     let text: String
     let look: Look
 
-    /// A space has no colour.
+    /// Whether the span contains only spaces, which need no escape codes.
     var isBlank: Bool { text.allSatisfy { $0 == " " } }
   }
 
@@ -36,36 +36,36 @@ package struct Line: Hashable, Sendable {
     add(text, look)
   }
 
-  /// How many columns it takes.
+  /// The width in columns.
   package var width: Int { spans.reduce(0) { $0 + $1.text.count } }
 
-  /// The text alone.
+  /// The text without styles.
   package var text: String { spans.map(\.text).joined() }
 
-  /// The text, with what a terminal needs to show it in colours.
+  /// The text with ANSI escape codes.
   package var colouredText: String {
     spans.map { $0.look == .plain || $0.isBlank ? $0.text : "\u{1B}[\($0.look.code)m\($0.text)\u{1B}[0m" }.joined()
   }
 
-  /// Adds a text at the end.
+  /// Appends text.
   package mutating func add(_ text: String, _ look: Look = .plain) {
     if !text.isEmpty { spans.append(Span(text: text.inKnownCharacters, look: look)) }
   }
 
-  /// Adds a text in a column of its own, which is so wide. What does not fit is cut off.
+  /// Appends text, left-aligned in a column of the given width and truncated to fit.
   package mutating func add(_ text: String, _ look: Look = .plain, in width: Int) {
     add(text.cut(to: width).padded(to: width), look)
   }
 
-  /// Adds a text at the right of a column of its own.
+  /// Appends text, right-aligned in a column of the given width.
   package mutating func add(_ text: String, _ look: Look = .plain, atRightOf width: Int) {
     add(text.cut(to: width).alignedRight(in: width), look)
   }
 
-  /// Adds another line at the end.
+  /// Appends another line.
   package static func += (line: inout Line, other: Line) { line.spans += other.spans }
 
-  /// The line, cut off at a column.
+  /// Returns the line truncated to `width` columns.
   package func cut(to width: Int) -> Line {
     var rest = width
     var line = Line()
@@ -78,7 +78,7 @@ package struct Line: Hashable, Sendable {
 }
 
 extension String {
-  /// The text in characters that every terminal has, and shows in one column each.
+  /// The text with characters replaced that a terminal might lack or not draw one column wide.
   fileprivate var inKnownCharacters: String {
     guard contains(where: { !$0.isKnown }) else { return self }
     return reduce(into: "") { text, character in
@@ -98,7 +98,7 @@ extension String {
 }
 
 extension Character {
-  /// Whether it is ASCII that can be seen, a line of a box, or the sign before a section.
+  /// Whether the character is printable ASCII, a box-drawing character or the section sign.
   package var isKnown: Bool {
     guard let scalar = unicodeScalars.first, unicodeScalars.count == 1 else { return false }
     return (0x20...0x7E).contains(scalar.value) || (0x2500...0x257F).contains(scalar.value) || self == "§"

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// The last entries of a log, by their terms. All logs are shown from the same index on.
+/// The last entries of a log, each shown as its term. All strips in a table start at the same index.
 ///
 ///     # # 2 2 2 3 3 3│4 4      the entries of term 4 are not known to be committed; two others were compacted
 ///     # # 2 2 2│3
@@ -17,7 +17,7 @@ package struct LogStrip {
     first = max(1, end - cells + 1)
   }
 
-  /// The strip of a log. A server that is down knows no commit index.
+  /// Renders a log. `commitIndex` is nil for a server that is down.
   package func line(of log: [Entry], base: Index, commitIndex: Index?) -> Line {
     var line = Line()
     let commit = commitIndex?.place ?? 0

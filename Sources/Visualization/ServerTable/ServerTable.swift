@@ -2,7 +2,7 @@ import Checkers
 import Simulator
 import Vocabulary
 
-/// The servers of a cluster, a line for each: its role, its term, its timer, and the last entries of its log.
+/// A table with one row per server: its role, term, timer and last log entries.
 package struct ServerTable<Server: RaftServer> {
   private let cluster: CheckedCluster<Server>
   private let servers: ServerSet
@@ -11,8 +11,8 @@ package struct ServerTable<Server: RaftServer> {
   private let newcomers: ServerSet
   private let columns: Int
 
-  /// A table of some servers, or of all, that is so wide. It can also show what was last seen of a server that is down
-  /// now, and which servers were started without a cluster.
+  /// Creates a table that is `columns` wide, for the given servers or all of them. `lastSeen` supplies the state of
+  /// servers that are down, and `newcomers` are the servers that started without a configuration.
   package init(
     of cluster: CheckedCluster<Server>, _ servers: ServerSet? = nil, lastSeen: [ServerView?] = [],
     newcomers: ServerSet? = nil, columns: Int
@@ -23,11 +23,11 @@ package struct ServerTable<Server: RaftServer> {
     sides = Sides(of: self.servers, in: cluster.simulation.world.network)
   }
 
-  /// The names of the columns, and the servers.
+  /// The header and the servers' rows.
   package var lines: [Line] { [header] + servers.map { line(for: $0) } }
 }
 
-// A column is as wide as its largest value in any story.
+// Each column is wide enough for its largest value in any demo.
 private enum Width {
   static let name = 5
   static let role = 13
@@ -52,14 +52,13 @@ extension ServerTable {
     line.add("term", .faint, atRightOf: Width.term)
     line.add("  timer", .faint, in: Width.timer)
     line.add("base ", .faint, atRightOf: Width.base)
-    line.add("log  │ committed  # dropped", .faint, in: 2 * strip.cells)
+    line.add("log │ committed  # compacted", .faint, in: 2 * strip.cells)
     line.add("last", .faint, atRightOf: Width.last)
     line.add("commit", .faint, atRightOf: Width.commit)
     return line
   }
 
-  /// A server: its role, its term, its timer, its log, and its commit index; for a server that is down, what is on its
-  /// disk.
+  /// A server's row. For a server that is down, it shows the state on disk.
   private func line(for id: ServerID) -> Line {
     let status = cluster.status(id)
     let seen = status ?? (lastSeen.indices.contains(id.number - 1) ? lastSeen[id.number - 1] : nil)
@@ -84,12 +83,12 @@ extension ServerTable {
     case .leader: return ("leader", .good)
     case .candidate(let votes): return ("candidate \(votes.count)/\(voters.count)", .warning)
     case .follower where status.configuration?.learners.contains(id) == true: return ("learner", .notice)
-    case .follower where !voters.contains(id): return (newcomers.contains(id) ? "newcomer" : "left", .notice)
+    case .follower where !voters.contains(id): return (newcomers.contains(id) ? "joining" : "removed", .notice)
     case .follower(let leader): return (leader.map { "follower \($0)" } ?? "follower", .plain)
     }
   }
 
-  /// The rest of the election timer, or of a leader's heartbeat timer.
+  /// A bar for the time left on the election timer, or on a leader's heartbeat timer.
   private func timer(of id: ServerID, _ status: ServerView?) -> String {
     guard let status else { return "" }
     let settings = cluster.simulation.settings.election

@@ -1,7 +1,7 @@
 import Simulator
 import Vocabulary
 
-/// The sides of a network that is cut: the groups of servers that can communicate.
+/// The sides of a network partition: the groups of servers that can communicate.
 package struct Sides {
   private var groups: [ServerSet] = []
 

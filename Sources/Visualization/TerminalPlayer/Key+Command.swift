@@ -7,15 +7,15 @@ import Vocabulary
 extension Key {
   /// The help for these keys. The demo's `help.txt` repeats it, and a test compares the two.
   package static let help = """
-      1 to 9     crash that server, or restart it
+      1 to 9     crash or restart that server
       c          partition the network with the leader in the minority, or heal it
       w          pause the leader for two election timeouts
       p          submit a command
     """
 
-  /// The order that this key stands for in a cluster's current state.
+  /// Returns the command that this key is bound to, given the cluster's current state.
   ///
-  /// - Parameter command: what `p` proposes.
+  /// - Parameter command: the value that `p` proposes.
   /// - Returns: nil if the key does not act on the cluster, or has nothing to act on, such as `w` without a leader.
   package func order<Server>(in cluster: CheckedCluster<Server>, proposing command: String) -> PlaygroundCommand? {
     switch self {

@@ -1,21 +1,21 @@
-/// What a user can do while a story plays.
+/// An action that the user can trigger with a key during playback.
 package enum Key: Hashable, Sendable {
   case pause, step, faster, slower, nextScene, end
-  /// Crashes a server, or starts it.
+  /// Crashes or restarts a server.
   case server(Int)
-  /// Cuts the network, or heals it.
+  /// Partitions or heals the network.
   case cut
-  /// Has the leader stand still.
+  /// Pauses the leader.
   case stall
   case propose
-  /// Goes back by one event, in a run that can be played again.
+  /// Goes back one event. Available only in a replay.
   case back
-  /// Goes on with orders that are typed, in such a run.
+  /// Switches to typed commands. Available only in a replay.
   case orders
 }
 
 extension Key {
-  /// The key that a typed line names: a server's number, or a single character.
+  /// Parses a typed line: a server's number or a single character.
   package init?(typed line: String) {
     let character = line.utf8.count == 1 ? line.utf8.first : nil
     guard let key = Int(line).map(Key.server) ?? character.flatMap(KeyParser.key) else { return nil }
@@ -23,7 +23,7 @@ extension Key {
   }
 }
 
-/// Makes keys of the bytes that a terminal sends. An arrow is three bytes, which may come in several pieces.
+/// Parses terminal input into keys. An arrow key sends three bytes, which may arrive in separate reads.
 struct KeyParser: Hashable, Sendable {
   private enum State: Hashable {
     case text
@@ -35,7 +35,7 @@ struct KeyParser: Hashable, Sendable {
 
   private var state = State.text
 
-  /// The keys that were pressed. What means nothing is left out.
+  /// Returns the keys that were pressed, ignoring unknown input.
   mutating func parse(_ bytes: some Sequence<UInt8>) -> [Key] { bytes.compactMap { take($0) } }
 
   private mutating func take(_ byte: UInt8) -> Key? {
@@ -66,7 +66,7 @@ struct KeyParser: Hashable, Sendable {
     case UInt8(ascii: "c"): .cut
     case UInt8(ascii: "w"): .stall
     case UInt8(ascii: "p"): .propose
-    // Where control keys send no signals, they are bytes: these stand for Ctrl-C and Ctrl-D.
+    // Ctrl-C and Ctrl-D arrive as bytes if the terminal does not turn them into signals.
     case UInt8(ascii: "q"), 3, 4: .end
     default: nil
     }

@@ -1,9 +1,9 @@
-/// How fast simulated time passes in relation to real time: twice as fast, or, at a tenth, ten times as slowly.
+/// The speed of simulated time relative to real time.
 package struct Speed: Hashable, Sendable {
-  /// Seconds of simulated time in a second.
+  /// Simulated seconds per real second.
   package let factor: Double
 
-  /// Slow enough to see a message in flight, and a story in a minute.
+  /// The default: slow enough to see a message in flight, and fast enough to finish the demo in a minute.
   package static let usual = Speed(factor: 0.1)
   package static let allowed = 0.0001...1000.0
 
@@ -16,7 +16,7 @@ package struct Speed: Hashable, Sendable {
 }
 
 extension Speed {
-  /// The speed that is written `2`, `0.1`, or `1/10`; nil if it is none.
+  /// Parses a speed such as `2`, `0.1` or `1/10`. Returns nil if the text is invalid or out of range.
   package init?(parsing text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Double($0) }
     guard let first = parts[0], parts.count <= 2, let second = parts.count == 2 ? parts[1] : 1, second > 0 else {
@@ -28,7 +28,7 @@ extension Speed {
 }
 
 extension Speed: CustomStringConvertible {
-  /// A fraction where time passes more slowly, and a multiple where it passes faster.
+  /// A fraction for speeds below real time, and a multiple otherwise.
   package var description: String {
     let whole = (factor < 1 ? 1 / factor : factor).rounded()
     guard abs((factor < 1 ? 1 / factor : factor) - whole) < 0.005 * whole else {
@@ -38,13 +38,13 @@ extension Speed: CustomStringConvertible {
   }
 }
 
-/// Turns readings of a clock into simulated time.
+/// Converts real clock readings into simulated time.
 package struct Pace: Hashable, Sendable {
   package var speed = Speed.usual
   package var isPaused = false
   private var lastReading: Duration?
 
-  /// A longer time between two readings than this means that the program was stopped. It does not count.
+  /// A longer gap between two readings means that the process was suspended, so the excess is ignored.
   static let maxGap = Duration.milliseconds(200)
 
   package init(speed: Speed = .usual, isPaused: Bool = false) {
@@ -52,7 +52,7 @@ package struct Pace: Hashable, Sendable {
     self.isPaused = isPaused
   }
 
-  /// How much simulated time is to pass since the last reading of the clock.
+  /// Returns the simulated time that corresponds to the real time since the last reading.
   package mutating func advance(to reading: Duration) -> Duration {
     defer { lastReading = reading }
     guard let lastReading, !isPaused, reading > lastReading else { return .zero }

@@ -1,22 +1,22 @@
 import ServerTable
 
-/// What a `Player` shows: a story of the demo, or the run of a test.
+/// Something that a `Player` can display: the demo, or the replay of a test.
 package protocol Playable {
-  /// Whether the player ends.
+  /// Whether playback has finished.
   var isOver: Bool { get }
 
-  /// Lets simulated time pass.
+  /// Advances simulated time.
   mutating func play(for duration: Duration) throws
 
-  /// Does what a key stands for. The keys for the pace and for the end are the player's own.
+  /// Handles a key. The player itself handles the keys for pause, speed and quit.
   mutating func press(_ key: Key) throws
 
-  /// How it looks now. The picture is never larger than the terminal.
+  /// Renders the current state, cropped to the terminal.
   func picture(at pace: Pace, in size: Size) -> [Line]
 }
 
 extension Line {
-  /// The line that says what keys do.
+  /// Creates a key bar from pairs of a key and its label.
   package init(keys: [(String, String)]) {
     self.init()
     for (key, meaning) in keys {

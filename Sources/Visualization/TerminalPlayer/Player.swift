@@ -1,12 +1,12 @@
-/// Plays a show on a terminal with a keyboard.
+/// Plays a `Playable` on an interactive terminal.
 package struct Player<Show: Playable> {
-  /// How the show ended.
+  /// The reason why playback ended.
   package enum Ending: Equatable {
-    /// The show is over, or the user pressed the key for the end.
+    /// Playback finished, or the user quit.
     case over
-    /// The terminal is gone.
+    /// The terminal was closed.
     case closed
-    /// A signal ends the program.
+    /// A signal is terminating the process.
     case signal(Int32)
   }
 
@@ -19,7 +19,7 @@ package struct Player<Show: Playable> {
   private let clock = ContinuousClock()
   private let start: ContinuousClock.Instant
 
-  /// How long a picture is shown at least: there are at most thirty in a second.
+  /// The minimum time between frames, which limits the rate to 30 per second.
   private static var frameTime: Duration { .milliseconds(34) }
 
   package init(_ show: Show, at pace: Pace, hasColours: Bool) {
@@ -29,9 +29,9 @@ package struct Player<Show: Playable> {
     start = clock.now
   }
 
-  /// Plays, and restores the terminal.
+  /// Plays until the end and restores the terminal.
   ///
-  /// - Throws: what the show throws.
+  /// - Throws: any error that the `Playable` throws.
   package mutating func play() throws -> Ending {
     Signals.note()
     defer { Signals.release() }
@@ -45,14 +45,14 @@ package struct Player<Show: Playable> {
     return .over
   }
 
-  /// Shows the present picture. False if the terminal is gone.
+  /// Draws the current frame. Returns false if the terminal was closed.
   private mutating func draw() -> Bool {
     let size = terminal.size
     let text = screen.update(to: show.picture(at: pace, in: size), in: size)
     return text.isEmpty || RawTerminal.show(text)
   }
 
-  /// Waits for keys, and handles them. False if the terminal is gone.
+  /// Waits for keys and handles them. Returns false if the terminal was closed.
   private mutating func listen(until end: ContinuousClock.Instant) throws -> Bool {
     while !hasEnded, clock.now < end {
       switch terminal.read(within: Int((end - clock.now) / .milliseconds(1)) + 1) {
@@ -64,7 +64,7 @@ package struct Player<Show: Playable> {
     return true
   }
 
-  /// Does what a key stands for.
+  /// Handles a key.
   mutating func press(_ key: Key) throws {
     switch key {
     case .pause: pace.isPaused.toggle()
@@ -78,7 +78,7 @@ package struct Player<Show: Playable> {
     }
   }
 
-  /// Handles a signal: ends, or stops until the program is continued.
+  /// Handles a signal by ending playback, or by suspending the process until it is continued.
   private mutating func heed(_ number: Int32) -> Ending? {
     guard Signals.isStop(number) else { return .signal(number) }
     terminal.restore()

@@ -5,12 +5,11 @@ package struct Size: Hashable, Sendable {
   package var columns: Int
   package var lines: Int
 
-  /// The size that a picture is made for. A larger terminal shows more, on a smaller one the picture is cut off.
+  /// The size that frames are designed for. A larger terminal shows more, and a smaller one crops the frame.
   package static let least = Size(columns: 80, lines: 24)
 }
 
-/// The picture on a terminal's screen, and what has to be sent to replace it by another one: the lines that differ, in
-/// one piece, so that nothing flickers and little is sent.
+/// Tracks the contents of the screen so that a redraw sends only the changed lines, in one write, without flicker.
 struct Screen {
   let hasColours: Bool
   private var shown: [Line] = []
@@ -20,16 +19,16 @@ struct Screen {
     self.hasColours = hasColours
   }
 
-  /// Forgets what is shown: another program may have written to the screen.
+  /// Forces a full redraw, because another program may have written to the screen.
   mutating func forget() { shown = [] }
 
-  /// What to send for this picture. Nothing, if it is shown already.
+  /// Returns the output that updates the screen to `lines`; empty if nothing changed.
   mutating func update(to lines: [Line], in size: Size) -> String {
     let isNew = shown.isEmpty || size != self.size
     var text = isNew ? "\u{1B}[H\u{1B}[2J" : ""
     for (place, line) in lines.enumerated() where isNew || place >= shown.count || shown[place] != line {
       text += "\u{1B}[\(place + 1);1H" + (hasColours ? line.colouredText : line.text)
-      // After a line that is full, the cursor still stands on its last character.
+      // After a full line the cursor is still on its last character, which erasing would remove.
       if line.width < size.columns { text += "\u{1B}[K" }
     }
     if !isNew, lines.count < shown.count { text += "\u{1B}[\(lines.count + 1);1H\u{1B}[J" }

@@ -2,7 +2,7 @@ import Console
 import Foundation
 import TerminalPlayer
 
-// `lab demo`: plays a cluster with clients in the terminal.
+// `lab demo`: runs a simulated cluster with clients in the terminal.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in

@@ -1,15 +1,15 @@
 import Simulator
 import Vocabulary
 
-// Lessons 6 and 8: what a server does with a client's request.
+// Lessons 6 and 8: how a server handles a client's request.
 
 extension Question {
   private enum Reaction: String, CaseIterable {
     case appends = "It appends an entry to its log"
-    case answers = "It answers at once"
-    case redirects = "It names the server that it knows as leader, if any"
-    case confirms = "It asks the other servers whether they know a newer leader"
-    case forwards = "It asks the leader for an index"
+    case answers = "It responds immediately"
+    case redirects = "It redirects the client to the leader, if it knows one"
+    case confirms = "It confirms its leadership with the other servers"
+    case forwards = "It asks the leader for a read index"
   }
 
   static func answer(
@@ -22,7 +22,7 @@ extension Question {
     let wish =
       switch request.call {
       case .open: "to open a session"
-      case .command: isRead ? "for a value" : "to execute its command #\(request.number)"
+      case .command: isRead ? "to read a value" : "to execute command #\(request.number)"
       }
     return Question(
       isRead ? .read : .request, "\(client) asks \(step.server), \(role), \(wish). What does \(step.server) do?",
@@ -49,12 +49,13 @@ extension Question {
 
   private static func why(_ reaction: Reaction) -> String {
     switch reaction {
-    case .appends: "Only what is committed in the log is executed, at the same place on all servers (§8)."
-    case .answers: "The command was executed before, and the session has its result: it is not executed again (§8)."
+    case .appends: "A request is executed only after it is committed, so all servers execute it at the same index (§8)."
+    case .answers: "The command was already executed, so the server returns the result stored in the session (§8)."
     case .redirects: "Only the leader can append to the log (§8)."
     case .confirms:
-      "A read needs no entry. But a leader that was deposed may not know it yet, so it asks a majority first (§8)."
-    case .forwards: "Any server can answer once it has applied what was committed when the read came (thesis §6.4)."
+      "A read needs no log entry, but the leader may have been deposed, so it first checks with a majority (§8)."
+    case .forwards:
+      "A follower can serve a read once it has applied all entries committed before the read arrived (thesis §6.4)."
     }
   }
 }

@@ -1,7 +1,7 @@
 import Simulator
 import Vocabulary
 
-// Lessons 1 and 7: votes, terms, and who leads.
+// Lessons 1 and 7: votes, terms and leadership.
 
 extension Question {
   private static let grants = ["It grants its vote", "It refuses"]
@@ -12,14 +12,14 @@ extension Question {
     let vote = request.term == voter.term ? voter.vote : nil
     let why =
       if request.term < voter.term {
-        "\(id) is in term \(voter.term), and refuses a request of an older term (§5.1)."
+        "\(id) is in term \(voter.term), so it refuses requests from older terms (§5.1)."
       } else if let vote, vote != candidate {
-        "\(id) has voted for \(vote) in term \(voter.term) (§5.2)."
+        "\(id) has already voted for \(vote) in term \(voter.term) (§5.2)."
       } else {
         """
-        \(id) has voted for no other server in term \(request.term) (§5.2). \(candidate)'s log ends at \
-        \(request.last), and its own at \(voter.last): \(candidate)'s is \(granted ? "at least as" : "not as") \
-        up-to-date (§5.4.1).
+        \(id) has not voted for another server in term \(request.term) (§5.2). \(candidate)'s log ends at \
+        \(request.last) and \(id)'s ends at \(voter.last), so \(candidate)'s log is \
+        \(granted ? "at least as" : "less") up-to-date (§5.4.1).
         """
       }
     return Question(
@@ -33,29 +33,30 @@ extension Question {
     var all = votes
     all.insert(voter)
     return Question(
-      .election, "\(id) is a candidate in term \(before.term). \(voter)'s vote arrives. What is \(id) then?",
+      .election, "\(id) is a candidate in term \(before.term) and receives \(voter)'s vote. What is its role now?",
       answers: answers, right: answers[after.isLeader ? 1 : 0],
-      why: "It has the votes of \(all). It leads when a majority has voted for it (§5.2).")
+      why: "It has votes from \(all). A candidate becomes the leader once a majority has voted for it (§5.2).")
   }
 
   static func newerTerm(
     _ message: Message, from sender: ServerID, at id: ServerID, _ before: ServerView, _ after: ServerView
   ) -> Question? {
-    let role = before.isLeader ? "leader" : "candidate"
+    let role = before.isLeader ? "the leader" : "a candidate"
     let answers = [
-      "The \(role) of term \(before.term), as before", "The \(role) of term \(message.term)",
+      "Still \(role) in term \(before.term)",
+      "\(before.isLeader ? "The leader" : "A candidate") in term \(message.term)",
       "A follower in term \(message.term)",
     ]
     let isOld = after.term == before.term
     return Question(
       .newerTerm,
       """
-      \(id) is the \(role) of term \(before.term). It receives \(message.kind.withArticle) of term \(message.term) \
-      from \(sender). What is it then?
+      \(id) is \(role) in term \(before.term). It receives \(message.kind.withArticle) with term \(message.term) \
+      from \(sender). What is its role now?
       """, answers: answers, right: answers[isOld ? 0 : 2],
       why: isOld
-        ? "A server outside of the cluster, or a candidate while a leader is alive, does not depose a leader (§6)."
-        : "A message of a newer term makes any server a follower in that term, whatever the message (§5.1).")
+        ? "A leader ignores higher terms from non-members, and from candidates while it is active (§6)."
+        : "A server that sees a higher term in any message becomes a follower in that term (§5.1).")
   }
 
   static func preVote(_ question: PreVote, from sender: ServerID, _ step: Step, _ voter: ServerView) -> Question? {
@@ -64,37 +65,39 @@ extension Question {
     }
     guard let granted = replies.first else { return nil }
     let id = step.server
-    let answers = ["It would vote for it", "It would not"]
+    let answers = ["It grants the PreVote", "It refuses"]
     let why =
       if question.term <= voter.term {
-        "\(id) is in term \(voter.term) already"
+        "\(id) is already in term \(voter.term)"
       } else if question.last < voter.last {
-        "\(sender)'s log ends at \(question.last), and \(id)'s at \(voter.last), which is more up-to-date"
+        "\(id)'s log ends at \(voter.last), so it is more up-to-date than \(sender)'s, which ends at \(question.last)"
+      } else if !granted {
+        "\(id) is the leader, has recently heard from one, or has just restarted"
       } else {
-        "\(id) has not received a message of a leader lately, and \(sender)'s log is at least as up-to-date as its own"
+        "\(id) has not heard from a leader recently, and \(sender)'s log is at least as up-to-date as its own"
       }
     return Question(
-      .preVote, "\(sender) asks \(id) whether it would get its vote in term \(question.term). What does \(id) reply?",
+      .preVote, "\(sender) sends \(id) a PreVote request for term \(question.term). What does \(id) do?",
       answers: answers, right: answers[granted ? 0 : 1],
-      why: "\(why). No term and no vote changes by such a question (thesis §9.6).")
+      why: "\(why). A PreVote request never changes a term or a vote (thesis §9.6).")
   }
 
   static func timeoutNow(
     from leader: ServerID, at id: ServerID, _ before: ServerView, _ after: ServerView
   ) -> Question? {
-    let answers = ["It leads", "It starts an election", "It waits for its election timer"]
+    let answers = ["It becomes the leader", "It starts an election", "It waits for its election timer"]
     return Question(
-      .timeoutNow, "\(leader) hands its leadership to \(id), and sends it a TimeoutNow. What does \(id) do?",
+      .timeoutNow, "\(leader) is transferring leadership to \(id) and sends it TimeoutNow. What does \(id) do?",
       answers: answers, right: answers[after.term > before.term ? 1 : 2],
       why: """
-        A successor is elected like any other leader, but at once: its log is complete, and the others are asked to \
-        vote although their leader is alive (thesis §3.10).
+        The target must win an election like any other leader, but it starts one immediately. Its log is up-to-date, \
+        and the other servers vote even though their leader is still active (thesis §3.10).
         """)
   }
 }
 
 extension Step {
-  /// Whether the server grants its vote to a candidate. Nil if it does not reply.
+  /// Returns whether the server grants its vote to a candidate, or nil if it does not reply.
   fileprivate func grants(_ candidate: ServerID) -> Bool? {
     for case .send(.requestVoteReply(let reply), candidate) in effects { return reply.granted }
     return nil

@@ -1,7 +1,7 @@
 import Simulator
 import Vocabulary
 
-// Lessons 2 to 5: what a log holds, what of it is committed, and what is on the disk.
+// Lessons 2 to 5: log contents, commitment and persistence.
 
 extension Question {
   static func appendEntries(
@@ -11,22 +11,22 @@ extension Question {
     if let configuration = after.configuration, let earlier = before.configuration, configuration != earlier {
       return Question(
         .configuration,
-        "\(leader) sends \(id) an entry with the configuration \(configuration). Which one is in force at \(id) then?",
+        "\(leader) sends \(id) an entry with the configuration \(configuration). Which one does \(id) use now?",
         answers: ["\(earlier)", "\(configuration)"], right: "\(configuration)",
-        why: "A server uses the latest configuration in its log, whether it is committed or not (§6).")
+        why: "A server uses the latest configuration in its log, even if it is not committed yet (§6).")
     }
     if let order = step.orderOfSaving { return orderOfEffects(order, id, leader) }
     let matches = step.effects.contains { $0.isMatch }
     guard matches || step.effects.contains(where: { $0.isConflict }) else { return nil }
     if matches, before.last.index > request.previous.index { return endOfLog(request, from: leader, id, before, after) }
     let answers = ["Yes", "No"]
-    let place = request.previous == .origin ? "the beginning of the log" : "the entry at \(request.previous)"
+    let place = request.previous == .origin ? "the start of the log" : "entry \(request.previous)"
     return Question(
-      .consistency, "\(leader) sends \(id) an entry that follows \(place). Does \(id) store it?", answers: answers,
+      .consistency, "\(leader) sends \(id) an entry to append after \(place). Does \(id) accept it?", answers: answers,
       right: answers[matches ? 0 : 1],
       why: """
-        \(id)'s log \(matches ? "holds" : "does not hold") \(place): the consistency check of AppendEntries (§5.3). A \
-        position is a term and an index.
+        \(id)'s log \(matches ? "contains" : "does not contain") \(place), so the AppendEntries consistency check \
+        \(matches ? "passes" : "fails") (§5.3). Positions are written as term.index.
         """)
   }
 
@@ -39,11 +39,11 @@ extension Question {
       .endOfLog,
       """
       \(id)'s log ends at \(before.last). \(leader) sends it \(request.entries.count == 1 ? "an entry" : "entries") \
-      after \(request.previous). Where does \(id)'s log end then?
+      to append after \(request.previous). Where does \(id)'s log end now?
       """, answers: ends.sorted().map { "\($0)" }, right: "\(after.last)",
       why: after.last == before.last
-        ? "It held the entry already. Only a conflict removes what follows (§5.3)."
-        : "An entry that conflicts with a new one is removed, with all that follow it (§5.3).")
+        ? "The entry was already in its log. A follower truncates its log only when entries conflict (§5.3)."
+        : "When an existing entry conflicts with a new one, the follower deletes it and all later entries (§5.3).")
   }
 
   static func reaction(
@@ -52,23 +52,23 @@ extension Question {
     guard before.isLeader, after.isLeader else { return nil }
     let id = step.server
     if case .conflict = reply.outcome, before.base != .origin {
-      let answers = ["Entries, or the position before them", "A snapshot"]
+      let answers = ["AppendEntries", "InstallSnapshot"]
       let isSnapshot = step.effects.contains { if case .send(.installSnapshot, follower) = $0 { true } else { false } }
       return Question(
         .transferOfSnapshot,
-        "\(follower) lacks what \(id) sent. \(id)'s log begins after \(before.base). What does \(id) send next?",
+        "\(follower) reports a conflict to \(id), whose log begins after \(before.base). What does \(id) send next?",
         answers: answers, right: answers[isSnapshot ? 1 : 0],
-        why: "A leader sends a snapshot when its log no longer holds the entries that the follower needs (§7).")
+        why: "A leader sends a snapshot only if it has already discarded entries that the follower needs (§7).")
     }
     guard case .matched(let index) = reply.outcome, before.commitIndex < before.last.index else { return nil }
     let answers = Set([before.commitIndex, before.commitIndex.next, after.commitIndex, before.last.index, index])
-    let copies = after.followers.map { "\($0.id) up to \($0.matchIndex)" }.joined(separator: ", ")
+    let copies = after.followers.map { "\($0.id) = \($0.matchIndex)" }.joined(separator: ", ")
     return Question(
-      .commitment, "\(follower) replies that its log matches up to \(index). What is \(id)'s commit index then?",
+      .commitment, "\(follower) replies that its log matches through index \(index). What is \(id)'s commit index now?",
       answers: answers.sorted().map { "\($0)" }, right: "\(after.commitIndex)",
       why: """
-        \(id) holds entries up to \(before.last.index), and knows of the others: \(copies). It commits an entry of its \
-        own term that a majority holds, and with it all before it (§5.3, §5.4.2).
+        \(id)'s log ends at index \(before.last.index), and its matchIndex values are \(copies). A leader commits an \
+        entry from its own term once a majority stores it, which also commits all earlier entries (§5.3, §5.4.2).
         """)
   }
 
@@ -78,18 +78,21 @@ extension Question {
     return Question(
       .restart,
       """
-      \(id) starts again. Before its crash its commit index was \(before.commitIndex), and its log ends at \
-      \(after.last). What is its commit index now?
+      \(id) restarts with a log that ends at \(after.last). Before the crash, its commit index was \
+      \(before.commitIndex). What is its commit index now?
       """, answers: answers, right: "\(after.commitIndex)",
-      why: "The commit index is volatile (Figure 2): the leader tells it again. Only what a snapshot holds is certain.")
+      why: """
+        The commit index is volatile (Figure 2). After a restart, a server knows only that the entries in its snapshot \
+        are committed, and learns the rest from the leader.
+        """)
   }
 
   private static func orderOfEffects(_ order: [String], _ id: ServerID, _ leader: ServerID) -> Question {
-    let others = [["a write", "a reply", "a sync"], ["a reply", "a write", "a sync"]]
+    let others = [["write", "reply", "sync"], ["reply", "write", "sync"]]
     return Question(
-      .orderOfEffects, "\(leader) sends \(id) an entry, and \(id) acknowledges it. What comes in which order?",
+      .orderOfEffects, "\(id) accepts an entry from \(leader). In which order does \(id) perform its effects?",
       answers: ([order] + others).map { $0.joined(separator: ", ") }.sorted(), right: order.joined(separator: ", "),
-      why: "What is acknowledged must survive a crash, and only a sync makes a write safe (Figure 2, §5.3).")
+      why: "An acknowledged entry must survive a crash, and a write is durable only after a sync (Figure 2, §5.3).")
   }
 
   static func compaction(at id: ServerID, _ before: ServerView, _ after: ServerView) -> Question? {
@@ -99,12 +102,12 @@ extension Question {
     return Question(
       .compaction,
       """
-      \(id)'s log has the entries \(before.base.index.next) to \(before.last.index). Its state machine has applied \
-      those up to \(before.commitIndex), and returns a snapshot. Which is the first entry of the log then?
+      \(id)'s log contains entries \(before.base.index.next) to \(before.last.index). Its state machine returns a \
+      snapshot through index \(before.commitIndex). At which index does the log start now?
       """, answers: answers.sorted().map { "\($0)" }, right: "\(first)",
       why: first == before.commitIndex.next
-        ? "The snapshot stands for all entries that were applied (§7)."
-        : "It keeps some entries that the snapshot has, too, for followers that are a little behind.")
+        ? "The snapshot replaces all applied entries (§7)."
+        : "The server keeps some entries that the snapshot covers, for followers that are only slightly behind.")
   }
 
   static func installation(
@@ -115,23 +118,23 @@ extension Question {
     return Question(
       .transferOfSnapshot,
       """
-      \(id)'s log ends at \(before.last). \(leader) sends it the end of a snapshot through \(chunk.snapshot.last). \
-      Where does \(id)'s log end then?
+      \(id)'s log ends at \(before.last). \(leader) sends it the last chunk of a snapshot through \
+      \(chunk.snapshot.last). Where does \(id)'s log end now?
       """, answers: answers.sorted().map { "\($0)" }, right: "\(after.last)",
       why: after.last == chunk.snapshot.last
-        ? "The snapshot replaces the whole log, unless the log holds its last entry (§7)."
-        : "The log holds the snapshot's last entry, so it keeps the entries after it (§7).")
+        ? "A snapshot replaces the whole log unless the log contains the snapshot's last entry (§7)."
+        : "The log contains the snapshot's last entry, so the server keeps the entries after it (§7).")
   }
 }
 
 extension Step {
-  /// In which order an entry is saved and acknowledged. Nil if the event does not do both.
+  /// The order of the write, the sync and the reply, or nil if the event does not produce all three.
   fileprivate var orderOfSaving: [String]? {
     let order = effects.compactMap { effect -> String? in
       switch effect {
-      case .write: "a write"
-      case .sync: "a sync"
-      case .send(.appendEntriesReply, _): "a reply"
+      case .write: "write"
+      case .sync: "sync"
+      case .send(.appendEntriesReply, _): "reply"
       default: nil
       }
     }

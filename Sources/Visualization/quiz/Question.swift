@@ -1,9 +1,9 @@
 import Simulator
 import Vocabulary
 
-/// What a reader is asked about an event: what the server does, or what it is afterwards.
+/// A multiple-choice question about how a server handles an event.
 struct Question {
-  /// What a question is about, and the lesson that teaches it.
+  /// The subject of a question. Each topic belongs to one lesson.
   enum Topic {
     case vote, election, newerTerm
     case consistency, commitment, endOfLog
@@ -29,18 +29,18 @@ struct Question {
   }
 
   let topic: Topic
-  /// The servers before the event, a line each.
+  /// The state of the cluster before the event, one line per server.
   private(set) var state: [String] = []
   let text: String
   let answers: [String]
   let right: String
   let why: String
 
-  /// A question about an event, or nil if there is nothing to predict.
-  init?(about moment: QuizEvent) {
-    guard let question = Self.question(about: moment), question.answers.contains(question.right) else { return nil }
+  /// Creates a question about an event. Returns nil if there is nothing to predict.
+  init?(about event: QuizEvent) {
+    guard let question = Self.question(about: event), question.answers.contains(question.right) else { return nil }
     self = question
-    state = moment.state
+    state = event.state
   }
 
   init(_ topic: Topic, _ text: String, answers: [String], right: String, why: String) {
@@ -51,10 +51,10 @@ struct Question {
     self.why = why
   }
 
-  private static func question(about moment: QuizEvent) -> Question? {
-    switch moment.happening {
-    case .order(let id, let before, let after, wasDown: true): restart(of: id, before, after)
-    case .order(let id, let before, let after, wasDown: false): compaction(at: id, before, after)
+  private static func question(about event: QuizEvent) -> Question? {
+    switch event.happening {
+    case .injected(let id, let before, let after, wasDown: true): restart(of: id, before, after)
+    case .injected(let id, let before, let after, wasDown: false): compaction(at: id, before, after)
     case .event(let step): question(about: step)
     }
   }

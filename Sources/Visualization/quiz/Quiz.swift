@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A few questions about one run.
+/// One round of questions, generated from a seed.
 struct Quiz {
   static let size = 8
 
@@ -9,12 +9,12 @@ struct Quiz {
 
   init(lesson: Lesson, seed: UInt64) throws {
     var texts: Set<String> = []
-    let all = try QuizEvent.moments(ofLesson: lesson.number, seed: seed).compactMap { Question(about: $0) }
+    let all = try QuizEvent.all(ofLesson: lesson.number, seed: seed).compactMap { Question(about: $0) }
       .filter { texts.insert($0.text).inserted }
     questions = Self.choice(of: all, for: lesson.number)
   }
 
-  /// Questions that differ, and more of those about what the lesson brings than of others.
+  /// Selects varied questions, favoring the topics that the lesson introduces.
   private static func choice(of all: [Question], for lesson: Int) -> [Question] {
     var asked: [String: Int] = [:]
     let ranked = all.enumerated().map { place, question in
@@ -28,10 +28,10 @@ struct Quiz {
     }
   }
 
-  /// So many questions of a kind are asked about the lesson before one of that kind about another lesson.
+  /// How many extra questions of each kind the lesson's own topics get before other topics are asked about.
   private static let lead = 2
 
-  /// Asks all questions, and returns how many answers were right. Nil if the reader stops before the end.
+  /// Asks all questions and returns the number of correct answers, or nil if the input ends early.
   func play(on terminal: Terminal, answer: () -> String?) throws -> Int? {
     var right = 0
     for (number, question) in zip(1..., questions) {
@@ -42,10 +42,10 @@ struct Quiz {
       guard let choice = try choose(among: answers.count, on: terminal, answer) else { return nil }
       let isRight = question.answers[choice - 1] == question.right
       if isRight { right += 1 }
-      let verdict = isRight ? "Right." : "No: \(question.right)."
+      let verdict = isRight ? "Correct." : "Incorrect. The answer is: \(question.right)."
       try terminal.say("\(verdict) \(question.why)".wrapped())
     }
-    try terminal.say("\n\(right) of \(questions.count) right.")
+    try terminal.say("\nYou answered \(right) of \(questions.count) correctly.")
     return right
   }
 
@@ -54,12 +54,12 @@ struct Quiz {
       try terminal.write("> ")
       guard let words = answer() else { return nil }
       if let choice = Int(words.trimmed), (1...count).contains(choice) { return choice }
-      try terminal.say("An answer is a number from 1 to \(count).")
+      try terminal.say("Enter a number from 1 to \(count).")
     }
   }
 }
 
-/// The rounds that a reader has played to the end.
+/// The rounds that the user has completed.
 struct Rounds {
   struct Round {
     let seed: UInt64
@@ -85,9 +85,9 @@ struct Rounds {
   var next: UInt64 { (played.map(\.seed).max() ?? 0) + 1 }
 
   var summary: String {
-    guard !played.isEmpty else { return "Answer with a number." }
+    guard !played.isEmpty else { return "Enter the number of your answer." }
     let (right, all) = played.reduce((0, 0)) { ($0.0 + $1.right, $0.1 + $1.of) }
-    return "So far \(right) of \(all) right."
+    return "Your score so far is \(right) of \(all)."
   }
 
   func add(_ round: Round) throws {

@@ -4,55 +4,55 @@ import Playground
 import Simulator
 import Vocabulary
 
-/// Something that happens to a server in a run, with the cluster as it was before.
+/// An event in a run that the quiz can ask about, with the state of the cluster before it.
 struct QuizEvent {
   enum Happening {
     /// An event that the server handles.
     case event(Step)
-    /// A person does something: the server starts again, or its state machine returns a snapshot.
-    case order(ServerID, before: ServerView, after: ServerView, wasDown: Bool)
+    /// An injected action: the server restarts, or its state machine returns a snapshot.
+    case injected(ServerID, before: ServerView, after: ServerView, wasDown: Bool)
   }
 
   let happening: Happening
-  /// The servers, a line each.
+  /// The state of the cluster, one line per server.
   let state: [String]
 
   private static let servers = 5
-  /// Runs are short, so that a reader can take in the logs.
+  /// Runs are short so that the logs stay readable.
   private static let (runs, events) = (6, 500)
-  /// After so many events a person does something.
+  /// The number of events between injected actions.
   private static let pause = 12
 
-  /// What happens in a few runs of a lesson's servers.
-  static func moments(ofLesson number: Int, seed: UInt64) throws -> [QuizEvent] {
+  /// Returns the events of several runs of a lesson's servers.
+  static func all(ofLesson number: Int, seed: UInt64) throws -> [QuizEvent] {
     let lesson = try LessonServers(lesson: number)
     return (0..<UInt64(runs)).flatMap { run -> [QuizEvent] in
       let seed = seed &* UInt64(runs) &+ run
-      return moments(in: lesson.playground(servers: servers, seed: seed), seed: seed)
+      return record(lesson.playground(servers: servers, seed: seed), seed: seed)
     }
   }
 
-  private static func moments(in playground: some AnyPlayground, seed: UInt64) -> [QuizEvent] {
+  private static func record(_ playground: some AnyPlayground, seed: UInt64) -> [QuizEvent] {
     var playground = playground
     var random = Random(seed: seed)
     var views: [ServerID: ServerView] = [:]
-    var moments: [QuizEvent] = []
+    var recorded: [QuizEvent] = []
     playground.execute("start all")
     for number in 0..<events {
       if number % pause == 0 {
         let earlier = playground.cluster
         interfere(with: &playground, number, &random)
-        moments += changes(from: earlier, to: playground.cluster, views)
+        recorded += changes(from: earlier, to: playground.cluster, views)
       }
       let state = playground.cluster.lines
       guard let step = playground.next() else { break }
-      moments.append(QuizEvent(happening: .event(step), state: state))
+      recorded.append(QuizEvent(happening: .event(step), state: state))
       views[step.server] = step.after ?? views[step.server]
     }
-    return moments
+    return recorded
   }
 
-  /// What a person has done to servers. `views` is what each was when it ran last.
+  /// Returns the changes that an injected action caused. `views` has each server's state after its last event.
   private static func changes<Server>(
     from earlier: CheckedCluster<Server>, to cluster: CheckedCluster<Server>, _ views: [ServerID: ServerView]
   ) -> [QuizEvent] {
@@ -60,11 +60,11 @@ struct QuizEvent {
       guard let before = views[id], let after = cluster.status(id), after != earlier.status(id) else { return nil }
       let wasDown = earlier.status(id) == nil
       return QuizEvent(
-        happening: .order(id, before: before, after: after, wasDown: wasDown), state: earlier.lines)
+        happening: .injected(id, before: before, after: after, wasDown: wasDown), state: earlier.lines)
     }
   }
 
-  /// Crashes, cuts and heals, and now and then asks for what these servers can do.
+  /// Injects a random crash, partition, recovery or lesson-specific command.
   private static func interfere(with playground: inout some AnyPlayground, _ number: Int, _ random: inout Random) {
     let id = "S\(random.below(UInt64(servers)) + 1)"
     let leader = playground.cluster.leader.map { "\($0)" } ?? id

@@ -1,13 +1,13 @@
 import Console
 import Course
 
-// `lab quiz`: a run stops, and the reader says what happens next.
+// `lab quiz`: stops a run before an event and asks the user to predict the outcome.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
   let arguments = try Arguments(words, of: "quiz", values: ["--seed"])
   guard let word = arguments.operands.first else {
-    throw CommandError.usage("name the lesson, as in `swift run lab quiz 1`")
+    throw CommandError.usage("quiz needs a lesson number, as in `swift run lab quiz 1`")
   }
   try arguments.refuseOperands(after: 1)
   let lesson = try Lesson.named(word)

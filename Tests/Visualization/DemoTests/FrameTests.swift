@@ -8,24 +8,24 @@ import Vocabulary
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("The picture")
+@Suite("The demo's display")
 struct FrameTests {
   @Test("in every scene it fits a small terminal, and shows each server's role, term and commit", arguments: [3, 5, 7])
   func fits(servers: Int) throws {
-    var show = try Demo(.all, servers: servers, seed: 4)
+    var demo = try Demo(.all, servers: servers, seed: 4)
     var scenes: Set<Int> = []
-    while !show.isOver {
-      scenes.insert(show.place)
-      let frame = Frame(of: show, at: Pace(isPaused: show.place % 2 == 0))
+    while !demo.isOver {
+      scenes.insert(demo.place)
+      let frame = Frame(of: demo, at: Pace(isPaused: demo.place % 2 == 0))
       let lines = frame.lines
       expectFits(lines, .least)
-      #expect(show.caption.wrapped(to: 78).lines.count <= 3)
+      #expect(demo.caption.wrapped(to: 78).lines.count <= 3)
       for id in frame.servers { expectShows(id, frame) }
-      let names = show.stage.cluster.clients.map(\.description) + frame.servers.map(\.description)
+      let names = demo.stage.cluster.clients.map(\.description) + frame.servers.map(\.description)
       #expect(names.allSatisfy { name in lines.contains { $0.text.hasPrefix(" " + name) } })
-      try show.play(for: .milliseconds(120))
+      try demo.play(for: .milliseconds(120))
     }
-    #expect(scenes.count == show.scenes.count)
+    #expect(scenes.count == demo.scenes.count)
   }
 
   private func expectFits(_ lines: [Line], _ size: Size) {
@@ -37,7 +37,7 @@ struct FrameTests {
   }
 
   private func line(of id: ServerID, in frame: Frame) -> String {
-    let table = frame.lines.map(\.text).drop { !$0.contains("committed  # dropped") }
+    let table = frame.lines.map(\.text).drop { !$0.contains("committed  # compacted") }
     return table.first { $0.hasPrefix(" \(id)") } ?? ""
   }
 
@@ -46,16 +46,16 @@ struct FrameTests {
     let status = frame.cluster.status(id)
     #expect(words.first?.hasPrefix("\(id)") == true)
     #expect(words.last == status.map { "\($0.commitIndex)" } ?? "-")
-    #expect(words.contains { ["leader", "candidate", "follower", "newcomer", "left", "down"].contains($0) })
+    #expect(words.contains { ["leader", "candidate", "follower", "joining", "removed", "down"].contains($0) })
     #expect((words.contains("leader")) == (status?.isLeader == true))
     #expect(words.contains("down") == (status == nil))
     if let status { #expect(words.contains("\(status.term)") && words.contains("\(status.last)")) }
   }
 
-  private func someShow(at time: Duration) throws -> Demo {
-    var show = try Demo(.partition, servers: 5, seed: 4)
-    try show.play(for: time)
-    return show
+  private func someDemo(at time: Duration) throws -> Demo {
+    var demo = try Demo(.partition, servers: 5, seed: 4)
+    try demo.play(for: time)
+    return demo
   }
 
   @Test(
@@ -63,16 +63,16 @@ struct FrameTests {
     arguments: [(120, 40), (80, 30), (200, 24), (40, 24), (79, 23), (20, 5), (1, 1)])
   func sizes(columns: Int, lines: Int) throws {
     let size = Size(columns: columns, lines: lines)
-    let frame = Frame(of: try someShow(at: .milliseconds(1500)), at: Pace(), in: size)
+    let frame = Frame(of: try someDemo(at: .milliseconds(1500)), at: Pace(), in: size)
     expectFits(frame.lines, size)
     #expect(frame.lines.last?.text.hasPrefix(" ") == true)
   }
 
-  @Test("on a network that is cut, each server and client is marked with its side")
+  @Test("during a partition, each server and client is marked with its side")
   func sides() throws {
-    let show = try someShow(at: .milliseconds(1700))
-    let frame = Frame(of: show, at: Pace())
-    #expect(show.scene.title == "The network is partitioned")
+    let demo = try someDemo(at: .milliseconds(1700))
+    let frame = Frame(of: demo, at: Pace())
+    #expect(demo.scene.title == "The network is partitioned")
     let marks = frame.servers.map { line(of: $0, in: frame).prefix(4).suffix(1) }
     #expect(marks.count { $0 == "a" } == 2 || marks.count { $0 == "b" } == 2)
     #expect(marks.allSatisfy { $0 == "a" || $0 == "b" })
@@ -82,7 +82,7 @@ struct FrameTests {
 
   @Test("without colours only text and positions are sent")
   func colourless() throws {
-    let lines = Frame(of: try someShow(at: .milliseconds(900)), at: Pace()).lines
+    let lines = Frame(of: try someDemo(at: .milliseconds(900)), at: Pace()).lines
     var plain = Screen(hasColours: false)
     var coloured = Screen(hasColours: true)
     let text = plain.update(to: lines, in: .least)
@@ -92,7 +92,7 @@ struct FrameTests {
     #expect(other.replacing(/\u{1B}\[[0-9;]*m/, with: "") == text)
   }
 
-  @Test("only lines that are new are sent, and all of them where the size is new")
+  @Test("only changed lines are redrawn, unless the terminal was resized")
   func differences() {
     var screen = Screen(hasColours: false)
     let lines = [Line("one"), Line("two"), Line("12345")]
@@ -107,7 +107,7 @@ struct FrameTests {
   }
 
   @Test(
-    "a log is a strip of terms, with what is committed, and what was dropped",
+    "a log strip shows terms, the commit index and compacted entries",
     arguments: [
       ([1, 1, 2, 2], 0, 3, "1 1 2│2     "), ([1, 1, 2, 2], 2, 4, "# # 2 2│    "), ([], 0, 0, "            "),
       ([1, 1, 2, 2, 3, 3, 3, 12], 0, 8, "2 2 3 3 3 2│"), ([1, 1], 0, 2, "1 1│        "),

@@ -10,14 +10,14 @@ struct OptionTests {
     try Options(parsing: line.split(separator: " ").map(String.init))
   }
 
-  @Test("without options it is the whole story, with five servers")
+  @Test("the default is the full demo with five servers")
   func usual() throws {
     let options = try parse("")
     #expect(options == Options())
     #expect(options.story == .all && options.servers == 5 && options.speed == nil && !options.isPlain)
   }
 
-  @Test("every option is understood")
+  @Test("every option is parsed")
   func understands() throws {
     let options = try parse("--seed 18446744073709551615 --servers 7 --plain --story storm --speed 1/4")
     #expect(options.seed == .max && options.servers == 7 && options.isPlain && options.story == .storm)
@@ -28,18 +28,18 @@ struct OptionTests {
   }
 
   @Test(
-    "other options are refused in one line that says what is accepted",
+    "an invalid option produces a one-line error that lists the valid input",
     arguments: [
-      ("fast", "the number of a lesson, from 1 to \(Lesson.all.count), or nothing, not \"fast\""),
+      ("fast", "an optional lesson number from 1 to \(Lesson.all.count), not \"fast\""),
       ("\(Lesson.all.count + 1)", "from 1 to \(Lesson.all.count)"),
-      ("1 2", "does not know what to do with \"2\""), ("1 --story crash", "leave out the 1, or the story"),
+      ("1 2", "unexpected argument \"2\""), ("1 --story crash", "omit either --story or 1"),
       (
         "--spede 2",
-        "it takes --plain, --story, --servers, --seed, --speed, --record, --format, --script; did you mean --speed?"
+        "it accepts --plain, --story, --servers, --seed, --speed, --record, --format, --script; did you mean --speed?"
       ),
       ("--speed", "--speed needs a value"), ("--speed fast", "1/10"), ("--speed 1/0", "1/10"), ("--speed 0", "1/10"),
       ("--servers 2", "from 3 to 7"), ("--servers 8", "from 3 to 7, not \"8\""), ("--servers many", "\"many\""),
-      ("--seed -1", "a whole number"), ("--plian", "; did you mean --plain?"), ("--format xml", "text or json"),
+      ("--seed -1", "an integer"), ("--plian", "; did you mean --plain?"), ("--format xml", "text or json"),
       ("--story strom", "all, crash, partition, change, storm, not \"strom\"; did you mean storm?"),
     ])
   func refuses(line: String, accepted: String) throws {
@@ -49,7 +49,7 @@ struct OptionTests {
     #expect(!problem.message.contains("\n"))
   }
 
-  @Test("pictures are for terminals that can draw, and colours for terminals without NO_COLOR")
+  @Test("the full-screen display needs a capable terminal, and NO_COLOR disables colors")
   func manners() throws {
     func manner(_ line: String, _ environment: [String: String], isTerminal: Bool = true) throws -> Manner {
       Manner(try parse(line), environment: environment, isTerminal: isTerminal)

@@ -26,7 +26,7 @@ struct PaceTests {
     #expect(pace.advance(to: .milliseconds(100)) == .milliseconds(10))
   }
 
-  @Test("after a long gap the show goes on where it stopped, and a clock that goes back stops nothing")
+  @Test("playback resumes after a long gap, and survives a clock that goes backward")
   func gaps() {
     var pace = Pace(speed: Speed(factor: 1))
     _ = pace.advance(to: .zero)
@@ -49,7 +49,7 @@ struct PaceTests {
   }
 
   @Test(
-    "any other text is no speed",
+    "invalid speeds are rejected",
     arguments: ["", "fast", "0", "-1", "1/0", "1/2/3", "/", "1/", "nan", "inf", "1001", "0.00001", "1/-2"])
   func noSpeeds(text: String) {
     #expect(Speed(parsing: text) == nil)

@@ -10,7 +10,7 @@ import Vocabulary
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("The play")
+@Suite("Running the demo")
 struct PlayTests {
   private func lines(of options: Options) throws -> (text: String, isGood: Bool) {
     let printed = Printed()
@@ -24,32 +24,32 @@ struct PlayTests {
     let (first, isGood) = try lines(of: options)
     #expect(try first == lines(of: options).text)
     #expect(isGood)
-    #expect(first.contains(/\nlinearizable: there is an order of all \d+ calls that explains every answer\n$/))
+    #expect(first.contains(/\nlinearizable: one sequential order of the \d+ calls explains every result\n$/))
     let widths: [Int] = first.split(separator: "\n").map { (line: Substring) in line.count }
     #expect(widths.dropFirst().allSatisfy { $0 <= 80 })
     options.seed = 2
     #expect(try first != lines(of: options).text)
   }
 
-  @Test("a story shows what it is about, and ends well", arguments: zip(DemoScript.allCases, [5, 3, 4, 6, 7]))
+  @Test("each scenario injects its faults and passes", arguments: zip(DemoScript.allCases, [5, 3, 4, 6, 7]))
   func stories(story: DemoScript, servers: Int) throws {
-    var show = try Demo(story, servers: servers, seed: 11)
-    while !show.isOver { try show.step() }
-    let coverage = show.stage.cluster.coverage
+    var demo = try Demo(story, servers: servers, seed: 11)
+    while !demo.isOver { try demo.step() }
+    let coverage = demo.stage.cluster.coverage
     let all = story == .all
-    #expect(Verdict(on: show.stage.cluster).isGood)
-    #expect(show.stage.cluster.calls.count > 20)
+    #expect(Verdict(on: demo.stage.cluster).isGood)
+    #expect(demo.stage.cluster.calls.count > 20)
     #expect((coverage[.crash] > 0) == (story != .partition))
     #expect((coverage[.partition] > 0) == (all || story == .partition))
     #expect((coverage[.committedConfiguration] > 1) == (all || story == .change))
     #expect(coverage[.installedSnapshot] > 0 || story != .change)
     #expect((coverage[.duplicateMessage] > 0) == (all || story == .storm))
     #expect(coverage[.electedLeader] > 1)
-    let long = show.stage.notes.filter { $0.text.count > Size.least.columns - 13 }
+    let long = demo.stage.notes.filter { $0.text.count > Size.least.columns - 13 }
     #expect(long.map(\.text) == [])
   }
 
-  @Test("the run does not depend on the moments at which it is shown")
+  @Test("the run does not depend on the frame rate")
   func slices() throws {
     var (whole, sliced) = (try Demo(.crash, servers: 3, seed: 5), try Demo(.crash, servers: 3, seed: 5))
     while !whole.isOver { try whole.step() }
@@ -61,46 +61,46 @@ struct PlayTests {
 
   @Test("a single step is a single event, and a skip goes to the next scene")
   func steps() throws {
-    var show = try Demo(.crash, servers: 3, seed: 5)
-    try show.step()
-    #expect(show.stage.cluster.coverage.events == 4)
-    #expect(show.lastMoment.contains("election timer"))
-    try show.skip()
-    #expect(show.place == 1)
-    let first = show.stage.cluster.coverage.events
-    try show.step()
-    #expect(show.stage.cluster.coverage.events == first + 1)
+    var demo = try Demo(.crash, servers: 3, seed: 5)
+    try demo.step()
+    #expect(demo.stage.cluster.coverage.events == 4)
+    #expect(demo.lastEvent.contains("election timer"))
+    try demo.skip()
+    #expect(demo.place == 1)
+    let first = demo.stage.cluster.coverage.events
+    try demo.step()
+    #expect(demo.stage.cluster.coverage.events == first + 1)
   }
 
-  @Test("a scene that comes to no end ends the show")
+  @Test("a scene that never ends fails the demo")
   func endless() throws {
     let scene = Scene("Nothing", "§0", for: .milliseconds(10), until: { _ in false }) { _ in "Nothing happens." }
-    var show = try Demo([scene], of: 6, servers: 3, seed: 1)
-    let violation = try #require(throws: Violation.self) { try show.play(for: .seconds(60)) }
+    var demo = try Demo([scene], of: 6, servers: 3, seed: 1)
+    let violation = try #require(throws: Violation.self) { try demo.play(for: .seconds(60)) }
     #expect(violation.explanation.contains("Nothing"))
-    #expect(show.stage.cluster.now == .start + Scene.patience)
+    #expect(demo.stage.cluster.now == .start + Scene.patience)
   }
 
-  @Test("a broken invariant is named, with the command that plays the run again")
+  @Test("a violation is reported with the command that reproduces it")
   func broken() throws {
     let printed = Printed()
     var options = try Options(parsing: ["--seed", "7", "--story", "crash"])
     options.source = " --mine"
     try DemoRunner(options, on: printed.terminal).report(Violation(.oneVote, "S1 votes twice."))
-    #expect(printed.results.contains("One vote per term (§5.2, Figure 2) is broken."))
+    #expect(printed.results.contains("One vote per term (§5.2, Figure 2) is violated."))
     #expect(printed.results.contains("S1 votes twice."))
     #expect(printed.results.contains("swift run lab demo --story crash --servers 5 --seed 7 --mine"))
   }
 
-  @Test("events are printed in the order of time", arguments: 1...6)
+  @Test("events are printed in chronological order", arguments: 1...6)
   func order(seed: UInt64) throws {
-    var show = try Demo(.storm, servers: 5, seed: seed)
-    while !show.isOver { try show.step() }
-    let times = show.stage.notes.map(\.time)
+    var demo = try Demo(.storm, servers: 5, seed: seed)
+    while !demo.isOver { try demo.step() }
+    let times = demo.stage.notes.map(\.time)
     #expect(zip(times, times.dropFirst()).allSatisfy { $0 <= $1 })
   }
 
-  @Test("a value that was never written is noticed, also if neither is a text")
+  @Test("a value that was never written is detected, even if the values are not text")
   func bytes() {
     var history = History<KeyValueModel>()
     for (command, result) in [
@@ -112,7 +112,7 @@ struct PlayTests {
     #expect(!Verdict(LinearizabilityChecker(KeyValueModel()).check(history), history).isGood)
   }
 
-  @Test("calls that no order explains are shown")
+  @Test("non-linearizable calls are shown")
   func wrongOrder() {
     var history = History<KeyValueModel>()
     for (input, output) in [

@@ -33,9 +33,9 @@ struct SharedKeyTests {
 
   @Test("a key has the same effect in both", arguments: cases)
   func sameEffect(keys: [Key], expected: Effect) throws {
-    var show = try Demo(Scene.tour(of: 2), of: 2, servers: 5, seed: 1)
-    try show.skip()
-    let inDemo = try effect(of: keys, on: show) {
+    var demo = try Demo(Scene.tour(of: 2), of: 2, servers: 5, seed: 1)
+    try demo.skip()
+    let inDemo = try effect(of: keys, on: demo) {
       try #require($0.stage.cluster as? Playground<Lesson2Server>).cluster
     }
 

@@ -21,7 +21,7 @@ struct QuizTests {
     }
   }
 
-  @Test("right answers are counted, and what is no answer is asked again")
+  @Test("correct answers are counted, and invalid input repeats the prompt")
   func play() throws {
     let quiz = try Quiz(lesson: Lesson.all[0], seed: 1)
     let printed = Printed()
@@ -29,12 +29,12 @@ struct QuizTests {
       ["9", "yes"] + [question.answers.firstIndex(of: question.right).map { "\($0 + 1)" } ?? ""]
     }
     #expect(try quiz.play(on: printed.terminal) { answers.removeFirst() } == Quiz.size)
-    #expect(printed.results.contains("8 of 8 right."))
-    #expect(printed.results.contains("An answer is a number from 1 to 2."))
+    #expect(printed.results.contains("You answered 8 of 8 correctly."))
+    #expect(printed.results.contains("Enter a number from 1 to 2."))
     #expect(try quiz.play(on: printed.terminal) { nil } == nil)
   }
 
-  @Test("the next round has another run, and what was right is remembered")
+  @Test("the next round uses a new seed, and the score is saved")
   func rounds() throws {
     try withCheckout(of: []) { checkout in
       let first = Rounds(of: Lesson.all[0], in: checkout)
@@ -42,7 +42,7 @@ struct QuizTests {
       try first.add(Rounds.Round(seed: 1, right: 6, of: 8))
       let second = Rounds(of: Lesson.all[0], in: checkout)
       #expect(second.next == 2)
-      #expect(second.summary == "So far 6 of 8 right.")
+      #expect(second.summary == "Your score so far is 6 of 8.")
     }
   }
 }

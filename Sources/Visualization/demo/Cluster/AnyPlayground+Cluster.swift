@@ -27,7 +27,7 @@ extension AnyPlayground {
   func status(_ id: ServerID) -> ServerView? { cluster.status(id) }
   func log(_ id: ServerID) -> [Entry] { cluster.log(id) }
   func agree(_ group: ServerSet) -> Bool { cluster.agree(group) }
-  func order(for key: Key, proposing command: String) -> PlaygroundCommand? {
+  func playgroundCommand(for key: Key, proposing command: String) -> PlaygroundCommand? {
     key.order(in: cluster, proposing: command)
   }
 

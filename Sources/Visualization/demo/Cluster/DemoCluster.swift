@@ -4,44 +4,44 @@ import Playground
 import Simulator
 import Vocabulary
 
-/// The cluster, its users, and the notes about both. A scene of a story acts on a stage.
+/// The demo's cluster, its simulated users, and the notes about both. Scenes act on it.
 struct DemoCluster: Sendable {
-  let cast: DemoServers
+  let servers: DemoServers
   var cluster: any AnyPlayground
   var users: Users
-  /// The notes so far, the latest last.
+  /// The notes so far, oldest first.
   private(set) var notes: [Note] = []
-  /// What each server last showed. The disk of a server that is down still holds its term and its log.
+  /// The last known state of each server. A server that is down still has its term and log on disk.
   private(set) var lastSeen: [ServerView?]
-  /// Servers that have left the cluster and were shut down.
+  /// The servers that were removed and shut down.
   private(set) var gone: ServerSet = []
-  /// How many commands were proposed, where there are no clients.
+  /// The number of commands proposed directly, in lessons without clients.
   var proposed = 0
   private var reporter = Reporter()
 
-  init(_ cast: DemoServers, of lesson: Int, seed: UInt64, trace: Trace? = nil) throws {
-    self.cast = cast
-    cluster = cast.playground(of: try LessonServers(lesson: lesson), seed: seed, trace: trace)
+  init(_ servers: DemoServers, of lesson: Int, seed: UInt64, trace: Trace? = nil) throws {
+    self.servers = servers
+    cluster = servers.playground(of: try LessonServers(lesson: lesson), seed: seed, trace: trace)
     users = Users(cluster.clients.count, seed: ~seed)
-    lastSeen = Array(repeating: nil, count: cast.everyone.count)
+    lastSeen = Array(repeating: nil, count: servers.everyone.count)
   }
 
-  /// The servers that have started, and were not shut down.
+  /// The servers that have started and have not been shut down.
   var shown: ServerSet {
-    ServerSet(cast.everyone.filter { lastSeen[$0.number - 1] != nil && !gone.contains($0) })
+    ServerSet(servers.everyone.filter { lastSeen[$0.number - 1] != nil && !gone.contains($0) })
   }
 
   // MARK: Time
 
-  /// An event that was played.
+  /// An event of the demo.
   enum Moment: Sendable {
     /// A server handled an event.
     case step(Step)
-    /// A user made the call at this place.
+    /// A user made the call with this index.
     case call(Int)
   }
 
-  /// Plays the next event, if it comes at `end` or before it. Otherwise it is `end` now, and the answer is nil.
+  /// Processes the next event if it is due by `end`. Otherwise advances the clock to `end` and returns nil.
   mutating func step(until end: Instant) throws -> Moment? {
     if let step = try cluster.step(until: min(end, max(cluster.now, users.nextCall ?? end))) {
       see(step)
@@ -55,8 +55,8 @@ struct DemoCluster: Sendable {
     return .call(place)
   }
 
-  /// Responses that clients received meanwhile are looked at with the next step of a server, and never at an `end`: the
-  /// moments at which a picture is drawn must not change the run.
+  /// Updates the users and the notes after a server's step. Clients' responses are examined only here, never at a
+  /// frame boundary, so that the frame rate cannot change the run.
   private mutating func see(_ step: Step) {
     users.look(at: cluster)
     notes += reporter.notesOnCalls(in: cluster)
@@ -64,13 +64,13 @@ struct DemoCluster: Sendable {
     lastSeen[step.server.number - 1] = step.after ?? lastSeen[step.server.number - 1]
   }
 
-  /// Adds a note, after those about calls that have ended before.
+  /// Adds a note, after the notes about calls that have already ended.
   mutating func note(_ kind: Note.Kind, _ text: String) {
     notes += reporter.notesOnCalls(in: cluster)
     notes.append(Note(time: cluster.now, kind: kind, text: text))
   }
 
-  // MARK: Acts of a scene
+  // MARK: Actions
 
   mutating func start(_ group: ServerSet) throws {
     for id in group.subtracting(cluster.running) {
@@ -80,7 +80,7 @@ struct DemoCluster: Sendable {
     note(.fault, "\(group.words) \(group.count == 1 ? "starts" : "start")")
   }
 
-  /// Starts servers that do not know the cluster.
+  /// Starts servers that have no configuration.
   mutating func startBlank(_ group: ServerSet) throws {
     guard var store = cluster.store else { return try start(group) }
     for id in group {
@@ -88,7 +88,7 @@ struct DemoCluster: Sendable {
       lastSeen[id.number - 1] = store.status(id)
     }
     cluster = store
-    note(.fault, "\(group.words) \(group.count == 1 ? "starts" : "start") with empty disks")
+    note(.fault, "\(group.words) \(group.count == 1 ? "starts with an empty disk" : "start with empty disks")")
   }
 
   mutating func crash(_ id: ServerID) throws {
@@ -96,20 +96,20 @@ struct DemoCluster: Sendable {
     note(.fault, "\(id) crashes")
   }
 
-  /// Shuts down servers that are not members any more.
+  /// Shuts down servers that are no longer members.
   mutating func switchOff(_ group: ServerSet) throws {
     for id in group { try cluster.perform(.crash(id, afterEffects: nil)) }
     gone.formUnion(group)
     note(.fault, "\(group.words) \(group.count == 1 ? "is" : "are") shut down")
   }
 
-  /// Cuts the network in two. Each client is on one side.
+  /// Partitions the network. The given clients are on `side`, and all other clients are on the other side.
   mutating func cut(_ side: ServerSet, with clients: [ClientID]) throws {
     try cluster.perform(.partition(side, with: clients))
-    note(.fault, "the network is cut between \(side) and \(shown.subtracting(side))")
+    note(.fault, "the network splits into \(side) and \(shown.subtracting(side))")
   }
 
-  /// Makes all links bad: this many of a hundred messages are lost, duplicated, and delayed.
+  /// Makes every link lose, duplicate and delay the given percentage of messages.
   mutating func spoilLinks(percent: Int) {
     cluster.world.network.changeAll { link in
       link.loss = Double(percent) / 100
@@ -117,10 +117,10 @@ struct DemoCluster: Sendable {
       link.delay = Double(percent) / 100
       link.longestDelay = .milliseconds(100)
     }
-    note(.fault, "of a hundred messages \(percent) are lost, \(percent) duplicated, \(percent) delayed")
+    note(.fault, "links lose \(percent)%, duplicate \(percent)% and delay \(percent)% of messages")
   }
 
-  /// Makes everything work again, and starts the members that are down.
+  /// Heals the network and restarts the members that are down.
   mutating func heal() throws {
     try healLinks()
     let down = members.subtracting(cluster.running)
@@ -129,7 +129,7 @@ struct DemoCluster: Sendable {
 
   mutating func healLinks() throws {
     try cluster.perform(.heal)
-    note(.fault, "all links work")
+    note(.fault, "all links are restored")
   }
 
   mutating func beginCalls() { users.begin(at: cluster.now) }
@@ -138,34 +138,34 @@ struct DemoCluster: Sendable {
 
   /// Requests a membership change.
   mutating func change(to voters: ServerSet, at leader: ServerID) throws {
-    note(.change, "an administrator requests of \(leader): the voters \(Configuration(voters: voters).words)")
+    note(.change, "admin command to \(leader): set the voters to \(Configuration(voters: voters).words)")
     var store = cluster.store
     let answer = try store?.change(.replace(with: voters), at: leader)
     cluster = store ?? cluster
-    note(.change, "\(leader) answers: \(answer?.description ?? "nothing")")
+    note(.change, "\(leader) replies: \(answer?.description ?? "nothing")")
   }
 
   /// Requests a leadership transfer.
   mutating func transfer(from leader: ServerID, to target: ServerID) throws {
-    note(.change, "an administrator asks \(leader) to hand the leadership to \(target)")
+    note(.change, "admin command to \(leader): transfer leadership to \(target)")
     if let answer = try cluster.perform(.request("lead", target, value: "")) {
-      note(.change, "\(leader) answers: \(answer)")
+      note(.change, "\(leader) replies: \(answer)")
     }
   }
 }
 
-/// What a scene asks of the stage.
+/// Queries that scenes use.
 extension DemoCluster {
-  /// The voters of the latest configuration that was committed.
+  /// The voters of the latest committed configuration.
   var members: ServerSet { cluster.committedVoters }
 
-  /// Whether all of these servers follow one of them, and that one has committed an entry of its own term.
+  /// Whether these servers agree on a leader among them, and that leader has committed an entry from its term.
   func isSettled(_ group: ServerSet) -> Bool {
     guard cluster.agree(group), let leader = cluster.leader else { return false }
     return cluster.committed.last?.term == cluster.status(leader)?.term
   }
 
-  /// Whether the logs of these servers are equal, and all of each is committed.
+  /// Whether these servers have equal, fully committed logs.
   func areEqual(_ group: ServerSet) -> Bool {
     Set(group.map { cluster.status($0)?.last }).count == 1
       && group.allSatisfy { cluster.status($0)?.commitIndex == cluster.status($0)?.last.index }
@@ -173,13 +173,13 @@ extension DemoCluster {
 }
 
 extension ServerSet {
-  /// The servers as a sentence names them: `S1, S2 and S3`.
+  /// The servers as an English list: `S1, S2 and S3`.
   var words: String {
     let names = map(\.description)
     guard let last = names.last, names.count > 1 else { return names.first ?? "no server" }
     return names.dropLast().joined(separator: ", ") + " and " + last
   }
 
-  /// This many servers of the set, the first ones.
+  /// Returns the first `count` servers.
   func first(_ count: Int) -> ServerSet { ServerSet(Array(prefix(count))) }
 }

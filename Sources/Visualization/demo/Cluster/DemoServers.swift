@@ -3,9 +3,9 @@ import LessonPlaygrounds
 import Simulator
 import Vocabulary
 
-/// The servers of a story: the members at the beginning, and those that are added later.
+/// The servers of a demo: the initial members, and those that join later.
 struct DemoServers: Hashable, Sendable {
-  /// The numbers of members at the beginning. More would not fit on a small terminal.
+  /// The supported initial cluster sizes. Larger clusters do not fit on a small terminal.
   static let sizes = 3...7
 
   /// Slow enough to see a message in flight, and fast enough that no heartbeat is late.
@@ -21,8 +21,8 @@ struct DemoServers: Hashable, Sendable {
   let founders: ServerSet
   let newcomers: ServerSet
 
-  /// A cast with this many members at the beginning. Two servers are added later, or one if the picture would not fit a
-  /// small terminal otherwise, or if there are few members.
+  /// Creates `servers` initial members. Two more join later, or only one if the cluster is small or the table would
+  /// not fit on a small terminal.
   init(servers: Int) {
     founders = ServerSet(first: servers)
     newcomers = ServerSet(first: servers + (5...6 ~= servers ? 2 : 1)).subtracting(founders)
@@ -30,7 +30,7 @@ struct DemoServers: Hashable, Sendable {
 
   var everyone: ServerSet { founders.union(newcomers) }
 
-  /// A lesson's playground with this cast as its cluster, and four clients if the lesson has any.
+  /// Returns a lesson's playground with these servers, and four clients if the lesson has clients.
   func playground(of lesson: LessonServers, seed: UInt64, trace: Trace?) -> any AnyPlayground {
     func configured<Base: AnyPlayground>(_ base: Base) -> any AnyPlayground {
       var playground = base
@@ -44,6 +44,6 @@ struct DemoServers: Hashable, Sendable {
     return configured(lesson.playground())
   }
 
-  /// The most members that can be cut off so that the others have a majority.
+  /// The size of the largest minority of the initial members.
   var minority: Int { (founders.count - 1) / 2 }
 }

@@ -1,12 +1,12 @@
 import Simulator
 
-/// A line about a notable event.
+/// A one-line description of a notable event.
 struct Note: Hashable, Sendable {
-  /// What a note is about.
+  /// The subject of a note.
   enum Kind: String, Hashable, Sendable {
     /// A scene begins.
     case scene
-    /// A server has another role.
+    /// A server changes its role.
     case role
     /// A server crashes or starts, or the network changes.
     case fault
@@ -14,7 +14,7 @@ struct Note: Hashable, Sendable {
     case log
     /// The membership changes.
     case change
-    /// A call took long, or its outcome is not known.
+    /// A call was slow, or its outcome is unknown.
     case call
   }
 
@@ -23,14 +23,14 @@ struct Note: Hashable, Sendable {
   let text: String
 }
 
-/// A line for a program: a note, or the verdict.
+/// A line of `--format json` output: a note or the verdict.
 struct NoteDocument: Encodable {
   /// The kind of the note, or `verdict`.
   let kind: String
-  /// When, in milliseconds of simulated time.
+  /// The simulated time, in milliseconds.
   let milliseconds: Double
   let text: String
-  /// Whether all was well; only in the verdict.
+  /// Whether all checks passed. Present only in the verdict.
   var isGood: Bool?
 }
 
@@ -41,6 +41,6 @@ extension NoteDocument {
 }
 
 extension Instant {
-  /// The time since the beginning, in milliseconds.
+  /// The time since the start of the run, in milliseconds.
   var milliseconds: Double { duration(since: .start) / .milliseconds(1) }
 }

@@ -3,19 +3,19 @@ import LessonPlaygrounds
 import Simulator
 import Vocabulary
 
-/// Watches a run, and writes notes about notable events.
+/// Observes a run and produces notes about notable events.
 struct Reporter: Sendable {
   /// A call that takes longer than this is notable.
   private static let longCall = Duration.milliseconds(100)
-  /// All servers compact their logs at about the same entry. Only the first one of a round is notable.
+  /// All servers compact at about the same index, so compactions within this many entries share one note.
   private static let round = 20
 
-  /// The number of calls that were looked at, and those of them that have not ended yet.
+  /// The number of calls examined so far, and the indexes of those that are still pending.
   private var seenCalls = 0
   private var openCalls: [Int] = []
-  /// The number of committed entries that were looked at.
+  /// The number of committed entries examined so far.
   private var seenEntries = 0
-  /// The index up to which logs are compacted, as far as was noted.
+  /// The index of the last reported compaction.
   private var compacted = Index.zero
 
   /// The notes about a step.
@@ -26,7 +26,7 @@ struct Reporter: Sendable {
     }
     for text in configurations(in: cluster) { add(.change, text) }
     for case .announce(let outcome) in step.effects {
-      add(.change, "\(step.server) reports to the administrator: \(outcome.isDone ? "done" : "\(outcome)")")
+      add(.change, "\(step.server) reports the outcome: \(outcome.isDone ? "done" : "\(outcome)")")
     }
     add(.role, roleChange(in: step))
     add(.log, overwriting(in: step, cluster))
@@ -41,20 +41,20 @@ struct Reporter: Sendable {
     let id = step.server
     switch after.role {
     case .leader where step.before?.isLeader != true:
-      return "\(id) leads in term \(after.term), elected by \(votes(in: step))"
+      return "\(id) is elected leader of term \(after.term) by \(votes(in: step))"
     case .candidate where step.before?.term != after.term && step.isTransfer:
-      return "\(id) is asked to take over: it is a candidate in term \(after.term)"
+      return "\(id) receives TimeoutNow and becomes a candidate in term \(after.term)"
     case .candidate where step.before?.term != after.term:
-      return "\(id)'s election timer ran out: it is a candidate in term \(after.term)"
+      return "\(id) times out and becomes a candidate in term \(after.term)"
     case .follower where step.before?.isLeader == true && step.event == .timer(Timer("quorum check")):
-      return "\(id) steps down: no majority replies to it"
+      return "\(id) steps down because it has not heard from a majority"
     case .follower where step.before?.isLeader == true:
       guard case .message(let message, let sender) = step.event, step.before?.term != after.term,
         message.term == after.term
       else {
-        return "\(id) steps down: it is not a member any more"
+        return "\(id) steps down because it is no longer a member"
       }
-      return "\(id) steps down: a message of \(sender) has term \(after.term)"
+      return "\(id) steps down after seeing term \(after.term) in a message from \(sender)"
     default:
       return nil
     }
@@ -69,7 +69,7 @@ struct Reporter: Sendable {
 
   // MARK: Logs
 
-  /// Another leader's entries have overwritten a follower's last entry.
+  /// Returns a note if the leader's entries overwrote a follower's last entry.
   private func overwriting(in step: Step, _ cluster: any AnyPlayground) -> String? {
     guard case .message(.appendEntries, let leader) = step.event, let before = step.before, let after = step.after,
       before.last.index > after.base.index, before.last != after.last
@@ -87,7 +87,7 @@ struct Reporter: Sendable {
     }
     guard after.base.index > compacted.advanced(by: Self.round) else { return nil }
     compacted = after.base.index
-    return "\(step.server) compacts its log first: its snapshot goes through \(after.base)"
+    return "\(step.server) is the first to compact its log through \(after.base)"
   }
 
   // MARK: Configurations
@@ -98,7 +98,7 @@ struct Reporter: Sendable {
     defer { seenEntries = committed.count }
     return (seenEntries..<committed.count).compactMap { place in
       guard case .configuration(let configuration) = committed[place].content else { return nil }
-      let name = configuration.isJoint ? "C_old,new" : place == 0 ? "the first configuration" : "C_new"
+      let name = configuration.isJoint ? "C_old,new" : place == 0 ? "the initial configuration" : "C_new"
       return "\(name) is committed: \(configuration.words)"
     }
   }
@@ -125,7 +125,7 @@ struct Reporter: Sendable {
     switch call.outcome {
     case .done where time > Self.longCall: return "\(subject) took \(time.inMilliseconds) ms"
     case .refused(let reason): return "\(subject) is refused: \(reason)"
-    case .unknown: return "\(subject): unknown outcome, \(time.inMilliseconds) ms"
+    case .unknown: return "\(subject): outcome unknown (\(time.inMilliseconds) ms)"
     default: return nil
     }
   }

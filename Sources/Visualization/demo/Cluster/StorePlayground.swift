@@ -24,10 +24,10 @@ protocol StorePlayground: AnyPlayground {
   /// Decodes the result of a call, if it has one.
   func output(of call: Call) -> KeyValueModel.Output?
 
-  /// Starts a server that does not know the cluster.
+  /// Starts a server that has no configuration.
   mutating func startBlank(_ id: ServerID) throws
 
-  /// Requests a membership change from a server, and returns its answer. Nil if it is down or paused.
+  /// Requests a membership change and returns the server's answer, or nil if the server is down or paused.
   mutating func change(_ change: MembershipChange, at id: ServerID) throws -> ChangeAnswer?
 }
 

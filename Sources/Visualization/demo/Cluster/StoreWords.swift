@@ -3,7 +3,7 @@ import Linearizability
 import Simulator
 import Vocabulary
 
-// Commands and results of the store in words.
+// Short descriptions of the store's commands and results.
 
 extension KeyValueModel.Input {
   /// The command in a few words.
@@ -14,7 +14,7 @@ extension KeyValueModel.Input {
     case .append(let key, let value): "append \(key) \(quoted(value))"
     case .delete(let key): "delete \(key)"
     case .compareAndSwap(let key, let old, let new):
-      "swap \(key) \(old.map(quoted) ?? "nothing") for \(quoted(new))"
+      "swap \(key) \(old.map(quoted) ?? "nil") for \(quoted(new))"
     }
   }
 }
@@ -23,7 +23,7 @@ extension KeyValueModel.Output {
   /// The result in a few words.
   var words: String {
     switch self {
-    case .value(let value): value.map(quoted) ?? "nothing"
+    case .value(let value): value.map(quoted) ?? "nil"
     case .done: "done"
     case .swapped(let isDone): isDone ? "swapped" : "not swapped"
     }
@@ -46,11 +46,11 @@ extension AnyPlayground {
 }
 
 extension Call {
-  /// How long the call took, or has taken until now.
+  /// The duration of the call, or the time elapsed if it is still pending.
   func time(until now: Instant) -> Duration { (end ?? now).duration(since: start) }
 }
 
-/// A value in quotation marks; of a long one the end, to which appends add.
+/// Quotes a value. Of a long value only the end is shown, because that is where appends change it.
 private func quoted(_ text: String) -> String {
   "\"" + (text.count > 12 ? ".." + text.suffix(10) : text) + "\""
 }

@@ -3,10 +3,10 @@ import Linearizability
 import Simulator
 import Vocabulary
 
-/// The users of the store: each makes a call, waits for the outcome, pauses, and makes another.
+/// The simulated users of the store. Each one makes a call, waits for the outcome, pauses and repeats.
 ///
-/// A seed of their own decides what they call for. They share three keys, so that one user reads what another has
-/// written, and no value is written twice, so that it shows which user wrote it.
+/// A separate seed determines their commands. They share three keys so that they read each other's writes, and every
+/// written value is unique so that it identifies its writer.
 struct Users: Sendable {
   private static let keys = ["x", "y", "z"]
 
@@ -15,15 +15,15 @@ struct Users: Sendable {
 
   private struct User: Sendable {
     var calls = 0
-    /// Its open call, as a place among all calls.
+    /// The index of the user's pending call.
     var open: Int?
-    /// When it calls next; nil while a call is open, and when it makes no more calls.
+    /// The time of the next call; nil while a call is pending and after the user has stopped.
     var due: Instant?
   }
 
   private var users: [User]
   private var random: Random
-  /// The value of each key that was read last.
+  /// The last value read from each key.
   private var known: [String?] = Array(repeating: nil, count: Self.keys.count)
   private var areActive = false
 
@@ -35,26 +35,26 @@ struct Users: Sendable {
   /// When the next call is due.
   var nextCall: Instant? { users.compactMap(\.due).min() }
 
-  /// Makes calls from now on.
+  /// Starts making calls.
   mutating func begin(at now: Instant) {
     areActive = true
     for place in users.indices { planCall(of: place, from: now) }
   }
 
-  /// Makes no more calls. Open calls go on.
+  /// Stops making calls. Pending calls continue.
   mutating func stop() {
     areActive = false
     for place in users.indices { users[place].due = nil }
   }
 
-  /// Has an idle user make a call now. False if there is none.
+  /// Makes an idle user call immediately. Returns false if no user is idle.
   mutating func hurry(at now: Instant) -> Bool {
     guard let idle = users.firstIndex(where: { $0.open == nil }) else { return false }
     users[idle].due = now
     return true
   }
 
-  /// Looks which calls have ended.
+  /// Schedules the next call of each user whose call has ended.
   mutating func look(at cluster: any AnyPlayground) {
     let calls = cluster.calls
     for place in users.indices {
@@ -65,7 +65,7 @@ struct Users: Sendable {
     }
   }
 
-  /// The call that is due, if there is one: its client and its command. It becomes the call at this place.
+  /// Returns the client and command of a call that is due, if any, and records `place` as that call's index.
   mutating func takeCall(at now: Instant, becoming place: Int) -> (client: ClientID, command: KeyValueModel.Input)? {
     guard let user = users.firstIndex(where: { $0.due.map { $0 <= now } ?? false }) else { return nil }
     users[user].due = nil

@@ -6,11 +6,11 @@ import Simulator
 import Synchronization
 import TerminalPlayer
 
-/// One performance of a show, and the verdict at its end.
+/// Runs a demo in the requested output format and prints the verdict.
 struct DemoRunner {
   private let options: Options
   private let terminal: Terminal
-  /// Records the run, if that is asked for.
+  /// Records the run if `--record` was given.
   private let trace: Trace?
   private let recording: RecordingFile?
 
@@ -23,7 +23,7 @@ struct DemoRunner {
     self.recording = recording
   }
 
-  /// Plays the show, and returns whether all was well.
+  /// Runs the demo and returns whether it passed all checks.
   func play(as manner: Manner) throws -> Bool {
     let isGood = try playToTheEnd(as: manner)
     try recording?.expectComplete()
@@ -32,11 +32,11 @@ struct DemoRunner {
 
   private func playToTheEnd(as manner: Manner) throws -> Bool {
     do {
-      let show = try show(as: manner)
+      let demo = try makeDemo(as: manner)
       switch manner {
-      case .lines: return try playLines(of: show)
-      case .documents: return try playDocuments(of: show)
-      case .pictures(let hasColours): return try playPictures(of: show, hasColours: hasColours)
+      case .lines: return try playLines(of: demo)
+      case .documents: return try playDocuments(of: demo)
+      case .pictures(let hasColours): return try playPictures(of: demo, hasColours: hasColours)
       }
     } catch let violation as Violation {
       try report(violation)
@@ -44,8 +44,8 @@ struct DemoRunner {
     }
   }
 
-  /// The story, or a tour of a lesson, which ends with the user's turn if there is a keyboard.
-  private func show(as manner: Manner) throws -> Demo {
+  /// Creates the selected scenario or a lesson's tour. With a keyboard, a tour ends with an interactive scene.
+  private func makeDemo(as manner: Manner) throws -> Demo {
     guard let lesson = options.lesson else {
       return try Demo(options.story, servers: options.servers, seed: options.seed, trace: trace)
     }
@@ -53,20 +53,20 @@ struct DemoRunner {
     return try Demo(scenes, of: lesson, servers: options.servers, seed: options.seed, trace: trace)
   }
 
-  private func playLines(of show: Demo) throws -> Bool {
-    let clients = show.stage.cluster.clients.count
+  private func playLines(of demo: Demo) throws -> Bool {
+    let clients = demo.stage.cluster.clients.count
     let users = clients > 0 ? ", \(counted(clients, "client"))" : ""
     let cluster = "\(options.servers) servers\(users), seed \(options.seed)"
     try terminal.say("Raft: \(cluster). Times are in milliseconds of simulated time.")
-    var player = PlainPlayer(show)
+    var player = PlainPlayer(demo)
     try player.play(at: options.speed, on: terminal)
-    return try conclude(player.show)
+    return try conclude(player.demo)
   }
 
-  private func playDocuments(of show: Demo) throws -> Bool {
-    var player = PlainPlayer(show, asDocuments: true)
+  private func playDocuments(of demo: Demo) throws -> Bool {
+    var player = PlainPlayer(demo, asDocuments: true)
     try player.play(at: options.speed, on: terminal)
-    let cluster = player.show.stage.cluster
+    let cluster = player.demo.stage.cluster
     let verdict = Verdict(on: cluster)
     try terminal.say(
       NoteDocument(
@@ -75,56 +75,56 @@ struct DemoRunner {
     return verdict.isGood
   }
 
-  private func playPictures(of show: Demo, hasColours: Bool) throws -> Bool {
-    var player = Player(show, at: Pace(speed: options.speed ?? .usual), hasColours: hasColours)
+  private func playPictures(of demo: Demo, hasColours: Bool) throws -> Bool {
+    var player = Player(demo, at: Pace(speed: options.speed ?? .usual), hasColours: hasColours)
     switch try player.play() {
-    case .closed: throw CommandError.environment("the terminal is closed")
+    case .closed: throw CommandError.environment("the terminal was closed")
     case .signal(let number):
       Signals.terminate(number)
       return false
     case .over:
-      // The screen of the show is gone. Its last picture stays above the verdict.
+      // Leaving the alternate screen erased the demo, so print its last frame above the verdict.
       let frame = Frame(of: player.show, at: player.pace).lines.dropLast(2)
       try terminal.write(frame.map { (hasColours ? $0.colouredText : $0.text) + "\n" }.joined())
       return try conclude(player.show)
     }
   }
 
-  /// Prints the numbers and the verdict.
-  private func conclude(_ show: Demo) throws -> Bool {
-    let cluster = show.stage.cluster
+  /// Prints the statistics and the verdict.
+  private func conclude(_ demo: Demo) throws -> Bool {
+    let cluster = demo.stage.cluster
     let verdict = Verdict(on: cluster)
-    let end = show.isOver ? "The end, at" : "Ended in scene \(show.place + 1) of \(show.scenes.count), at"
+    let end = demo.isOver ? "Finished at" : "Stopped in scene \(demo.place + 1) of \(demo.scenes.count) at"
     let lines = [
-      "\(end) \(cluster.now) ms: \(counted(cluster.coverage.events, "event")), each checked against all invariants.",
+      "\(end) \(cluster.now) ms after \(counted(cluster.coverage.events, "event")), all checked against the rules.",
       Tally(of: cluster).words.joined(separator: ". ") + ".",
     ]
     try terminal.say(([""] + lines.map { $0.wrapped() } + [verdict.text]).joined(separator: "\n"))
     return verdict.isGood
   }
 
-  /// Prints which invariant is broken, and how to play the run again.
+  /// Prints the violated rule and the command that reproduces the run.
   func report(_ violation: Violation) throws {
     trace?.recording?.fail(with: violation)
     guard options.format == .text else {
-      let text = "\(violation.property.name) (\(violation.property.section)) is broken: \(violation.explanation)"
+      let text = "\(violation.property.name) (\(violation.property.section)) is violated: \(violation.explanation)"
       return try terminal.say(NoteDocument(kind: "verdict", milliseconds: 0, text: text, isGood: false).jsonLine())
     }
     try terminal.say(
       """
 
-      \(violation.property.name) (\(violation.property.section)) is broken.
+      \(violation.property.name) (\(violation.property.section)) is violated.
       \(violation.property.meaning.wrapped(to: terminal.reportColumns))
       \(violation.property.classification.wrapped(to: terminal.reportColumns))
 
       \(violation.explanation.wrapped(to: terminal.reportColumns))
 
-      Replay the run: \(options.command)
+      To reproduce this run: \(options.command)
       """)
   }
 }
 
-/// The file with the recording of a run, for a page.
+/// The file that `--record` writes.
 private final class RecordingFile: Sendable {
   private let path: String
   private let file: FileHandle
@@ -132,19 +132,19 @@ private final class RecordingFile: Sendable {
 
   init(at path: String) throws {
     guard FileManager.default.createFile(atPath: path, contents: nil), let file = FileHandle(forWritingAtPath: path)
-    else { throw CommandError.environment("the run cannot be recorded in \(path): it cannot be written") }
+    else { throw CommandError.environment("cannot record the run: \(path) is not writable") }
     (self.path, self.file) = (path, file)
   }
 
-  /// Writes a line. The run goes on if that fails, for example because the disk is full.
+  /// Writes a line. The run continues if the write fails, for example because the disk is full.
   func write(_ line: [UInt8]) {
     do { try file.write(contentsOf: Data(line)) } catch { isComplete.withLock { $0 = false } }
   }
 
-  /// Throws if a part of the recording is missing.
+  /// Throws if any write failed.
   func expectComplete() throws {
     guard isComplete.withLock(\.self) else {
-      throw CommandError.environment("the recording in \(path) is incomplete: a part could not be written")
+      throw CommandError.environment("the recording in \(path) is incomplete because a write failed")
     }
   }
 }

@@ -2,20 +2,20 @@ import Console
 import Course
 import TerminalPlayer
 
-/// What the command line asks for.
+/// The command-line options of `lab demo`.
 struct Options: Equatable {
-  /// The lesson whose servers are played; nil for the story of all of them together, with clients.
+  /// The lesson to tour, or nil for the full demo with clients.
   var lesson: Int?
   var story = DemoScript.all
-  /// How many servers are the cluster at the beginning.
+  /// The initial number of servers.
   var servers = 5
   var seed: UInt64 = 1
-  /// The speed; nil for the usual one: lines come at once, pictures at a tenth of real time.
+  /// The speed, or nil for the default: no delay for plain output, and a tenth of real time on a terminal.
   var speed: Speed?
   var isPlain = false
-  /// The option that says whose servers are played, with a space before it. `lab` has built the demo with these.
+  /// The option that `lab` used to select the servers' code, with a leading space.
   var source = ""
-  /// The file into which the run is recorded, for a page.
+  /// The file to record the run in.
   var recording: String?
   var format = OutputFormat.text
   /// The path of a story file to run instead of the demo.
@@ -34,7 +34,7 @@ extension Options {
     {
       guard lesson == nil else {
         throw CommandError.usage(
-          "--story belongs to the demo of all lessons; leave out the \(lesson ?? 0), or the story")
+          "--story cannot be combined with a lesson number; omit either --story or \(lesson ?? 0)")
       }
       story = chosen
     }
@@ -45,8 +45,8 @@ extension Options {
     speed = try arguments.text("--speed").map { text in
       guard let speed = Speed(parsing: text) else {
         throw CommandError.usage(
-          "--speed is a fraction of real time such as 1/10, or a multiple such as 2, from 1/10000 to 1000, not"
-            + " \"\(text)\"")
+          "--speed must be a fraction of real time, such as 1/10, or a multiple, such as 2, between 1/10000 and 1000;"
+            + " got \"\(text)\"")
       }
       return speed
     }
@@ -67,31 +67,31 @@ extension Options {
   private static func lesson(_ word: String) throws -> Int {
     guard let number = Int(word), Lesson.all.contains(where: { $0.number == number }) else {
       throw CommandError.usage(
-        "demo takes the number of a lesson, from 1 to \(Lesson.all.count), or nothing, not \"\(word)\"")
+        "demo takes an optional lesson number from 1 to \(Lesson.all.count), not \"\(word)\"")
     }
     return number
   }
 
-  /// The command that plays the same run again.
+  /// The command that reproduces the run.
   var command: String {
     let what = lesson.map { "\($0)" } ?? "--story \(story.rawValue)"
     return "swift run lab demo \(what) --servers \(servers) --seed \(seed)\(source)"
   }
 }
 
-/// The form in which a show is played.
+/// The demo's output mode.
 enum Manner: Equatable {
-  /// As lines, one after another.
+  /// Lines of text.
   case lines
-  /// As JSON, a document in each line.
+  /// One JSON document per line.
   case documents
-  /// As pictures on a terminal.
+  /// A full-screen terminal display.
   case pictures(hasColours: Bool)
 
-  /// Whether keys are read.
+  /// Whether the demo reads keys.
   var hasKeyboard: Bool { if case .pictures = self { true } else { false } }
 
-  /// Pictures need a terminal with a keyboard that can place a letter anywhere on the screen.
+  /// Selects the mode. The full-screen display requires an interactive terminal with cursor addressing.
   init(_ options: Options, environment: [String: String], isTerminal: Bool) {
     guard options.format == .text else {
       self = .documents

@@ -33,7 +33,7 @@ struct ScriptRunner {
       throw CommandError.failed("\(path) needs a line such as \"Lesson \(lesson), 3 servers, seed 1.\"")
     }
     guard Self.clusterSizes.contains(story.servers) else {
-      throw CommandError.failed("\(path) asks for \(story.servers) servers; a script can have 1 to 9")
+      throw CommandError.failed("\(path) asks for \(story.servers) servers; a script supports 1 to 9")
     }
     return story
   }

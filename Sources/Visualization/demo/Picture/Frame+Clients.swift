@@ -3,7 +3,7 @@ import ServerTable
 import Simulator
 import Vocabulary
 
-// A line for each client, and one for the messages in flight.
+// The rows for the clients and for the messages in flight.
 
 extension Frame {
   private enum Width {
@@ -12,7 +12,7 @@ extension Frame {
     static let time = 8
   }
 
-  /// A client: its open call and how long that has taken, and the outcome of its last call.
+  /// A client's row: its pending call with the elapsed time, and the outcome of its previous call.
   func line(for id: ClientID) -> Line {
     let calls = cluster.calls
     let last = calls.last { $0.client == id && $0.outcome != nil }
@@ -27,7 +27,7 @@ extension Frame {
     }
     guard let last else { return line }
     let time = last.time(until: cluster.now).inMilliseconds
-    line.add("  before: ", .faint)
+    line.add("  last: ", .faint)
     line.add(
       "\(cluster.request(of: last)) -> \(cluster.answer(to: last))", last.outcome.isDone ? .faint : .bad,
       in: width - line.width - Width.time)
@@ -35,7 +35,7 @@ extension Frame {
     return line
   }
 
-  /// The messages in flight, the oldest first. Messages of the same kind and sender are shown together.
+  /// The messages in flight, oldest first. Messages of the same kind from the same sender are grouped.
   var wire: Line {
     var groups: [(sender: String, what: String, receivers: [String])] = []
     for (sender, what, receiver) in inFlight {
@@ -56,7 +56,7 @@ extension Frame {
     return line
   }
 
-  /// Messages among servers, and between clients and servers, in the order in which they were sent.
+  /// All messages in flight, including those of clients, in the order in which they were sent.
   private var inFlight: [(sender: String, what: String, receiver: String)] {
     let world = cluster.world
     var messages = world.inFlight.map { envelope in
@@ -78,7 +78,7 @@ extension CallOutcome? {
 }
 
 extension Message {
-  /// The message in a word or two.
+  /// A short label for the message.
   fileprivate var shortWords: String {
     switch self {
     case .requestVote: "RequestVote"

@@ -5,37 +5,37 @@ import Simulator
 import TerminalPlayer
 import Vocabulary
 
-/// A still picture of a show, from top to bottom: the time, the scene, the servers, the clients, the messages in
-/// flight, the latest notes, and what the keys do.
+/// One screen of the demo. From top to bottom it shows the time, the scene, the servers, the clients, the messages in
+/// flight, the latest notes and the key bar.
 struct Frame {
-  let show: Demo
+  let demo: Demo
   let pace: Pace
   let size: Size
 
-  var stage: DemoCluster { show.stage }
+  var stage: DemoCluster { demo.stage }
   var cluster: any AnyPlayground { stage.cluster }
-  /// The servers that have a line.
+  /// The servers that have a row.
   let servers: ServerSet
-  /// Which of them can communicate.
+  /// The sides of the network partition, if there is one.
   let sides: Sides
 
-  /// A picture for a terminal of this size.
-  init(of show: Demo, at pace: Pace, in size: Size = .least) {
-    self.show = show
+  /// Creates a frame for a terminal of the given size.
+  init(of demo: Demo, at pace: Pace, in size: Size = .least) {
+    self.demo = demo
     self.pace = pace
     self.size = size
-    servers = show.stage.shown
-    sides = Sides(of: servers, in: show.stage.cluster.world.network)
+    servers = demo.stage.shown
+    sides = Sides(of: servers, in: demo.stage.cluster.world.network)
   }
 
-  /// The picture, which is never larger than the terminal.
+  /// The frame's lines, cropped to the terminal.
   var lines: [Line] {
     let top = [title, sceneLine] + captionLines + [clusterRule] + table(of: cluster) + [rule]
     let bottom = cluster.clients.map { line(for: $0) } + [wire]
-    let end = [pace.isPaused ? lastMoment : totals, keys]
+    let end = [pace.isPaused ? lastEvent : totals, keys]
     let drawn = max(size.lines, Size.least.lines)
     let all = top + bottom + noteLines(drawn - top.count - bottom.count - end.count) + end
-    // On a terminal that is too small the middle is missing: the keys are needed.
+    // If the terminal is too short, drop the lines above the key bar so that it stays visible.
     let shown = all.count <= size.lines ? all : Array(all.prefix(size.lines - 1)) + [keys]
     return shown.map { $0.cut(to: size.columns) }
   }
@@ -45,16 +45,16 @@ struct Frame {
 
   private func table(of cluster: some AnyPlayground) -> [Line] {
     ServerTable(
-      of: cluster.cluster, servers, lastSeen: stage.lastSeen, newcomers: stage.cast.newcomers, columns: width
+      of: cluster.cluster, servers, lastSeen: stage.lastSeen, newcomers: stage.servers.newcomers, columns: width
     ).lines
   }
 
-  /// The leader's configuration; without a leader the latest one that was committed.
+  /// A divider that shows the leader's configuration or, without a leader, the latest committed one.
   private var clusterRule: Line {
     let known = cluster.leader.flatMap { cluster.status($0)?.configuration }
     let configuration = known ?? Configuration(voters: stage.members)
     var line = Line("── ", .faint)
-    line.add("the cluster: ", .faint)
+    line.add("configuration: ", .faint)
     line.add(configuration.words, configuration.isJoint ? .warning : .plain)
     line.add(" " + String(repeating: "─", count: max(0, width - line.width - 1)), .faint)
     return line
@@ -64,28 +64,28 @@ struct Frame {
 
   private var title: Line {
     var line = Line(" Raft", .strong)
-    line.add("  \(stage.cast.founders.count) servers, seed \(show.seed)", in: width - 51)
+    line.add("  \(stage.servers.founders.count) servers, seed \(demo.seed)", in: width - 51)
     line.add("\(cluster.now) ms", .strong, atRightOf: 17)
     line.add("speed \(pace.speed)", atRightOf: 18)
     line.add(
-      show.isOver ? "over" : pace.isPaused ? "paused" : "playing", pace.isPaused ? .warning : .plain, atRightOf: 10)
+      demo.isOver ? "finished" : pace.isPaused ? "paused" : "running", pace.isPaused ? .warning : .plain, atRightOf: 10)
     return line
   }
 
   private var sceneLine: Line {
-    var line = Line(" \(show.place + 1)/\(show.scenes.count)  ", .faint)
-    line.add(show.scene.title, .strong)
-    line.add("  (\(show.scene.section))", .notice)
+    var line = Line(" \(demo.place + 1)/\(demo.scenes.count)  ", .faint)
+    line.add(demo.scene.title, .strong)
+    line.add("  (\(demo.scene.section))", .notice)
     return line
   }
 
-  /// Always three lines, so that everything below keeps its place.
+  /// The caption, padded to three lines so that the rows below it do not move.
   private var captionLines: [Line] {
-    let lines = show.caption.wrapped(to: width - 2).lines.map { Line(" " + $0) }
+    let lines = demo.caption.wrapped(to: width - 2).lines.map { Line(" " + $0) }
     return Array((lines + [Line(), Line(), Line()]).prefix(3))
   }
 
-  /// The latest notes, after empty lines.
+  /// The latest notes, padded with empty lines to `count`.
   private func noteLines(_ count: Int) -> [Line] {
     guard count > 0 else { return [] }
     let lines = stage.notes.filter { $0.kind != .scene }.suffix(count).map { note in
@@ -99,14 +99,15 @@ struct Frame {
 
   private var totals: Line { Line(" " + Tally(of: cluster).words.joined(separator: "; "), .faint) }
 
-  private var lastMoment: Line { Line(" now  \(show.lastMoment)".cut(to: width), .warning) }
+  private var lastEvent: Line { Line(" event  \(demo.lastEvent)".cut(to: width), .warning) }
 
   private var keys: Line {
     let digits = "1-\(min(9, servers.max()?.number ?? 1))"
-    let call = cluster.clients.isEmpty ? "write" : "call"
+    let call = cluster.clients.isEmpty ? "send" : "call"
+    // These labels fill an 80-column terminal.
     let pairs = [
-      ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("+-", "pace"), ("s", "next"), (digits, "crash"),
-      ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "halt"), ("p", call), ("q", "end"),
+      ("spc", pace.isPaused ? "play" : "pause"), ("n", "step"), ("+-", "speed"), ("s", "next"), (digits, "crash"),
+      ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "stall"), ("p", call), ("q", "quit"),
     ]
     return Line(keys: pairs)
   }

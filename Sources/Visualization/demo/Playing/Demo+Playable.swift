@@ -7,7 +7,7 @@ extension Demo: Playable {
     switch key {
     case .step: try step()
     case .nextScene: try skip()
-    // The story goes on if there is no such server.
+    // The key of a server that does not exist does not interrupt the script.
     case .server(let number) where !stage.shown.contains(ServerID(number)): break
     case .server, .cut, .stall, .propose: try improvise { try $0.press(key) }
     case .back, .orders, .pause, .faster, .slower, .end: break

@@ -3,7 +3,7 @@ import LessonPlaygrounds
 import Simulator
 import Vocabulary
 
-/// The run so far in numbers.
+/// Counts of the calls, messages and elections in a run.
 struct Tally {
   private let cluster: any AnyPlayground
 
@@ -13,7 +13,7 @@ struct Tally {
 
   private func number(_ isMeant: (CallOutcome?) -> Bool) -> Int { cluster.calls.count { isMeant($0.outcome) } }
 
-  /// All of it, in one line.
+  /// One phrase per count.
   var words: [String] { (cluster.clients.isEmpty ? [] : [calls]) + [messages, elections] }
 
   /// The calls and their outcomes.
@@ -21,8 +21,8 @@ struct Tally {
     let done = number { if case .done? = $0 { true } else { false } }
     let refused = number { if case .refused? = $0 { true } else { false } }
     let open = number { $0 == nil }
-    let others = [(number { $0 == .unknown }, "unknown"), (refused, "refused"), (open, "open")]
-    return "\(counted(cluster.calls.count, "call")): \(done) done"
+    let others = [(number { $0 == .unknown }, "unknown"), (refused, "refused"), (open, "pending")]
+    return "\(counted(cluster.calls.count, "call")): \(done) completed"
       + others.filter { $0.0 > 0 }.map { ", \($0.0) \($0.1)" }.joined()
   }
 

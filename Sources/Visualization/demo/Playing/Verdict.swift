@@ -3,16 +3,16 @@ import Console
 import LessonPlaygrounds
 import Linearizability
 
-/// The verdict of the linearizability checker on all calls.
+/// The linearizability checker's verdict on a demo's calls.
 struct Verdict {
   let isGood: Bool
   let text: String
 
-  /// Decides whether all calls are linearizable. A command that was refused was not executed; one without an answer may
-  /// have been. Without clients the verdict is that no event broke a rule.
+  /// Checks whether the calls are linearizable. A refused command was not executed, while a command without a response
+  /// may have been. If there are no clients, the verdict only states that no rule was violated.
   init(on cluster: any AnyPlayground) {
     guard let history = cluster.store?.history else {
-      self.init(isGood: true, text: "no event broke a rule of Raft")
+      self.init(isGood: true, text: "no rule was violated")
       return
     }
     self.init(LinearizabilityChecker(KeyValueModel(), bounds: Bounds(steps: 3_000_000)).check(history), history)
@@ -28,13 +28,13 @@ struct Verdict {
     case .linearizable:
       isGood = true
       let calls = counted(history.operations.count, "call")
-      text = "linearizable: there is an order of all \(calls) that explains every answer"
+      text = "linearizable: one sequential order of the \(calls) explains every result"
     case .notLinearizable(let found):
       isGood = false
       text = "not linearizable: \(found)\n\n\(found.timeline(last: 16))"
     case .unknown(let reason):
       isGood = false
-      text = "it is unknown whether the calls are linearizable: \(reason)"
+      text = "could not decide whether the calls are linearizable: \(reason)"
     }
   }
 }

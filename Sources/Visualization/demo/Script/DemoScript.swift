@@ -1,6 +1,6 @@
-/// A story that can be played.
+/// A scenario of the demo, selected with `--story`.
 enum DemoScript: String, CaseIterable, Sendable {
-  /// All acts, in about six seconds of simulated time.
+  /// All scenarios in sequence, in about six seconds of simulated time.
   case all
   /// A leader crashes and restarts.
   case crash
@@ -8,10 +8,10 @@ enum DemoScript: String, CaseIterable, Sendable {
   case partition
   /// Servers are added and removed.
   case change
-  /// A bad network, and a crash.
+  /// A leader crashes on an unreliable network.
   case storm
 
-  /// The scenes, in order. In the first ones a cluster starts, and in the last one everything works again.
+  /// The scenes, in order. The first ones start the cluster, and the last one heals all faults.
   var scenes: [Scene] { Self.opening + acts + [Self.end] }
 
   private var acts: [Scene] {

@@ -2,56 +2,56 @@ import LessonPlaygrounds
 import TerminalPlayer
 import Vocabulary
 
-/// The scenes in which any lesson's servers are played. Lesson 1's have no log, and hardly a scene speaks of one.
+/// The scenes of `lab demo N`. They work with any lesson's servers, including lesson 1's, which have no log.
 extension Scene {
-  /// The scenes that show what a lesson's servers can do.
+  /// Returns the scenes that demonstrate a lesson's features.
   static func tour(of lesson: Int) throws -> [Scene] {
     let servers = try LessonServers(lesson: lesson)
     let verbs = servers.playground().verbs
     var scenes = [start]
-    // Every ability needs a log.
+    // Only servers with a log accept lesson-specific commands.
     if !verbs.isEmpty { scenes.append(replication) }
     scenes += [crash, restart, isolation, servers.features.contains(.preVote) ? comebackWithPreVote : comeback]
     if verbs.contains("lead") { scenes.append(transfer) }
     return scenes + [servers.features.contains(.readIndex) ? partitionOfReaders : partition, healing]
   }
 
-  /// The scene in which the user decides what happens. It ends when the user wants it to.
-  static let free = Scene("Your turn", "you decide", for: .zero, isOpen: true) { _ in
+  /// The scene in which the user controls the cluster. It lasts until the user skips it.
+  static let free = Scene("Your turn", "interactive", for: .zero, isOpen: true) { _ in
     """
-    A digit crashes or restarts that server, c partitions or heals the network, w pauses the leader, and p submits \
-    a command. What happens to the leader, the terms and the logs?
+    Press a digit to crash or restart that server, c to partition or heal the network, w to pause the leader, or p to \
+    submit a command. Watch what happens to the leader, the terms and the logs.
     """
   }
 
   private static let start = Scene(
     "The servers start", "§5.2", for: .milliseconds(500), until: { $0.cluster.agree($0.members) }
   ) { stage in
-    try stage.start(stage.cast.founders)
+    try stage.start(stage.servers.founders)
     return """
-      Each server waits for 150 to 300 ms, a time that it draws at random. The first one whose timer runs out is a \
-      candidate in a new term. With the votes of a majority it leads, and sends heartbeats.
+      Each server picks a random election timeout between 150 and 300 ms. The first to time out becomes a candidate in \
+      a new term. If a majority votes for it, it becomes the leader and starts sending heartbeats.
       """
   }
 
   private static let replication = Scene(
-    "The leader takes commands", "§5.3", for: .milliseconds(200), until: { $0.areEqual($0.members) }
+    "The leader replicates commands", "§5.3", for: .milliseconds(200), until: { $0.areEqual($0.members) }
   ) { stage in
     if stage.cluster.clients.isEmpty { for _ in 1...3 { try stage.press(.propose) } } else { stage.beginCalls() }
     return """
-      The leader appends each command to its log, and sends it to the others. When a majority holds an entry, it is \
-      committed. The next message tells the followers.
+      The leader appends each command to its log and sends it to the followers. An entry is committed once a majority \
+      stores it. The followers learn the new commit index from the leader's next message.
       """
   }
 
   private static let crash = Scene(
     "The leader crashes", "§5.2", for: .milliseconds(400), until: { $0.cluster.agree($0.cluster.running) }
   ) { stage in
-    guard let leader = stage.cluster.leader else { return "There is no leader, so no leader crashes." }
+    guard let leader = stage.cluster.leader else { return "There is no leader to crash." }
     try stage.crash(leader)
     return """
-      No heartbeat restarts the election timers any more. The first that runs out makes its server a candidate, in \
-      the next term.
+      Without heartbeats, nothing restarts the followers' election timers. The first follower whose timer expires \
+      becomes a candidate in the next term.
       """
   }
 
@@ -59,74 +59,74 @@ extension Scene {
     "The server restarts", "Figure 2", for: .milliseconds(300), until: { $0.cluster.agree($0.members) }
   ) { stage in
     let down = stage.members.subtracting(stage.cluster.running)
-    guard !down.isEmpty else { return "No server is down, so none restarts." }
+    guard !down.isEmpty else { return "All servers are running, so there is nothing to restart." }
     try stage.start(down)
-    return "\(down.words) still knows its term and its vote. The new leader's heartbeat makes it a follower."
+    return "\(down.words) recovers its term and vote, and follows the new leader when the first heartbeat arrives."
   }
 
-  private static let isolation = Scene("A follower is cut off", "§5.2", for: .milliseconds(900)) { stage in
+  private static let isolation = Scene("A follower is isolated", "§5.2", for: .milliseconds(900)) { stage in
     guard let leader = stage.cluster.leader, let follower = stage.members.subtracting([leader]).min() else {
-      return "There is no leader, and so no follower."
+      return "There is no leader, so there is no follower to isolate."
     }
     try stage.cut([follower], with: [])
     return """
-      \(follower) receives no heartbeats, and cannot know why. It would be elected if it could reach a majority. The \
-      others do not miss it.
+      \(follower) receives no heartbeats and cannot tell whether the leader has crashed. It tries to get elected, but \
+      cannot reach a majority. The other servers continue without it.
       """
   }
 
   private static let comeback = Scene(
-    "It comes back", "§5.1", for: .milliseconds(500), until: { $0.cluster.agree($0.members) }
+    "The follower rejoins", "§5.1", for: .milliseconds(500), until: { $0.cluster.agree($0.members) }
   ) { stage in
     try stage.heal()
     return """
-      Each of its elections was a new term. The leader receives the newest one, and steps down although nothing was \
-      wrong with it: there has to be an election. PreVote prevents this (lesson 7).
+      Every failed election increased the follower's term. The leader sees the higher term and steps down even though \
+      it is healthy, which forces a new election. PreVote prevents this (lesson 7).
       """
   }
 
   private static let comebackWithPreVote = Scene(
-    "It comes back", "thesis §9.6", for: .milliseconds(500), until: { $0.cluster.agree($0.members) }
+    "The follower rejoins", "thesis §9.6", for: .milliseconds(500), until: { $0.cluster.agree($0.members) }
   ) { stage in
     try stage.heal()
     return """
-      It asked before each election whether it could win, and no server answered. So its term is still that of the \
-      others, the leader stays, and there is no election. Without PreVote there is one (`lab demo 5`).
+      The follower's PreVote requests went unanswered, so it never started an election or increased its term. The \
+      leader stays in place. Without PreVote, the follower would force an election (see `lab demo 5`).
       """
   }
 
   private static let transfer = Scene(
-    "The leadership is transferred", "thesis §3.10", for: .milliseconds(300), until: { $0.cluster.agree($0.members) }
+    "Leadership is transferred", "thesis §3.10", for: .milliseconds(300), until: { $0.cluster.agree($0.members) }
   ) { stage in
     guard let leader = stage.cluster.leader, let target = stage.members.subtracting([leader]).max() else {
       return "There is no leader, so there is nothing to transfer."
     }
     try stage.transfer(from: leader, to: target)
     return """
-      \(leader) brings \(target)'s log up to its own, and tells it to start an election at once. The cluster is \
-      without a leader for one round trip, not for an election timeout.
+      \(leader) brings \(target)'s log up to date and tells it to start an election immediately. The cluster has no \
+      leader for only one round trip instead of a full election timeout.
       """
   }
 
   private static let partition = Scene(
-    "The leader is cut off", "§5.2", for: .milliseconds(600), until: { $0.cluster.agree($0.majoritySide) }
+    "The leader is partitioned", "§5.2", for: .milliseconds(600), until: { $0.cluster.agree($0.majoritySide) }
   ) { stage in
     try stage.press(.cut)
     try stage.press(.propose)
     return """
-      The leader of the smaller side can commit nothing. The larger side elects another one, in a newer term. Two \
-      servers may lead at a time, but never in the same term.
+      The leader is in the minority and cannot commit anything. The majority elects a new leader in a higher term. \
+      There can be two leaders at the same time, but never in the same term.
       """
   }
 
   private static let partitionOfReaders = Scene(
-    "The leader is cut off, with two readers", "thesis §6.4", for: .milliseconds(600),
+    "The leader and two readers are partitioned", "thesis §6.4", for: .milliseconds(600),
     until: { $0.cluster.agree($0.majoritySide) }
   ) { stage in
     try stage.press(.cut)
     return """
-      C1 and C2 reach only the old leader's side, whose store is out of date as soon as the others write. No quorum \
-      confirms that it still leads, so it does not answer their reads.
+      C1 and C2 can reach only the old leader's side, whose store becomes stale as soon as the majority commits a \
+      write. The old leader cannot confirm its leadership with a quorum, so it does not serve their reads.
       """
   }
 
@@ -136,14 +136,14 @@ extension Scene {
   ) { stage in
     try stage.heal()
     stage.endCalls()
-    return "All receive the newest term, and follow its leader. What the others could not commit is overwritten."
+    return "All servers learn the highest term and follow its leader. Conflicting uncommitted entries are overwritten."
   }
 }
 
 extension DemoCluster {
   fileprivate var hasNoOpenCalls: Bool { cluster.calls.allSatisfy { $0.outcome != nil } }
 
-  /// The members that the leader of the newest term can reach.
+  /// The members that the leader with the highest term can reach.
   fileprivate var majoritySide: ServerSet {
     guard let leader = cluster.leader else { return members }
     let network = cluster.world.network

@@ -1,20 +1,20 @@
 import Vocabulary
 
-/// A part of a story: an act on the stage, what to see then, and for how long.
+/// One step of a demo: an action on the cluster, a caption that explains it, and the condition that ends it.
 struct Scene: Sendable {
   let title: String
-  /// The paper's section.
+  /// The section of the paper or thesis that the scene illustrates.
   let section: String
-  /// How long the scene lasts at least, in simulated time.
+  /// The minimum duration, in simulated time.
   let length: Duration
-  /// Acts on the stage, and returns in a few sentences what there is to see, and why.
+  /// Acts on the cluster and returns the caption.
   let act: @Sendable (inout DemoCluster) throws -> String
-  /// Whether it lasts until the user wants to see the next one.
+  /// Whether the scene lasts until the user skips it.
   let isOpen: Bool
-  /// What must hold before the next scene begins.
+  /// The condition that must hold before the next scene begins.
   let isOver: @Sendable (borrowing DemoCluster) -> Bool
 
-  /// The time within which a scene must end.
+  /// The maximum duration of a scene.
   static let patience = Duration.seconds(10)
 
   init(
