@@ -1,22 +1,22 @@
 import Console
 import Course
 
-/// A Swift file as a reader takes it: passages, each with the comment that explains it.
+/// A Swift file split into passages, each paired with the comment that explains it.
 struct AnnotatedFile {
   struct Passage {
-    /// The title of a part of the file that begins here: the words of a `// MARK:`.
+    /// The text of the `// MARK:` that precedes the passage, if any.
     var title: String?
     /// The lines of the comment, without their slashes.
     var comment: [String] = []
     var code: [String] = []
-    /// The line of the file in which the code begins, counted from 1.
+    /// The line number at which the code begins, starting at 1.
     var line = 0
     /// The holes whose solutions are in the code.
     var holes: [String] = []
 
-    /// The lines of the file that the code takes, with the marks of its holes.
+    /// The lines that the code occupies in the file, including the marks of its holes.
     var lines: Range<Int> { line..<(line + code.count + 2 * holes.count) }
-    /// What the code declares first: a function, a type, a property.
+    /// The name of the first declaration in the code.
     var declaration: String? { code.lazy.compactMap { Declaration($0)?.name }.first }
   }
 
@@ -48,7 +48,7 @@ struct AnnotatedFile {
       let comment = words.drop { $0 == "/" }
       passages[passages.count - 1].comment.append(String(comment.first == " " ? comment.dropFirst() : comment))
     } else {
-      // Tests say themselves what they are about.
+      // A test's title serves as its comment.
       if words.hasPrefix("@Test("), !passages[passages.count - 1].code.isEmpty { passages.append(Passage()) }
       guard !words.isEmpty || !passages[passages.count - 1].code.isEmpty else { return }
       if passages[passages.count - 1].code.isEmpty { passages[passages.count - 1].line = number }
@@ -58,7 +58,7 @@ struct AnnotatedFile {
 }
 
 extension AnnotatedFile.Passage {
-  /// Whether a reader would miss nothing.
+  /// Whether the passage contains nothing but imports.
   fileprivate var onlyImports: Bool { comment.isEmpty && code.allSatisfy { $0.isEmpty || $0.contains("import ") } }
 
   fileprivate var withoutBlankEdges: Self {
@@ -68,11 +68,11 @@ extension AnnotatedFile.Passage {
   }
 }
 
-/// What a line of Swift begins to declare.
+/// The declaration that a line of Swift begins.
 struct Declaration {
   let kind: String
   let name: String
-  /// Whether it stands at the first level of its file.
+  /// Whether the declaration is at the top level of its file.
   let isOutermost: Bool
 
   private static let kinds: Set = ["func", "struct", "enum", "class", "protocol", "typealias", "var", "let", "case"]

@@ -2,12 +2,12 @@ import Console
 import Course
 import KnownBugs
 
-/// What breaks without a passage of the code: the known bugs that are made in it, and the tests that notice.
+/// A lesson's known bugs, indexed by the passage of code that they change, and the tests that catch them.
 struct Breakages {
-  /// The bugs in each file, with the line that each changes first.
+  /// The bugs in each file, with the first line that each one changes.
   private let bugs: [String: [(bug: Bug, line: Int)]]
   private let mistakes: [KnownMistakes.Place: Set<String>]
-  /// The recorded runs in which one of the bugs breaks a rule.
+  /// The recorded runs in which a bug violates a rule.
   let runs: [(bug: Bug, recording: String)]
   private let lesson: Lesson
 
@@ -31,17 +31,17 @@ struct Breakages {
     bugs[file.path]?.filter { passage.lines.contains($0.line) }.map(\.bug) ?? []
   }
 
-  /// The page of the run in which a bug breaks a rule; nil if no run was kept.
+  /// The page with the recorded run of a bug, or nil if there is no recording.
   func page(of bug: Bug) -> String? {
     runs.contains { $0.bug.id == bug.id } ? "bug-\(lesson.number)-\(bug.id).html" : nil
   }
 
-  /// The tests that failed with at least one mistake in what the passage declares.
+  /// The tests that fail for at least one mistake in the passage's declaration.
   func tests(of passage: AnnotatedFile.Passage, of file: AnnotatedFile) -> [String] {
     passage.declaration.flatMap { mistakes[KnownMistakes.Place(function: $0, file: file.name)] }?.sorted() ?? []
   }
 
-  /// The shortest run in which a rule is broken.
+  /// The shortest recorded run that violates a rule.
   func run(breaking rule: Rule) -> (title: String, address: String)? {
     let shortest = runs.filter { $0.bug.breaks(rule.property.name) }.min {
       $0.recording.utf8.count < $1.recording.utf8.count
@@ -49,11 +49,11 @@ struct Breakages {
     return shortest.flatMap { run in page(of: run.bug).map { (run.bug.name, $0) } }
   }
 
-  /// The places of bugs that break a rule, with what is declared there.
-  func places(of rule: Rule, in room: SourcePage) -> [(declaration: String, address: String)] {
-    room.files.flatMap { file in
+  /// The passages in which a known bug violates a rule.
+  func places(of rule: Rule, in source: SourcePage) -> [(declaration: String, address: String)] {
+    source.files.flatMap { file in
       file.passages.filter { passage in bugs(in: passage, of: file).contains { $0.breaks(rule.property.name) } }
-        .map { ("\($0.declaration ?? "line \($0.line)") in \(file.name)", room.address(of: $0, in: file)) }
+        .map { ("\($0.declaration ?? "line \($0.line)") in \(file.name)", source.address(of: $0, in: file)) }
     }
   }
 }

@@ -2,16 +2,16 @@ import Console
 import Course
 import KnownBugs
 
-/// A page in which a reader finds bugs: each was put into a file of the lesson, and a click on a line is an answer.
+/// A bug-finding exercise. It shows files of a lesson with one known bug each, and the reader clicks the faulty line.
 struct HuntPage {
   let lesson: Lesson
   let hunts: [Hunt]
   let markdown: Markdown
 
-  /// How many hunts a page has.
-  static let most = 10
+  /// The maximum number of bugs on a page.
+  static let maxHunts = 10
 
-  /// Bugs in different functions, and of each function the one that changes the least.
+  /// Selects bugs in distinct functions, taking the smallest change in each function.
   init(lesson: Lesson, markdown: Markdown, in checkout: Checkout) throws {
     self.lesson = lesson
     self.markdown = markdown
@@ -19,13 +19,13 @@ struct HuntPage {
     let ofFunctions = Dictionary(grouping: all.filter { $0.function != nil }) { "\($0.file) \($0.function ?? "")" }
     let easiest = ofFunctions.sorted { $0.key < $1.key }
       .compactMap { $0.value.min { ($0.lines.count, $0.bug.id) < ($1.lines.count, $1.bug.id) } }
-    // First one of each file, then a second one, and so on.
+    // Take one bug from each file before taking a second from any.
     var ofFiles: [String: Int] = [:]
     let ranked = easiest.map { hunt in
       ofFiles[hunt.file, default: 0] += 1
       return (rank: ofFiles[hunt.file, default: 0], hunt: hunt)
     }
-    hunts = ranked.sorted { ($0.rank, $0.hunt.file) < ($1.rank, $1.hunt.file) }.prefix(Self.most).map(\.hunt)
+    hunts = ranked.sorted { ($0.rank, $0.hunt.file) < ($1.rank, $1.hunt.file) }.prefix(Self.maxHunts).map(\.hunt)
   }
 
   var page: SitePage {
@@ -33,8 +33,8 @@ struct HuntPage {
     let script = Markup(stringLiteral: String(decoding: PackageResources.hunt_js, as: UTF8.self))
     let content: Markup = """
       <h1>\(title)</h1>
-      <p class="lead">Each of these files has a mistake, which the tests of the lesson notice. Click on the line. You
-      have three tries. <span id="score"></span></p>
+      <p class="lead">Each of these files contains one bug that the lesson’s tests catch. Click the faulty line. You
+      have three tries per file. <span id="score"></span></p>
       \(zip(1..., hunts).map(markup))
       <script>\(script)</script>
       """
@@ -54,10 +54,10 @@ struct HuntPage {
     return """
       <details class="hunt" data-first="\(hunt.lines.lowerBound)" data-last="\(hunt.lines.upperBound)">
       <summary>\(number). \(hunt.file)</summary>
-      <p>The tests report that this rule is broken. \(rules.joined())</p>
+      <p>The tests report a violation of this rule. \(rules.joined())</p>
       <p class="verdict" role="status"></p>
       <ol class="lines">\(lines.joined())</ol>
-      <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.why ?? "") This is what mends it:</p>
+      <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.why ?? "") Here is the fix:</p>
       \(DifferenceMarkup(lines: difference).markup)</div>
       </details>
       """

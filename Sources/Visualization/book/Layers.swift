@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// The picture of the lessons as layers, each on those below it, with one of them lit.
+/// A diagram of the lessons as layers, each above its dependencies. One lesson can be highlighted.
 struct Layers {
   var lit: Lesson?
 
@@ -19,9 +19,9 @@ struct Layers {
       }
     }
     return """
-      <nav class="layers" aria-label="The layers">
+      <nav class="layers" aria-label="Lessons as layers">
       \(rows)
-      <a class="broad" href="code-Vocabulary.html">The paper’s words as types</a>
+      <a class="broad" href="code-Vocabulary.html">Core types</a>
       </nav>
       """
   }

@@ -1,23 +1,34 @@
 import Console
 import Course
 
-/// Markdown for a page: as much of it as the notes and the comments use.
+/// Converts the subset of Markdown that the notes and comments use to HTML.
 ///
-/// What a text quotes leads to where it is: a type to its declaration, a file or a note to its page, and a test to its
-/// code.
+/// Code spans that name a type, a file, a note or a test become links to it. Relative links are redirected to the
+/// book's pages, and become plain text if the book does not contain their target.
 struct Markdown {
   let references: References
-  /// The lesson that the text is about: names of tests are its own.
+  /// The lesson in which test names are looked up.
   private var lesson: Lesson?
-  /// What stands out in a text: code, strong and emphasized words, and links.
+  /// The path of the file that contains the text, against which relative links are resolved.
+  private var path: String?
+  /// Whether the text is the label of a link. HTML does not allow links inside links.
+  private var isInLink = false
+  /// The inline elements: code spans, strong and emphasized text, links and autolinks.
   private let special = /`([^`]+)`|\*\*(.+?)\*\*|\*([^* ][^*]*)\*|\[([^\]]+)\]\(([^)]+)\)|<(https?:[^>]+)>/
 
   init(references: References) { self.references = references }
 
-  /// The same for a text about a lesson.
+  /// Returns a converter for text about a lesson.
   func about(_ lesson: Lesson) -> Markdown {
     var markdown = self
     markdown.lesson = lesson
+    return markdown
+  }
+
+  /// Returns a converter for the text of a file, given its path relative to the package.
+  func at(_ path: String) -> Markdown {
+    var markdown = self
+    markdown.path = path
     return markdown
   }
 
@@ -34,7 +45,7 @@ struct Markdown {
 
   private func block(from rest: inout ArraySlice<String>, beginningWith line: String) -> Markup {
     if line.hasPrefix("```") { return fence(from: &rest) }
-    // The notes are the course's own, and so is the HTML in them.
+    // The notes are trusted, so their HTML is passed through.
     if line.beginsMarkup { return Markup(stringLiteral: rest.removeFirst()) }
     if line.beginsHeading { return heading(rest.removeFirst()) }
     if line.hasPrefix("|") { return table(of: rest.take { $0.hasPrefix("|") }) }
@@ -64,7 +75,7 @@ struct Markdown {
 
   private func table(of lines: [String]) -> Markup {
     let rows = lines.map { line in
-      // A bar in a cell has a backslash before it.
+      // A vertical bar inside a cell is escaped with a backslash.
       line.dropFirst().dropLast().replacing("\\|", with: "\u{0}").split(
         separator: "|", omittingEmptySubsequences: false
       )
@@ -86,16 +97,16 @@ struct Markdown {
     return isNumbered ? "<ol>\(items)</ol>" : "<ul>\(items)</ul>"
   }
 
-  /// The content of an item: without the element of a paragraph, if it is only that.
+  /// The content of a list item. A single paragraph is not wrapped in `<p>`.
   private func item(_ lines: [String]) -> Markup {
     lines.dropFirst().contains { $0.beginsBlock } ? markup(of: lines[...]) : words(lines.joined(separator: " "))
   }
 }
 
-// MARK: Words
+// MARK: Inline elements
 
 extension Markdown {
-  /// Text with what is emphasized, quoted or linked in it.
+  /// Converts inline Markdown.
   func words(_ text: String) -> Markup {
     var pieces: [Markup] = []
     var rest = text[...]
@@ -108,7 +119,9 @@ extension Markdown {
       } else if let emphasized = match.3 {
         pieces.append("<em>\(words(String(emphasized)))</em>")
       } else if let link = match.4, let address = match.5 {
-        pieces.append(self.link(words(String(link)), to: references.address(of: String(address))))
+        var label = self
+        label.isInLink = true
+        pieces.append(self.link(label.words(String(link)), to: references.address(of: String(address), from: path)))
       } else if let address = match.6 {
         pieces.append(link("\(String(address))", to: String(address)))
       }
@@ -122,17 +135,24 @@ extension Markdown {
   }
 
   private func link(_ words: Markup, to address: String?) -> Markup {
-    address.map { "<a href=\"\($0)\">\(words)</a>" } ?? words
+    guard let address, !isInLink else { return words }
+    return "<a href=\"\(address)\">\(words)</a>"
   }
 }
 
 extension String {
-  /// The text as the name of a place in a page.
+  /// The text as an element ID in the book.
   var anchor: String {
     lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "." }.joined(separator: "-")
   }
 
-  /// How long the mark of a list's item is that the line begins with.
+  /// The anchor that GitHub generates for a heading with this text. Links in Markdown files use this form.
+  var slug: String {
+    let kept: String = lowercased().filter { $0.isLetter || $0.isNumber || " -_".contains($0) }
+    return kept.replacing(" ", with: "-")
+  }
+
+  /// The length of the list marker at the start of the line, if there is one.
   fileprivate var marker: Int? {
     let number = prefix { $0.isNumber }
     if number.isEmpty { return hasPrefix("- ") ? 2 : nil }
@@ -143,15 +163,16 @@ extension String {
     hasPrefix("```") || beginsMarkup || beginsHeading || hasPrefix("|") || marker != nil
   }
 
-  /// A line may also begin with an address between angle brackets, or with the number of an issue.
+  /// Whether the line begins with an HTML tag rather than an autolink.
   fileprivate var beginsMarkup: Bool { hasPrefix("<") && !hasPrefix("<http") }
-  fileprivate var beginsHeading: Bool { drop { $0 == "#" }.first == " " && hasPrefix("#") }
+  /// Whether the line is a heading rather than text that begins with an issue number such as `#66`.
+  var beginsHeading: Bool { drop { $0 == "#" }.first == " " && hasPrefix("#") }
 
   fileprivate func dedented(by count: Int) -> String { String(dropFirst(min(count, indentation.count))) }
 }
 
 extension ArraySlice {
-  /// Removes the first elements that fit, and returns them.
+  /// Removes and returns the leading elements that satisfy the predicate.
   fileprivate mutating func take(while fits: (Element) -> Bool) -> [Element] {
     let taken = prefix(while: fits)
     removeFirst(taken.count)

@@ -1,42 +1,71 @@
 import Console
 import Course
 
-/// A note, in `Notes`.
+/// A Markdown document: a note, a story or a handout.
 struct Note {
-  /// A part of the note, with its title.
+  /// A section of the document.
   struct Part {
     let title: String
     let text: String
   }
 
+  /// The title of the section of a lesson's note that is merged with the annotated code.
+  static let codeTitle = "The code"
+
   let path: String
   let text: String
 
   var title: String { text.lines.first?.title ?? path }
-  /// The lesson that it belongs to. Then it is part of that lesson's page.
+  /// The lesson whose page includes this note, if any.
   var lesson: Lesson? { Lesson.all.first { $0.note == path } }
-  /// The page that it is on. Its name does not depend on the note's folder, so links survive a move.
-  var page: String { lesson?.page ?? "note-\((path.split(separator: "/").last ?? "").dropLast(".md".count)).html" }
-  /// What stands before the first part.
+  /// The page that shows the note. Its name does not depend on the note's folder, so links survive a move.
+  var page: String { lesson?.page ?? "note-\(name).html" }
+  /// The page that shows a story's run.
+  var runPage: String { "run-\(name).html" }
+  /// The text before the first section.
   var introduction: String { Self.split(text, at: "## ").introduction }
   var parts: [Part] { Self.split(text, at: "## ").parts }
+
+  /// The file name without its extension.
+  private var name: String { String((path.split(separator: "/").last ?? "").dropLast(".md".count)) }
+
+  /// Maps each heading's Markdown anchor to its element ID in the book.
+  ///
+  /// A lesson's page omits the note's title and shows a section about a file under that file's heading.
+  ///
+  /// - Parameter files: the source files on the lesson's page.
+  func anchors(files: [AnnotatedFile]) -> [String: String] {
+    var anchors: [String: String] = [:]
+    var isCode = false
+    for line in text.lines.map({ String($0) }) {
+      if line.hasPrefix("```") { isCode.toggle() }
+      if isCode || !line.beginsHeading || (lesson != nil && line.hasPrefix("# ")) { continue }
+      anchors[line.title.slug] = line.title.anchor
+    }
+    guard lesson != nil, let code = parts.first(where: { $0.title == Self.codeTitle }) else { return anchors }
+    anchors[code.title.slug] = "code"
+    for part in code.ofFiles.parts {
+      if let file = files.first(where: { part.isAbout($0) }) { anchors[part.title.slug] = file.anchor }
+    }
+    return anchors
+  }
 }
 
 extension Note.Part {
-  /// What the part says of the code as a whole, and of each file: its text up to the first subtitle, and what follows.
+  /// The section's introduction and its subsections, which usually describe one file each.
   var ofFiles: (introduction: String, parts: [Note.Part]) { Note.split(text, at: "### ") }
 
-  /// Whether the part is about a file: its title quotes the file's name, or that of the type in it.
+  /// Whether the section's title quotes the file's name, with or without the extension.
   func isAbout(_ file: AnnotatedFile) -> Bool {
     title.contains("`\(file.name)`") || title.contains("`\(file.name.dropLast(".swift".count))`")
   }
 
-  /// The part as Markdown again.
+  /// The section as Markdown, including its heading.
   var whole: String { "## \(title)\n\n\(text)" }
 }
 
 extension Note {
-  /// The text before the first title of a level, and the text after each. The first line of a note is its own title.
+  /// Splits text at the headings that begin with `mark`, and drops the document's title.
   fileprivate static func split(_ text: String, at mark: String) -> (introduction: String, parts: [Part]) {
     var parts: [(title: String, lines: [Substring])] = [("", [])]
     var isCode = false
@@ -54,6 +83,6 @@ extension Note {
 }
 
 extension StringProtocol {
-  /// The words of a title, without its marks.
+  /// The text of a heading, without the leading `#` characters.
   var title: String { drop { $0 == "#" }.trimmed }
 }

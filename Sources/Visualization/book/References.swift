@@ -1,65 +1,105 @@
 import Console
 import Course
 
-/// Where in the site a reader finds what a text names.
+/// An index from the names and paths that a text can mention to their addresses in the book.
 struct References {
-  /// The declarations of types that are not inside of others.
-  private(set) var types: [String: String] = [:]
-  /// Files of Swift code, by their names. Those of which there are several are left out.
-  private(set) var files: [String: String] = [:]
-  /// The types that lessons teach, with those of the vocabulary: the words of the course.
-  private(set) var taught: Set<String> = []
-  /// The tests of each lesson, as `Suite/function`.
-  private(set) var tests: [Lesson: [String: String]] = [:]
-  /// Pages that are made of notes, by the notes' paths.
-  private(set) var notes: [String: String] = [:]
+  /// A Markdown file that the book publishes.
+  struct Document {
+    let page: String
+    /// The element IDs on the page, keyed by the anchors that Markdown links use.
+    var anchors: [String: String] = [:]
+  }
 
-  /// None.
+  /// The top-level types, keyed by name.
+  private(set) var types: [String: String] = [:]
+  /// The Swift files, keyed by name. Ambiguous names are omitted.
+  private(set) var files: [String: String] = [:]
+  /// The types of the lessons and of `Vocabulary`. Only these are linked from prose.
+  private(set) var taught: Set<String> = []
+  /// The tests of each lesson, keyed by `Suite/function`.
+  private(set) var tests: [Lesson: [String: String]] = [:]
+  /// The Swift files, keyed by path.
+  private var sourceFiles: [String: String] = [:]
+  /// The Markdown files, keyed by path.
+  private var documents: [String: Document] = [:]
+
+  /// Creates an empty index.
   init() {}
 
-  /// Finds what is declared on pages of annotated code.
-  init(of rooms: [SourcePage], notes: [String: String]) {
-    self.notes = notes
+  /// Indexes the declarations on the given pages. All paths are relative to the package.
+  init(of sources: [SourcePage], documents: [String: Document]) {
+    self.documents = documents
     var names: [String: [String]] = [:]
-    for room in rooms {
-      for file in room.files {
-        names[file.name, default: []].append(room.address(of: file))
-        for passage in file.passages { add(passage, of: file, in: room) }
+    for source in sources {
+      for file in source.files {
+        names[file.name, default: []].append(source.address(of: file))
+        sourceFiles[file.path] = source.address(of: file)
+        for passage in file.passages { add(passage, of: file, in: source) }
       }
     }
     files = names.filter { $0.value.count == 1 }.compactMapValues(\.first)
   }
 
-  private mutating func add(_ passage: AnnotatedFile.Passage, of file: AnnotatedFile, in room: SourcePage) {
-    let address = room.address(of: passage, in: file)
+  private mutating func add(_ passage: AnnotatedFile.Passage, of file: AnnotatedFile, in source: SourcePage) {
+    let address = source.address(of: passage, in: file)
     for declaration in passage.code.compactMap({ Declaration($0) }) {
-      if room.isOfTests, let lesson = room.lesson, declaration.kind == "func" {
+      if source.isOfTests, let lesson = source.lesson, declaration.kind == "func" {
         tests[lesson, default: [:]]["\(file.name.prefix { $0 != "." })/\(declaration.name)"] = address
       } else if declaration.isType, declaration.isOutermost, types[declaration.name] == nil {
         types[declaration.name] = address
-        if room.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {
+        if source.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {
           taught.insert(declaration.name)
         }
       }
     }
   }
 
-  /// The address of what a text quotes: a type, a file, a note, or a test of a lesson. Nil if it is something else.
+  /// Returns the address of the type, file, note or test that a code span names, or nil if it names none of them.
   func address(quoting code: String, in lesson: Lesson?) -> String? {
-    (taught.contains(code) ? types[code] : nil) ?? files[code] ?? note(code)
+    (taught.contains(code) ? types[code] : nil) ?? files[code] ?? document(endingIn: code)?.page
       ?? lesson.flatMap { tests[$0]?[code] }
   }
 
-  /// The address of what a note links to: a page of the site, or one elsewhere. Nil if the site does not have it.
-  func address(of target: String) -> String? {
-    if target.hasPrefix("http") { return target }
-    return note(target)
+  /// Returns the address of a Markdown link's target, or nil if the target is a file that is not in the book.
+  ///
+  /// An anchor that does not exist on the target's page is dropped, so the link leads to the top of the page.
+  ///
+  /// - Parameter origin: the path of the file that contains the link, or nil if the text is not from a file.
+  func address(of target: String, from origin: String?) -> String? {
+    if target.hasPrefix("http://") || target.hasPrefix("https://") { return target }
+    let relative = String(target.prefix { $0 != "#" })
+    let anchor = String(target.dropFirst(relative.count + 1))
+    guard let origin else { return document(endingIn: relative)?.address(of: anchor) }
+    guard let path = Self.resolve(relative, from: origin) else { return nil }
+    return documents[path]?.address(of: anchor) ?? sourceFiles[path]
   }
 
-  /// The page of the note whose path ends like this one, which may be relative.
-  private func note(_ path: String) -> String? {
+  /// Resolves a path relative to the file at `origin`. Returns nil if the result is outside the package.
+  private static func resolve(_ relative: String, from origin: String) -> String? {
+    if relative.isEmpty { return origin }
+    var components: [Substring] = Array(origin.split(separator: "/").dropLast())
+    for component in relative.split(separator: "/") where component != "." {
+      if component != ".." {
+        components.append(component)
+      } else if components.popLast() == nil {
+        return nil
+      }
+    }
+    return components.joined(separator: "/")
+  }
+
+  /// Returns the document whose path ends with the given components, if there is exactly one.
+  private func document(endingIn path: String) -> Document? {
     guard path.hasSuffix(".md") else { return nil }
     let suffix = "/" + path.replacing("../", with: "")
-    return notes.first { "/\($0.key)".hasSuffix(suffix) }?.value
+    let matches = documents.filter { "/\($0.key)".hasSuffix(suffix) }
+    return matches.count == 1 ? matches.first?.value : nil
+  }
+}
+
+extension References.Document {
+  fileprivate func address(of anchor: String) -> String {
+    guard let id = anchors[anchor] else { return page }
+    return "\(page)#\(id)"
   }
 }

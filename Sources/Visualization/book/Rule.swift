@@ -1,7 +1,7 @@
 import Checkers
 import Console
 
-/// A rule of the paper that the course checks, on the page of all rules.
+/// A rule that the tests check, and its location on the rule page.
 struct Rule {
   static let page = "rules.html"
 

@@ -1,42 +1,42 @@
 import Console
 import Course
 
-/// The page of all rules: what must hold, and the code that it rests on.
+/// The page that lists every rule and the code that enforces it.
 struct RulePage {
   let rules: [Rule]
   let markdown: Markdown
-  /// The lessons, with what breaks them.
-  let places: [(room: SourcePage, breakages: Breakages)]
+  /// Each lesson's code and known bugs.
+  let places: [(source: SourcePage, breakages: Breakages)]
 
   var page: SitePage {
     let content: Markup = """
       <h1>The rules</h1>
-      <p class="lead">What must hold in every run. The suites check it after every event.</p>
+      <p class="lead">The tests check these properties in every run, most of them after every event.</p>
       \(rules.map(markup))
       """
     return SitePage(name: Rule.page, title: "The rules", content: content)
   }
 
   private func markup(of rule: Rule) -> Markup {
-    let links = places.flatMap { $0.breakages.places(of: rule, in: $0.room) }.map { place -> Markup in
+    let links = places.flatMap { $0.breakages.places(of: rule, in: $0.source) }.map { place -> Markup in
       "<a href=\"\(place.address)\">\(place.declaration)</a>"
     }
     let code: Markup =
       links.isEmpty
       ? ""
       : """
-      <details><summary>The code that it rests on: \(counted(links.count, "place"))</summary>
+      <details><summary>Enforced in \(counted(links.count, "place"))</summary>
       <p>\(Markup.listed(links))</p></details>
       """
     let runs = places.compactMap { $0.breakages.run(breaking: rule) }.map { run -> Markup in
       "<a href=\"\(run.address)\">\(run.title)</a>"
     }
-    let broken: Markup = runs.isEmpty ? "" : "<p>See it broken: \(Markup.listed(runs))</p>"
+    let broken: Markup = runs.isEmpty ? "" : "<p>Runs that violate this rule: \(Markup.listed(runs))</p>"
     return """
       <h3 id="\(rule.anchor)">\(rule.property.name)</h3>
       <p>\(markdown.words(rule.property.meaning)) <span class="upholds">\(rule.property.section)</span></p>
       <p><em>\(markdown.words(rule.property.classification))</em></p>
-      <p class="upholds">If it does not hold: \(markdown.words(rule.property.advice))</p>
+      <p class="upholds">Debugging hint: \(markdown.words(rule.property.advice))</p>
       \(broken)
       \(code)
       """

@@ -2,11 +2,12 @@ import Console
 import Course
 import LessonPlaygrounds
 
-/// Pages in which a reader walks through a run: the stories of `Notes/stories`, played by the lessons' servers, and the
-/// runs in which known bugs break a rule.
+/// The viewer pages in the book: a run of each story in `Notes/stories`, and the recorded runs in which a known bug
+/// violates a rule.
 struct RunPages {
   struct StoryPage {
     let lesson: Int
+    let path: String
     let text: String
     let page: SitePage
   }
@@ -20,13 +21,9 @@ struct RunPages {
       let html = try ViewerPage(title: title, content: .run(recording)).html(in: checkout, viewer: .beside)
       return SitePage(name: name, html: html)
     }
-    stories = try checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().compactMap { path in
-      let text = try checkout.text(of: path)
-      guard let story = Story(text) else { return nil }
-      let played = try story.run()
-      let name = path.split(separator: "/").last?.dropLast(".md".count) ?? ""
-      let title = Note(path: path, text: text).title
-      return StoryPage(lesson: story.lesson, text: text, page: try page("run-\(name).html", title, played.recording))
+    stories = try Self.readStories(in: checkout).map { note, story in
+      let html = try page(note.runPage, note.title, story.run().recording)
+      return StoryPage(lesson: story.lesson, path: note.path, text: note.text, page: html)
     }
     broken = try breakages.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
@@ -34,6 +31,16 @@ struct RunPages {
       }
     }
     viewer = try ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
+  }
+
+  /// Reads the stories in `Notes/stories`, sorted by path.
+  static func readStories(in checkout: Checkout) throws -> [(note: Note, story: Story)] {
+    var stories: [(note: Note, story: Story)] = []
+    for path in checkout.files(below: "Notes/stories").sorted() where path.hasSuffix(".md") {
+      let text = try checkout.text(of: path)
+      if let story = Story(text) { stories.append((note: Note(path: path, text: text), story: story)) }
+    }
+    return stories
   }
 
   var pages: [SitePage] { stories.map(\.page) + broken + viewer }

@@ -1,6 +1,6 @@
-/// The links from each page of a site to the others.
+/// Checks the links between the pages of a site.
 struct SiteLinks {
-  /// Links that lead nowhere, with the page that each is on.
+  /// A description of each broken link.
   let broken: [String]
 
   init(of pages: [SitePage]) {
@@ -8,7 +8,7 @@ struct SiteLinks {
     let places = Set(
       pages.flatMap { page in page.html.matches(of: /\sid="([^"]+)"/).map { "\(page.name)#\($0.1)" } })
     broken = pages.flatMap { page in
-      // A script makes its own links.
+      // Scripts build their links at run time.
       page.name.hasSuffix(".js")
         ? []
         : page.html.matches(of: /\s(?:href|src)="([^"]+)"/).compactMap { match in

@@ -1,19 +1,19 @@
 import Console
 import Course
 
-/// A page of the site. All pages share one frame.
+/// A file of the site.
 struct SitePage {
   /// The name of the file.
   let name: String
   let html: String
 
-  /// A page that is complete.
+  /// Creates a page from complete HTML.
   init(name: String, html: String) {
     self.name = name
     self.html = html
   }
 
-  /// A page with the frame around its content, in which a lesson may be lit.
+  /// Wraps content in the site's header and style, highlighting `lesson` in the navigation.
   init(name: String, title: String, lesson: Lesson? = nil, content: Markup) {
     let style = Markup(stringLiteral: String(decoding: PackageResources.style_css, as: UTF8.self))
     let links = Lesson.all.map { other -> Markup in
@@ -32,7 +32,7 @@ struct SitePage {
       </style>
       </head>
       <body>
-      <header><a href="index.html">The reading room</a>
+      <header><a href="index.html">RaftLabs</a>
       <nav aria-label="Lessons">Lessons \(links.joined())</nav>
       <nav><a href="\(Rule.page)">Rules</a> <a href="note-glossary.html">Glossary</a></nav></header>
       <main>
@@ -47,7 +47,7 @@ struct SitePage {
 }
 
 extension Lesson {
-  /// The lesson's page in the site, and those of its tests, its bugs and its handout.
+  /// The file names of the lesson's pages.
   var page: String { "lesson-\(number).html" }
   var testPage: String { "tests-\(number).html" }
   var huntPage: String { "hunt-\(number).html" }

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A page of annotated code: the files of a folder, in the order in which they are read.
+/// A page of annotated code: the files of one folder, in reading order.
 struct SourcePage {
   let name: String
   let title: String
@@ -10,7 +10,7 @@ struct SourcePage {
   let lesson: Lesson?
   let isOfTests: Bool
 
-  /// What a reader needs first of a folder that is not read in the order of its names.
+  /// The paths that are shown first, ahead of the alphabetical order.
   private static let first = [
     "/Servers/RaftServer", "/Servers/Effect", "/Servers/", "/Cluster/", "/Messages/", "/Logs/",
   ]
@@ -39,7 +39,7 @@ struct SourcePage {
 }
 
 extension AnnotatedFile {
-  /// Students write the holes in the order of their numbers, and read the files in the same order.
+  /// The number of the file's first hole. Files are shown in the order in which students fill their holes.
   fileprivate var firstHole: Int {
     passages.flatMap(\.holes).compactMap { Int($0.split(separator: ".").last ?? "") }.min() ?? .max
   }

@@ -2,19 +2,18 @@ import Console
 import Course
 import KnownBugs
 
-/// Annotated code as a reader sees it: each passage with its comment beside it, the rules that it upholds, and what
-/// breaks without it.
+/// Renders a `SourcePage`. Each passage has its comment, the rules that it enforces, and its known bugs.
 struct SourcePageMarkup {
-  let room: SourcePage
+  let source: SourcePage
   let markdown: Markdown
   var breakages: Breakages?
 
-  /// So many tests are named beside a passage.
+  /// The maximum number of tests listed for a passage.
   private static let maxTests = 12
 
-  /// All files, each after what the note of the lesson says of it.
+  /// Renders all files, each preceded by its section of the lesson's note.
   func markup(after parts: [Note.Part] = []) -> Markup {
-    let files = room.files.map { file -> Markup in
+    let files = source.files.map { file -> Markup in
       let words = parts.filter { $0.isAbout(file) }.map { markdown.markup(of: $0.text) }
       let note: Markup = words.isEmpty ? "" : "<div class=\"note\">\(words)</div>"
       return "<h3 id=\"\(file.anchor)\">\(file.name)</h3>\n\(note)\(file.passages.map { markup(of: $0, in: file) })"
@@ -22,9 +21,9 @@ struct SourcePageMarkup {
     return "\(files)"
   }
 
-  /// Links to the files, for a long page.
+  /// Links to the files on the page.
   var contents: Markup {
-    let links = room.files.map { file -> Markup in "<a href=\"#\(file.anchor)\">\(file.name)</a>" }
+    let links = source.files.map { file -> Markup in "<a href=\"#\(file.anchor)\">\(file.name)</a>" }
     return "<p>\(links)</p>"
   }
 
@@ -35,7 +34,7 @@ struct SourcePageMarkup {
     let anchor = file.anchor(of: passage)
     return """
       \(title)<section class="passage" id="\(anchor)">
-      <div>\(markdown.markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
+      <div>\(markdown.at(file.path).markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
       <div><a class="place" href="#\(anchor)" title="\(file.path)">\(holes(in: passage))\(passage.line)</a>\
       <pre>\(code)</pre>\(breaks(bugs, in: file, tests: breakages?.tests(of: passage, of: file) ?? []))</div>
       </section>
@@ -46,7 +45,7 @@ struct SourcePageMarkup {
     passage.holes.isEmpty ? "" : "exercise \(passage.holes.joined(separator: ", ")) · "
   }
 
-  /// The rules that the passage upholds: those that its bugs break.
+  /// The rules that a passage enforces, which are the rules that its bugs violate.
   private func rules(brokenBy bugs: [Bug]) -> Markup {
     let rules = Rule.all.filter { rule in bugs.contains { $0.breaks(rule.property.name) } }
     guard !rules.isEmpty else { return "" }
@@ -54,20 +53,20 @@ struct SourcePageMarkup {
       let property = rule.property
       return "<a href=\"\(rule.address)\" title=\"\(property.meaning)\">\(property.name)</a> (\(property.section))"
     }
-    return "<p class=\"upholds\">Upholds: \(Markup.listed(links))</p>"
+    return "<p class=\"upholds\">Enforces: \(Markup.listed(links))</p>"
   }
 
   private func breaks(_ bugs: [Bug], in file: AnnotatedFile, tests: [String]) -> Markup {
-    guard !bugs.isEmpty, let lesson = room.lesson else { return "" }
+    guard !bugs.isEmpty, let lesson = source.lesson else { return "" }
     let links = tests.compactMap { test in
       markdown.references.tests[lesson]?[test].map { address -> Markup in "<a href=\"\(address)\">\(test)</a>" }
     }
     let more = links.count > Self.maxTests ? " and \(links.count - Self.maxTests) more" : ""
     let noticed: Markup =
       links.isEmpty
-      ? "" : "<p>Tests that notice mistakes here: \(Markup.listed(Array(links.prefix(Self.maxTests))))\(more)</p>"
+      ? "" : "<p>Tests that catch bugs here: \(Markup.listed(Array(links.prefix(Self.maxTests))))\(more)</p>"
     return """
-      <details><summary>What breaks it: \(counted(bugs.count, "known bug"))</summary>
+      <details><summary>Show \(counted(bugs.count, "known bug"))</summary>
       \(bugs.map { markup(of: $0, of: lesson, beside: file) })\(noticed)</details>
       """
   }
@@ -78,8 +77,8 @@ struct SourcePageMarkup {
         + Alignment(edit.find.withoutMarks, edit.replacement.withoutMarks).rows.map(\.marked)
     }
     let run: Markup =
-      breakages?.page(of: bug).map { "<a href=\"\($0)\">See the run in which it fails</a>" }
-      ?? "See it fail: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
+      breakages?.page(of: bug).map { "<a href=\"\($0)\">View a failing run</a>" }
+      ?? "To reproduce it: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
     return """
       <h4>\(bug.name)</h4>
       <p>\(bug.why ?? "") \(run)</p>
@@ -94,6 +93,6 @@ extension String {
 }
 
 extension Markup {
-  /// Pieces, one after the other, with commas between them.
+  /// Joins pieces with commas.
   static func listed(_ pieces: [Markup]) -> Markup { Markup(stringLiteral: pieces.map(\.text).joined(separator: ", ")) }
 }

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// Swift code for a page: its kinds of words are told apart, and the names of types lead to where they are declared.
+/// Highlights Swift code and links type names to their declarations.
 struct SwiftMarkup {
   let references: References
 
@@ -22,7 +22,7 @@ struct SwiftMarkup {
     return (pieces + [between(code[end...])]).joined()
   }
 
-  /// White space, or a comment.
+  /// Renders whitespace or a comment.
   private func between(_ text: Substring) -> Markup {
     text.contains("/") ? "<i>\(String(text))</i>" : "\(String(text))"
   }
@@ -40,7 +40,7 @@ struct SwiftMarkup {
   }
 }
 
-/// Lines that begin with `-` were removed, and those with `+` added.
+/// Renders a diff, in which removed lines begin with `-` and added lines with `+`.
 struct DifferenceMarkup {
   let lines: [String]
 

@@ -6,7 +6,7 @@ const found = new Set(JSON.parse(localStorage.getItem(key) ?? "[]"));
 
 const show = () => {
   hunts.forEach((hunt, place) => hunt.classList.toggle("found", found.has(place)));
-  document.querySelector("#score").textContent = found.size ? `Found: ${found.size} of ${hunts.length}.` : "";
+  document.querySelector("#score").textContent = found.size ? `Found ${found.size} of ${hunts.length}.` : "";
 };
 
 hunts.forEach((hunt, place) => {
@@ -28,12 +28,12 @@ hunts.forEach((hunt, place) => {
       found.add(place);
       localStorage.setItem(key, JSON.stringify([...found]));
       show();
-      return end("That is it.");
+      return end("Correct.");
     }
     line.classList.add("wrong");
-    if (left === 0) return end("It is in the marked line.");
+    if (left === 0) return end("No tries left. The bug is in the highlighted code.");
     const side = number + 1 < first ? "below" : "above";
-    verdict.textContent = `It is not there: look ${side}. ${left} ${left === 1 ? "try is" : "tries are"} left.`;
+    verdict.textContent = `The bug is ${side} that line. You have ${left} ${left === 1 ? "try" : "tries"} left.`;
   };
   lines.forEach((line, number) => {
     line.tabIndex = 0;

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-// `lab book`: writes the reading room, a site that needs no network.
+// `lab book`: generates the book, a website that works offline.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
@@ -17,13 +17,13 @@ Program(name: "lab", help: help).run { words, terminal in
   let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))
   for page in pages { try site.write(page.html, to: page.name) }
   let count = pages.count { $0.name.hasSuffix(".html") }
-  try terminal.say("\(count) pages. Open the first in a browser: \(folder)/index.html")
+  try terminal.say("Wrote \(count) pages. Open \(folder)/index.html in a browser.")
   if arguments.has("--reference") {
-    terminal.note("Making the API reference …")
+    terminal.note("Generating the API reference …")
     try APIReference(modules: book.modules, checkout: context.checkout, terminal: terminal).write(into: site)
     try terminal.say(
       """
-      The API reference needs a web server, such as `python3 -m http.server -d \(folder)`. Then it is at
+      To view the API reference, start a web server with `python3 -m http.server -d \(folder)` and open
       http://localhost:8000/reference/documentation/vocabulary
       """)
   }

@@ -7,29 +7,47 @@ import Testing
 @testable import KnownBugs
 @testable import book
 
-@Suite("The reading room")
+@Suite("The book")
 struct BookTests {
   private static let pages = Result { try Book(of: .own).pages() }
 
-  @Test("every link leads to a page of the site, and to a place in it")
+  @Test("every link points to an existing page and anchor")
   func links() throws {
     let pages = try Self.pages.get()
     #expect(SiteLinks(of: pages).broken == [])
     #expect(pages.first?.name == "index.html")
   }
 
-  @Test("a link that leads nowhere is found")
+  @Test("the index is not published, and the rules are published once")
+  func omittedNotes() throws {
+    let names = try Self.pages.get().map(\.name)
+    #expect(!names.contains("note-README.html"))
+    #expect(!names.contains("note-rules.html"))
+    #expect(names.contains("rules.html"))
+    #expect(names.contains("note-host.html"))
+    #expect(Set(names).count == names.count)
+  }
+
+  @Test("a handout links to the book's pages for notes, stories and other handouts")
+  func handoutLinks() throws {
+    let handouts = try Self.pages.get().filter { $0.name.hasPrefix("handout-") }.map(\.html).joined()
+    for address in ["note-swift.html", "run-1-split-vote.html", "handout-1.html#debugging"] {
+      #expect(handouts.contains("<a href=\"\(address)\">"), "\(address)")
+    }
+  }
+
+  @Test("a broken link is detected")
   func brokenLink() {
     let pages = [SitePage(name: "a.html", html: "<p id=\"here\"><a href=\"#here\"></a><a href=\"b.html\"></a>")]
     #expect(SiteLinks(of: pages).broken == ["a.html links to b.html, which is not in the site"])
   }
 
-  @Test("a lesson's page has its code, the rules that it upholds, what breaks it, and its runs", arguments: Lesson.all)
+  @Test("a lesson's page has its code, rules, known bugs and runs", arguments: Lesson.all)
   func lessons(lesson: Lesson) throws {
     let page = try #require(try Self.pages.get().first { $0.name == lesson.page }).html
     for word in [
-      "class=\"passage\"", "Upholds:", "What breaks it:", "<iframe src=\"run-\(lesson.number)-",
-      "See the run in which it fails",
+      "class=\"passage\"", "Enforces:", "<summary>Show ", "<iframe src=\"run-\(lesson.number)-",
+      "View a failing run",
     ] {
       #expect(page.contains(word))
     }
@@ -44,21 +62,21 @@ struct BookTests {
     #expect(hunts.allSatisfy { $0.text.lines.indices.contains($0.lines.lowerBound - 1) })
   }
 
-  @Test("every rule is on the page of rules")
+  @Test("the rule page lists every rule")
   func rules() throws {
     let sources = try Checkout.own.sources(in: "Sources/Simulation/Checkers").map(\.text).joined()
     #expect(sources.matches(of: /static let \w+ = Property\(/).count == Property.all.count)
     #expect(Set(Property.all.map(\.name)).count == Property.all.count)
   }
 
-  @Test("a known bug breaks a rule that there is", arguments: Lesson.all)
+  @Test("every known bug names an existing rule", arguments: Lesson.all)
   func bugs(lesson: Lesson) throws {
     let known = Property.all.map(\.name) + ["Trap"]
     let bugs = try Zoo(lesson: lesson, checkout: .own).bugs().filter { $0.equivalence == nil }
     #expect(bugs.filter { !$0.isNamed(by: known) }.map(\.id) == [])
   }
 
-  @Test("a run that is kept shows a known bug, and how it breaks a rule", arguments: Lesson.all)
+  @Test("every recorded run shows a known bug violating a rule", arguments: Lesson.all)
   func runs(lesson: Lesson) throws {
     let bugs = try Zoo(lesson: lesson, checkout: .own).bugs().map(\.id)
     let runs = try BrokenRun.all(of: lesson, in: .own)
@@ -92,7 +110,7 @@ struct AnnotatedFileTests {
       }
       """)
 
-  @Test("a comment stands beside the code below it, and marks are left out")
+  @Test("a comment is paired with the code below it, and hole marks are omitted")
   func passages() {
     #expect(file.passages.map(\.comment) == [["A vote."], ["Whether it counts."], ["Counts it."]])
     #expect(file.passages.map(\.title) == [nil, nil, "Counting"])

@@ -5,7 +5,7 @@ import Testing
 @Suite("Markdown")
 struct MarkdownTests {
   private let markdown = Markdown(
-    references: References(of: [], notes: ["Notes/reference/host.md": "host.html"]))
+    references: References(of: [], documents: ["Notes/reference/host.md": References.Document(page: "host.html")]))
 
   @Test(
     "becomes HTML",

@@ -5,19 +5,19 @@ import Foundation
 import LessonPlaygrounds
 import Testing
 
-/// The stories of `Notes/stories`, which explain the protocol by what the servers do, hold.
+/// Checks that the output in each story of `Notes/stories` matches what the servers do.
 ///
-/// RAFTLABS_TELL=1 writes what the servers do now into the stories.
+/// RAFTLABS_TELL=1 regenerates the output in the stories.
 @Suite("Stories")
 struct StoryTests {
   private static let folder = Checkout.own.url("Notes/stories")
   private static let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path))?.sorted() ?? []
 
-  @Test("the servers do what the story says", arguments: names)
+  @Test("a story's output matches its run", arguments: names)
   func story(name: String) throws {
     let file = Self.folder.appending(path: name)
     let text = try String(contentsOf: file, encoding: .utf8).replacing("\r\n", with: "\n")
-    let story = try #require(Story(text), "say whose servers play: Lesson 1, 3 servers, seed 1.")
+    let story = try #require(Story(text), "the story needs a line such as: Lesson 1, 3 servers, seed 1.")
     let run = try story.run()
     let told = run.text
     #expect(run.succeeded)

@@ -20,9 +20,9 @@ struct HuntPageTests {
         document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
       };
       for (const time of [1, 2, 3]) enter(lines[0]);
-      expect(text(".verdict"), "It is not there: look below. 2 tries are left.", "after a wrong line");
+      expect(text(".verdict"), "The bug is below that line. You have 2 tries left.", "after a wrong line");
       enter(lines[3]);
-      expect(text(".verdict"), "That is it.", "after the right one");
+      expect(text(".verdict"), "Correct.", "after the right one");
       """
     try withCheckout(of: []) { folder in
       try folder.write(
