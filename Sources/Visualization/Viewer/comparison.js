@@ -40,14 +40,14 @@ class Comparison {
 
   /** What is the same, and what is not. */
   words(runs) {
-    if (this.difference === null) return "Both runs are the same.";
+    if (this.difference === null) return "The runs are identical.";
     const events = runs.map(run => run.events[this.difference]);
     const [one, other] = events.map(event => event && JSON.stringify(event.lines[0]));
     const change = one === other
-      ? `Then ${events[0].by} handles the same event in another way`
-      : "Then other events happen";
-    return `Both runs are the same up to <a href="#event=${this.difference}">${runs[0].time(events[0].at)} ms</a>. `
-      + `${change}. This need not be a mistake: the paper leaves some choices open.`;
+      ? `Then ${events[0].by} handles the same event differently`
+      : "Then different events occur";
+    return `The runs are identical until <a href="#event=${this.difference}">${runs[0].time(events[0].at)} ms</a>. `
+      + `${change}. This is not necessarily a bug, because the paper leaves some choices open.`;
   }
 
   /** Shows the same event in the other run; where the runs differ, the last one that is not later. */

@@ -88,7 +88,7 @@ class Diagram {
     this.sheet.style.height = `${this.length}px`;
     this.sheet.style.minWidth = this.names.style.minWidth = `${this.wordsAt + narrowest}px`;
     this.sheet.innerHTML =
-      `<svg style="top:${top}px" width="100%" height="${bottom - top}" role="img" aria-label="the events of the run">`
+      `<svg style="top:${top}px" width="100%" height="${bottom - top}" role="img" aria-label="timeline of the run">`
       + `<g transform="translate(0 ${-top})">${parts.join("")}</g></svg>`;
   }
 

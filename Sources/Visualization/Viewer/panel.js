@@ -53,7 +53,7 @@ class Panel {
     return `<section class="event"><h2><span>${this.run.time(event.at)}${this.run.isTimed ? " ms" : "."}</span> `
       + `${escaped(this.words.event(event))}</h2>${this.drawing(event)}`
       + (items.length ? `<ul>${items.join("")}</ul>` : "")
-      + (causes.length ? `<h3>Why?</h3><ol class="causes">${causes.join("")}</ol>` : "") + "</section>";
+      + (causes.length ? `<h3>Caused by</h3><ol class="causes">${causes.join("")}</ol>` : "") + "</section>";
   }
 
   /** The drawing that explains a broken rule, if there is one. */
@@ -70,7 +70,7 @@ class Panel {
         + cells.slice(1).map(cell => `<td>${cell}</td>`).join("") + "</tr>";
     });
     return `<section><table class="servers"><thead><tr><th></th><th>role</th><th>term</th><th>vote</th>`
-      + `<th>timers, ms left</th><th>disk</th></tr></thead><tbody>${rows.join("")}</tbody></table>`
+      + `<th>timers (ms left)</th><th>disk</th></tr></thead><tbody>${rows.join("")}</tbody></table>`
       + `${this.leaderships(world)}${this.configurations(world)}</section>`;
   }
 
@@ -79,7 +79,7 @@ class Panel {
     return [...world.servers.values()].filter(server => server.followers.length).map(({ name, followers }) => {
       const row = (title, place, cell) =>
         `<tr><th>${title}</th>${followers.map(follower => `<${cell}>${follower[place]}</${cell}>`).join("")}</tr>`;
-      return `<table class="followers">${row(`${name} knows`, 0, "th")}${row("matchIndex", 1, "td")}`
+      return `<table class="followers">${row(`${name}’s view`, 0, "th")}${row("matchIndex", 1, "td")}`
         + `${row("nextIndex", 2, "td")}</table>`;
     }).join("");
   }
@@ -98,7 +98,7 @@ class Panel {
     return Object.entries(server.timers).map(([name, until]) => `${name} ${Math.round((until - now) / 1e6)}`).join(", ");
   }
 
-  disk(server) { return server.unsynced ? `${server.unsynced} not synced` : ""; }
+  disk(server) { return server.unsynced ? `${server.unsynced} unsynced` : ""; }
 
   /** The ends of all logs below each other, an index in a column. */
   logs(world) {
@@ -111,8 +111,8 @@ class Panel {
       `<tr><th>${server.name}</th>${indexes.map(index => this.entry(server, index)).join("")}</tr>`);
     const names = indexes.map(index => `<th>${index}</th>`).join("");
     return `<section class="scrolls"><table class="logs"><thead><tr><th></th>${names}</tr></thead><tbody>${rows.join("")}`
-      + `</tbody></table><p class="legend">A number is an entry’s term. Committed entries have a thick border, `
-      + `applied ones a line below.</p></section>`;
+      + `</tbody></table><p class="legend">Each cell shows an entry’s term. Committed entries have a thick `
+      + `border, and applied entries are underlined.</p></section>`;
   }
 
   entry(server, index) {

@@ -27,7 +27,7 @@ class Playground {
 
   /** Opens a scene: one from the menu, or a run that a link describes. */
   async open({ lesson, count, seed, orders, story }) {
-    if (!this.modules.has(lesson)) throw new Error(`This page has no servers of lesson ${lesson}.`);
+    if (!this.modules.has(lesson)) throw new Error(`This page does not include lesson ${lesson}’s servers.`);
     this.viewer?.quizNow?.end();
     this.branches = [];
     this.story = story ?? null;
@@ -115,7 +115,7 @@ class Playground {
   show() {
     const { link } = this.play;
     const names = this.branches.map((branch, place) => new Option(`branch ${place + 1}`, branch, false, branch === link));
-    if (!this.branches.includes(link)) names.push(new Option("this branch", link, true, true));
+    if (!this.branches.includes(link)) names.push(new Option("current branch", link, true, true));
     this.branchMenu.replaceChildren(...names);
     this.sceneMenu.selectedIndex = this.scenes.findIndex(scene =>
       scene.lesson === this.play.lesson && (scene.story ?? null) === this.story);
@@ -128,10 +128,10 @@ class Playground {
   introduction() {
     if (!this.story) return "";
     const place = this.story.place(this.play);
-    if (place === null) return "<section class=\"story\"><p>You went your own way.</p>"
-      + "<button name=\"again\">Back to the story</button></section>";
+    if (place === null) return "<section class=\"story\"><p>This run has diverged from the story.</p>"
+      + "<button name=\"again\">Restart the story</button></section>";
     const next = this.story.orders[place];
-    const button = next ? `<button name="goOn">Go on: ${escaped(next)}</button>` : "";
+    const button = next ? `<button name="goOn">Next: ${escaped(Words.command(next))}</button>` : "";
     return `<section class="story"><h2>${escaped(this.story.title)}</h2>`
       + this.story.wordsAt(place).map(words => `<p>${escaped(words)}</p>`).join("") + `${button}</section>`;
   }
@@ -139,21 +139,21 @@ class Playground {
   controls(world, number) {
     const { violation, departure } = this.play.run;
     if (violation && number >= (departure ?? violation.event))
-      return "<section><p>The run ends here. Go back to an earlier event, and take another way.</p></section>";
+      return "<section><p>The run ends here. Select an earlier event to try something else.</p></section>";
     const servers = [...world.servers.values()].map(server =>
       `<tr><th>${server.name}</th><td>${this.orders(server, world)}</td></tr>`);
     const messages = this.play.run.inFlightAfter(number).slice(0, 20).map(message => {
-      const orders = [["deliver", "deliver"], ["copy", "deliver a copy"], ["lose", "lose"]];
+      const orders = [["deliver", "deliver"], ["copy", "deliver a copy"], ["lose", "drop"]];
       const buttons = orders.map(([verb, words]) => Playground.button(words, `${verb} ${message.n}`));
       const way = `${message.by} → ${message.to}`;
       return `<tr><th>${way}</th><td>${escaped(message.text)}</td><td>${buttons.join("")}</td></tr>`;
     });
     const ofClients = (this.play.run.verbs ?? []).filter(verb => clientVerbs.has(verb));
-    return `<section class="orders"><h3>What happens next?</h3><p>${Playground.button("the next event", "step")}`
-      + Playground.button("100 ms", "run 100")
-      + ofClients.map(verb => Playground.button(`a client calls for a ${verb}`, this.order(verb, "S1"))).join("") + "</p>"
+    return `<section class="orders"><h3>What happens next?</h3><p>${Playground.button("next event", "step")}`
+      + Playground.button("run for 100 ms", "run 100")
+      + ofClients.map(verb => Playground.button(`client ${verb}`, this.order(verb, "S1"))).join("") + "</p>"
       + `<table>${servers.join("")}</table>`
-      + (messages.length ? `<h3>Messages on their way ${Playground.button("deliver all", "deliver all")}</h3>` : "")
+      + (messages.length ? `<h3>Messages in flight ${Playground.button("deliver all", "deliver all")}</h3>` : "")
       + `<table>${messages.join("")}</table></section>`;
   }
 
@@ -161,7 +161,7 @@ class Playground {
     // One to each other server, and one from it.
     const links = 2 * (world.servers.size - 1);
     const cut = world.cut.filter(link => link.includes(name)).length;
-    const link = (cut < links ? Playground.button("cut off", `isolate ${name}`) : "")
+    const link = (cut < links ? Playground.button("isolate", `isolate ${name}`) : "")
       + (cut > 0 ? Playground.button("reconnect", `connect ${name}`) : "");
     if (!isUp) return Playground.button("start", `start ${name}`) + link;
     return Object.keys(timers).map(timer => Playground.button(`${timer} timeout`, `fire ${name} ${timer}`)).join("")

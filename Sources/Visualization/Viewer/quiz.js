@@ -53,12 +53,12 @@ class Question {
     const [candidateTerm, candidateIndex] = text.match(/(\d+)\.(\d+)/).slice(1).map(Number);
     const [lastTerm, lastIndex] = voter.lastPosition;
     const isBehind = candidateTerm < lastTerm || (candidateTerm === lastTerm && candidateIndex < lastIndex);
-    const vote = term === voter.term && voter.vote ? `has voted for ${voter.vote}` : "has not voted";
+    const vote = term === voter.term && voter.vote ? `has already voted for ${voter.vote}` : "has not voted";
     const why = term < voter.term
-      ? `${voter.name} is in term ${voter.term}, and refuses a request of an older term (§5.1).`
-      : `${voter.name} ${vote} in term ${term} (§5.2). ${by}’s log ends at ${candidateTerm}.${candidateIndex}, and `
-        + `${voter.name}’s at ${lastTerm}.${lastIndex}: ${by}’s is ${isBehind ? "not" : "at least as"} up-to-date `
-        + "(§5.4.1).";
+      ? `${voter.name} is in term ${voter.term}, so it refuses requests from older terms (§5.1).`
+      : `${voter.name} ${vote} in term ${term} (§5.2). ${by}’s log ends at ${candidateTerm}.${candidateIndex} and `
+        + `${voter.name}’s ends at ${lastTerm}.${lastIndex}, so ${by}’s log is ${isBehind ? "less" : "at least as"} `
+        + "up-to-date (§5.4.1).";
     return new Question(event, `${by} asks ${voter.name} for its vote in term ${term}. What does ${voter.name} reply?`,
       ["vote granted", "vote refused"], reply, why);
   }
@@ -67,32 +67,33 @@ class Question {
     const votes = term === before.term ? new Set([...before.votes, by]) : before.votes;
     const voters = before.configuration?.replace(/, learners .*/, "") ?? `${count} servers`;
     return new Question(event,
-      `${before.name} is a candidate in term ${before.term}. ${by}’s vote of term ${term} arrives. What is `
-      + `${before.name} then?`,
+      `${before.name} is a candidate in term ${before.term} and receives ${by}’s vote for term ${term}. What is `
+      + `${before.name}’s role now?`,
       ["candidate", "leader"], after.role,
-      `It has the votes of ${[...votes].join(", ")}, and needs those of a majority of ${voters} (§5.2).`);
+      `It has votes from ${[...votes].join(", ")} and needs a majority of ${voters} (§5.2).`);
   }
 
   static consistency(event, { by, text }, reply, follower) {
     const [term, index] = (text.match(/after (\d+)\.(\d+)/) ?? [0, 0, 0]).slice(1).map(Number);
-    const holds = index === 0 ? "Every log begins like this" : follower.termAt(index) === term
-      ? `${follower.name}’s log holds this entry` : `${follower.name}’s log does not hold this entry`;
-    const answers = ["it matches", "there is a conflict"];
-    const place = index === 0 ? "the beginning" : `entry ${index} of term ${term}`;
+    const holds = index === 0 ? "Every log matches at its start" : follower.termAt(index) === term
+      ? `${follower.name}’s log contains that entry` : `${follower.name}’s log does not contain that entry`;
+    const answers = ["it passes", "it fails"];
+    const place = index === 0 ? "at the start of the log" : `after entry ${index} from term ${term}`;
     return new Question(event,
-      `${by} sends ${follower.name} an entry, which follows ${place}. Does this match ${follower.name}’s log?`,
-      answers, answers[reply.includes("matched") ? 0 : 1], `${holds}: the consistency check of AppendEntries (§5.3).`);
+      `${by} sends ${follower.name} an entry to append ${place}. Does ${follower.name}’s consistency check pass?`,
+      answers, answers[reply.includes("matched") ? 0 : 1], `${holds} (§5.3).`);
   }
 
   static commitment(event, { by, text }, before, after) {
-    const copies = after.followers.map(([name, matchIndex]) => `${name} up to ${matchIndex}`).join(", ");
+    const copies = after.followers.map(([name, matchIndex]) => `${name} = ${matchIndex}`).join(", ");
     const answers = new Set([before.commit, before.commit + 1, after.commit, before.lastIndex]);
     return new Question(event,
-      `${by} says to ${before.name}, the leader of term ${before.term}, that its log matches up to `
-      + `${text.split(" ").at(-1)}. What is ${before.name}’s commit index then?`,
+      `${by} replies to ${before.name}, the leader of term ${before.term}, that its log matches through index `
+      + `${text.split(" ").at(-1)}. What is ${before.name}’s commit index now?`,
       [...answers].sort((one, other) => one - other).map(String), String(after.commit),
-      `${before.name} holds entries up to ${before.lastIndex}, and knows of the others: ${copies}. It commits an entry `
-      + "of its own term that a majority holds, and with it all before it (§5.3, §5.4.2).");
+      `${before.name}’s log ends at index ${before.lastIndex}, and its matchIndex values are ${copies}. `
+      + "A leader commits an entry from its own term once a majority stores it, which also commits all earlier "
+      + "entries (§5.3, §5.4.2).");
   }
 }
 
@@ -119,8 +120,8 @@ class Quiz {
     const { question, answer, questions, place, right } = this;
     if (!question) {
       const [title, words] = questions.length
-        ? [`${right} of ${questions.length} right`, "These were all questions about this run."]
-        : ["Nothing to predict", "Let some time pass first, in which a leader is elected."];
+        ? [`${right} of ${questions.length} correct`, "There are no more questions about this run."]
+        : ["Nothing to predict yet", "Run the cluster until a leader is elected, then try again."];
       const end = Quiz.button("end", "Back to the run");
       return `<section class="story"><h2>${title}</h2><p>${words}</p>${end}</section>`;
     }
@@ -128,7 +129,7 @@ class Quiz {
       const mark = answer === null ? "" : text === question.right ? " ✓" : text === answer ? " ✗" : "";
       return Quiz.button(text, text + mark, answer !== null);
     });
-    const explanation = answer === null ? "" : `<p>${escaped(question.why)}</p>${Quiz.button("next", "Go on")}`;
+    const explanation = answer === null ? "" : `<p>${escaped(question.why)}</p>${Quiz.button("next", "Continue")}`;
     return `<section class="story"><h2>What happens next? <span>${place + 1} of ${questions.length}</span></h2>`
       + `<p>${escaped(question.text)}</p>${answers.join(" ")}${explanation}</section>`;
   }

@@ -42,13 +42,13 @@ class Servers {
   ending({ message }) {
     const { fuel, memory } = this.instance;
     if (fuel.value === 0)
-      return ["The code does not end", "never finishes with this event", "Look for a loop whose condition never changes."];
+      return ["Infinite loop", "never finished handling this event", "Look for a loop whose condition never changes."];
     // What it asked for last was more than the rest.
     if (memory.buffer.byteLength > mostMemory / 4)
-      return ["The code takes all memory", "needs more and more for this event", "Look for an array that grows in a loop."];
-    return ["The code traps", "would crash a program with this event",
-      `Look for an index out of range, a number that is too large, a nil that is unwrapped, a function that calls itself `
-      + `without end, or a precondition that does not hold (${message}).`];
+      return ["Out of memory", "ran out of memory handling this event", "Look for an array that grows in a loop."];
+    return ["Runtime trap", "trapped while handling this event",
+      `Look for an index out of range, an integer overflow, a force-unwrapped nil, infinite recursion `
+      + `or a failed precondition (${message}).`];
   }
 
   recorded() {

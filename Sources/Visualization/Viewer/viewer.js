@@ -132,7 +132,7 @@ class Viewer {
   offerFilters() {
     const chosen = this.filter.value;
     const options = [
-      new Option("all events", "all"), new Option("without heartbeats", "no heartbeats"),
+      new Option("all events", "all"), new Option("hide heartbeats", "no heartbeats"),
       ...this.run.lanes.map(name => new Option(`only ${name}`, name)),
       ...[...this.run.kinds].map(kind => new Option(`messages: ${kind}`, `messages ${kind}`)),
     ];

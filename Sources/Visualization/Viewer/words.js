@@ -3,6 +3,38 @@
 class Words {
   constructor(run) { this.run = run; }
 
+  /** Describes a playground command for the button that executes it. Unknown commands are returned unchanged. */
+  static command(text) {
+    const [verb, target, ...rest] = text.trim().split(/ +/);
+    const value = rest.join(" ");
+    const message = value ? `${target}’s message to ${value}` : `message ${target}`;
+    const messages = target === "all" ? "all messages" : message;
+    const are = target === "all" ? "are" : "is";
+    switch (verb) {
+      case "step": return "one more event";
+      case "run": return `run for ${target} ms`;
+      case "start": return target === "all" ? "all servers start" : `${target} starts`;
+      case "crash":
+        if (!value) return `${target} crashes`;
+        if (value === "0") return `${target} is set to crash before its next effect`;
+        return `${target} is set to crash after ${value} more effect${value === "1" ? "" : "s"}`;
+      case "pause": return `${target} is paused`;
+      case "fire": return `${target}’s ${value} timer expires`;
+      case "deliver": return `${messages} ${are} delivered`;
+      case "copy": return `a copy of ${messages} is delivered`;
+      case "lose": return `${messages} ${are} lost`;
+      case "isolate": return `${target} is isolated`;
+      case "connect": return `${target} is reconnected`;
+      case "propose": return `the command “${value}” is proposed to ${target}`;
+      case "compact": return `${target} takes a snapshot`;
+      case "add": case "remove": return `the leader is asked to ${verb} ${target}`;
+      case "lead": return `the leader is asked to transfer leadership to ${target}`;
+      case "put": return `the client writes “${value}”`;
+      case "get": return "the client reads";
+      default: return text;
+    }
+  }
+
   /** An event in a line. */
   event(event) {
     const [line] = event.lines;
@@ -11,8 +43,8 @@ class Words {
       case "crash": return `${line.by} crashes`;
       case "pause": return `${line.by} is paused`;
       case "receive": return this.receipt(line);
-      case "timeout": return `${line.by}’s ${line.timer} timer runs out`;
-      case "violation": return line.section ? `${line.property} (${line.section}) is broken` : line.property;
+      case "timeout": return `${line.by}’s ${line.timer} timer expires`;
+      case "violation": return line.section ? `${line.property} (${line.section}) is violated` : line.property;
       case "event": case "call": case "return": case "note": return line.text;
       case "lose": return event.lines.length > 1 ? `${event.lines.length} messages are lost` : this.loss(line);
       default: return `${line.by ?? ""} ${this.effect(line) ?? ""}`.trim();
@@ -29,10 +61,10 @@ class Words {
   /** An effect of an event, as it follows the server's name; null where a person need not know. */
   effect(line) {
     switch (line.is) {
-      case "send": return `sends ${line.to}: ${this.message(line)}`;
+      case "send": return `sends to ${line.to}: ${this.message(line)}`;
       case "lose": return this.loss(line);
-      case "arm": return `starts its ${line.timer} timer, until ${milliseconds(line.until)} ms`;
-      case "disarm": return `stops its ${line.timer} timer`;
+      case "arm": return `arms its ${line.timer} timer to expire at ${milliseconds(line.until)} ms`;
+      case "disarm": return `cancels its ${line.timer} timer`;
       case "sync": return "syncs its disk";
       case "apply": return `applies entry ${line.index}`;
       case "write": return line.text;
@@ -52,7 +84,7 @@ class Words {
     if (line.role) parts.push(`is ${line.role === "leader" ? "the" : "a"} ${line.role}`);
     if (line.term) parts.push(`is in term ${line.term}`);
     if (line.vote) parts.push(`votes for ${line.vote}`);
-    if (line.commit) parts.push(`knows entries up to ${line.commit} as committed`);
+    if (line.commit) parts.push(`has commit index ${line.commit}`);
     return parts.length ? parts.join(", ") : null;
   }
 }

@@ -61,7 +61,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a person crashes a leader, goes back, and takes another way")
+  @Test("a user crashes a leader, goes back and starts another branch")
   func branches() throws {
     let steps = """
       await order("fire S1 election");
@@ -79,7 +79,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a person can act in the middle of what an order leads to")
+  @Test("a user can act between the events of one command")
   func middle() throws {
     let steps = """
       await order("fire S1 election");
@@ -95,10 +95,10 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a story is told to its end")
+  @Test("a story can be followed to its end")
   func story() throws {
     let steps = """
-      await open("A response that is lost");
+      await open("A lost response");
       document.querySelector("[name=goOn]").focus();
       for (let place = 0; document.querySelector("[name=goOn]"); place += 1) {
         const before = location.hash;
@@ -117,7 +117,7 @@ struct PlayPageTests {
   @Test("a reader who has left a story can go back to it")
   func comeback() throws {
     let steps = """
-      await open("A response that is lost");
+      await open("A lost response");
       await order("crash S1");
       expect(document.querySelector("[name=goOn]"), null, "the story's next order");
       click("[name=again]");
@@ -138,7 +138,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a message stays on its way when a copy of it arrives")
+  @Test("a message stays in flight when a copy of it arrives")
   func copies() throws {
     let steps = """
       await order("fire S1 election");

@@ -75,7 +75,7 @@ struct RunPageTests {
       press("w");
       expect(text(".panel h2").includes("RequestVote"), true, "what caused the vote");
       press("w");
-      expect(text(".panel h2").includes("election timer runs out"), true, "what caused the request");
+      expect(text(".panel h2").includes("election timer expires"), true, "what caused the request");
       """
     try play(steps, Self.recording())
   }
@@ -90,7 +90,7 @@ struct RunPageTests {
       document.querySelector("[data-answer='vote granted']").focus();
       click("[data-answer='vote granted']");
       expect(text("[data-answer='vote granted']"), "vote granted ✓", "the answer");
-      expect(document.activeElement.textContent, "Go on", "what the next key presses");
+      expect(document.activeElement.textContent, "Continue", "what the next key presses");
       expect(text(".story").includes("§5.4.1"), true, "the explanation");
       while (document.querySelector("[data-answer=next]")) {
         click("[data-answer=next]");
@@ -108,12 +108,23 @@ struct RunPageTests {
     let steps = """
       const before = { name: "S1", term: 1, votes: ["S1"], configuration: "{S1, S2, S3}, learners {S4}" };
       const { why } = Question.election({}, { by: "S2", term: 1 }, before, { role: "leader" }, 4);
-      expect(why, "It has the votes of S1, S2, and needs those of a majority of {S1, S2, S3} (§5.2).", "the reason");
+      expect(why, "It has votes from S1, S2 and needs a majority of {S1, S2, S3} (§5.2).", "the reason");
       """
     try play(steps, Self.recording())
   }
 
-  @Test("only what is asked for is shown")
+  @Test("a story's next command is described in plain English")
+  func commands() throws {
+    let steps = """
+      expect(Words.command("fire S1 quorum check"), "S1’s quorum check timer expires", "a timer");
+      expect(Words.command("deliver all"), "all messages are delivered", "all messages");
+      expect(Words.command("lose S1 S2"), "S1’s message to S2 is lost", "one message");
+      expect(Words.command("dance S1"), "dance S1", "an unknown command");
+      """
+    try play(steps, Self.recording())
+  }
+
+  @Test("the filter selects the events that are shown")
   func filter() throws {
     let steps = """
       const menu = document.querySelector("[name=shown]");
@@ -139,11 +150,11 @@ struct RunPageTests {
       #"expect(text(".panel h2"), "0.000 ms S3 starts", "the event")"#, Self.recording(), link: "#event=2")
   }
 
-  @Test("a broken rule is said, and its event is shown first")
+  @Test("a violation is reported, and its event is shown first")
   func violation() throws {
     let steps = """
       expect(text(".verdict"), "Election Safety (§5.2) S1 & S2 lead <1>", "the verdict");
-      expect(text(".panel h2").includes("Election Safety (§5.2) is broken"), true, "the event");
+      expect(text(".panel h2").includes("Election Safety (§5.2) is violated"), true, "the event");
       press("w");
       expect(document.querySelector(".departure").dataset.event, document.querySelector("[name=time]").value,
         "the event that broke the rule");
@@ -162,7 +173,7 @@ struct RunPageTests {
     let steps = """
       const marked = [...document.querySelectorAll(".remarkable")].map(item => item.textContent.split(": ")[1]);
       expect(marked.join(" | "), "vote refused, term 1 | vote granted, term 1", "effects of one run only");
-      expect(text("header p").includes("handles the same event in another way"), true, "what the page says");
+      expect(text("header p").includes("handles the same event differently"), true, "what the page says");
       const difference = location.hash;
       press("End");
       click("header a");
@@ -171,7 +182,7 @@ struct RunPageTests {
     try play(steps, .comparison(runs.json()))
   }
 
-  @Test("calls without servers are a run, too")
+  @Test("a history without servers can be viewed")
   func calls() throws {
     let recording = """
       {"is":"run","format":1,"servers":0,"order":true}
@@ -191,7 +202,7 @@ struct RunPageTests {
     try play(steps, recording)
   }
 
-  @Test("of many clients the latest have a line, and the words have their place")
+  @Test("with many clients, only the latest get a line, and labels stay visible")
   func manyClients() throws {
     let calls = (1...30).map { #"{"is":"call","by":"C\#($0)","at":\#($0),"text":"C\#($0) calls: read → ?"}"# }
     let recording = ([#"{"is":"run","format":1,"servers":0,"order":true}"#] + calls).joined(separator: "\n")
@@ -219,7 +230,7 @@ struct RunPageTests {
 
   @Test("an endless loop in a module ends")
   func fuel() throws {
-    // A module whose function `run` loops for ever.
+    // A module whose function `run` loops forever.
     let steps = """
       const endless = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 4, 1, 0x60, 0, 0, 3, 2, 1, 0, 6, 6, 1, 0x7f,
         1, 0x41, 0, 0x0b, 7, 7, 1, 3, 0x72, 0x75, 0x6e, 0, 0, 10, 9, 1, 7, 0, 3, 0x40, 0x0c, 0, 0x0b, 0x0b]);
