@@ -8,7 +8,7 @@ extension Benchmark {
   /// Measures the gets that a three-server key-value service answers for 64 clients, all of which contact the leader.
   static func reads(by way: ReadSettings.Way) -> Benchmark {
     let count = 100_000
-    return Benchmark(name: "reads \(way.words), 64 clients", unit: "responses") {
+    return Benchmark(name: "reads \(way.words), 64 clients", unit: "answers") {
       Trio.reading(by: way)
     } work: { trio in
       trio.serve(count) { client, number in .get("k\((client + number) % 1000)") }

@@ -6,7 +6,7 @@ extension Benchmark {
   /// Measures the puts that a three-server key-value service executes for this many clients, using in-memory disks.
   static func service(clients: Int) -> Benchmark {
     let count = 100_000
-    return Benchmark(name: "key-value service, \(clients) clients", unit: "responses") {
+    return Benchmark(name: "key-value service, \(clients) clients", unit: "answers") {
       var trio = Trio(KeyValueServer.self)
       trio.openSessions(clients)
       return trio

@@ -23,7 +23,7 @@ struct AdministratorTests {
       return try #require(command.end)
     }
     #expect(try run("remove", "\(leader.number)") == .done("done, the voters are \(ServerSet(others))\n"))
-    #expect(try run("remove", "9") == .problem(.failed("S9 does not vote")))
+    #expect(try run("remove", "9") == .problem(.failed("S9 is not a voter")))
     // What is about one server is not for the next one.
     #expect(try run("snapshot") == .problem(.environment("no response from \(places[0])")))
   }

@@ -53,7 +53,7 @@ struct FolderTests {
     try withTemporaryFolder { folder in
       var disk = try FileDisk(folder: folder)
       let words = refusal { try disk.perform(.bytes([1], of: name, at: 0)) }
-      #expect(words?.contains("is no name for a server's file") == true)
+      #expect(words?.contains("is not a valid file name") == true)
     }
   }
 

@@ -3,11 +3,11 @@ import Testing
 
 @testable import Topologies
 
-/// The comparison in `Notes/reference/systems.md` is what the simulator measures. RAFTLABS_TELL=1 writes it there.
+/// The comparison in `Notes/reference/benchmarks.md` comes from the simulator. `RAFTLABS_TELL=1` regenerates it.
 @Suite("Topologies")
 struct TopologyTests {
   private static let note = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../../Notes/reference/systems.md").standardizedFileURL
+    .appending(path: "../../../Notes/reference/benchmarks.md").standardizedFileURL
   private static let costs = ReplicationCost.all
 
   /// Seven servers on links of 1 ms. A commit takes one hop per level of the topology, and one for the acknowledgement.
@@ -25,11 +25,11 @@ struct TopologyTests {
 
   @Test("the note has the figures that are measured")
   func figures() throws {
-    let head = "| | an entry is committed after | with one slow server | the busiest server sends | at 1 Gbit/s |"
+    let head = "| Topology | Commit latency | With one slow server | Sent by the busiest server | Limit at 1 Gbit/s |"
     let rows = Self.costs.map { cost in
       let perSecond = 125_000 / max(1, cost.bytesOfBusiest)
       return "| \(cost.name) | \(cost.latency.inMilliseconds) | \(cost.latencyWithSlowServer.inMilliseconds) | "
-        + "\(cost.bytesOfBusiest) bytes | \(perSecond) thousand entries a second |"
+        + "\(cost.bytesOfBusiest) bytes | \(perSecond),000 entries/s |"
     }
     let table = ([head, "| --- | --- | --- | --- | --- |"] + rows).joined(separator: "\n")
     let text = try String(contentsOf: Self.note, encoding: .utf8).replacing("\r\n", with: "\n")

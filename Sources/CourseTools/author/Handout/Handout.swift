@@ -34,11 +34,22 @@ struct Handout: Equatable {
       let text = try course.text(of: path)
       files.append(File(path: path, text: path == Self.package ? Self.package(text, through, last) : text))
     }
-    let readme = HandoutReadme(course: try course.text(of: "README.md"), through: through)
-    files.append(File(path: "README.md", text: try readme.text))
+    files.append(File(path: "README.md", text: HandoutReadme(through: through).text))
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
     (self.through, self.last, self.cuts) = (through, last, cuts)
-    self.files = files.sorted { $0.path < $1.path }
+    self.files = Self.unlinkingWithheldFiles(in: files).sorted { $0.path < $1.path }
+  }
+
+  /// Replaces each Markdown link to a file that students do not receive with its label.
+  private static func unlinkingWithheldFiles(in files: [File]) -> [File] {
+    let paths = Set(files.map(\.path))
+    return files.map { file in
+      guard file.path.hasSuffix(".md") else { return file }
+      let broken = MarkdownLink.all(in: file.text, at: file.path).filter { link in
+        !paths.contains(link.path) && !paths.contains { $0.hasPrefix(link.path + "/") }
+      }
+      return File(path: file.path, text: broken.reduce(file.text) { $0.replacing($1.source, with: $1.label) })
+    }
   }
 
   /// A file of a lesson that students begin after others. Its server repeats what these ask for, and is hidden until
@@ -119,7 +130,8 @@ extension Handout {
     /// The notes about those programs, and the picture in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "play.png",
-      "teaching.md", "gradebook.md", "formats.md", "environment.md",
+      "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
+      "README.md",
     ]
     /// A handout has its own workflow and README.
     private static let replaced: Set = [".ci", ".github", "README.md"]

@@ -124,19 +124,22 @@ struct HandoutTests {
 
   @Test("the README says which solutions there are, and where to begin")
   func readmeSaysWhere() throws {
-    let course = try Self.course.text(of: "README.md")
-    func readme(_ through: Int) throws -> String { try HandoutReadme(course: course, through: through).text }
+    func readme(_ through: Int) -> String { HandoutReadme(through: through).text }
     let last = Lesson.all.count
-    #expect(try readme(0).contains("Begin with lesson 1."))
-    #expect(try readme(1).contains("solutions of lesson 1 are here, in `Sources/`. Begin with lesson 2"))
-    #expect(try readme(last - 2).contains("solutions of lessons 1 to \(last - 2) are here"))
-    #expect(try readme(last).contains("solutions of all lessons are here"))
+    #expect(readme(0).contains("Start with lesson 1:"))
+    #expect(readme(1).contains("solutions for lesson 1 are in `Sources/`. Start with lesson 2"))
+    #expect(readme(last - 2).contains("solutions for lessons 1 to \(last - 2) are in"))
+    #expect(readme(last).contains("solutions for all lessons are in"))
   }
 
-  @Test("a section that the course's README has lost is named")
-  func readmeNeedsSections() throws {
-    let problem = try #require(throws: CommandError.self) { try HandoutReadme(course: "# RaftLabs", through: 0).text }
-    #expect(problem.message.contains("no section \"For students\""))
+  @Test("links to withheld files become plain text, and other links stay")
+  func links() throws {
+    try withCourse { course in
+      try course.write("[lab](../Labs/1-LeaderElection), [grader](guides/grading.md#a)\n", to: "Notes/a.md")
+      try course.write("", to: "Notes/guides/grading.md")
+      let note = try Handout(of: course, through: 0).files.first { $0.path == "Notes/a.md" }
+      #expect(note?.text == "[lab](../Labs/1-LeaderElection), grader\n")
+    }
   }
 
   // MARK: The folder
@@ -243,7 +246,6 @@ private func withCourse(_ body: (Checkout) throws -> Void) throws {
     }
     try course.write("What is good about it.\n", to: "Notes/1-leader-election.md")
     try course.write(".build/\n", to: ".gitignore")
-    try course.write(HandoutReadme.sections.map { "## \($0)\n" }.joined(separator: "\n"), to: "README.md")
     _ = try Git(of: course)?.answer(to: ["init", "--quiet"])
     try body(course)
   }

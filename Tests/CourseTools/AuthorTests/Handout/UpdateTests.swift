@@ -35,7 +35,7 @@ struct UpdateTests {
       }
       try course.write("// tool\n", to: tool)
       try course.write("// obsolete\n", to: "\(Layout.folder(of: "lab"))/Old/Old.swift")
-      try course.write(HandoutReadme.sections.map { "## \($0)\n" }.joined(separator: "\n"), to: "README.md")
+      try course.write("guide\n", to: "Notes/guide.md")
       _ = try HandoutCommand(parsing: [handout.root.path, "--labs", "1-2"]).make(from: course)
       try body(course, handout)
     }
@@ -170,13 +170,14 @@ struct UpdateTests {
   @Test("an instructor's edits are kept, and a conflict with the course's changes requires --force")
   func keepsEdits() throws {
     try withHandout { course, handout in
-      for path in [test, tool, "README.md"] { try handout.write("edited", to: path) }
+      let guide = "Notes/guide.md"
+      for path in [test, tool, guide] { try handout.write("edited", to: path) }
       try FileManager.default.removeItem(at: handout.url(first.hints))
-      try course.write(course.text(of: "README.md") + "corrected\n", to: "README.md")
+      try course.write("corrected\n", to: guide)
       let report = try update(handout, from: course)
-      #expect(Set(report.kept) == [test, tool, "README.md", first.hints] && report.outdated == ["README.md"])
-      #expect(try [test, tool, "README.md"].map(handout.text) == ["edited", "edited", "edited"])
-      #expect(try handout.text(of: "\(report.backups)/course/README.md").contains("corrected"))
+      #expect(Set(report.kept) == [test, tool, guide, first.hints] && report.outdated == [guide])
+      #expect(try [test, tool, guide].map(handout.text) == ["edited", "edited", "edited"])
+      #expect(try handout.text(of: "\(report.backups)/course/\(guide)").contains("corrected"))
       #expect(!handout.exists(first.hints))
 
       try course.write("// corrected\n", to: test)

@@ -170,15 +170,6 @@ struct CommandLineTests {
     #expect(overview.lines.allSatisfy { $0.count <= 80 })
   }
 
-  @Test("every command that the README and the notes mention exists")
-  func named() throws {
-    let known = Set(commands.all.map(\.name) + ["help"])
-    for path in ["README.md"] + Checkout.own.files(below: "Notes").filter({ $0.hasSuffix(".md") }) {
-      let named = try Checkout.own.text(of: path).matches(of: /swift run lab ([a-z]+)/).map { String($0.1) }
-      #expect(Set(named).subtracting(known) == [], "\(path)")
-    }
-  }
-
   @Test("before the first server is written, the demo plays a recording and explains why")
   func playsRecordedRun() throws {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in

@@ -87,7 +87,7 @@ struct LayoutTests {
 
   @Test("every path that a note, a lab or a source file mentions exists")
   func mentionedPaths() throws {
-    let files = ["README.md"] + ["Notes", "Labs", "Sources", ".ci"].flatMap(checkout.files(below:))
+    let files = ["README.md"] + ["Notes", "Labs", "Sources", ".ci", ".github"].flatMap(checkout.files(below:))
     // These files describe older layouts.
     let exempt = [
       "formats.md", "Layout.swift", "CourseVersion.swift", "handout-2.json", "FirstRelease+Patches.swift",

@@ -1,0 +1,91 @@
+import Console
+import CourseTestSupport
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Documentation")
+struct DocumentationTests {
+  private static let checkout = Checkout.own
+  private static let documents =
+    ["README.md", "Sources/README.md"]
+    + [".github", "Notes", "Labs"].flatMap(checkout.files(below:)).filter { $0.hasSuffix(".md") }
+
+  private var checkout: Checkout { Self.checkout }
+
+  /// The anchors that GitHub generates for a document's headings.
+  private func anchors(of path: String) throws -> [String] {
+    try checkout.text(of: path).lines.filter { $0.hasPrefix("#") }.map { heading in
+      heading.drop { $0 == "#" }.trimmed.lowercased().filter { $0.isLetter || $0.isNumber || " -_".contains($0) }
+        .replacing(" ", with: "-")
+    }
+  }
+
+  /// The arguments of each `lab` command in a document's code blocks and inline code.
+  private func labCommands(in path: String) throws -> [[String]] {
+    let pieces = try checkout.text(of: path).replacing("\\\n", with: " ").split(separator: "```")
+    let code = pieces.enumerated().flatMap { index, piece in
+      index.isMultiple(of: 2)
+        ? piece.split(separator: "`", omittingEmptySubsequences: false).enumerated()
+          .filter { !$0.offset.isMultiple(of: 2) }.map { $0.element.replacing("\n", with: " ") }
+        : piece.split(separator: "\n")
+    }
+    return code.filter { $0.containsBytes("lab ") }.compactMap { line in
+      line.firstMatch(of: /(?:^|swift run |&& )lab ([^#|>&;]*)/).map { $0.1.split(separator: " ").map(String.init) }
+    }
+  }
+
+  @Test("relative links lead to existing files and headings", arguments: documents)
+  func links(path: String) throws {
+    for link in MarkdownLink.all(in: try checkout.text(of: path), at: path) {
+      try #require(checkout.exists(link.path), "\(link.source)")
+      if let anchor = link.anchor { #expect(try anchors(of: link.path).contains(anchor), "\(link.source)") }
+    }
+  }
+
+  @Test("links are resolved from the file that contains them")
+  func resolvesLinks() {
+    let text = "[a](../x.md#y), [b\nc](./d), [e](#f), [g](https://raft.github.io), [h](../../../i)"
+    let links = MarkdownLink.all(in: text, at: "Notes/guides/z.md")
+    #expect(links.map(\.path) == ["Notes/x.md", "Notes/guides/d", "Notes/guides/z.md", "../i"])
+    #expect(links.map(\.anchor) == ["y", nil, "f", nil])
+  }
+
+  @Test("the index links to every guide, reference page and lesson note")
+  func index() throws {
+    let linked = MarkdownLink.all(in: try checkout.text(of: "Notes/README.md"), at: "Notes/README.md").map(\.path)
+    let notes = Self.documents.filter { $0.hasPrefix("Notes/") && $0 != "Notes/README.md" }
+    #expect(notes.filter { note in !linked.contains { note == $0 || note.hasPrefix($0 + "/") } } == [])
+  }
+
+  @Test("lab commands exist, and their options are in their help", arguments: documents)
+  func commands(path: String) throws {
+    for words in try labCommands(in: path) {
+      guard let name = words.first, name != "help", name.first?.isLowercase == true else { continue }
+      guard case .help(let help) = try Commands(in: checkout).invocation(of: ["help", name]) else { continue }
+      let options = words.compactMap { $0.firstMatch(of: /^\[?(--[a-z-]+)/).map { String($0.1) } }
+      let documented = Set(help.matches(of: /--[a-z-]+/).map { String($0.0) } + ["--help"])
+      #expect(options.filter { !documented.contains($0) } == [], "lab \(words.joined(separator: " "))")
+    }
+  }
+
+  @Test("the tests that commands name exist", arguments: documents)
+  func namedTests(path: String) throws {
+    for words in try labCommands(in: path) where words.count > 2 {
+      guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
+      let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
+      let tests = try checkout.testNames(of: lesson).names
+      for name in selected + (words[0] == "replay" ? [words[2]] : []) where name != "TEST" {
+        #expect(tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "lab \(words.joined(separator: " "))")
+      }
+    }
+  }
+
+  @Test("the CI stages that documents name exist", arguments: documents)
+  func stages(path: String) throws {
+    let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
+      .flatMap { $0.1.split(separator: " ") }.filter { !["all", "list"].contains($0) }
+    #expect(named.filter { !checkout.exists(".ci/stages/\($0.hasPrefix("zoo-") ? "zoo" : $0).sh") } == [])
+  }
+}
