@@ -1,3 +1,12 @@
+// The Checkers module checks Raft's invariants during a simulation. The lessons' tests and the playgrounds are built on
+// it.
+//
+// `CheckedCluster` wraps a `Simulation` and passes every `Step` to `ElectionRules`, `AvailabilityRules` and `LogRules`.
+// Each invariant is a named `Property`, and the first check that fails throws a `Violation`. The extensions of
+// `CheckedCluster` let a test script a scenario and check its clients' history for linearizability.
+//
+// Start with `checkRules(for:)` below, then read ElectionRules.swift.
+
 import Simulator
 import Vocabulary
 

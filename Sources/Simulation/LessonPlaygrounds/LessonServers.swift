@@ -1,3 +1,12 @@
+// The LessonPlaygrounds module creates a `Playground` for each lesson.
+//
+// Lesson1.swift through Lesson8.swift each define a lesson's server type and the additional commands that it supports.
+// `LessonServers` selects a lesson by number and returns its playground as an `AnyPlayground`, so callers need not know
+// the server type. `Story` represents an annotated run from Notes/stories, and executes its commands on a playground.
+// The `WebAssembly` folder, which SwiftPM does not build, exports a playground to the browser.
+//
+// Start with Lesson1.swift, then read this file.
+
 import Console
 import Playground
 import Simulator

@@ -1,3 +1,13 @@
+// The Linearizability module checks whether a concurrent history of client operations is linearizable. It is
+// independent of Raft and of the simulator.
+//
+// The caller records invocations and responses in a `History`, and describes the service with a `SequentialModel`, such
+// as `KeyValueModel` or `RegisterModel`. `LinearizabilityChecker` splits the history into independent partitions and
+// runs a `Search` on each, within the resource limits in `Bounds`. If no linearization exists, the checker returns a
+// `Counterexample`, which can be printed as a timeline.
+//
+// Start with SequentialModel.swift for the definitions, then read this file and Search.swift.
+
 /// Decides whether a history is linearizable.
 public struct LinearizabilityChecker<Model: SequentialModel>: Sendable {
   /// The result of a check.

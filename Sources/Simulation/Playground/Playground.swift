@@ -1,3 +1,12 @@
+// The Playground module lets a user or a script control a simulated cluster with text commands, such as `deliver S1 S2`
+// or `fire S1 election`.
+//
+// `Playground` parses each line into a `PlaygroundCommand` and applies it to a `CheckedCluster`, which checks Raft's
+// invariants after every event. The module imports no lesson, so the caller supplies each lesson-specific command, such
+// as `propose`, as an `Ability`.
+//
+// Start with `execute(_:times:)` below, then read PlaygroundCommand.swift.
+
 import Checkers
 import Holes
 import Simulator

@@ -1,3 +1,13 @@
+// The Simulator module runs Raft servers and their clients on a simulated network, clock and disk. One seed determines
+// every random choice, so any run can be reproduced exactly.
+//
+// `World` contains the event queue, the network and each server's machine. `Simulation` takes the next event from the
+// world, delivers it to a server, and passes the resulting effects back to the world, which performs them and schedules
+// further events. The caller receives a `Step` that records the event, its effects, and the server's state before and
+// after. An optional `Trace` records the whole run.
+//
+// Start with `Simulation.step(until:)` below, then read World.swift and World+Effects.swift.
+
 import Vocabulary
 
 /// A deterministic simulation of a cluster, driven by a single seed.

@@ -1,7 +1,9 @@
+// The StoreHistory module connects lesson 6's key-value store to the linearizability checker. The simulator records
+// commands and results as bytes, and the initializers in this file decode them into the inputs and outputs of
+// `KeyValueModel`. As a separate module, it keeps the checker from depending on a lesson.
+
 import KeyValue
 import Linearizability
-
-// The simulator records commands and results as bytes. These initializers decode them for the linearizability checker.
 
 extension KeyValueModel.Input {
   /// Decodes a store command.

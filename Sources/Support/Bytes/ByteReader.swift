@@ -1,3 +1,7 @@
+// The Bytes module provides the primitives for the binary formats of the journal, the key-value store and the network
+// protocol. Encoders append little-endian integers to a `[UInt8]`. Decoders read them back with `ByteReader`, which
+// checks every length and throws `Undecodable` if the input is truncated.
+
 /// Reads integers and byte strings sequentially from untrusted input.
 ///
 /// Every length is checked against the remaining input. Reading past the end throws, and the reader never allocates

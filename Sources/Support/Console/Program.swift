@@ -1,3 +1,11 @@
+// The Console module provides the argument parsing, output and error handling that the command-line programs share.
+//
+// A program's main.swift calls `Program.run` with a closure. The closure parses the command line with `Arguments` and
+// prints through a `Terminal`. It either returns an `ExitCode` or throws a `CommandError`, which `Program` turns into a
+// message and an exit code. The module also has helpers for formatting text, JSON and HTML.
+//
+// Start with `Program` below, then read Arguments.swift.
+
 import Foundation
 
 /// The exit status of a process.

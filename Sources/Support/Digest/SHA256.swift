@@ -1,4 +1,8 @@
-/// The Secure Hash Algorithm with 256 bits (FIPS 180-4): no two inputs with the same digest are known.
+// The Digest module implements SHA-256 and HMAC-SHA256 without an external dependency. The cluster uses it to verify
+// passwords and authenticate peers, the grader to identify submissions by their contents, and `lab` to derive a folder
+// name from a checkout's path.
+
+/// The SHA-256 cryptographic hash function (FIPS 180-4).
 package struct SHA256 {
   private var state: [UInt32] = [
     0x6a09_e667, 0xbb67_ae85, 0x3c6e_f372, 0xa54f_f53a, 0x510e_527f, 0x9b05_688c, 0x1f83_d9ab, 0x5be0_cd19,

@@ -1,3 +1,7 @@
+// The Holes module provides `hole`, the placeholder that a lab calls wherever the student has yet to write a function
+// body. The placeholder lets an unfinished lab compile and run. Each call is recorded in `Holes.reached`, which the
+// test harness reads to report the holes that a test still depends on.
+
 #if !hasFeature(Embedded)
   import Synchronization
 #endif

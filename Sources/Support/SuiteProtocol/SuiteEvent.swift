@@ -1,3 +1,12 @@
+// The SuiteProtocol module defines the data that `lab` and the grader exchange with a test process. Tests run in a
+// separate process because the code under test may trap, hang or exit.
+//
+// The parent passes `SuiteOptions` in an environment variable. The test process appends one `SuiteEvent` per line to a
+// file, from which the parent reads the progress and the results, including each `Failure` and the `Run` that
+// reproduces it. Both sides use `PointsTable` to read the points for each test.
+//
+// Start with `SuiteEvent` below, then read SuiteOptions.swift.
+
 import Foundation
 
 /// One line of the event stream, the file in which a test process reports its progress and results.

@@ -1,3 +1,10 @@
+// The Wire module defines the binary encoding of the types in `Vocabulary`. The real cluster uses it for messages
+// between servers, and the grader uses it to exchange events and effects with the process that runs a submission.
+//
+// Each encodable type conforms to `WireValue`: it appends itself to a byte array, and decodes itself from a
+// `ByteReader`. Start with the protocol and the primitives in this file. The other files contain the conformances,
+// grouped by topic.
+
 import Bytes
 
 /// A type with a binary encoding, used between servers and between a server and a host in another process.
