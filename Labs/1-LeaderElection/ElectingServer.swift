@@ -1,20 +1,20 @@
 import Holes
 import Vocabulary
 
-/// Lesson 1's server: it elects a leader, and keeps it (§5.2).
+/// The server for lesson 1. It elects a leader, which then maintains its authority with heartbeats (§5.2).
 ///
-/// It has no log yet: every log ends at the origin, and a leader sends nothing but heartbeats. The rules are in the
-/// parts; this page says which part handles which event. The pages of later lessons list the same events in the same
-/// order.
+/// There is no log yet: every log ends at `.origin`, and AppendEntries requests carry no entries. `Elector` implements
+/// the election logic, and this type routes events to it. The servers in later lessons handle the same events in the
+/// same order, which makes them easy to compare.
 public struct ElectingServer: RaftServer {
   private var elector: Elector
-  /// The latest term for which the server has begun to lead.
+  /// The most recent term in which this server became leader. Used to send the initial heartbeats once per term.
   private var ledTerm = Term.zero
   private let configuration: Configuration
 
   // MARK: Start
 
-  /// Starts a server, for the first time or again, with the term and the vote that its disk kept.
+  /// Starts or restarts a server with the term and vote recovered from disk.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ElectingServer, [Effect]) {
@@ -26,12 +26,12 @@ public struct ElectingServer: RaftServer {
     return (server, effects.list)
   }
 
-  /// What the host keeps: the term and the vote.
+  /// The state that the host preserves across crashes: the term and the vote.
   public var persistent: PersistentState {
     PersistentState(term: elector.term, vote: elector.election.vote)
   }
 
-  /// What Figure 2 says about the server.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: .origin, commitIndex: .zero)
@@ -39,7 +39,7 @@ public struct ElectingServer: RaftServer {
 
   // MARK: Events
 
-  /// Handles a message. Its term comes first, whatever it is (§5.1).
+  /// Handles a message. The server checks every message for a newer term before dispatching it (§5.1).
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     var effects = Effects()
     elector.observe(message.term, into: &effects)
@@ -49,15 +49,18 @@ public struct ElectingServer: RaftServer {
     case .requestVoteReply(let reply):
       elector.receiveRequestVoteReply(reply, from: sender, in: configuration, into: &effects)
     case .appendEntries(let request): receiveAppendEntries(request, from: sender, into: &effects)
-    // Of a reply to a heartbeat only the term matters. Everything else is for later lessons.
+    // Heartbeat replies matter only for their term. The remaining messages belong to later lessons.
     default: break
     }
     updateLeadership(into: &effects)
     return effects.list
   }
 
-  /// Starts an election, or sends the next heartbeats. Any other timer is ignored, and so is the heartbeat timer of a
-  /// server that does not lead.
+  /// Handles an expired timer.
+  ///
+  /// When the election timer expires, the server starts an election with `.origin` as its last log position. When the
+  /// heartbeat timer expires on a leader, the server restarts that timer and sends heartbeats. It ignores all other
+  /// timers, and it ignores the heartbeat timer if it is not the leader.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     hole("1.14")
@@ -67,22 +70,28 @@ public struct ElectingServer: RaftServer {
 
   // MARK: Leading
 
-  /// Sends the first heartbeats right after an election is won, before another server times out (§5.2).
+  /// Sends the initial heartbeats as soon as the server wins an election, before another server times out (§5.2).
   private mutating func updateLeadership(into effects: inout Effects) {
     guard elector.isLeader, ledTerm < elector.term else { return }
     ledTerm = elector.term
     sendHeartbeats(into: &effects)
   }
 
-  /// Sends a heartbeat to every other server.
+  /// Sends a heartbeat to every other voter.
+  ///
+  /// A heartbeat is an `AppendEntries` request with the current term, no entries, `.origin` as its previous position,
+  /// and a commit index of `.zero`.
   private func sendHeartbeats(into effects: inout Effects) {
     hole("1.15")
   }
 
   // MARK: Following
 
-  /// Replies to a heartbeat: the leader of its own term is followed, a former leader is refused (Figure 2,
-  /// AppendEntries RPC, bullet 1).
+  /// Handles a heartbeat and always replies to it (Figure 2, AppendEntries RPC, step 1).
+  ///
+  /// If the elector accepts the sender as the current leader, the outcome is `.matched(through: .zero)`. Otherwise it
+  /// is `.refused`. The reply carries this server's term, so a deposed leader learns of the newer term. Build the reply
+  /// with `request.reply(_:in:)`, which copies the request number.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {

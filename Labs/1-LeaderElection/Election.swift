@@ -1,87 +1,93 @@
 import Holes
 import Vocabulary
 
-/// The terms, votes and roles of one server (§5.1, §5.2, and the voter's half of §5.4.1).
+/// A server's term, vote and role, and the rules for changing them (§5.1, §5.2, and the voter's side of §5.4.1).
 ///
-/// These rules need no clock and no network. How up-to-date the log is, and which servers vote, are arguments.
+/// This type has no timers and sends no messages. The caller passes in the last log position and the configuration.
 ///
-/// Invariants, for as long as the server exists, across crashes:
+/// Invariants, which also hold across crashes:
 /// 1. `term` never decreases.
 /// 2. Within a term, `vote` changes at most once, from nil to a server.
-/// 3. A candidate and a leader have voted for themselves.
-/// 4. A leader's votes come from a quorum of its term's configuration.
+/// 3. A candidate or leader has voted for itself.
+/// 4. A leader has received votes from a quorum of the configuration for its term.
 public struct Election: Hashable, Sendable {
-  /// The server's own identifier.
+  /// This server's ID.
   public let id: ServerID
   /// The latest term the server has seen: the paper's `currentTerm`.
   public private(set) var term: Term
-  /// The candidate that received the server's vote in this term: the paper's `votedFor`.
+  /// The candidate this server voted for in the current term, if any: the paper's `votedFor`.
   public private(set) var vote: ServerID?
-  /// The server's role in this term.
+  /// The server's role in the current term.
   public private(set) var role: Role
 
-  /// A server that starts as a follower, with the term and the vote that its disk kept (§5.2).
+  /// Creates the state of a starting server: a follower with the term and vote recovered from disk (§5.2).
   public init(_ id: ServerID, recovering state: PersistentState) {
     self.id = id
-    // A server that forgets its vote can vote twice in a term.
+    // A server that forgot its vote could vote twice in the same term.
     term = state.term
     vote = state.vote
     role = .follower(of: nil)
   }
 
-  /// Whether the server leads.
+  /// Whether this server is the leader.
   public var isLeader: Bool { role == .leader }
 
-  /// Adopts the term of a message, if it is newer (Figure 2, All Servers).
+  /// Adopts the term of an incoming message if it is higher than the current term (Figure 2, All Servers).
   ///
-  /// In a newer term the server is a follower that has not voted and knows no leader. An older term and the current one
-  /// change nothing.
+  /// On entering a higher term, the server clears its vote and becomes a follower with no known leader. A lower or
+  /// equal term has no effect.
   public mutating func observe(_ newer: Term) {
     hole("1.2")
   }
 
-  /// Becomes a follower that knows no leader. The term and the vote stay.
+  /// Becomes a follower with no known leader, keeping the current term and vote.
   public mutating func stepDown() {
     role = .follower(of: nil)
   }
 
-  /// Starts an election (Figure 2, Candidates): in a new term, with its own vote.
+  /// Starts an election by incrementing the term and voting for this server (Figure 2, Candidates).
   ///
-  /// A server whose own vote is a quorum becomes leader at once.
+  /// The server becomes a candidate whose only vote is its own. If that vote is already a quorum, it becomes leader
+  /// immediately.
   public mutating func start(in configuration: Configuration) {
     hole("1.3")
   }
 
-  /// Decides about a vote (Figure 2, RequestVote RPC, Receiver implementation).
+  /// Grants or refuses a vote, and returns a reply with this server's term (Figure 2, RequestVote RPC).
   ///
-  /// The request's term has been observed. The vote is granted in the server's own term only, to one candidate, and
-  /// only to a candidate whose log is at least as up-to-date as this server's, which ends at `last` (§5.4.1). The same
-  /// candidate may ask twice, because the request or the reply can be lost; the same conditions hold for it again.
+  /// The caller has already passed the request's term to `observe`. The server grants and records the vote only if all
+  /// of these conditions hold:
+  /// - The request is from the current term.
+  /// - The server has not voted for a different candidate in this term.
+  /// - The candidate's log is at least as up-to-date as this server's log, which ends at `last` (§5.4.1).
+  ///
+  /// A candidate may repeat its request, because messages can be lost. The same conditions apply to a repeated request.
   public mutating func receiveRequestVote(
     _ request: RequestVote, from candidate: ServerID, last: LogPosition
   ) -> RequestVote.Reply {
     return hole("1.4", RequestVote.Reply(term: term, granted: false))
   }
 
-  /// Counts a vote (§5.2). The reply's term has been observed.
+  /// Counts a granted vote, and becomes leader once the votes form a quorum (§5.2).
   ///
-  /// Only a candidate counts votes, and only those of its own term: a vote of an earlier election does not count in
-  /// this one. A vote that arrives twice is one vote.
+  /// The caller has already passed the reply's term to `observe`. Only a candidate counts votes, and only votes from
+  /// its current term. Each voter counts once, even if its reply is duplicated. A refusal changes nothing.
   public mutating func receiveRequestVoteReply(
     _ reply: RequestVote.Reply, from voter: ServerID, in configuration: Configuration
   ) {
     hole("1.5")
   }
 
-  /// Follows the leader of `leaderTerm`, which has been observed. False if that leader is not this server's leader.
+  /// Becomes a follower of `leader` and returns true if `leaderTerm` is the current term (§5.2).
   ///
-  /// The leader of its own term makes a candidate a follower (§5.2). The leader of an older term does not lead any
-  /// more. A leader follows no server in its own term, in which there is no other leader.
+  /// The caller has already passed `leaderTerm` to `observe`. A candidate also becomes a follower, and the vote never
+  /// changes. The method returns false and changes nothing if the sender's term is stale, or if this server is itself
+  /// the leader, since a term cannot have two leaders.
   public mutating func follow(_ leader: ServerID, in leaderTerm: Term) -> Bool {
     return hole("1.6", false)
   }
 
-  /// Becomes leader with a quorum of votes, and stays a candidate without.
+  /// Becomes leader if `votes` is a quorum. Otherwise becomes, or remains, a candidate with these votes.
   private mutating func count(_ votes: ServerSet, in configuration: Configuration) {
     role = configuration.hasQuorum(votes) ? .leader : .candidate(votes: votes)
   }

@@ -1,54 +1,65 @@
 import Holes
 import Vocabulary
 
-/// An election with its timers and messages: the part of a server that elects a leader (§5.2).
+/// The component that runs leader election. It adds timers and messages to the rules in `Election` (§5.2).
 ///
-/// `Election` has the rules of terms and votes; the elector acts by them. It is the only part that starts and stops the
-/// two timers. The heartbeat timer runs while the server leads, and the election timer while it does not. A running
-/// election timer restarts when the server receives a message of its leader, grants a vote, or starts an election, *and
-/// on no other occasion*: a server that restarts it for candidates that it refuses may never start an election.
+/// No other component arms or cancels the election and heartbeat timers. A leader runs only the heartbeat timer;
+/// followers and candidates run only the election timer.
+///
+/// A running election timer restarts in *exactly three cases*: the server receives a message from the current leader,
+/// grants a vote, or starts an election. If it also restarted when the server refused a vote, a candidate that cannot
+/// win could prevent the server from ever starting an election.
 public struct Elector: Hashable, Sendable {
   /// The server's term, vote and role.
   public private(set) var election: Election
   private let settings: ElectionSettings
 
-  /// The elector of a server that starts, with the term and the vote that its disk kept.
+  /// Creates an elector with the term and vote recovered from disk.
   public init(_ id: ServerID, recovering state: PersistentState, settings: ElectionSettings) {
     election = Election(id, recovering: state)
     self.settings = settings
   }
 
-  /// The server's own identifier.
+  /// This server's ID.
   public var id: ServerID { election.id }
 
   /// The latest term the server has seen.
   public var term: Term { election.term }
 
-  /// Whether the server leads.
+  /// Whether this server is the leader.
   public var isLeader: Bool { election.isLeader }
 
   // MARK: Follower, candidate, leader
 
-  /// Waits for a leader. A server that is a quorum by itself waits for no other and starts an election at once.
+  /// Arms the election timer when the server boots.
+  ///
+  /// If the server's own vote is a quorum, it has no other server to wait for, and starts an election immediately
+  /// instead.
   public mutating func start(in configuration: Configuration, last: LogPosition, into effects: inout Effects) {
     hole("1.7")
   }
 
-  /// Starts an election, and requests the vote of every other voter (Figure 2, Candidates). A leader does not.
+  /// Starts an election, unless this server is already the leader (Figure 2, Candidates).
   ///
-  /// The election timer restarts, so that another election follows if this one has no winner. The host draws its
-  /// duration from a range, so that one of several candidates is likely to be first.
+  /// If the server wins with its own vote alone, it switches to the leader's timers and sends no requests. Otherwise it
+  /// restarts the election timer and sends every other voter a RequestVote with the new term and `last`.
+  ///
+  /// The timer triggers another election if this one has no winner. The host picks a random timeout each time, so
+  /// competing candidates are unlikely to retry at the same moment.
   public mutating func startElection(in configuration: Configuration, last: LogPosition, into effects: inout Effects) {
     hole("1.8")
   }
 
-  /// Stops leading, and waits for another leader like every follower.
+  /// Steps down as leader: becomes a follower, cancels the heartbeat timer, and arms the election timer.
   public mutating func stepDown(into effects: inout Effects) {
     election.stepDown()
     hole("1.9")
   }
 
-  /// Adopts the term of a message, if it is newer. A leader steps down (§5.1).
+  /// Adopts the term of an incoming message if it is higher than the current term (§5.1).
+  ///
+  /// A leader that sees a higher term steps down first, which switches its timers. A follower or candidate leaves its
+  /// election timer unchanged.
   public mutating func observe(_ newer: Term, into effects: inout Effects) {
     hole("1.10")
     election.observe(newer)
@@ -56,30 +67,35 @@ public struct Elector: Hashable, Sendable {
 
   // MARK: Messages
 
-  /// Replies to a candidate. Only a granted vote restarts the election timer: the candidate that is refused may never
-  /// win, and then this server has to start an election.
+  /// Handles a vote request and replies to the candidate, whether or not the vote is granted.
+  ///
+  /// Granting the vote restarts the election timer. Refusing it does not: the refused candidate may be unable to win,
+  /// in which case this server must time out and start its own election.
   public mutating func receiveRequestVote(
     _ request: RequestVote, from candidate: ServerID, last: LogPosition, into effects: inout Effects
   ) {
     hole("1.11")
   }
 
-  /// Counts a vote, and leads if it completes a quorum.
+  /// Counts a vote. If this vote completes a quorum, the server switches to the leader's timers. No other reply affects
+  /// a timer, including a vote that arrives after the election is won.
   public mutating func receiveRequestVoteReply(
     _ reply: RequestVote.Reply, from voter: ServerID, in configuration: Configuration, into effects: inout Effects
   ) {
     hole("1.12")
   }
 
-  /// Follows the leader of `leaderTerm`, and waits for its next message. False if that leader is not this server's
-  /// leader: then the election timer goes on.
+  /// Handles a message from the leader of `leaderTerm`, and returns whether this server follows that leader.
+  ///
+  /// If `Election` accepts the sender as the current leader, the election timer restarts. Otherwise the timer is
+  /// unchanged.
   public mutating func follow(_ leader: ServerID, in leaderTerm: Term, into effects: inout Effects) -> Bool {
     return hole("1.13", false)
   }
 
   // MARK: Timers
 
-  /// Starts the timer of a leader's next heartbeat.
+  /// Arms the heartbeat timer for one heartbeat interval.
   public func restartHeartbeatTimer(into effects: inout Effects) {
     effects.arm(.heartbeat, settings.heartbeatInterval)
   }
@@ -88,7 +104,7 @@ public struct Elector: Hashable, Sendable {
     effects.arm(.election, settings.timeout)
   }
 
-  /// Starts to lead: a leader sends heartbeats, and waits for no leader.
+  /// Switches to the leader's timers: cancels the election timer and arms the heartbeat timer.
   private func lead(into effects: inout Effects) {
     effects.disarm(.election)
     restartHeartbeatTimer(into: &effects)

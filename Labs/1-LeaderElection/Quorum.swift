@@ -1,15 +1,15 @@
 import Holes
 import Vocabulary
 
-// How many votes a decision takes (§5.2; for a joint configuration §6).
+// Quorums (§5.2; see §6 for joint configurations).
 //
-// Any two majorities of a group share a server, and that server votes only once in a term. Election Safety rests on
-// this overlap. Half of an even group is not a majority: the other half could be a second one.
+// Any two majorities of a group have a server in common, and that server votes only once per term. Election Safety
+// depends on this overlap. Exactly half of a group is not enough, because the other half could elect a second leader.
 
 extension Configuration {
-  /// Whether these servers are a quorum: a majority of every voter group.
+  /// Returns whether `servers` is a quorum, meaning that it contains more than half of every voter group.
   ///
-  /// Servers outside a group do not count in it. A configuration without a group has no quorum.
+  /// Only the members of a group count toward that group's majority. A configuration with no groups has no quorum.
   public func hasQuorum(_ servers: ServerSet) -> Bool {
     return hole("1.1", false)
   }

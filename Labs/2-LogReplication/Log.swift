@@ -1,26 +1,28 @@
 import Holes
 import Vocabulary
 
-/// The log of one server, and how much of it is committed (§5.3, Figure 6).
+/// A server's log and its commit index (§5.3, Figure 6).
 ///
-/// A position, which is a term and an index, identifies an entry in all logs: a leader creates at most one entry for an
-/// index in its term. Two logs that hold entries at the same position hold the same entries up to there (Log Matching),
-/// so to compare logs it is enough to compare positions.
+/// A *position* is a term and an index. It identifies an entry across all logs, because a leader creates at most one
+/// entry per index in its term. If two logs contain the same position, they are identical up to that position (Log
+/// Matching), so servers can compare logs by comparing positions.
 ///
 /// Invariants:
 /// 1. Terms never decrease from one entry to the next.
-/// 2. `commitIndex` never decreases, and is never beyond the end.
-/// 3. Entries disappear only where another leader's entries replace them, and never if they are committed.
+/// 2. `commitIndex` never decreases and never exceeds the last index.
+/// 3. Entries are removed only when they conflict with a leader's entries. Committed entries are never removed.
 public struct Log: Hashable, Sendable {
-  /// The position before the first entry: `.origin`, as long as the log holds all entries that there ever were.
+  /// The position just before the first entry. This is `.origin` unless the log has been compacted.
   public let base: LogPosition
-  /// The entries, the first of which follows `base`.
+  /// The entries after `base`.
   public private(set) var entries: [Entry]
-  /// The highest index that is known to be committed.
+  /// The highest index known to be committed.
   public private(set) var commitIndex: Index
 
-  /// A log with these entries after `base`. Everything up to the base is committed. The next leader says how much of
-  /// the rest is, unless it is known.
+  /// Creates a log with the given entries after `base`.
+  ///
+  /// Everything up to `base` counts as committed. Pass `commitIndex` if more is known to be committed; otherwise the
+  /// server learns the commit index from the next leader.
   public init(_ entries: [Entry] = [], after base: LogPosition = .origin, commitIndex: Index = .zero) {
     self.base = base
     self.entries = entries
@@ -29,38 +31,42 @@ public struct Log: Hashable, Sendable {
 
   // MARK: Positions
 
-  /// The position of the last entry.
+  /// The position of the last entry, or `base` if there are no entries.
   public var last: LogPosition {
     guard let entry = entries.last else { return base }
     return LogPosition(term: entry.term, index: base.index.advanced(by: entries.count))
   }
 
-  /// The term of the entry at `index`, or of the base, if that is its index; nil if the log holds nothing there.
+  /// The term of the entry at `index`, or the base's term at the base's index. Nil for any index outside the log.
   public func term(at index: Index) -> Term? {
     guard index != base.index else { return base.term }
     return index > base.index && index <= last.index ? self[index].term : nil
   }
 
-  /// The entry at `index`, which has to be within the log.
+  /// The entry at `index`. The log must contain an entry at that index.
   public subscript(index: Index) -> Entry { entries[offset(of: index)] }
 
-  /// Whether the log holds an entry at this position. If so, it matches, up to there, every log that holds it.
+  /// Returns whether the log has the position's term at the position's index. The base counts as contained.
+  ///
+  /// This is the AppendEntries consistency check: two logs that contain the same position match up to that position.
   public func contains(_ position: LogPosition) -> Bool {
     return hole("2.1", false)
   }
 
-  /// The highest position of this log that a log which holds `position` may hold too (end of §5.3).
+  /// Returns the highest position that this log could share with another log that contains `position` (end of §5.3).
   ///
-  /// Terms never decrease along a log. So up to `position` the other log has no entry of a newer term than
-  /// `position`'s, and it shares no entry of a newer term. That skips a whole term at a time. Nothing else is excluded
-  /// here, not even an entry of another term at the very same index.
+  /// The result is the position of the last entry whose index is at most `position.index` and whose term is at most
+  /// `position.term`, or `base` if there is no such entry. Terms never decrease along a log, so the other log cannot
+  /// have a higher term at or before `position`. This lets the leader skip a whole term at a time.
+  ///
+  /// No other entries are ruled out. In particular, the result may be an entry with a lower term at `position.index`.
   public func highestShared(withLogThatHolds position: LogPosition) -> LogPosition {
     return hole("2.2", base)
   }
 
   // MARK: Entries
 
-  /// Appends a leader's own entry, and returns its position.
+  /// Appends an entry that this server created as leader, and returns its position.
   @discardableResult
   public mutating func append(_ entry: Entry) -> LogPosition {
     assert(entry.term >= last.term, "an entry of term \(entry.term) would follow one of term \(last.term)")
@@ -68,47 +74,58 @@ public struct Log: Hashable, Sendable {
     return last
   }
 
-  /// Stores entries of the leader after `previous`, which the log contains (Figure 2, AppendEntries RPC, 3 and 4).
+  /// Stores the leader's entries after `previous`, which the log must contain (Figure 2, AppendEntries RPC, steps 3 and
+  /// 4).
   ///
-  /// Entries that the log already holds stay, *and so does everything after them*: the request may be an old one, and
-  /// what follows may have been acknowledged since. Only an entry of another term is removed, with all that follow it.
+  /// If an existing entry has the same index as a new entry but a different term, the log is truncated from that index.
+  /// New entries that are not yet in the log are then appended.
+  ///
+  /// *Without such a conflict, nothing is removed*, not even entries beyond the end of the request. The request may
+  /// have been delayed, and the follower may already have acknowledged those entries.
   public mutating func store(_ newEntries: [Entry], after previous: LogPosition) {
     hole("2.3")
   }
 
-  /// The entries after `index`, as many as one request may carry; a single one however large it is.
+  /// Returns the next batch of entries after `index`, or an empty array if there are none.
+  ///
+  /// The batch is as long as possible without exceeding `limit.entries` entries or `limit.bytes` bytes, as measured by
+  /// `Entry.size`. If the first entry alone exceeds the byte limit, the batch consists of that entry.
   public func entries(after index: Index, limit: ReplicationSettings.Batch) -> [Entry] {
     return hole("2.4", [])
   }
 
-  // MARK: What is committed
+  // MARK: Commitment
 
-  /// Commits all entries up to `index` that the log holds, and applies those that were not committed before.
+  /// Advances the commit index to `index` or to the end of the log, whichever is lower, and emits an `.apply` effect
+  /// for each newly committed entry, in log order.
   ///
-  /// An older message may say less: the commit index never decreases.
+  /// The commit index never decreases, even if a delayed message carries a lower value.
   public mutating func commit(through index: Index, into effects: inout Effects) {
     hole("2.5")
   }
 
-  /// The receiver's rule of AppendEntries (Figure 2, Receiver implementation, 2 to 5), for a request of the current
-  /// leader.
+  /// Handles an AppendEntries request from the current leader (Figure 2, AppendEntries RPC, steps 2 to 5).
   ///
-  /// A request whose `previous` the log does not contain is a conflict and changes nothing. Otherwise the entries are
-  /// stored; and the log is committed up to the leader's commit index, *but not beyond the last entry of the request*:
-  /// it may still be another leader's there (Figure 2: "index of last new entry").
+  /// If the log does not contain `request.previous`, nothing changes. The outcome is a conflict at that position, and
+  /// its hint is the highest position that the two logs could share.
+  ///
+  /// Otherwise the log stores the entries and commits up to the leader's commit index, *but not past the last index of
+  /// the request* (Figure 2: "index of last new entry"), because any later entries may be from a different leader. For
+  /// the same reason, the outcome is a match only through the last index of the request.
   public mutating func receive(
     _ request: AppendEntries, into effects: inout Effects
   ) -> AppendEntries.Reply.Outcome {
     return hole("2.6", .refused)
   }
 
-  /// The place in `entries` of the entry at `index`.
+  /// Converts a log index to an offset into `entries`.
   private func offset(of index: Index) -> Int { base.index.distance(to: index) - 1 }
 }
 
 extension Collection {
-  /// The index of the first element for which the condition holds, or `endIndex` if there is none. From that element on
-  /// it has to hold for all. O(log `count`).
+  /// Returns the index of the first element that satisfies the predicate, or `endIndex` if none does.
+  ///
+  /// This is a binary search, so every later element must also satisfy the predicate. It takes O(log `count`) time.
   fileprivate func partitioningIndex(_ holds: (Element) -> Bool) -> Index {
     var start = startIndex
     var length = count

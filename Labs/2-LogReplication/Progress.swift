@@ -1,44 +1,47 @@
 import Holes
 import Vocabulary
 
-/// What a leader knows of one follower's log, and what it sends next (Figure 2, volatile state on leaders; §5.3).
+/// The leader's replication state for one follower (Figure 2, volatile state on leaders; §5.3).
 ///
-/// A leader begins in the hope that the follower's log is as long as its own, and *streams*: it sends entries as soon
-/// as it has them, without waiting for the reply to those before, up to a window of requests. When the follower reports
-/// a conflict, the leader goes back and *probes*: it sends positions without entries, one at a time, until it finds one
-/// that both logs hold. From there it streams again (etcd's StateReplicate and StateProbe).
+/// A new leader optimistically assumes that the follower is up to date, and starts in *streaming* mode: it sends
+/// entries as soon as they are appended, without waiting for replies, until the window of in-flight requests is full.
+/// When the follower reports a conflict, the leader lowers `nextIndex` and switches to *probing* mode: it sends empty
+/// requests, one at a time, until it finds a position that both logs contain. Then it resumes streaming. etcd calls
+/// these modes `StateReplicate` and `StateProbe`.
 ///
-/// When a request is lost, the next heartbeat finds out: it too asks for the position before `nextIndex`.
+/// Heartbeats detect lost requests, because they also check the position just before `nextIndex`.
 ///
-/// Replies can be late, duplicate, and out of order; the number of the request tells which reply is current. A follower
-/// can even lose its disk. Then the leader learns that an acknowledged entry is missing, and starts over.
+/// Replies can be delayed, duplicated or reordered, so the leader uses request numbers to recognize stale replies. If a
+/// follower no longer has an entry that it acknowledged, it has lost its disk, and the leader resets its progress.
 ///
 /// Invariant: `matchIndex` < `nextIndex` ≤ the leader's last index + 1.
 public struct Progress: Hashable, Sendable {
   private enum Mode: Hashable, Sendable {
-    /// The logs conflict at the position before `nextIndex`, or before it. `isAsked`: a probe is in flight.
+    /// The leader is searching for the last position that both logs contain. `isAsked` is true once a probe is sent.
     case probing(isAsked: Bool)
-    /// Entries are sent as they are appended.
+    /// The leader sends entries as soon as they are appended.
     case streaming
   }
 
-  /// The follower.
+  /// The follower's ID.
   public let follower: ServerID
   /// The index up to which the follower's log is known to match the leader's: the paper's `matchIndex`.
   public private(set) var matchIndex: Index
   /// The index of the next entry to send: the paper's `nextIndex`.
   public private(set) var nextIndex: Index
   private var mode = Mode.streaming
-  /// The last index of each request with entries that was streamed and is not acknowledged.
+  /// The last index of each in-flight request that carries entries. The array's length is limited by the window.
   private var unacknowledged: [Index] = []
-  /// The first request whose reply counts. Replies to earlier ones are about an earlier log of the follower.
+  /// The lowest request number whose reply is accepted. Earlier replies may describe a log that no longer exists.
   private var firstNumber: RequestNumber
-  /// The number of the next request when `matchIndex` last grew. The follower had acknowledged `matchIndex` before this
-  /// request was sent: if it lacks that entry when it handles this request or a later one, it has lost its disk.
+  /// The number of the first request sent after `matchIndex` last increased. The follower acknowledged `matchIndex`
+  /// before that request was sent, so if it reports the entry missing in reply to that request or a later one, it has
+  /// lost its disk.
   private var confirmedNumber: RequestNumber
 
-  /// What a new leader knows of a follower: nothing. It begins after the end of its own log, and `next` is the number
-  /// of its next request.
+  /// Creates the initial state for a follower whose log is unknown.
+  ///
+  /// `last` is the leader's last log position, and `next` is the number of the leader's next request.
   public init(of follower: ServerID, after last: LogPosition, next: RequestNumber) {
     self.follower = follower
     matchIndex = .zero
@@ -49,17 +52,24 @@ public struct Progress: Hashable, Sendable {
 
   // MARK: Sending
 
-  /// The next request that is due without waiting for a reply, or nil.
+  /// Returns the next request to send, or nil if nothing can be sent yet. The caller repeats until it gets nil.
+  ///
+  /// In probing mode, the request is a single heartbeat. After that, the result is nil until a reply changes the mode.
+  /// If the probe is lost, the next regular heartbeat repeats it.
+  ///
+  /// In streaming mode, the request carries a batch of entries starting at `nextIndex`. The request is recorded in
+  /// `unacknowledged`, and `nextIndex` moves past its entries immediately. The result is nil if there are no entries to
+  /// send or `settings.window` requests are already unacknowledged.
   public mutating func nextRequest(
     in term: Term, number: RequestNumber, of log: Log, _ settings: ReplicationSettings
   ) -> AppendEntries? {
-    // A log that was compacted may not hold the follower's next entry.
+    // The follower's next entry may already have been compacted.
     guard previousIndex >= log.base.index else { return nil }
     return hole("2.7", nil)
   }
 
-  /// A request without entries. It says who leads and what is committed, and asks for the position before `nextIndex`,
-  /// or for the base of the leader's log if that is later.
+  /// Returns a request with no entries, which asserts leadership and carries the commit index. Its previous position is
+  /// the one just before `nextIndex`, or the base of the leader's log if that is later.
   public func heartbeat(in term: Term, number: RequestNumber, of log: Log) -> AppendEntries {
     request(in: term, number: number, of: log, carrying: [])
   }
@@ -76,10 +86,10 @@ public struct Progress: Hashable, Sendable {
 
   // MARK: Replies
 
-  /// Handles a reply to a request of this leadership, whose next request will be `next`.
+  /// Handles a reply from the current term. `next` is the number of the leader's next request.
   ///
-  /// A reply to a request before `firstNumber` is ignored, and so is one that cannot be true: a match beyond this log,
-  /// or a conflict at the origin, which every log contains.
+  /// The method ignores replies to requests that precede `firstNumber` or were never sent. It also ignores impossible
+  /// replies: a match past the end of the leader's log, or a conflict at the origin, which every log contains.
   public mutating func receive(_ reply: AppendEntries.Reply, _ log: Log, next: RequestNumber) {
     guard reply.number >= firstNumber, reply.number < next else { return }
     switch reply.outcome {
@@ -91,20 +101,30 @@ public struct Progress: Hashable, Sendable {
     }
   }
 
-  /// Notes that the follower's log matches up to `index`. What was known before stays known.
+  /// Records that the follower's log matches the leader's through `index`.
+  ///
+  /// Neither `matchIndex` nor `nextIndex` decreases, and `nextIndex` stays above `matchIndex`. If `matchIndex`
+  /// increases, `confirmedNumber` becomes `next`. Every request that ends at or before `matchIndex` leaves the window.
+  /// Probing ends once `nextIndex` immediately follows `matchIndex`.
   private mutating func matched(through index: Index, next: RequestNumber) {
     hole("2.8")
   }
 
-  /// Goes back: the follower holds no entry at `rejected`, and shares at most what is up to `hint`.
+  /// Handles a conflict: the follower does not contain `rejected`, and its log can match at most through `hint`.
   ///
-  /// A late reply is ignored: one about a position that is known to match by now, or that was given up before.
+  /// The reply is stale, and is ignored, unless the rejected index is strictly between `matchIndex` and `nextIndex`.
+  ///
+  /// Otherwise `nextIndex` moves back to just after the highest position that `log` could share with a log containing
+  /// `hint`. It must end up above `matchIndex` and no higher than the rejected index. The leader then empties the
+  /// window and switches to probing mode, with a new probe due.
   private mutating func conflicted(at rejected: LogPosition, hint: LogPosition, _ log: Log) {
     hole("2.9")
   }
 
-  /// Starts over: the follower does not hold what it acknowledged, so it has lost its disk. Replies to all requests up
-  /// to now are about the log that it lost.
+  /// Resets the progress of a follower that has lost its disk.
+  ///
+  /// No entries are known to match anymore. Replies to requests numbered below `next` may describe the lost log, so
+  /// they must be ignored from now on. The caller handles the conflict next, which sets `nextIndex` and the mode.
   private mutating func startOver(next: RequestNumber) {
     hole("2.10")
   }

@@ -2,21 +2,22 @@ import Holes
 import LeaderElection
 import Vocabulary
 
-/// Lesson 2's server: its leader takes commands, and replicates them to all logs in the same order (§5.3, §5.4).
+/// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,
+/// §5.4).
 ///
-/// It elects a leader as lesson 1's server does. New are the log, the leadership, and what is applied to the state
-/// machine.
+/// Leader election works as in lesson 1. This server adds a log and the leader's replication state, and it applies
+/// committed entries to the state machine.
 public struct ReplicatingServer: ReplicatedLog {
   private var elector: Elector
   private var log: Log
-  /// Everything that exists only while the server leads.
+  /// The leader's replication state, or nil if this server is not the leader.
   private var leadership: Replication?
   private let configuration: Configuration
   private let settings: ReplicationSettings
 
   // MARK: Start
 
-  /// Starts a server, for the first time or again, with the term, the vote and the entries that its disk kept.
+  /// Starts or restarts a server with the term, vote and log entries recovered from disk.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReplicatingServer, [Effect]) {
@@ -29,12 +30,12 @@ public struct ReplicatingServer: ReplicatedLog {
     return (server, effects.list)
   }
 
-  /// What the host keeps: the term, the vote, and the entries.
+  /// The state that the host preserves across crashes: the term, the vote, and the log entries.
   public var persistent: PersistentState {
     PersistentState(term: elector.term, vote: elector.election.vote, entries: log.entries)
   }
 
-  /// What Figure 2 says about the server.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
@@ -43,27 +44,27 @@ public struct ReplicatingServer: ReplicatedLog {
 
   // MARK: Events
 
-  /// Handles a message. Its term comes first, whatever it is (§5.1).
+  /// Handles a message. The server checks every message for a newer term before dispatching it (§5.1).
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     var effects = Effects()
     elector.observe(message.term, into: &effects)
     switch message {
     case .requestVote(let request):
-      // The candidate's log has to be at least as up-to-date as this one (§5.4.1).
+      // The candidate's log must be at least as up-to-date as this server's log (§5.4.1).
       elector.receiveRequestVote(request, from: sender, last: log.last, into: &effects)
     case .requestVoteReply(let reply):
       elector.receiveRequestVoteReply(reply, from: sender, in: configuration, into: &effects)
     case .appendEntries(let request): receiveAppendEntries(request, from: sender, into: &effects)
     case .appendEntriesReply(let reply):
       leadership?.receive(reply, from: sender, &log, in: configuration, into: &effects)
-    // Everything else is for later lessons.
+    // The remaining messages belong to later lessons.
     default: break
     }
     updateLeadership(into: &effects)
     return effects.list
   }
 
-  /// Starts an election, or sends the next heartbeats.
+  /// Handles an expired timer by starting an election or sending the next heartbeats.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     switch timer {
@@ -77,17 +78,24 @@ public struct ReplicatingServer: ReplicatedLog {
     return effects.list
   }
 
-  /// Appends a command to the log, if the server leads, and replicates it at once.
+  /// Appends a command to the log and starts replicating it immediately, if this server is the leader.
+  ///
+  /// The leader returns `.accepted` with the new entry's position. Any other server returns `.refused` with the leader
+  /// that it follows, if it knows one, and no effects.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     return hole("2.13", (.refused(leader: nil), []))
   }
 
   // MARK: Leading
 
-  /// Takes up a leadership after an election is won, and ends it after the server has stepped down.
+  /// Creates the replication state when the server wins an election, and discards it when the server steps down.
   ///
-  /// A leader begins with a no-op entry. It commits the entries of earlier terms only together with an entry of its own
-  /// (§5.4.2), and the next command may come late (§8). Sent at once, the entry is the first heartbeat as well.
+  /// A new leader appends a no-op entry and replicates it to the other voters immediately, so the entry doubles as the
+  /// first heartbeat. The replication state must be created *before* the no-op is appended, so that every follower's
+  /// `nextIndex` points to the no-op.
+  ///
+  /// The no-op is needed because a leader can commit entries from earlier terms only by committing an entry from its
+  /// own term (§5.4.2), and the next client command may not arrive for a long time (§8).
   private mutating func updateLeadership(into effects: inout Effects) {
     guard elector.isLeader else {
       leadership = nil
@@ -99,7 +107,10 @@ public struct ReplicatingServer: ReplicatedLog {
 
   // MARK: Following
 
-  /// Stores the entries of the leader of its own term, and refuses a former leader (Figure 2, AppendEntries RPC).
+  /// Handles an AppendEntries request and always replies with this server's term (Figure 2, AppendEntries RPC).
+  ///
+  /// If the elector accepts the sender as the current leader, the log processes the request and determines the outcome.
+  /// Otherwise the outcome is `.refused`. Build the reply with `request.reply(_:in:)`, which copies the request number.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {

@@ -2,22 +2,23 @@ import Holes
 import LeaderElection
 import Vocabulary
 
-/// A leadership: the leader brings its log to all followers, and knows what is committed (§5.3, §5.4.2).
+/// The leader's state for one term. It replicates the log to the followers and decides which entries are committed
+/// (§5.3, §5.4.2).
 ///
-/// It exists while the server leads. A later leadership starts without any of it, because the followers' logs have
-/// changed since.
+/// A server discards this state when it steps down. If it is elected again, it starts from scratch, because the
+/// followers' logs may have changed in the meantime.
 public struct Replication: Hashable, Sendable {
-  /// The server that leads.
+  /// The leader's ID.
   public let leader: ServerID
-  /// The term that it leads.
+  /// The leader's term.
   public let term: Term
-  /// What it knows of every follower's log, in the order of their identifiers.
+  /// The progress of each follower, sorted by server ID.
   public private(set) var followers: [Progress]
   /// The number of the next request.
   private var nextNumber = RequestNumber.zero
   private let settings: ReplicationSettings
 
-  /// The beginning of a leadership, with a log that ends at `last`.
+  /// Creates the state for a newly elected leader whose log ends at `last`.
   public init(
     by leader: ServerID, in term: Term, to others: ServerSet, after last: LogPosition, settings: ReplicationSettings
   ) {
@@ -28,8 +29,8 @@ public struct Replication: Hashable, Sendable {
     setFollowers(others, after: last)
   }
 
-  /// Replicates to exactly these servers from now on. What is known of those that stay is kept; with the others it
-  /// starts after `last`, the end of the log.
+  /// Replaces the set of followers. Existing followers keep their progress. For a new follower, `nextIndex` starts just
+  /// after `last`, the end of the leader's log.
   public mutating func setFollowers(_ others: ServerSet, after last: LogPosition) {
     followers = others.map { id in
       followers.first { $0.follower == id } ?? Progress(of: id, after: last, next: nextNumber)
@@ -41,8 +42,8 @@ public struct Replication: Hashable, Sendable {
 
   // MARK: Sending
 
-  /// Sends every follower the entries that can be sent now, and commits those that can be committed: at once, if the
-  /// leader is a quorum by itself.
+  /// Sends each follower as many new entries as its window allows, then advances the commit index. A leader that is a
+  /// quorum by itself commits its entries immediately.
   public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
     for place in followers.indices { sendEntries(toFollowerAt: place, from: log, into: &effects) }
     log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
@@ -63,7 +64,7 @@ public struct Replication: Hashable, Sendable {
     }
   }
 
-  /// Takes the number of the next request.
+  /// Returns the next request number and increments the counter.
   public mutating func takeNumber() -> RequestNumber {
     defer { nextNumber = nextNumber.next }
     return nextNumber
@@ -71,10 +72,13 @@ public struct Replication: Hashable, Sendable {
 
   // MARK: Replies
 
-  /// Handles a follower's reply: it may commit entries, and may allow more to be sent to that follower.
+  /// Handles a follower's reply to an AppendEntries request.
   ///
-  /// A reply of another term belongs to another leadership, even if that was this server's own. A server that the
-  /// leader does not replicate to is ignored.
+  /// The leader updates the follower's progress, advances the commit index, and then sends that follower any entries
+  /// that it can. In this order, the new requests carry the new commit index.
+  ///
+  /// Replies from any other term are ignored, even if this server was also the leader in that term. So are replies from
+  /// servers that are not in `followers`.
   public mutating func receive(
     _ reply: AppendEntries.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
     into effects: inout Effects
@@ -82,27 +86,28 @@ public struct Replication: Hashable, Sendable {
     hole("2.12")
   }
 
-  // MARK: What is committed
+  // MARK: Commitment
 
-  /// The highest index that is committed: a quorum holds the entry there, *and it is of this term* (§5.4.2).
+  /// Returns the highest index whose entry is stored on a quorum *and is from the leader's term* (§5.4.2). The result
+  /// is never lower than the log's current commit index.
   ///
-  /// That a quorum holds an entry of an earlier term does not commit it: a server without it can still be elected,
-  /// since its log may be more up-to-date (Figure 8). Once a quorum holds an entry of the leader's own term, no such
-  /// server can be elected, and all entries before it are committed too.
+  /// An entry from an earlier term is not committed just because a quorum stores it: a server without the entry may
+  /// have a more up-to-date log and can still be elected (Figure 8). Once a quorum stores an entry from the leader's
+  /// own term, no such server can win an election, so all preceding entries are committed too.
   public func commitIndex(of log: Log, in configuration: Configuration) -> Index {
     return hole("2.11", log.commitIndex)
   }
 
-  /// Whether a quorum holds the entry at `index`, and it is of this term.
+  /// Returns whether the entry at `index` is from the leader's term and is stored on a quorum.
   private func isCommitted(_ index: Index, _ log: Log, _ configuration: Configuration) -> Bool {
     guard log.term(at: index) == term else { return false }
-    // The leader holds every entry that it can send.
+    // The leader always has the entry in its own log.
     var holders = ServerSet([leader])
     for progress in followers where progress.matchIndex >= index { holders.insert(progress.follower) }
     return configuration.hasQuorum(holders)
   }
 
-  /// What the server shows of its followers.
+  /// Each follower's `matchIndex` and `nextIndex`, as reported in the server's status.
   public var status: [Status.Follower] {
     followers.map { Status.Follower(id: $0.follower, matchIndex: $0.matchIndex, nextIndex: $0.nextIndex) }
   }

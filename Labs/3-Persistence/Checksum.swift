@@ -1,19 +1,19 @@
-/// A CRC-32C (Castagnoli): it detects every single flipped bit, and every burst of up to 32 wrong bits.
+/// A CRC-32C (Castagnoli) checksum. It detects every single-bit error and every error burst of up to 32 bits.
 ///
-/// iSCSI, ext4 and etcd's log use the same polynomial. Eight bytes are processed at a time, with a table for each of
-/// their places ("slicing by eight").
+/// iSCSI, ext4 and etcd's write-ahead log use the same polynomial. This implementation processes eight bytes at a time,
+/// with one lookup table per byte position ("slicing-by-8").
 package struct Checksum {
   private var remainder: UInt32 = .max
-  /// A global is looked up at every use, so a checksum does it once.
+  /// Cached here because every access to a static property checks whether it has been initialized.
   private let tables = Self.allTables
 
-  /// The checksum of no bytes.
+  /// Creates the checksum of an empty input.
   package init() {}
 
-  /// The checksum of all bytes so far.
+  /// The checksum of all bytes added so far.
   package var value: UInt32 { ~remainder }
 
-  /// Adds a number, the lowest byte first.
+  /// Adds a number as eight little-endian bytes.
   package mutating func add(_ number: UInt64) {
     let mixed = number ^ UInt64(remainder)
     remainder = 0
@@ -22,7 +22,7 @@ package struct Checksum {
     }
   }
 
-  /// Adds bytes.
+  /// Adds bytes to the input.
   package mutating func add(_ bytes: ArraySlice<UInt8>) {
     bytes.withUnsafeBytes { buffer in
       let whole = buffer.count & ~7
@@ -35,7 +35,7 @@ package struct Checksum {
     }
   }
 
-  /// Eight tables of 256 values: what a byte adds to the remainder if 0, 1, … 7 more bytes follow it.
+  /// Eight tables of 256 values. Table `n` gives the contribution of a byte that is followed by `n` more bytes.
   private static let allTables: [UInt32] = {
     var tables: [UInt32] = (0..<256).map { byte in
       var remainder = UInt32(byte)

@@ -1,37 +1,37 @@
 import Vocabulary
 
-// Everything else is forwarded to the inner server.
+// `Durable` forwards the remaining protocol requirements to the inner server.
 
 extension Durable {
-  /// The client that goes with the inner server.
+  /// The client type of the inner server.
   public typealias Client = Server.Client
 
-  /// The server writes to its disk itself.
+  /// True: this server manages its own files, so the host does not have to store its persistent state.
   public static var writesToDisk: Bool { true }
 
-  /// What the server must not lose in a crash.
+  /// The state that must survive a crash.
   public var persistent: PersistentState { server.persistent }
 
-  /// What Figure 2 says about the server.
+  /// The inner server's state, in the terms of Figure 2.
   public var status: Status { server.status }
 
   /// Whether the inner server compacts its log.
   public static var compactsLog: Bool { Server.compactsLog }
 
-  /// The position before the first entry that the inner server still holds.
+  /// The position just before the first entry in the inner server's log.
   public var base: LogPosition { server.base }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Replaces the log through `index` with a snapshot of the state machine.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     handle { server in server.compact(through: index, data) }
   }
 
-  /// Which configuration is in force.
+  /// The inner server's current cluster configuration.
   public var membership: MembershipStatus? { server.membership }
 
-  /// Whether a state machine is part of the inner server.
+  /// Whether the inner server contains a state machine.
   public static var holdsStateMachine: Bool { Server.holdsStateMachine }
 
-  /// A snapshot of that state machine.
+  /// A snapshot of the inner server's state machine, if it has one.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { server.stateMachineSnapshot }
 }

@@ -1,29 +1,30 @@
 import Holes
 import Vocabulary
 
-/// A server that survives a crash: it writes its persistent state to the disk before any other server relies on it
-/// (Figure 2, "updated on stable storage before responding to RPCs").
+/// Makes a server survive crashes by syncing its persistent state before any other server can rely on it (Figure 2,
+/// "updated on stable storage before responding to RPCs").
 ///
-/// It wraps a server of any lesson and does not know what is inside. After each event it compares the inner server's
-/// term, vote and log with what the journal says, and puts the records of the difference before the server's own
-/// effects: first they are written, then synced, and then the messages leave that rely on them. The leader itself
-/// relies on its entries no earlier: the replies that commit them answer requests that left after the sync, and a
-/// server that is a quorum by itself applies its entries after it.
+/// `Durable` can wrap the server of any lesson. After each event, it compares the inner server's term, vote and log
+/// with the contents of the journal. If they differ, it puts a write and a sync ahead of the inner server's effects.
+/// The host performs effects in order, which gives the invariant: wherever a crash occurs, every message already sent
+/// describes state that is on disk.
 ///
-/// So after a crash between any two effects, what was sent before it is on the disk.
+/// A leader also never commits an entry before its own copy is durable. The requests that carry the entry are sent
+/// after the sync, so the acknowledgments arrive after it too. A server that is a quorum by itself applies its entries
+/// after the sync.
 public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
-  /// The inner server.
+  /// The wrapped server, which does no disk I/O of its own.
   public package(set) var server: Server
   package var journal: Journal
   package var saved: SavedState
 
-  /// Starts a server from its journal: first the log, the term and the vote are recovered; then the inner server starts
-  /// as a follower. What is committed it learns from its leader.
+  /// Recovers the term, vote and log from the journal, and then starts the inner server as a follower. The commit index
+  /// is not stored; the server learns it from the leader.
   ///
-  /// The first effects repair the journal and are synced, if it has a torn tail or an older format. Then comes what the
-  /// start itself changes, and then the inner server's effects.
+  /// The returned effects have three phases. If the journal has a torn tail or an older format, it is first repaired
+  /// and synced. Next, any state that changed during startup is saved. The inner server's effects come last.
   ///
-  /// - Throws: `BootFailure` with the description of a `CorruptJournal`, if the journal cannot be read.
+  /// - Throws: `BootFailure` with the description of a `CorruptJournal` if the journal cannot be read.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Durable, [Effect]) {
@@ -42,38 +43,38 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     return (durable, allEffects)
   }
 
-  /// The effects that repair the journal, if it needs it: a torn tail is removed before anything is written at its
-  /// place.
+  /// Returns the effects that perform the repair `writes` and then sync once. The removal of a torn tail must be
+  /// durable before a new record is written at the same offset.
   private static func repairing(_ writes: [DiskWrite]) -> [Effect] {
     if writes.isEmpty { return [] }
     return hole("3.8", [])
   }
 
-  /// Handles a message.
+  /// Passes a message to the inner server, and saves any changes.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     let effects = server.receive(message, from: sender)
     return saving(before: effects)
   }
 
-  /// Handles a timeout.
+  /// Passes an expired timer to the inner server, and saves any changes.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     let effects = server.timerFired(timer)
     return saving(before: effects)
   }
 
-  /// Appends a command to the log, if the server leads.
+  /// Proposes a command to the inner server, and saves any changes.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     let (answer, effects) = server.propose(command)
     return (answer, saving(before: effects))
   }
 
-  /// Handles a client's request.
+  /// Passes a client request to the inner server, and saves any changes.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
     let effects = server.receive(request, from: client)
     return saving(before: effects)
   }
 
-  /// Lets the inner server handle an event that only its lesson knows.
+  /// Runs any other event on the inner server, and saves any changes. Later lessons use this for the events they add.
   public mutating func handle<Answer>(
     _ event: (inout Server) -> (Answer, [Effect])
   ) -> (Answer, [Effect]) {
@@ -81,8 +82,11 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     return (answer, saving(before: effects))
   }
 
-  /// Puts the records of an event before the effects that rely on them: one write and one sync for all records, and
-  /// neither if there is no new record. When the log begins at another position than before, the journal is rewritten.
+  /// Returns `effects`, preceded by the effects that make the inner server's persistent state durable.
+  ///
+  /// All new records take one write and one sync. If there are no new records, nothing is added. If the base of the log
+  /// differs from the saved base, the whole journal is rewritten from `SavedState.allRecords` instead, and `saved` is
+  /// reset to match it.
   private mutating func saving(before effects: consuming [Effect]) -> [Effect] {
     return hole("3.7", effects)
   }

@@ -1,25 +1,25 @@
 import Bytes
 import Vocabulary
 
-// This file keeps old data readable. It has no holes, and you don't need it to solve the lesson.
+// This file keeps old journals readable. It has no holes, and you don't need to read it to complete the lab.
 
-/// A journal in format 1, which the first release of the course wrote.
+/// A journal in format 1, as written by the first release of the course.
 ///
-/// Format 1 has the frames and records of the current format, except that a configuration has no learners.
+/// Format 1 has the same frames and records as the current format, except that configurations have no learners.
 /// `Notes/reference/journal-format.md` describes both formats and the upgrade.
 struct Format1Journal {
   private static let signature = Array("RaftLab1".utf8)
 
   private let scan: Scan
 
-  /// Nil unless the file has the signature of format 1.
+  /// Returns nil unless the file begins with the format 1 signature.
   init?(_ bytes: [UInt8]) {
     guard bytes.starts(with: Self.signature) else { return nil }
     scan = Scan(bytes)
   }
 
-  /// Converts a file of format 1, and returns it with the effects that replace it on the disk. Any other file is
-  /// returned unchanged.
+  /// Converts a format 1 file, and returns the new contents with the effects that replace the file on disk. Any other
+  /// file is returned unchanged.
   static func upgrading<Server: ReplicatedLog>(
     _ file: [UInt8]?, for _: Server.Type, settings: Settings
   ) throws(BootFailure) -> (file: [UInt8]?, effects: [Effect]) {
@@ -36,7 +36,7 @@ struct Format1Journal {
     return (bytes, journal.replace(with: records))
   }
 
-  /// The state that the journal describes, without its torn tail. `Recovery` reads a copy in the current format.
+  /// Recovers the state, ignoring a torn tail, by converting the frames to the current format for `Recovery`.
   func state() throws(CorruptJournal) -> PersistentState {
     var copy = Journal.signature
     // A damaged frame is reported at its offset in the original file.
@@ -73,7 +73,7 @@ struct Format1Journal {
 
   // MARK: Records
 
-  /// The kinds of records and entries that format 1 must tell apart to find the configurations.
+  /// The record and entry kinds that the conversion has to distinguish in order to find the configurations.
   private enum Kind {
     static let append: UInt8 = 2, snapshot: UInt8 = 4
     static let command: UInt8 = 1, configuration: UInt8 = 2

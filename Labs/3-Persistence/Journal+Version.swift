@@ -1,13 +1,13 @@
 extension Journal {
-  /// The version of the format that this release writes.
+  /// The format version that this release writes.
   static var version: Int { version(of: signature) ?? 0 }
 
-  /// The version in a file's signature, if it is newer than this release's.
+  /// Returns the version in a file's signature if it is too new for this release.
   static func newerVersion(of bytes: [UInt8]) -> Int? {
     version(of: bytes).flatMap { $0 > version ? $0 : nil }
   }
 
-  /// The digit at the end of a file's signature. Nil if the file does not begin with the signature of any version.
+  /// Returns the version digit of a file's signature, or nil if the file does not begin with a valid signature.
   private static func version(of bytes: [UInt8]) -> Int? {
     let name = signature.dropLast()
     guard bytes.count > name.count, bytes.starts(with: name) else { return nil }

@@ -2,51 +2,56 @@ import Bytes
 import Holes
 import Vocabulary
 
-/// The file to which a server appends every change of its persistent state, one record after another.
+/// An append-only file that records every change to a server's persistent state.
 ///
-/// The file begins with a signature. Each record is in a frame:
+/// The file begins with a signature, followed by one frame per record:
 ///
 ///     length of the record        4 bytes
 ///     checksum of the length      4 bytes
-///     the record                  as many bytes as `length` says
+///     record                      `length` bytes
 ///     checksum of the record      4 bytes
 ///
-/// The length has a checksum of its own, because a wrong length would make everything after it unreadable. Both
-/// checksums include the frame's place in the file: bytes of a journal at another place, for example in a client's
-/// command, are no frame. The two highest bits of a checksum are always set. So its last byte is not zero, even if one
-/// of its bits is flipped, and a zero there means that the byte was never written.
+/// The length has its own checksum, because a wrong length would make the rest of the file unreadable. Both checksums
+/// also cover the frame's file offset (`place` in the code). A copy of a frame at another offset, for example inside a
+/// client's command, is therefore not valid.
+///
+/// The two highest bits of a checksum are always set, so its last byte is nonzero even after a bit flip. A zero in that
+/// position means that the byte was never written.
 public struct Journal: Hashable, Sendable {
-  /// The file's name.
+  /// The name of the journal file.
   public static let file = "journal"
-  /// The name of a journal that is going to replace the file.
+  /// The name of the temporary file that is used to rewrite the journal.
   public static let newFile = "journal.new"
-  /// The first bytes of the file: what it is, and in which version.
+  /// The first bytes of the file, which identify it as a journal and give its format version.
   static let signature = Array("RaftLab2".utf8)
   static let headerLength = 8
   static let checksumLength = 4
 
-  /// The length of the file in bytes: the place of the next frame.
+  /// The length of the file in bytes, which is also the offset of the next frame.
   public private(set) var length: Int
 
-  /// A journal whose file has this length. Zero: there is no file yet.
+  /// Creates a journal for a file of the given length. A length of zero means that nothing has been written yet.
   package init(length: Int = 0) {
     self.length = length
   }
 
-  /// Appends records, and returns the single write that the disk needs: at the end of the file, for all records
-  /// together. Nil, if there are none. The first write of a file begins with the signature.
+  /// Returns a single write that appends a frame for each record to the end of the file, and updates `length`.
+  ///
+  /// The first write to a file begins with the signature. Returns nil if `records` is empty.
   public mutating func append(_ records: [Record]) -> DiskWrite? {
     return hole("3.3", nil)
   }
 
-  /// Rewrites the file: these records replace all earlier ones. Returns the effects that the disk needs.
+  /// Returns the effects that atomically replace the contents of the journal with `records`, and updates `length`.
   ///
-  /// The records are written to another file, which is synced and then renamed, and the renaming is synced too. After a
-  /// crash there is the one file or the other, and each is complete.
+  /// The records are written to `newFile`, which is synced and then renamed to `file`. A second sync makes the rename
+  /// durable. A crash therefore leaves either the complete old journal or the complete new one. An interrupted rewrite
+  /// may have left a longer `newFile` behind, and none of its bytes may survive.
   public mutating func replace(with records: [Record]) -> [Effect] {
     return hole("3.9", [])
   }
 
+  /// Appends the frame for `record` to `bytes`. `place` is the offset that the frame will have in the file.
   private static func frame(_ record: Record, at place: Int, into bytes: inout [UInt8]) {
     let header = bytes.count
     bytes.append(number: 0 as UInt64)
@@ -59,7 +64,7 @@ public struct Journal: Hashable, Sendable {
 
   // MARK: Checksums
 
-  /// The checksum of a frame's length.
+  /// Returns the checksum of the length field for the frame at offset `place`.
   static func headerChecksum(ofLength length: UInt32, at place: Int) -> UInt32 {
     var checksum = Checksum()
     checksum.add(UInt64(place))
@@ -67,7 +72,7 @@ public struct Journal: Hashable, Sendable {
     return marked(checksum)
   }
 
-  /// The checksum of a frame's record.
+  /// Returns the checksum of the record for the frame at offset `place`.
   static func checksum(of payload: ArraySlice<UInt8>, at place: Int) -> UInt32 {
     var checksum = Checksum()
     checksum.add(UInt64(place))

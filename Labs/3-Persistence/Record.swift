@@ -1,23 +1,23 @@
 import Bytes
 import Vocabulary
 
-/// One change of what Figure 2 calls persistent state.
+/// One change to the persistent state of Figure 2.
 ///
-/// A file that is only appended to can be repaired: after a crash only its end may be missing. So the journal holds
-/// changes, not states, and a truncation of the log is one more change.
+/// A crash can damage only the end of an append-only file, which makes the file easy to repair. The journal therefore
+/// stores changes instead of states, and even a log truncation is appended as a record.
 public enum Record: Hashable, Sendable {
-  /// The term and the vote, in one record: a vote without its term on the disk would be a vote of another term.
+  /// The current term and vote. They share a record so that a crash cannot separate a vote from its term.
   case term(Term, vote: ServerID?)
-  /// Entries after the index `after`, which is the log's last.
+  /// New entries at the end of the log. `after` is the last index of the log before the change.
   case append(ArraySlice<Entry>, after: Index)
-  /// The log ends at this index: the entries after it are removed.
+  /// The removal of all entries after this index.
   case truncate(after: Index)
-  /// The log begins after this snapshot. Only a rewritten journal has this record, before all entries.
+  /// The snapshot that precedes the log. This record occurs only in a rewritten journal, before any entries.
   case snapshot(Snapshot)
 }
 
-// The encoding of a record: a byte for its kind, then its numbers, the lowest byte first.
-// `Notes/reference/journal-format.md` shows each byte.
+// A record is encoded as one byte for its kind, followed by its fields. Numbers are little-endian. See
+// `Notes/reference/journal-format.md` for the exact layout.
 
 extension Record {
   private enum Kind {
@@ -25,7 +25,7 @@ extension Record {
     static let noop: UInt8 = 0, command: UInt8 = 1, configuration: UInt8 = 2
   }
 
-  /// The maximum number of bytes of the record.
+  /// An upper bound on the size of the encoded record, in bytes.
   var size: Int {
     switch self {
     case .term: 10
@@ -35,7 +35,7 @@ extension Record {
     }
   }
 
-  /// Appends the record's bytes.
+  /// Appends the encoded record to `bytes`.
   func encode(into bytes: inout [UInt8]) {
     switch self {
     case .term(let term, let vote):
@@ -78,12 +78,11 @@ extension Record {
     bytes.append(number: configuration.learners.bits)
   }
 
-  /// Reads a record, which must use all of the bytes.
+  /// Decodes a record, which must occupy all of `bytes`.
   ///
-  /// The bytes may be anything. No length in them is trusted, and the memory that is used is at most a constant times
-  /// their number.
+  /// The input is untrusted. Every length is checked, and memory use is at most proportional to the size of the input.
   ///
-  /// - Throws: `Undecodable`, with the reason.
+  /// - Throws: `Undecodable` if the bytes are not a valid record.
   public init(decoding bytes: ArraySlice<UInt8>) throws(Undecodable) {
     var reader = ByteReader(bytes)
     switch try reader.byte() {
@@ -98,16 +97,16 @@ extension Record {
       let last = LogPosition(term: Term(try reader.number()), index: Index(try reader.number()))
       let metadata = SnapshotMetadata(last: last, configuration: try Self.configuration(from: &reader))
       self = .snapshot(Snapshot(metadata, data: reader.remainder()))
-    case let kind: throw Undecodable("there is no record of kind \(kind)")
+    case let kind: throw Undecodable("unknown record kind \(kind)")
     }
-    guard reader.isAtEnd else { throw Undecodable("bytes follow the end of the record") }
+    guard reader.isAtEnd else { throw Undecodable("unexpected bytes after the end of the record") }
   }
 
-  /// The number of a server, or zero for no vote.
+  /// Decodes a vote, which is stored as a server number, or as zero for no vote.
   private static func vote(from reader: inout ByteReader) throws(Undecodable) -> ServerID? {
     let number = try reader.byte()
     guard number > 0 else { return nil }
-    guard let id = ServerID(exactly: Int(number)) else { throw Undecodable("there is no server number \(number)") }
+    guard let id = ServerID(exactly: Int(number)) else { throw Undecodable("invalid server number \(number)") }
     return id
   }
 
@@ -119,7 +118,7 @@ extension Record {
       let length: UInt32 = try reader.number()
       return Entry(term: term, .command(try reader.bytes(Int(clamping: length))))
     case Kind.configuration: return Entry(term: term, .configuration(try configuration(from: &reader)))
-    case let kind: throw Undecodable("there is no entry of kind \(kind)")
+    case let kind: throw Undecodable("unknown entry kind \(kind)")
     }
   }
 
@@ -131,13 +130,13 @@ extension Record {
 }
 
 extension Record: CustomStringConvertible {
-  /// The record in a few words.
+  /// A short description for error messages.
   public var description: String {
     switch self {
     case .term(let term, let vote): "term \(term) with \(vote.map { "a vote for \($0)" } ?? "no vote")"
-    case .append(let entries, let index): "entries of the terms \(entries.map { $0.term }) after \(index)"
-    case .truncate(let index): "a truncation after \(index)"
-    case .snapshot(let snapshot): "a snapshot of \(snapshot.last)"
+    case .append(let entries, let index): "entries with terms \(entries.map { $0.term }) after index \(index)"
+    case .truncate(let index): "a truncation after index \(index)"
+    case .snapshot(let snapshot): "a snapshot through \(snapshot.last)"
     }
   }
 }

@@ -2,34 +2,38 @@ import Bytes
 import Holes
 import Vocabulary
 
-/// What a server recovers from its journal when it starts, and the repair that the file needs.
+/// The state that a server recovers from its journal at startup, and any repair that the file needs.
 ///
-/// A crash may leave the last write undone or partly done. That is harmless, because no message relied on it yet: such
-/// a *torn tail* is cut off. Everything else that does not fit is *corruption*. A message may have relied on what is
-/// lost; a server that starts without it can vote twice, or lack entries that it acknowledged. It must not start.
+/// A crash can leave the last write incomplete. Such a *torn tail* is safe to truncate, because the write was never
+/// synced and so no message depends on it. Any other damage is *corruption*. The damaged record may contain a vote or
+/// an acknowledged entry, and a server that started without it could vote twice or lose a committed entry. A server
+/// with a corrupt journal must not start.
 ///
-/// How to tell the two apart: an incomplete write leaves a file that ends too early, or, if the file system extended
-/// the file first, zeros up to the end. A record whose end has arrived, and that is wrong, is taken for corrupt. In one
-/// rare case it is a torn write: `Notes/reference/journal-format.md` says why the server refuses it all the same.
+/// The end of the file distinguishes the two cases. After a torn write, the file either ends too early or, if the file
+/// system extended it first, ends in zeros. A frame that was written to its last byte but is invalid counts as corrupt.
+/// In one rare case such a frame is really a torn write; `Notes/reference/journal-format.md` explains why the server
+/// still rejects it.
 public struct Recovery: Hashable, Sendable {
-  /// The state that the journal describes.
+  /// The recovered state.
   public private(set) var state = PersistentState()
-  /// The journal, to which the server appends from now on.
+  /// The journal, positioned to append after the last valid frame.
   public private(set) var journal = Journal()
-  /// The writes that cut off a torn tail, or that upgrade the file. They come before every other write. The last write
-  /// of an upgrade is a rename, which needs a sync before it as well as after it.
+  /// The writes that truncate a torn tail or upgrade the file. They must precede all other writes. An upgrade ends with
+  /// a rename, which needs a sync both before and after it.
   public private(set) var repair: [DiskWrite] = []
 
   /// Reads a journal.
   ///
-  /// Frame after frame is read, and its record is replayed, up to the end of the file or a torn tail.
+  /// Starting at `place`, each frame is decoded and its record is replayed, until the file ends or a torn tail begins.
+  /// Afterward, `place` is the offset for the next frame. A record that cannot be decoded or replayed makes the journal
+  /// corrupt at the offset of that record's frame.
   ///
-  /// - Parameter bytes: the whole file, or nil if there is none: the server starts for the first time.
-  /// - Throws: `CorruptJournal`, with the place of the first frame that is wrong and the reason, or with the version of
-  ///   a format that is too new.
+  /// - Parameter bytes: The contents of the file, or nil if the server is starting for the first time and has no file.
+  /// - Throws: `CorruptJournal` with the offset of the first invalid frame and the reason, or with the format version
+  ///   if the file is too new for this release.
   public init(of bytes: [UInt8]?) throws(CorruptJournal) {
     let bytes = bytes ?? []
-    // Only `Durable` upgrades a file that holds nothing but the old signature.
+    // A file that contains only the old signature is rejected here. Only `Durable` upgrades such a file.
     if let old = Format1Journal(bytes), bytes.count > Journal.signature.count {
       state = try old.state()
       for case .write(let write) in journal.replace(with: SavedState.allRecords(of: state)) { repair.append(write) }
@@ -43,59 +47,63 @@ public struct Recovery: Hashable, Sendable {
   }
 }
 
-/// The bytes of a journal, split into frames.
+/// Splits the contents of a journal file into frames.
 package struct Scan {
   private let bytes: [UInt8]
 
-  /// The bytes of a whole journal.
+  /// Creates a scan over a whole journal file.
   package init(_ bytes: [UInt8]) {
     self.bytes = bytes
   }
 
-  /// The place of the first frame: zero, if the signature itself is torn.
+  /// Returns the offset of the first frame, or zero if the signature itself is torn.
   package func signatureEnd() throws(CorruptJournal) -> Int {
     let arrived = zip(bytes, Journal.signature).prefix { $0 == $1 }.count
     guard arrived < Journal.signature.count else { return arrived }
     if let version = Journal.newerVersion(of: bytes) { throw CorruptJournal(newerVersion: version) }
     guard isZero(from: arrived) else {
-      throw CorruptJournal(at: 0, "the file does not begin with a journal's signature")
+      throw CorruptJournal(at: 0, "the journal signature is missing")
     }
     return 0
   }
 
-  /// The record in the frame that begins at `place`, or nil if the journal ends there, at the end of the file or in a
-  /// torn tail.
+  /// Returns the encoded record in the frame at offset `place`, as a slice of the file. Returns nil if the journal ends
+  /// there, either because the file ends or because the frame is torn.
   ///
-  /// - Throws: `CorruptJournal` at `place`, if a part of the frame is complete and its checksum is wrong.
+  /// - Throws: `CorruptJournal` at `place` if the checksum of the length or of the record was completely written but
+  ///   does not match.
   package func frame(at place: Int) throws(CorruptJournal) -> ArraySlice<UInt8>? {
     return hole("3.4", nil)
   }
 
+  /// Reads the little-endian 32-bit number at offset `place`.
   private func number(at place: Int) -> UInt32 {
     bytes[place..<(place + 4)].reversed().reduce(0) { $0 << 8 | UInt32($1) }
   }
 
-  /// Whether the last byte of a checksum that ends at `end` was written. It is never zero.
+  /// Returns whether the checksum that ends at offset `end` was completely written. Its last byte is never zero.
   private func hasArrived(upTo end: Int) -> Bool {
     end <= bytes.count && !isZero(from: end - 1)
   }
 
-  /// Whether only zeros follow, as in a file that was extended for bytes that were never written.
+  /// Returns whether the rest of the file is all zeros, as happens when a file is extended but the data is lost.
   private func isZero(from place: Int) -> Bool {
     bytes[place...].allSatisfy { $0 == 0 }
   }
 }
 
 extension PersistentState {
-  /// Makes the change that a record describes.
+  /// Applies a record to the state, after checking that a correct server could have written it at this point:
   ///
-  /// Terms never decrease, neither the server's nor along the log, and no entry is of a newer term than the server's. A
-  /// vote does not change within a term. Entries follow the log's end; a truncation ends the log at an index that it
-  /// has. A snapshot comes before all entries, once, and its index is at least 1 and less than 2^62: even the sum of
-  /// two such indexes fits.
+  /// - The current term never decreases. Within a term, a vote can be cast but never changed or withdrawn.
+  /// - New entries directly follow the last index. Terms never decrease along the log, starting from the term of the
+  ///   base, and no entry has a higher term than the server.
+  /// - A truncation index lies between the index of the base and the last index, inclusive.
+  /// - There is at most one snapshot, and it precedes all entries. Its term is not higher than the server's. Its index
+  ///   is at least 1 and less than 2^62, so that even the sum of two indexes cannot overflow.
   ///
-  /// - Throws: `Undecodable`, with the reason why no server can have written this record here. The state stays as it
-  ///   was.
+  /// - Throws: `Undecodable` with the reason if the record violates one of these conditions. The state is then
+  ///   unchanged.
   package mutating func replay(_ record: Record) throws(Undecodable) {
     hole("3.5")
   }
@@ -103,15 +111,15 @@ extension PersistentState {
   private var end: Index { base.index.advanced(by: entries.count) }
 }
 
-/// A journal cannot be read: it holds bytes that no server wrote, or a newer release wrote it.
+/// An error that occurs when a journal is damaged or was written by a newer release.
 public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
-  /// The file.
+  /// The name of the journal file.
   public let file = Journal.file
-  /// The place in the file of the frame that is wrong, in bytes.
+  /// The byte offset of the invalid frame.
   public let offset: Int
-  /// What is wrong with it.
+  /// Why the journal cannot be read.
   public let reason: String
-  /// The version of the file's format, if it is too new for this release. Nil if the file is damaged.
+  /// The file's format version if it is too new for this release, or nil if the file is damaged.
   private let newerVersion: Int?
 
   init(at offset: Int, _ reason: String) {
@@ -122,23 +130,23 @@ public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
 
   init(newerVersion: Int) {
     offset = 0
-    reason = "it has format \(newerVersion), and this release reads up to format \(Journal.version)"
+    reason = "it uses format \(newerVersion), but this release supports only up to format \(Journal.version)"
     self.newerVersion = newerVersion
   }
 
-  /// What is wrong, where, and what to do.
+  /// A message for the operator that gives the problem, its location and the remedy.
   public var description: String {
     guard newerVersion == nil else {
       return """
         The file "\(file)" was written by a newer version of RaftLabs: \(reason). Start the server with the newer \
-        version. Do not delete the file: a server without its vote can vote twice.
+        version. Do not delete the file: a server that forgets its vote can vote twice in one term.
         """
     }
     return """
-      The file "\(file)" is damaged at byte \(offset): \(reason). The votes and entries that this server acknowledged \
-      are no longer known, so it must not start. Restore the file from a copy that is as new, or remove the server \
-      from the cluster and add it under another identifier. Do not delete the file: a server without its vote can \
-      vote twice.
+      The file "\(file)" is damaged at byte \(offset): \(reason). The server must not start, because it may have lost \
+      a vote or acknowledged entries. Restore the file from a fully up-to-date copy, or remove the server from the \
+      cluster and add it again with a new ID. Do not delete the file: a server that forgets its vote can vote twice in \
+      one term.
       """
   }
 }

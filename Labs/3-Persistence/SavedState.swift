@@ -1,32 +1,34 @@
 import Holes
 import Vocabulary
 
-/// What the journal holds of a server: enough to find the records that are missing.
+/// A summary of the state in the journal, used to compute which records still have to be written.
 public struct SavedState: Hashable, Sendable {
   private var term: Term
   private var vote: ServerID?
   private var runs: TermRuns
 
-  /// The journal holds all of this state.
+  /// Creates the summary of a journal that contains all of `state`.
   public init(_ state: PersistentState) {
     term = state.term
     vote = state.vote
     runs = TermRuns(of: state.entries, after: state.base)
   }
 
-  /// The position before the first entry of the saved log.
+  /// The position just before the first entry of the saved log.
   public var base: LogPosition { runs.base }
 
-  /// The records that are missing for `state`, whose log begins at the same base. None, if nothing has changed.
+  /// Returns the records that bring the journal up to date with `state`, whose log must have the same base. The changes
+  /// then count as saved, so a second call with the same state returns no records.
   ///
-  /// Their order matters if a crash leaves only the first of them on the disk. The term comes first: a log with entries
-  /// of a newer term than the server's is corrupt. A truncation comes before the entries that replace what it removes.
-  /// What is returned once is taken to be saved, and is not returned again.
+  /// The result has up to three records, each included only if it is needed: the term and vote, a truncation, and the
+  /// new entries. They must be in that order, because a crash may preserve only the first one or two. Entries with a
+  /// higher term than the saved term would make the journal corrupt, and so would replacement entries without the
+  /// truncation that precedes them.
   public mutating func records(for state: PersistentState) -> [Record] {
     return hole("3.2", [])
   }
 
-  /// The records of a new journal that holds all of `state`.
+  /// Returns the records for a new journal that contains all of `state`.
   public static func allRecords(of state: PersistentState) -> [Record] {
     let beginning = PersistentState(term: state.term, vote: state.vote, snapshot: state.snapshot)
     var saved = SavedState(beginning)

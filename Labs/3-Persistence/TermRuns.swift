@@ -1,11 +1,11 @@
 import Holes
 import Vocabulary
 
-/// The term runs of a log: at which index each term begins, and where the log ends.
+/// A run-length encoding of the terms in a log: the first index of each term, and the last index of the log.
 ///
-/// If two logs hold entries of the same term at an index, they hold the same entries up to there (Log Matching, §5.3).
-/// So the term runs are enough to find how far a log that was saved matches the server's log, and the saved entries
-/// need not be kept a second time.
+/// By the Log Matching Property (§5.3), two logs that have the same term at an index are identical up to that index.
+/// The terms alone therefore show how much of the saved log matches the server's current log, and there is no need to
+/// keep a second copy of the entries.
 public struct TermRuns: Hashable, Sendable {
   private struct Run: Hashable, Sendable {
     let term: Term
@@ -13,31 +13,33 @@ public struct TermRuns: Hashable, Sendable {
   }
 
   private var runs: [Run] = []
-  /// The position before the first entry.
+  /// The position just before the first entry.
   public let base: LogPosition
   /// The last index of the log.
   public private(set) var last: Index
 
-  /// The term runs of a log with these entries after `base`.
+  /// Creates the term runs for a log that contains `entries` after `base`.
   public init(of entries: [Entry] = [], after base: LogPosition = .origin) {
     self.base = base
     last = base.index
     append(entries[...])
   }
 
-  /// The index up to which this log matches another one, which has these entries after the same base.
+  /// Returns the highest index at which this log matches another log, which contains `entries` after the same base. If
+  /// no entry matches, the result is the index of the base.
   ///
-  /// Usually the other log only has more entries, so the end is compared first. Otherwise it is found by bisection.
+  /// Usually the other log is unchanged or has only grown, so the last index that both logs contain is compared first.
+  /// If the terms differ there, a binary search finds the last match.
   public func agreement(with entries: [Entry]) -> Index {
     return hole("3.1", base.index)
   }
 
-  /// The term of the entry at an index of this log.
+  /// Returns the term of the entry at `index`, or nil if the log has no entry there.
   public func term(at index: Index) -> Term? {
     index <= last ? runs.last { $0.first <= index }?.term : nil
   }
 
-  /// Adds entries at the end.
+  /// Extends the log with `entries`.
   public mutating func append(_ entries: ArraySlice<Entry>) {
     for entry in entries {
       last = last.next
@@ -45,7 +47,7 @@ public struct TermRuns: Hashable, Sendable {
     }
   }
 
-  /// Removes all entries after an index.
+  /// Removes all entries after `index`.
   public mutating func truncate(after index: Index) {
     last = min(last, index)
     while let run = runs.last, run.first > last { runs.removeLast() }

@@ -2,41 +2,41 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// A leadership whose log may be compacted: a follower whose next entry the log no longer holds is sent the snapshot
-/// (§7).
+/// The leader's replication state for a log that can be compacted. If the next entry for a follower has been discarded,
+/// the leader sends its snapshot instead (§7).
 ///
-/// Each snapshot is sent at its follower's pace. It delays no other follower, and no heartbeat.
+/// Each transfer runs at the pace of its follower, and never delays heartbeats or other followers.
 public struct CompactedReplication: Hashable, Sendable {
-  /// What is sent from the log.
+  /// Lesson 2's replication, which sends the entries that are still in the log.
   private var replication: Replication
-  /// The snapshots that are being sent, at most one for a follower.
+  /// The snapshot transfers in progress, at most one per follower.
   public private(set) var outgoing: [OutgoingSnapshot] = []
-  /// For how many more heartbeats compaction waits.
+  /// The number of heartbeats that must still pass before the log may be compacted.
   private var compactionDelay = 0
   private let settings: SnapshotSettings
 
-  /// For how many heartbeats compaction waits after a reply about a snapshot.
-  private static let longestDelay = 10
+  /// The number of heartbeats for which an InstallSnapshot reply postpones compaction.
+  private static let maxDelay = 10
 
-  /// A leadership that sends snapshots as the settings say.
+  /// Adds snapshot transfers to `replication`.
   public init(_ replication: Replication, settings: SnapshotSettings) {
     self.replication = replication
     self.settings = settings
   }
 
-  /// The servers to which a snapshot is being sent.
+  /// The followers that are receiving a snapshot.
   public var snapshotReceivers: ServerSet { outgoing.reduce(into: []) { $0.insert($1.follower) } }
 
-  /// What the leader knows of every follower's log.
+  /// The replication progress of each follower.
   public var followers: [Progress] { replication.followers }
 
   /// The servers that the leader replicates to.
   public var servers: ServerSet { replication.servers }
 
-  /// What the server shows of its followers.
+  /// The state of each follower, as reported in `Status`.
   public var status: [Status.Follower] { replication.status }
 
-  /// Replicates to exactly these servers from now on.
+  /// Replaces the set of followers, and cancels the transfers to any that were removed.
   public mutating func setFollowers(_ others: ServerSet, after last: LogPosition) {
     replication.setFollowers(others, after: last)
     outgoing.removeAll { !others.contains($0.follower) }
@@ -44,25 +44,29 @@ public struct CompactedReplication: Hashable, Sendable {
 
   // MARK: Sending
 
-  /// Sends every follower the entries that can be sent now, and commits those that can be committed.
+  /// Sends each follower the entries that it is ready for, and advances the commit index if possible.
   public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
     replication.replicate(&log, in: configuration, into: &effects)
   }
 
-  /// Sends every follower a heartbeat, and repeats the chunks that seem to be lost.
+  /// Sends each follower a heartbeat, and retransmits the chunks that have timed out.
   public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     compactionDelay = max(0, compactionDelay - 1)
     for place in outgoing.indices where outgoing[place].heartbeatPassed() { sendChunk(at: place, into: &effects) }
   }
 
-  /// Sends the snapshot to every follower whose next entry the log no longer holds, and ends the transfers that are not
-  /// needed any more. A transfer that has begun goes on with its snapshot.
+  /// Starts and cancels transfers so that exactly those followers whose next entry has been compacted receive a
+  /// snapshot.
+  ///
+  /// A new transfer takes a request number and immediately sends its first chunk with that number. A transfer in
+  /// progress keeps the snapshot that it started with, even if `snapshot` is newer.
   public mutating func sendSnapshots(_ snapshot: Snapshot?, after base: LogPosition, into effects: inout Effects) {
     guard base > .origin || !outgoing.isEmpty else { return }
     hole("4.11")
   }
 
+  /// Sends the current chunk of the transfer `outgoing[place]` with a new request number.
   private mutating func sendChunk(at place: Int, into effects: inout Effects) {
     let number = replication.takeNumber()
     outgoing[place].sent(number)
@@ -72,8 +76,9 @@ public struct CompactedReplication: Hashable, Sendable {
 
   // MARK: Replies
 
-  /// Handles a follower's reply to an AppendEntries. A follower whose next entry the log no longer holds is sent the
-  /// snapshot. A reply of another term is ignored: if the term is newer, this leadership is over.
+  /// Handles an AppendEntries reply, and starts a transfer if the follower's next entry has been compacted.
+  ///
+  /// A reply from another term is ignored. If its term is higher, the server has already stepped down.
   public mutating func receive(
     _ reply: AppendEntries.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
     _ snapshot: Snapshot?, into effects: inout Effects
@@ -83,13 +88,17 @@ public struct CompactedReplication: Hashable, Sendable {
     sendSnapshots(snapshot, after: log.base, into: &effects)
   }
 
-  /// Handles a follower's reply to an InstallSnapshot: the next chunk is sent, or the follower continues with the log
-  /// after the snapshot.
+  /// Handles an InstallSnapshot reply.
   ///
-  /// A reply of another term, or about another snapshot than the one that is being sent, is an old one. A snapshot
-  /// that is installed says about the follower's log what a matching AppendEntries says.
+  /// A reply from another term is ignored. Every other reply postpones compaction for the next `maxDelay` heartbeats
+  /// (see `delaysCompaction`), and is then handled according to its outcome:
   ///
-  /// Every reply of this term delays compaction for `longestDelay` heartbeats from now (`delaysCompaction`).
+  /// - `.received`: Sends another chunk if `OutgoingSnapshot.acknowledged` calls for one. The reply is stale, and is
+  ///   ignored, unless it names the snapshot being sent to this follower and the transfer `covers` its request number.
+  /// - `.installed`: Ends the transfer to this follower, provided that its snapshot ends at or before the reported
+  ///   index and it `covers` the request number. In either case, the reply then counts as an AppendEntries reply that
+  ///   matched through the reported index.
+  /// - `.refused`: Requires no further action.
   public mutating func receive(
     _ reply: InstallSnapshot.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
     _ snapshot: Snapshot?, into effects: inout Effects
@@ -99,14 +108,15 @@ public struct CompactedReplication: Hashable, Sendable {
 
   // MARK: Compaction
 
-  /// Whether the log must stay as it is for now, because a follower is receiving a snapshot.
+  /// Returns whether compaction must be postponed because a follower is receiving a snapshot.
   ///
-  /// The follower needs the entries after that snapshot next. If the leader discarded them meanwhile, the follower
-  /// would need another snapshot as soon as it has this one, and so on for as long as clients send commands. So
-  /// compaction waits while replies about a snapshot arrive, and for `longestDelay` heartbeats after the last one.
+  /// After the snapshot, the follower needs the entries that follow it. If the leader had discarded them in the
+  /// meantime, the follower would immediately need another snapshot, and the cycle would repeat for as long as clients
+  /// send commands. Compaction therefore waits until `maxDelay` heartbeats have passed without an InstallSnapshot
+  /// reply.
   ///
-  /// The wait is bounded: a follower that does not reply delays nothing, and a log with `largestLog` bytes of entries
-  /// is compacted anyway.
+  /// The delay is bounded in two ways. A follower that stops replying stops delaying compaction, and a log whose
+  /// entries total at least `settings.largestLog` bytes is always compacted.
   public func delaysCompaction(of log: Log) -> Bool {
     return hole("4.13", false)
   }

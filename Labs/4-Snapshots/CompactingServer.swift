@@ -3,25 +3,26 @@ import LeaderElection
 import LogReplication
 import Vocabulary
 
-/// Lesson 4's server: its log does not grow without bound. A snapshot of the state machine replaces the log's beginning
+/// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
 /// (§7).
 ///
-/// It elects and replicates as lesson 2's server does. New are the snapshots: the log begins after the latest one, a
-/// follower that is too far behind receives it, and the server asks for another one from time to time.
+/// Election and replication work as in lesson 2. In addition, the server periodically requests a snapshot from its
+/// host, discards the entries that the snapshot covers, and sends the snapshot to followers that have fallen too far
+/// behind.
 public struct CompactingServer: CompactedLog {
   private var elector: Elector
   private var log: Log
   private var snapshots: SnapshotStore
   private var trigger: SnapshotTrigger
-  /// Everything that exists only while the server leads.
+  /// The leader's state, or nil if this server is not the leader.
   private var leadership: CompactedReplication?
   private let configuration: Configuration
   private let settings: Settings
 
   // MARK: Start
 
-  /// Starts a server, for the first time or again: first the state machine, from the snapshot; then the server, as a
-  /// follower.
+  /// Starts or restarts a server as a follower. If there is a saved snapshot, the first effect restores the state
+  /// machine from it, before any entry can be applied.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (CompactingServer, [Effect]) {
@@ -40,25 +41,25 @@ public struct CompactingServer: CompactedLog {
     return (server, effects.list)
   }
 
-  /// What the host keeps: the term, the vote, the snapshot, and the entries after it.
+  /// The state that must survive a crash: the term, the vote, the snapshot, and the entries after the snapshot.
   public var persistent: PersistentState {
     PersistentState(
       term: elector.term, vote: elector.election.vote, snapshot: snapshots.latest, entries: log.entries)
   }
 
-  /// What Figure 2 says about the server.
+  /// The server's state, in the terms of Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
       commitIndex: log.commitIndex, followers: leadership?.status ?? [])
   }
 
-  /// The position before the first entry that the server still holds.
+  /// The position just before the first entry in the log.
   public var base: LogPosition { log.base }
 
   // MARK: Events
 
-  /// Handles a message. Its term comes first, whatever it is (§5.1).
+  /// Handles a message. The server checks the term first, whatever the type of the message (§5.1).
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     var effects = Effects()
     elector.observe(message.term, into: &effects)
@@ -73,14 +74,14 @@ public struct CompactingServer: CompactedLog {
     case .installSnapshot(let chunk): receiveInstallSnapshot(chunk, from: sender, into: &effects)
     case .installSnapshotReply(let reply):
       leadership?.receive(reply, from: sender, &log, in: configuration, snapshots.latest, into: &effects)
-    // Everything else is for later lessons.
+    // The other messages belong to later lessons.
     default: break
     }
     advance(into: &effects)
     return effects.list
   }
 
-  /// Starts an election, or sends the next heartbeats.
+  /// Handles an expired timer by starting an election or sending heartbeats.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     switch timer {
@@ -94,7 +95,7 @@ public struct CompactingServer: CompactedLog {
     return effects.list
   }
 
-  /// Appends a command to the log, if the server leads, and replicates it at once.
+  /// Appends a command to the log and starts replicating it, if this server is the leader.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     guard elector.isLeader else { return (.refused(leader: elector.election.role.followed), []) }
     var effects = Effects()
@@ -104,14 +105,15 @@ public struct CompactingServer: CompactedLog {
     return (.accepted(at: position), effects.list)
   }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot. Nothing is sent: a follower that
-  /// lags behind the new base receives the snapshot after its next reply.
+  /// Replaces the log through `index` with a snapshot of the state machine. This sends no messages: a follower that is
+  /// behind the new base receives the snapshot after its next reply.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     if leadership?.delaysCompaction(of: log) == true { return (.postponed, []) }
     return (snapshots.compact(&log, through: index, data, configuration: configuration), [])
   }
 
-  /// Does what follows from an event, whatever it was.
+  /// Runs at the end of an event. Updates the leader's state, drops obsolete chunks, and, if a snapshot is due, asks
+  /// the host to take one through the commit index.
   private mutating func advance(into effects: inout Effects) {
     updateLeadership(into: &effects)
     snapshots.dropObsoleteChunks(in: elector.term, log)
@@ -122,7 +124,7 @@ public struct CompactingServer: CompactedLog {
 
   // MARK: Leading
 
-  /// Takes up a leadership after an election is won, and ends it after the server has stepped down.
+  /// Creates the leader's state after the server wins an election, and discards it after the server steps down.
   private mutating func updateLeadership(into effects: inout Effects) {
     guard elector.isLeader else {
       leadership = nil
@@ -139,14 +141,17 @@ public struct CompactingServer: CompactedLog {
 
   // MARK: Following
 
-  /// Stores the entries of the leader of its own term. A snapshot may have replaced some of them.
+  /// Handles AppendEntries as in lesson 2, except that the request is first trimmed to the base of the log, because a
+  /// snapshot may already cover some of its entries.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {
     hole("4.16")
   }
 
-  /// Takes a chunk of a snapshot from the leader of its own term (Figure 13).
+  /// Handles a snapshot chunk (Figure 13), and always replies with the server's current term. A chunk from a stale term
+  /// is refused. Otherwise the server follows the sender, which restarts the election timer, and passes the chunk to
+  /// the snapshot store.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

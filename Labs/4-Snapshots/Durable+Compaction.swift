@@ -1,7 +1,7 @@
 import Persistence
 import Vocabulary
 
-// A durable server compacts its log as the inner server does. The journal is rewritten then, with the snapshot, the
-// term, the vote and the remaining entries: all of it replaces the old journal at once.
+// A durable server supports compaction if its inner server does. Compaction rewrites the journal, so the snapshot,
+// term, vote and remaining entries replace the old contents atomically.
 
 extension Durable: CompactedLog where Server: CompactedLog {}

@@ -1,33 +1,34 @@
 import Holes
 import Vocabulary
 
-/// A snapshot that a leader sends to this server, chunk by chunk (Figure 13, Receiver implementation, 2 to 4).
+/// Reassembles a snapshot from the chunks that a leader sends (Figure 13, receiver implementation, steps 2 to 4).
 ///
-/// Chunks belong together if they are of the same snapshot and the same term: a term has one leader. They are taken in
-/// order, each once: a chunk that is already there, or that comes too early, changes nothing. So a duplicate, late,
-/// or lost chunk does no harm.
+/// Chunks belong together if they have the same snapshot metadata and the same term, which implies the same leader.
+/// Each chunk is accepted once, in order. Duplicate and out-of-order chunks are ignored, so an unreliable network
+/// cannot corrupt the snapshot.
 public struct IncomingSnapshot: Hashable, Sendable {
-  /// The term of the leader that sends the snapshot, or nil before the first chunk.
+  /// The term of the leader that is sending the snapshot, or nil before the first chunk.
   public private(set) var term: Term?
   private var metadata: SnapshotMetadata?
   private var data: [UInt8] = []
 
-  /// A snapshot of which no chunk has arrived.
+  /// Creates an empty buffer.
   public init() {}
 
-  /// The last entry that the snapshot replaces, or nil before the first chunk.
+  /// The position of the last entry that the snapshot covers, or nil before the first chunk.
   public var last: LogPosition? { metadata?.last }
 
-  /// How many bytes of the snapshot have arrived.
+  /// The number of bytes received so far.
   public var count: Int { data.count }
 
-  /// Takes a chunk, and returns the snapshot if it was the last one missing.
+  /// Appends a chunk if its offset equals the number of bytes received so far. Returns the snapshot if this completes
+  /// it, and nil otherwise.
   ///
-  /// A chunk of another snapshot, or of another leader's, begins anew: the bytes before it are dropped, because the
-  /// snapshots of two servers need not be equal even if they replace the same entries. It does so wherever it begins:
-  /// after a chunk from the middle of another snapshot there are no bytes.
+  /// A chunk with a different term or different metadata first discards all bytes received so far, because two servers'
+  /// snapshots can differ even if they cover the same entries. This applies at any offset: a chunk from the middle of
+  /// another snapshot leaves the buffer empty.
   ///
-  /// A snapshot that is complete is done. The next one is received by another value.
+  /// Once a snapshot is complete, the next one is received with a new `IncomingSnapshot`.
   public mutating func receive(_ chunk: InstallSnapshot) -> Snapshot? {
     return hole("4.4", nil)
   }

@@ -2,28 +2,29 @@ import Holes
 import LogReplication
 import Vocabulary
 
-// A log without its beginning (§7, Figure 12).
+// Log compaction (§7, Figure 12).
 //
-// A compacted log still knows the position before its first entry, its base: the consistency check of the first entry
-// needs it, and so does a vote when the log holds no entry. Everything before the base is committed, so every later
-// leader has it too.
+// A compacted log remembers its *base*, the position just before its first entry. The consistency check for the first
+// entry needs the base, and so does an election when the log is empty. All entries through the base are committed, so
+// every future leader has them too.
 
 extension Log {
-  /// Discards the entries up to `index`, which a snapshot replaces.
+  /// Discards the entries through `index`, whose position becomes the new base. Later entries and the commit index are
+  /// unchanged.
   ///
-  /// The entry at `index` is committed, and the log holds it or has it as its base. All entries after it stay, and so
-  /// does the commit index.
+  /// - Precondition: `index` is committed, and is the index of either an entry in the log or the current base.
   public mutating func compact(through index: Index) {
-    assert(index <= commitIndex, "the entry at \(index) would be discarded, and is not committed")
+    assert(index <= commitIndex, "cannot discard the uncommitted entry at index \(index)")
     hole("4.1")
   }
 }
 
 extension AppendEntries {
-  /// The request without the entries up to a log's base.
+  /// Returns this request without the entries through `base`, and with `base` as its previous position. A request whose
+  /// previous index is at or after the base is returned unchanged.
   ///
-  /// A late request may begin before the base. That is no conflict: its entries up to there are committed, in this
-  /// log as in the leader's. The entries after the base are handled as always.
+  /// A delayed request can start before the follower's base. This is not a conflict: the entries through the base are
+  /// committed, so they are the same in the leader's log. The remaining entries are handled as usual.
   public func trimmed(to base: LogPosition) -> AppendEntries {
     return hole("4.2", self)
   }

@@ -1,25 +1,25 @@
 import Holes
 import Vocabulary
 
-/// A snapshot that a leader sends to one follower, chunk by chunk (Figure 13).
+/// The transfer of a snapshot from the leader to one follower, in chunks (Figure 13).
 ///
-/// One chunk is in flight at a time. When the follower reports how much it holds, the leader sends the next chunk;
-/// when it does not reply, the leader sends the same chunk again. The snapshot stays the one that the transfer began
-/// with, also when the leader takes a newer one meanwhile: otherwise a slow follower would never complete any.
+/// One chunk is in flight at a time. The leader sends the next chunk when the follower reports progress, and
+/// retransmits the current chunk if no reply arrives. A transfer keeps its snapshot even if the leader takes a newer
+/// one, because a slow follower would otherwise never finish.
 public struct OutgoingSnapshot: Hashable, Sendable {
-  /// The follower.
+  /// The follower that receives the snapshot.
   public let follower: ServerID
-  /// The snapshot.
+  /// The snapshot being sent.
   public let snapshot: Snapshot
-  /// How many bytes the follower is known to hold: where the chunk in flight begins.
+  /// The number of bytes that the follower has acknowledged, which is also the offset of the chunk in flight.
   public private(set) var offset = 0
-  /// How many heartbeats have passed since this chunk was first sent.
+  /// The number of heartbeats since the current chunk was first sent.
   private var age = 0
-  /// The age at which the chunk is sent again.
+  /// The retransmission timeout: the age at which the chunk is sent again.
   private var patience = leastPatience
-  /// The latest requests that carried this chunk, in their order.
+  /// The most recent requests that carried the current chunk, oldest first.
   private var carriers: [Carrier] = []
-  /// The first request whose reply counts.
+  /// The number of the first request in this transfer. Replies to earlier requests are stale.
   private let firstNumber: RequestNumber
 
   private struct Carrier: Hashable, Sendable {
@@ -28,63 +28,68 @@ public struct OutgoingSnapshot: Hashable, Sendable {
     let age: Int
   }
 
-  /// No chunk is sent again before this age. A chunk of this age is overdue.
+  /// The minimum retransmission timeout, in heartbeats. A chunk that has reached this age is *overdue*.
   private static let leastPatience = 2
 
-  /// A transfer that begins. `next` is the number of the leader's next request.
+  /// Starts a transfer. `next` is the number of the request that will carry the first chunk.
   public init(of snapshot: Snapshot, to follower: ServerID, next: RequestNumber) {
     self.follower = follower
     self.snapshot = snapshot
     firstNumber = next
   }
 
-  /// The chunk that begins at `offset`, with at most `size` bytes, but at least one if there is one left: chunks
-  /// without bytes would never complete the snapshot.
+  /// Returns the request for the chunk at `offset`, with up to `size` bytes. The chunk is marked as the last if it
+  /// reaches the end of the snapshot.
+  ///
+  /// A `size` below 1 is treated as 1, because empty chunks would never complete the transfer.
   public func chunk(in term: Term, number: RequestNumber, size: Int) -> InstallSnapshot {
     return hole("4.8", InstallSnapshot(term: term, snapshot: snapshot.metadata, offset: 0, data: [], isLast: false))
   }
 
-  /// Whether the reply to a request of this number is about this transfer.
+  /// Returns whether the request with this number was sent during this transfer.
   public func covers(_ number: RequestNumber) -> Bool { number >= firstNumber }
 
-  /// Notes that the chunk in flight is sent with the request of this number.
+  /// Records that the request with this number carries the current chunk.
   public mutating func sent(_ number: RequestNumber) {
     if age == 0 { carriers = [] }
     carriers.append(Carrier(number: number, age: age))
     if carriers.count > 16 { carriers.removeFirst() }
   }
 
-  /// How many heartbeats passed between the request of this number, which carried the chunk in flight, and its reply.
+  /// Returns the number of heartbeats since the request with this number carried the current chunk.
   ///
-  /// To count from the first request that carried the chunk would be wrong: the link may have been cut for a minute
-  /// before this one. Only the latest 16 requests are kept. A reply to an earlier one counts as a reply to the oldest
-  /// of these: the follower was paused, and its link is not that slow.
+  /// Measuring from the chunk's first transmission would overestimate the round trip, because the link may have been
+  /// down for a minute before this request. Only the last 16 requests are kept. A reply to an earlier request is
+  /// measured from the oldest of those, since such a long delay suggests a paused follower rather than a slow link.
   private func roundTrip(of number: RequestNumber) -> Int {
     let carrier = carriers.last { $0.number <= number } ?? carriers.first
     return age - (carrier?.age ?? 0)
   }
 
-  /// Notes that the follower holds the first `bytes` bytes, as its reply to the request of this number says, and
-  /// says whether another chunk is due now.
+  /// Handles the follower's report, in reply to request `number`, that it has the first `bytes` bytes. Returns whether
+  /// the leader should send a chunk now.
   ///
-  /// It is due if the follower holds more than was known. It also is if the follower holds less, even nothing, and the
-  /// chunk in flight is overdue: then the follower has crashed and begun anew. A chunk is overdue `leastPatience`
-  /// heartbeats after it was first sent, whatever its patience.
+  /// The report is accepted in two cases:
   ///
-  /// Every other reply is an old one, and to send a chunk for it would duplicate every message from there on. A reply
-  /// that claims more bytes than the snapshot has, or fewer than none, is false.
+  /// - `bytes` is greater than `offset`, so the follower has made progress.
+  /// - `bytes` is less than `offset`, possibly zero, and the current chunk is overdue, which indicates that the
+  ///   follower crashed and lost its chunks. A chunk is overdue once its age reaches `leastPatience`, regardless of
+  ///   `patience`.
   ///
-  /// The next chunk begins where the follower is. It gets twice the time that this reply took (`roundTrip`), so that a
-  /// slow link is not filled with repetitions, but at least `leastPatience`.
+  /// Any other report is stale and changes nothing; answering it with a chunk would duplicate every later message. A
+  /// report of a negative count, or of more bytes than the snapshot has, is invalid and is also ignored.
+  ///
+  /// After an accepted report, the next chunk starts at `bytes` with an age of zero. Its `patience` is twice this
+  /// reply's `roundTrip`, but at least `leastPatience`, so that retransmissions do not flood a slow link.
   public mutating func acknowledged(_ bytes: Int, by number: RequestNumber) -> Bool {
     return hole("4.9", false)
   }
 
-  /// Notes that a heartbeat has passed, and says whether the chunk is due again.
+  /// Ages the current chunk by one heartbeat, and returns whether it has reached `patience` and must be retransmitted.
   ///
-  /// If it is, its patience doubles, but grows by sixteen heartbeats at most: a follower that comes back after an hour
-  /// must not wait another one. The age goes on, because it counts from the first time. So the first chunk, without a
-  /// reply, is sent again at the ages 2, 4, 8, 16, 32, 48, 64 …
+  /// Each retransmission doubles `patience`, but adds at most 16 heartbeats, so that a follower that returns after an
+  /// hour does not wait another hour. The age is not reset, because it counts from the first transmission. Without a
+  /// reply, the first chunk is retransmitted at ages 2, 4, 8, 16, 32, 48, 64, and so on.
   public mutating func heartbeatPassed() -> Bool {
     return hole("4.10", false)
   }

@@ -2,45 +2,48 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// The snapshot that replaces the beginning of the log, and the one that the leader is sending (§7).
+/// A server's latest snapshot, and the partial snapshot that it is receiving from the leader (§7).
 ///
-/// It changes together with the log: the log begins where the latest snapshot ends.
+/// The store updates the snapshot and the log together, to maintain the invariant that the log starts where the latest
+/// snapshot ends.
 public struct SnapshotStore: Hashable, Sendable {
-  /// The snapshot that replaces the entries up to the log's base, or nil if the log is whole.
+  /// The snapshot that covers the entries through the base of the log, or nil if the log has never been compacted.
   public private(set) var latest: Snapshot?
   private var incoming = IncomingSnapshot()
 
-  /// A store with the snapshot that the disk kept.
+  /// Creates a store with the snapshot that was recovered from disk, if any.
   public init(_ latest: Snapshot?) {
     self.latest = latest
   }
 
-  /// Replaces the log up to `index` by a snapshot of the state machine. `configuration` is the one as of that entry.
+  /// Replaces the log through `index` with a snapshot of the state machine. `configuration` is the cluster
+  /// configuration as of that entry.
   ///
-  /// If several reasons speak against it, the answer is the one that `Compaction` names first.
+  /// The snapshot is rejected, and nothing changes, if `index` is not after the base, if `index` is not committed, or
+  /// if `data` exceeds `Compaction.largestSnapshot` bytes. If several of these apply, the result reports the first.
   public mutating func compact(
     _ log: inout Log, through index: Index, _ data: [UInt8], configuration: Configuration
   ) -> Compaction {
     return hole("4.5", .outdated(by: log.base))
   }
 
-  /// The receiver's rule of InstallSnapshot (Figure 13, Receiver implementation, 2 to 8), for a chunk of the current
-  /// leader.
+  /// Handles a chunk from the current leader (Figure 13, receiver implementation, steps 2 to 8).
   ///
-  /// A server whose log holds the snapshot's last entry, or has committed as much, does not need the snapshot: its log
-  /// stays, and is committed up to that entry. For every other server the snapshot replaces the whole log once it is
-  /// complete: the log ends before the snapshot does, or conflicts with it.
+  /// If the log contains the snapshot's last entry, or is already committed through its index, the server does not need
+  /// the snapshot. It keeps its log and commits through that entry. Any other log either ends before the snapshot does
+  /// or conflicts with it. The server then collects the chunks, reporting `.received` until the snapshot is complete. A
+  /// complete snapshot becomes `latest`, replaces the whole log, and is restored into the state machine.
   ///
-  /// In both cases the outcome is `.installed` with the snapshot's own last index, even if the log goes further: the
-  /// reply is about this snapshot.
+  /// Both an unneeded and a completed snapshot are reported as `.installed` through the snapshot's last index, even if
+  /// the log is longer.
   public mutating func receive(
     _ chunk: InstallSnapshot, _ log: inout Log, into effects: inout Effects
   ) -> InstallSnapshot.Reply.Outcome {
     return hole("4.6", .refused)
   }
 
-  /// Drops the chunks of a snapshot that is of no use any more: its leader's term is over, so that no more of them will
-  /// come, or the log is committed as far as the snapshot goes.
+  /// Drops a partially received snapshot that has become useless: either its leader's term is lower than `term`, so the
+  /// remaining chunks will never be accepted, or the log is already committed through the snapshot's last index.
   public mutating func dropObsoleteChunks(in term: Term, _ log: Log) {
     hole("4.7")
   }

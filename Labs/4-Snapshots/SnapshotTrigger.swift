@@ -2,29 +2,30 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// Decides when it is time for a snapshot: after a number of bytes of committed entries (§7).
+/// Decides when to take a snapshot, based on the number of bytes in newly committed entries (§7).
 ///
-/// Every server compacts its own log, whether it leads or not: so all logs stay small, and no leader has to send what
-/// each server can make for itself. The trigger counts from one request for a snapshot to the next, not from one
-/// snapshot to the next: a snapshot that is never taken, for whatever reason, is requested again.
+/// Leaders and followers all compact their own logs. This keeps every log small, and saves the leader from sending
+/// snapshots that followers can produce locally. The trigger counts from its last *request* rather than from the last
+/// snapshot, so if the host never delivers a snapshot, the trigger requests another.
 public struct SnapshotTrigger: Hashable, Sendable {
   private let interval: Int?
-  /// The entries up to this index are counted.
+  /// The last index that has been counted.
   private var counted: Index
   private var bytes = 0
 
-  /// A trigger that begins to count after `base`. Without an interval it never asks for a snapshot.
+  /// Creates a trigger that starts counting after `base`. If `interval` is nil, a snapshot is never due.
   public init(interval: Int?, after base: Index) {
     self.interval = interval
     counted = base
   }
 
-  /// Counts the entries that were committed since the last call, and says whether a snapshot is due: whether they have
-  /// come to the interval since it last was, *or to the size of the latest snapshot, if that is larger*. So the cost of
-  /// snapshots per entry stays constant, however large the state is.
+  /// Adds the sizes of the entries committed since the last call, and returns whether a snapshot is due.
   ///
-  /// What exceeds the interval is not carried over: the next count begins at zero. Entries before the base of the log
-  /// are not counted: a snapshot has replaced them.
+  /// A snapshot is due when the count reaches the interval *or `latestSize`, the size of the latest snapshot, whichever
+  /// is larger*. This keeps the cost of snapshots per entry constant as the state grows. The count then restarts at
+  /// zero; any excess is not carried over.
+  ///
+  /// Entries through the base of the log are skipped, because a snapshot has replaced them.
   public mutating func becomesDue(with log: Log, latestSize: Int) -> Bool {
     guard let interval, log.commitIndex > counted else { return false }
     return hole("4.3", false)

@@ -2,51 +2,53 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// New servers that receive the log before they vote (thesis §4.2.1).
+/// Tracks new servers while they receive the log, before they become voters (thesis §4.2.1).
 ///
-/// A voter with an empty log is a missing vote: nothing is committed with it until it has received everything. So the
-/// leader sends it the log first, in rounds. A round ends when the new servers hold what the leader held as the round
-/// began. When a round took less than an election timeout, the remaining gap is as small: then they may vote. When too
-/// many rounds took longer, or a new server makes no progress, the change is given up.
+/// A voter with an empty log cannot help to commit entries until it has received the whole log, so adding one reduces
+/// availability. The leader therefore replicates to new servers first, in rounds. A round ends when they have every
+/// entry that the leader had at the start of the round. If a round takes less than an election timeout, the remaining
+/// gap is small and the servers can become voters. The leader aborts the change if it runs out of rounds or if a new
+/// server stops making progress.
 public struct CatchUp: Hashable, Sendable {
-  /// The state of the catch-up.
+  /// The result of a catch-up so far.
   public enum Verdict: Hashable, Sendable {
-    /// It goes on.
+    /// The catch-up is still in progress.
     case undecided
-    /// All new servers may vote.
+    /// All new servers have caught up and can become voters.
     case ready
-    /// These servers did not catch up.
+    /// These servers failed to catch up.
     case failed(ServerSet)
   }
 
-  /// How far a new server has come.
+  /// The replication progress of one new server.
   private struct Learner: Hashable, Sendable {
     let id: ServerID
     var matchIndex = Index.zero
     var snapshotBytes = 0
-    /// Whether it made progress in this stretch of heartbeats.
+    /// Whether the server has made progress in the current window of `patience` heartbeats.
     var isActive = false
   }
 
-  /// The state of the catch-up. Without new servers it is complete at once.
+  /// The result so far. It is `.ready` from the start if there are no new servers, and never changes once it is
+  /// decided.
   public private(set) var verdict: Verdict
-  /// The voters after the change.
+  /// The set of voters after the change.
   public let target: ServerSet
-  /// The new servers.
+  /// The servers being added.
   public let learners: ServerSet
   private var all: [Learner]
   private let minimumTimeout: Duration
   private let heartbeatInterval: Duration
   private let settings: MembershipSettings
-  /// What the leader held when the round began.
+  /// The leader's last log index at the start of the current round.
   private var goal: Index
   private var rounds = 1
-  /// Heartbeats since the round began.
+  /// The number of heartbeats since the current round started.
   private var age = 0
-  /// Heartbeats since the stretch began in which every new server must make progress.
+  /// The number of heartbeats since the current progress window started (see `heartbeatPassed`).
   private var stretch = 0
 
-  /// A catch-up that begins, with a leader's log that ends at `last`.
+  /// Starts the first round for a leader whose last log index is `last`.
   public init(of learners: ServerSet, for target: ServerSet, upTo last: Index, settings: Settings) {
     self.target = target
     self.learners = learners
@@ -58,18 +60,19 @@ public struct CatchUp: Hashable, Sendable {
     verdict = learners.isEmpty ? .ready : .undecided
   }
 
-  /// Handles a reply of a new server, which may end a round. `matchIndex` and `snapshotBytes` say how far the server
-  /// is, and the leader's log ends at `last`.
+  /// Records a new server's progress after a reply, and ends the round if it is complete. `last` is the leader's last
+  /// log index.
   ///
-  /// The round ends when every new server holds what the leader held as it began. If the heartbeats of the round, at
-  /// their interval, took less than the minimum election timeout, all are ready. Otherwise another round begins, up
-  /// to `last`, as often as the settings allow. If the last round was too long as well, all new servers have failed.
+  /// A round is complete when every new server has reached `goal`. Its duration is the number of heartbeats in the
+  /// round times the heartbeat interval. If that is less than the minimum election timeout, the verdict is `.ready`.
+  /// Otherwise a new round starts with `last` as its goal, unless all `settings.rounds` rounds have been used, in which
+  /// case all new servers fail.
   public mutating func receivedReply(from server: ServerID, matchIndex: Index, snapshotBytes: Int, last: Index) {
     note(server, matchIndex, snapshotBytes)
     hole("5.6")
   }
 
-  /// Notes how far a server is. It makes progress if it is further than before, or has reached the goal.
+  /// Records a server's progress, and marks the server active if it has advanced or has reached the goal.
   private mutating func note(_ server: ServerID, _ matchIndex: Index, _ snapshotBytes: Int) {
     guard let place = all.firstIndex(where: { $0.id == server }) else { return }
     let isFurther = matchIndex > all[place].matchIndex || snapshotBytes > all[place].snapshotBytes
@@ -78,10 +81,11 @@ public struct CatchUp: Hashable, Sendable {
     all[place].snapshotBytes = snapshotBytes
   }
 
-  /// Notes that a heartbeat has passed. A new server that makes no progress within `patience` heartbeats has failed.
+  /// Counts one heartbeat toward the current round and the current progress window.
   ///
-  /// Heartbeats are counted in stretches of that length. At the end of each, exactly those servers have failed that
-  /// made no progress in it: a server that does not reply, or replies and stays where it is.
+  /// Heartbeats are grouped into consecutive windows of `settings.patience` heartbeats. If the verdict is still
+  /// undecided at the end of a window, the servers that made no progress during that window fail, whether or not they
+  /// replied. Each window starts with no server marked active.
   public mutating func heartbeatPassed() {
     hole("5.7")
   }

@@ -2,32 +2,35 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// The next step of a membership change: what a leader does when the step before it is complete (§6).
+/// An action that the leader takes to advance a membership change (§6).
 public enum ChangeStep: Hashable, Sendable {
-  /// The leader appends this configuration.
+  /// Append this configuration to the log.
   case append(Configuration)
-  /// The leader announces the outcome to the administrator, and the change is over.
+  /// Report the outcome to the administrator, which ends the change.
   case announce(ChangeOutcome)
-  /// The leader steps down: C_new is committed, and does not include it.
+  /// Step down, because C_new is committed and the leader is not one of its voters.
   case stepDown
 }
 
 extension ConfigurationHistory {
-  /// The next step of the leader of `term` that follows from the log alone, or nil if there is none, or not yet. So any
-  /// leader completes the change that an earlier one began.
+  /// Returns the step that the log requires of the leader of `term`, or nil if no step is due. Because the step depends
+  /// only on the log, any leader can finish a change that an earlier leader started.
   ///
-  /// A step is due when the configuration in force is committed, together with an entry of the leader's own term.
-  /// The latter excludes a configuration that this log lacks: an earlier leader may have appended one to its own log,
-  /// and could still be elected by it (the bug of 2015, in `Notes/5-membership.md`).
+  /// No step is due until both the current configuration and an entry from `term` are committed. After that, a joint
+  /// configuration is followed by C_new, which keeps the learners, and a leader that is not a voter in C_new steps
+  /// down.
+  ///
+  /// Waiting for an entry from `term` guards against a configuration that this log lacks. An earlier leader may have
+  /// appended one and could otherwise still be elected under it (the 2015 bug in `Notes/5-membership.md`).
   public func nextStep(of leader: ServerID, in term: Term, _ log: Log) -> ChangeStep? {
     return hole("5.5", nil)
   }
 
-  /// Whether the configuration in force is committed.
+  /// Returns whether the current configuration is committed.
   public func isCommitted(_ log: Log) -> Bool { index <= log.commitIndex }
 }
 
 extension Log {
-  /// Whether an entry of this term is committed.
+  /// Returns whether the last committed entry is from `term`.
   public func hasCommitted(in term: Term) -> Bool { self.term(at: commitIndex) == term }
 }

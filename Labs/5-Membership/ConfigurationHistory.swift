@@ -2,12 +2,12 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// The configurations of a log: the latest one is in force, committed or not (§6).
+/// Tracks the configuration entries in a server's log (§6).
 ///
-/// Nothing is decided here. Configurations are entries of the log; the latest that the log holds now is in force now.
-/// So a configuration takes effect when its entry is appended, and is undone when its entry is truncated. Before the
-/// first of them the snapshot's configuration is in force, or, without a snapshot, the one that the server was
-/// started with. A server without any belongs to no cluster yet.
+/// A server always uses the latest configuration in its log, whether or not it is committed. A configuration therefore
+/// takes effect when its entry is appended, and is rolled back if that entry is truncated. If the log contains no
+/// configuration, the server uses the one in its snapshot or, without a snapshot, the one it was started with. A server
+/// that has no configuration at all does not belong to a cluster yet.
 public struct ConfigurationHistory: Hashable, Sendable {
   private struct Item: Hashable, Sendable {
     let index: Index
@@ -17,43 +17,45 @@ public struct ConfigurationHistory: Hashable, Sendable {
   private var first: Configuration
   private var items: [Item] = []
 
-  /// The configurations of a log, before whose first entry `first` is in force.
+  /// Reads the configurations in `log`. `first` is the configuration in effect before the log's first entry.
   public init(_ first: Configuration, _ log: Log) {
     self.first = first
     update(from: log, after: log.base.index)
   }
 
-  /// The configuration that is in force.
+  /// The current configuration: the latest one in the log, or `first` if the log contains none.
   public var current: Configuration { items.last?.configuration ?? first }
 
-  /// The index of its entry, or zero if the log does not hold it.
+  /// The log index of the current configuration, or zero if the log contains no configuration.
   public var index: Index { items.last?.index ?? .zero }
 
-  /// Reads the configurations of the log after `index` again, where the log has changed.
+  /// Updates the history after the entries following `index` have changed. It discards the configurations recorded
+  /// after `index` and records those that the log now contains there.
   public mutating func update(from log: Log, after index: Index) {
     hole("5.1")
   }
 
-  /// The configuration that was in force when the entry at `index` was the last.
+  /// Returns the configuration in effect at `index`. A configuration is already in effect at its own index.
   public func configuration(at index: Index) -> Configuration {
     return hole("5.2", first)
   }
 
-  /// Notes that the log begins after a snapshot now, this server's own or a leader's.
+  /// Updates the history after the server has taken or installed a snapshot. The snapshot's configuration becomes
+  /// `first`, and only the configurations that are still in `log` are kept.
   public mutating func begin(after snapshot: SnapshotMetadata, _ log: Log) {
     hole("5.3")
   }
 
-  /// The servers that were members in a configuration of the log, and are not any more.
+  /// The servers that are members of an earlier configuration in the history, but not of the current one.
   public var removed: ServerSet {
     items.reduce(first.members) { $0.union($1.configuration.members) }.subtracting(current.members)
   }
 
-  /// Whether a server may start an election, if everything up to `commitIndex` is committed (thesis §4.2.2).
+  /// Returns whether server `id` may start an election when the log is committed through `commitIndex` (thesis §4.2.2).
   ///
-  /// It may if it votes in the configuration in force. It also may if that one is not committed yet, and it votes in
-  /// an earlier one that may still be the cluster's: it can be the only server whose log is complete enough to be
-  /// elected. A server whose removal is committed, and one that was never added, may not.
+  /// A server may start an election if it is a voter in the last committed configuration or in any later one. This
+  /// includes a server whose removal is not committed yet, because it may be the only one whose log is up-to-date
+  /// enough to win. It excludes a server whose removal is committed and a server that was never added.
   public func mayStartElection(_ id: ServerID, committed commitIndex: Index) -> Bool {
     return hole("5.4", false)
   }

@@ -2,21 +2,21 @@ import Persistence
 import Snapshots
 import Vocabulary
 
-// A durable server changes its cluster's membership as the inner server does.
+// `Durable` forwards membership changes to the server that it wraps and persists the resulting state.
 
 extension Durable: Reconfigurable where Server: Reconfigurable {
-  /// The configuration that is in force.
+  /// The current configuration: the latest one in the log, whether or not it is committed.
   public var configuration: Configuration { server.configuration }
 
-  /// Its index in the log.
+  /// The log index of the current configuration, or the index of `base` if the log contains no configuration.
   public var configurationIndex: Index { server.configurationIndex }
 
-  /// Handles an administrator's membership change request.
+  /// Handles an administrator's request to change the membership.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     handle { server in server.change(change) }
   }
 
-  /// Declares these servers to be the cluster, without a majority.
+  /// Forces the cluster's voters to be `voters`, without the agreement of a majority.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) {
     handle { server in server.resetPeers(to: voters) }
   }

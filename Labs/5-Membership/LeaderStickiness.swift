@@ -2,31 +2,32 @@ import Holes
 import Vocabulary
 
 extension Timer {
-  /// Leader stickiness ends when this timer runs out (§6).
+  /// The timer that ends leader stickiness when it expires (§6).
   public static let stickiness = Timer("stickiness")
 }
 
-/// Leader stickiness: a server that received a message of its leader within the minimum election timeout ignores
-/// RequestVote (§6, last paragraphs).
+/// Leader stickiness: a server ignores RequestVote if it has heard from its leader within the minimum election timeout
+/// (end of §6).
 ///
-/// It does not even adopt the term of the request. Otherwise a removed server that does not know of its removal could
-/// depose one leader after another. A leader is sticky for as long as it leads.
+/// A server in this state is called *sticky*. It neither votes nor adopts the candidate's term. Without this rule, a
+/// server that is unaware of its own removal could depose one leader after another. A leader is always sticky.
 public struct LeaderStickiness: Hashable, Sendable {
-  /// Whether the server received a message of its leader within the minimum election timeout.
+  /// Whether the server has heard from its leader within the minimum election timeout.
   public private(set) var isActive = false
   private let duration: Duration
 
-  /// No message of a leader has arrived.
+  /// Creates the state of a server that has not heard from a leader.
   public init(_ settings: ElectionSettings) {
     duration = settings.minimumTimeout
   }
 
-  /// Notes a message of the server's leader.
+  /// Records a message from the leader: makes the server sticky and arms the stickiness timer for the minimum election
+  /// timeout.
   public mutating func receivedFromLeader(into effects: inout Effects) {
     hole("5.8")
   }
 
-  /// Handles the timeout.
+  /// Ends stickiness when the stickiness timer expires.
   public mutating func timerFired() {
     isActive = false
   }

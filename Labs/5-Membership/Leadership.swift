@@ -3,23 +3,24 @@ import LogReplication
 import Snapshots
 import Vocabulary
 
-/// Everything that exists only while a server leads: the replication, and the membership change under way (§6).
+/// The state that a server keeps only while it is the leader: log replication and any membership change in progress
+/// (§6).
 public struct Leadership: Hashable, Sendable {
-  /// The server that leads.
+  /// The leader's own ID.
   public let leader: ServerID
-  /// The term that it leads.
+  /// The term in which the leader was elected.
   public let term: Term
-  /// What is sent from the log, and the snapshots.
+  /// The state of replicating entries and snapshots to the followers.
   public private(set) var replication: CompactedReplication
-  /// The new servers that catch up, if a change waits for some.
+  /// The catch-up phase of the current change, or nil if no change is in that phase.
   public private(set) var catchUp: CatchUp?
-  /// Whether an administrator waits for the outcome of a change.
+  /// Whether an administrator is waiting for the outcome of a change.
   public private(set) var isAwaited = false
-  /// For how many more heartbeats removed servers are replicated to.
+  /// The number of heartbeats for which the leader will keep replicating to removed servers.
   private var removalPatience: Int
   private let settings: Settings
 
-  /// A leadership that begins, of a server with this log.
+  /// Creates the state of a newly elected leader.
   public init(
     by leader: ServerID, in term: Term, _ history: ConfigurationHistory, _ log: Log, settings: Settings
   ) {
@@ -33,36 +34,46 @@ public struct Leadership: Hashable, Sendable {
     updateFollowers(history, log)
   }
 
-  /// The servers that receive the log: all members, the new servers that catch up, and for a while the removed servers.
-  /// The log tells these of their removal; otherwise they would start elections (§6).
+  /// Returns the servers that the leader replicates to: the other members of the current configuration, any new servers
+  /// that are catching up, and, while `removalPatience` is positive, the removed servers.
+  ///
+  /// Removed servers learn of their removal from the log. If they were cut off at once, they would start elections
+  /// (§6).
   public func recipients(_ history: ConfigurationHistory) -> ServerSet {
     return hole("5.9", history.current.members.subtracting([leader]))
   }
 
-  // MARK: The change under way
+  // MARK: Membership changes
 
-  /// Why a membership change is refused now, or nil. If there are several reasons, the first one counts: it is too
-  /// early, there is another change, or the request itself is wrong. Only voters are compared here, so to make servers
-  /// learners changes nothing.
+  /// Returns the reason to refuse `change`, or nil if the leader can start it. The checks are made in this order:
+  ///
+  /// - `.tooEarly`: the leader has not yet committed an entry from its own term.
+  /// - `.anotherChange`: a catch-up is in progress, or the current configuration is joint or uncommitted.
+  /// - The request is invalid: `.alreadyMember`, `.notMember`, `.noVoterLeft`, `.unchanged` or, with the single-server
+  ///   method, `.moreThanOne`.
+  ///
+  /// Only voters are compared, so `.setLearners` counts as `.unchanged`.
   public func refusal(
     of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
   ) -> ChangeAnswer.Refusal? {
     return hole("5.10", .tooEarly)
   }
 
-  /// Begins a change that is not refused. Its new servers catch up first: they receive the log from now on.
+  /// Starts an accepted change. The leader begins a catch-up to its last log index for the servers that will become
+  /// voters, replicates to them, and records that an administrator is waiting for the outcome.
   ///
-  /// A server that is added again is a new server: what is known of its log is forgotten, because it may have lost its
-  /// disk since it was removed.
+  /// The leader first discards any replication progress that it has for these servers. A server that was removed and is
+  /// being added again may have lost its disk in the meantime.
   public mutating func begin(_ change: MembershipChange, _ history: ConfigurationHistory, _ log: Log) {
     hole("5.11")
   }
 
-  /// The next step of the change, or nil if there is none, or not yet.
+  /// Returns the next step of the membership change, or nil if no step is due.
   ///
-  /// New servers that have caught up vote from now on: C_old,new is appended, or C_new if the settings say that single
-  /// servers are added and removed. If they have not, the change is given up. Everything else follows from the log
-  /// (`ConfigurationHistory.nextStep`); before a leader steps down it announces that the change is made.
+  /// When the catch-up succeeds, the leader appends C_old,new, or C_new with the single-server method. When it fails,
+  /// the leader announces which servers did not catch up. The other steps follow from the log
+  /// (`ConfigurationHistory.nextStep`). Once the change's C_new is committed, the leader announces `.done` if an
+  /// administrator is waiting. A removed leader makes that announcement before it steps down.
   public func nextStep(_ history: ConfigurationHistory, _ log: Log) -> ChangeStep? {
     return hole("5.12", nil)
   }
@@ -75,13 +86,13 @@ public struct Leadership: Hashable, Sendable {
     }
   }
 
-  /// Notes that a configuration was appended: the new servers vote, and the removed ones are replicated to for a while.
+  /// Records that the leader appended a configuration. This ends the catch-up and resets `removalPatience`.
   public mutating func appendedConfiguration() {
     catchUp = nil
     removalPatience = settings.membership.patience
   }
 
-  /// Notes that the outcome of the change was announced.
+  /// Records that the outcome was announced, which ends the change.
   public mutating func announced() {
     catchUp = nil
     isAwaited = false
@@ -89,18 +100,18 @@ public struct Leadership: Hashable, Sendable {
 
   // MARK: Followers
 
-  /// Replicates to the servers that should receive the log now.
+  /// Updates the set of followers to match `recipients`.
   private mutating func updateFollowers(_ history: ConfigurationHistory, _ log: Log) {
     replication.setFollowers(recipients(history), after: log.last)
   }
 
-  /// Sends the entries that can be sent, and commits those that can be committed.
+  /// Sends pending entries to the followers and advances the commit index if possible.
   public mutating func replicate(_ log: inout Log, _ history: ConfigurationHistory, into effects: inout Effects) {
     replication.replicate(&log, in: history.current, into: &effects)
   }
 
-  /// Sends every follower a heartbeat. Removed servers are replicated to for some heartbeats after the
-  /// configuration in force is committed.
+  /// Sends a heartbeat to every follower. Heartbeats also serve as the clock for the catch-up and, once the current
+  /// configuration is committed, for `removalPatience`.
   public mutating func sendHeartbeats(_ history: ConfigurationHistory, _ log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     catchUp?.heartbeatPassed()
@@ -110,7 +121,7 @@ public struct Leadership: Hashable, Sendable {
 
   // MARK: Replies
 
-  /// Handles a follower's reply to an AppendEntries.
+  /// Handles a follower's reply to AppendEntries.
   public mutating func receive(
     _ reply: AppendEntries.Reply, from follower: ServerID, _ log: inout Log, _ history: ConfigurationHistory,
     _ snapshot: Snapshot?, into effects: inout Effects
@@ -119,7 +130,7 @@ public struct Leadership: Hashable, Sendable {
     noteProgress(of: follower, last: log.last.index)
   }
 
-  /// Handles a follower's reply to an InstallSnapshot.
+  /// Handles a follower's reply to InstallSnapshot.
   public mutating func receive(
     _ reply: InstallSnapshot.Reply, from follower: ServerID, _ log: inout Log, _ history: ConfigurationHistory,
     _ snapshot: Snapshot?, into effects: inout Effects
@@ -128,20 +139,21 @@ public struct Leadership: Hashable, Sendable {
     noteProgress(of: follower, last: log.last.index)
   }
 
-  /// Tells the catch-up how far a new server is after its reply.
+  /// If `follower` is catching up, passes its progress to the catch-up: its match index and the offset of the snapshot
+  /// being sent to it, or zero if there is none. `last` is the leader's last log index.
   private mutating func noteProgress(of follower: ServerID, last: Index) {
     hole("5.13")
   }
 }
 
 extension Configuration {
-  /// The voters after a membership change.
+  /// Returns the set of voters that results from `change`.
   func voters(after change: MembershipChange) -> ServerSet {
     switch change {
     case .add(let id): voters.union([id])
     case .remove(let id): voters.subtracting([id])
     case .replace(let servers): servers
-    // Learners are for a later lesson.
+    // Lesson 7 implements changes to the learners.
     case .setLearners: voters
     }
   }

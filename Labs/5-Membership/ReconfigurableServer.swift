@@ -4,15 +4,15 @@ import LogReplication
 import Snapshots
 import Vocabulary
 
-/// Lesson 5's server: servers are added and removed while the cluster runs (§6).
+/// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6).
 ///
-/// It elects, replicates and compacts as lesson 4's server does, by the configuration that its log says. New are the
-/// changes from one configuration to the next, and what keeps servers that are no members from disturbing the cluster.
+/// Elections, replication and compaction work as in lesson 4, but use the latest configuration in the log. This server
+/// adds membership changes, and leader stickiness to keep removed servers from disrupting the cluster.
 ///
-/// A change takes these steps. New servers catch up (`CatchUp`). Then the leader appends C_old,new, which is in force
-/// at once: every decision takes a majority of the old voters *and* one of the new. When it is committed, the leader
-/// appends C_new, and the old majority does not count any more. When that is committed too, the removed servers can
-/// be shut down; a leader that is one of them steps down.
+/// A change starts with the new servers catching up (`CatchUp`). The leader then appends C_old,new, under which
+/// elections and commits require a majority of the old voters *and* a majority of the new voters. Once that entry is
+/// committed, the leader appends C_new, which requires only a majority of the new voters. Once C_new is committed, the
+/// removed servers can be shut down, and the leader steps down if it is one of them.
 public struct ReconfigurableServer: Reconfigurable {
   private var elector: Elector
   private var log: Log
@@ -20,14 +20,14 @@ public struct ReconfigurableServer: Reconfigurable {
   private var trigger: SnapshotTrigger
   private var history: ConfigurationHistory
   private var stickiness: LeaderStickiness
-  /// Everything that exists only while the server leads.
+  /// The leader's state, or nil if this server is not the leader.
   private var leadership: Leadership?
   private let settings: Settings
 
   // MARK: Start
 
-  /// Starts a server, for the first time or again, with the configuration that the log says; if the log says none, with
-  /// the snapshot's; without a snapshot, with `configuration`, which is `.none` for a server that is yet to be added.
+  /// Starts or restarts a server. It uses the latest configuration in its log, or else the one in its snapshot, or else
+  /// `configuration`. Pass `.none` for a server that has not been added to a cluster yet.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReconfigurableServer, [Effect]) {
@@ -46,34 +46,34 @@ public struct ReconfigurableServer: Reconfigurable {
     return (server, effects.list)
   }
 
-  /// The configuration that is in force before the first entry of the log.
+  /// Returns the configuration in effect before the log's first entry. A snapshot takes precedence over the argument.
   private static func initial(_ configuration: Configuration, _ kept: PersistentState) -> Configuration {
     return hole("5.14", configuration)
   }
 
-  /// What the host keeps: the term, the vote, the snapshot, and the entries after it.
+  /// The state that must survive a crash: the term, the vote, the latest snapshot and the entries after it.
   public var persistent: PersistentState {
     PersistentState(
       term: elector.term, vote: elector.election.vote, snapshot: snapshots.latest, entries: log.entries)
   }
 
-  /// What Figure 2 says about the server.
+  /// The server's current state, in the terms of Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
       commitIndex: log.commitIndex, followers: leadership?.replication.status ?? [])
   }
 
-  /// The position before the first entry that the server still holds.
+  /// The log position just before the first entry that has not been compacted.
   public var base: LogPosition { log.base }
 
-  /// The configuration that is in force.
+  /// The current configuration: the latest one in the log, whether or not it is committed.
   public var configuration: Configuration { history.current }
 
-  /// Its index in the log.
+  /// The log index of the current configuration, or the index of `base` if the log contains no configuration.
   public var configurationIndex: Index { max(history.index, log.base.index) }
 
-  /// What the server shows of its cluster's membership.
+  /// The current configuration, its index, and whether the server is sticky.
   public var membership: MembershipStatus? {
     MembershipStatus(
       configuration: configuration, index: configurationIndex, isSticky: stickiness.isActive || elector.isLeader)
@@ -81,7 +81,7 @@ public struct ReconfigurableServer: Reconfigurable {
 
   // MARK: Events
 
-  /// Handles a message. Its term comes first, whatever it is (§5.1), unless the server does not admit it.
+  /// Handles a message. Unless `admits` rejects the message, the server first adopts its term if that is newer (§5.1).
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     guard admits(message) else { return [] }
     var effects = Effects()
@@ -97,20 +97,23 @@ public struct ReconfigurableServer: Reconfigurable {
     case .installSnapshot(let chunk): receiveInstallSnapshot(chunk, from: sender, into: &effects)
     case .installSnapshotReply(let reply):
       leadership?.receive(reply, from: sender, &log, history, snapshots.latest, into: &effects)
-    // Everything else is for later lessons.
+    // Later lessons handle the other messages.
     default: break
     }
     advance(into: &effects)
     return effects.list
   }
 
-  /// Whether the server handles a message at all. A sticky server ignores RequestVote (`LeaderStickiness`). So does a
-  /// server without a cluster and without an entry: it may have lost its disk, and a vote with it.
+  /// Returns false if the server must ignore `message` entirely, including its term. Only RequestVote is ever ignored.
+  ///
+  /// Leaders and sticky servers ignore it (`LeaderStickiness`). So does a server with no configuration and an empty
+  /// log, because it may have lost its disk and forgotten an earlier vote.
   private func admits(_ message: Message) -> Bool {
     return hole("5.15", true)
   }
 
-  /// Starts an election, if the server may; sends the next heartbeats; or ends leader stickiness.
+  /// Handles an expired timer. The election timer starts an election if `ConfigurationHistory.mayStartElection` allows
+  /// it. On a leader, the heartbeat timer is restarted and heartbeats are sent. The stickiness timer ends stickiness.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     hole("5.16")
@@ -118,7 +121,7 @@ public struct ReconfigurableServer: Reconfigurable {
     return effects.list
   }
 
-  /// Appends a command to the log, if the server leads, and replicates it at once.
+  /// Appends a command to the log and starts replicating it. Only the leader accepts commands.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     guard elector.isLeader else { return (.refused(leader: elector.election.role.followed), []) }
     var effects = Effects()
@@ -128,7 +131,7 @@ public struct ReconfigurableServer: Reconfigurable {
     return (.accepted(at: position), effects.list)
   }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Compacts the log through `index`. `data` is the state machine's snapshot at that index.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     if leadership?.replication.delaysCompaction(of: log) == true { return (.postponed, []) }
     let configuration = history.configuration(at: index)
@@ -137,18 +140,24 @@ public struct ReconfigurableServer: Reconfigurable {
     return (answer, [])
   }
 
-  /// Handles an administrator's membership change request.
+  /// Handles an administrator's request to change the membership.
+  ///
+  /// A server that is not the leader refuses with `.notLeader` and names the leader it follows, if any. The leader
+  /// either refuses (`Leadership.refusal`) or starts the change and immediately takes any steps that are due.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     return hole("5.17", (.refused(.notLeader(nil)), []))
   }
 
-  /// Declares these servers to be the cluster: in a new term that has no leader, and then starts an election in the
-  /// next.
+  /// Forces the cluster's voters to be `voters`, as a last resort after a majority is permanently lost.
+  ///
+  /// The server refuses with `.notMember` if it is not in `voters`. Otherwise it moves to the next term, discards any
+  /// leader state, appends the new configuration in that term, and starts an election for the term after that.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) {
     return hole("5.18", (.refused(.noVoterLeft), []))
   }
 
-  /// Does what follows from an event, whatever it was.
+  /// Runs after an event: updates the leader state, takes any membership steps that are due, and requests a snapshot if
+  /// one is needed.
   private mutating func advance(into effects: inout Effects) {
     updateLeadership(into: &effects)
     while let step = leadership?.nextStep(history, log) { take(step, into: &effects) }
@@ -160,10 +169,10 @@ public struct ReconfigurableServer: Reconfigurable {
 
   // MARK: Leading
 
-  /// Takes up a leadership after an election is won, and ends it after the server has stepped down.
+  /// Creates the leader state when the server has won an election, and discards it when the server has stepped down.
   ///
-  /// The first leader of a cluster begins with the configuration that it was started with, instead of a no-op:
-  /// servers that are added later were not started with it.
+  /// A new leader normally appends a no-op. The cluster's first leader appends its initial configuration instead,
+  /// because servers that join later can learn that configuration only from the log.
   private mutating func updateLeadership(into effects: inout Effects) {
     guard elector.isLeader else {
       if leadership?.isAwaited == true { effects.append(.announce(.undecided)) }
@@ -179,7 +188,7 @@ public struct ReconfigurableServer: Reconfigurable {
     leadership?.replicate(&log, history, into: &effects)
   }
 
-  /// Takes a step of a membership change.
+  /// Executes one step of a membership change.
   private mutating func take(_ step: ChangeStep, into effects: inout Effects) {
     switch step {
     case .append(let configuration): append(configuration, into: &effects)
@@ -192,7 +201,7 @@ public struct ReconfigurableServer: Reconfigurable {
     }
   }
 
-  /// Appends a configuration, which is in force at once, for its own entry too (§6).
+  /// Appends a configuration. It takes effect immediately, so it also determines the quorum for its own entry (§6).
   private mutating func append(_ configuration: Configuration, into effects: inout Effects) {
     let position = log.append(Entry(term: elector.term, .configuration(configuration)))
     history.update(from: log, after: position.index.advanced(by: -1))
@@ -202,15 +211,18 @@ public struct ReconfigurableServer: Reconfigurable {
 
   // MARK: Following
 
-  /// Stores the entries of the leader of its own term. A snapshot may have replaced some of them. The configurations
-  /// among the others are in force at once.
+  /// Handles AppendEntries as in lesson 4, with two additions. A request from the current leader makes the server
+  /// sticky, and if the logs match, the history is updated from the entries that the request may have changed. The
+  /// request may start before `log.base`.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {
     hole("5.20")
   }
 
-  /// Takes a chunk of a snapshot from the leader of its own term (Figure 13).
+  /// Handles a snapshot chunk as in lesson 4 (Figure 13), with two additions. A chunk from the current leader makes the
+  /// server sticky, and if the chunk completes a snapshot that moves the log's base, the history restarts from that
+  /// snapshot.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

@@ -1,33 +1,34 @@
 import Holes
 import Vocabulary
 
-/// A client of the service: it sends a user's calls, and retries until it knows the outcome (§8, thesis §6.2 and §6.3).
+/// A client of the service. It sends the user's calls to the cluster, one at a time, and retries each until it has an
+/// outcome (§8, thesis §6.2 and §6.3).
 ///
-/// A request can be lost, and so can the response. The client cannot tell one from the other. So it retries, with the
-/// same server or another one, and sends the very same request. The service executes it once.
+/// A client cannot distinguish a lost request from a lost response. In both cases it resends the same request, with the
+/// same number, to the same server or another one. The service detects duplicates and executes the command only once.
 public struct Client: ServiceClient {
   private struct Call: Hashable, Sendable {
     let command: [UInt8]
-    /// How often the present request of this call was sent.
+    /// The number of times that this call's current request has been sent.
     var attempts = 0
   }
 
-  /// What the client knows of the cluster.
+  /// The client's view of the cluster's members and leader.
   public private(set) var routes: RouteTable
-  /// The session in which the client numbers its calls, if it has one.
+  /// The client's session, or nil if it has none.
   public private(set) var session: Request.Session?
-  /// The calls that have no outcome yet. The first one is open, the others wait for their turn.
+  /// The unfinished calls. The first is in progress, and the others are queued behind it.
   private var calls: [Call] = []
   /// The number of the latest request.
   private var lastNumber: UInt64 = 0
-  /// The server to which the latest request was sent.
+  /// The server that the latest request was sent to.
   private var asked: ServerID?
-  /// Whether that server has responded, in whatever way.
+  /// Whether `asked` has sent any response to the latest attempt.
   private var hasResponded = false
   private var timeout: ClosedRange<Duration>
   private let settings: ServiceSettings
 
-  /// A client of the service on these servers.
+  /// Creates a client for the cluster that consists of `servers`.
   public init(of servers: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
     routes = RouteTable(servers)
     timeout = settings.retry
@@ -39,7 +40,7 @@ public struct Client: ServiceClient {
 
   // MARK: Events
 
-  /// Calls the service for the user. A call that is made while another one is open waits for its turn.
+  /// Submits a command on behalf of the user. If another call is in progress, this call is queued.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] {
     var effects: [ClientEffect] = []
     calls.append(Call(command: command))
@@ -47,8 +48,7 @@ public struct Client: ServiceClient {
     return effects
   }
 
-  /// Handles a server's response. A response to another request than the latest one is late, and only its members
-  /// count.
+  /// Handles a server's response. A response to an earlier request only updates the list of members.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] {
     routes.update(members: response.members, asOf: response.membersIndex)
     guard response.number == lastNumber, !calls.isEmpty else { return [] }
@@ -57,37 +57,39 @@ public struct Client: ServiceClient {
     switch response.answer {
     case .opened(let session): opened(session, by: server, into: &effects)
     case .done(let result): end(.done(result), by: server, into: &effects)
-    // The command was executed, and the user cannot learn its result.
+    // The command was executed, but its result is no longer available.
     case .resultNotKept: end(.unknown, by: server, into: &effects)
     case .refused(let reason): end(.refused(reason), by: server, into: &effects)
     case .expired: expired(by: server, into: &effects)
     case .redirected(let hint): redirected(by: server, to: hint, into: &effects)
-    // The retry timer runs: the client sends the request again when it runs out.
+    // The retry timer is already armed. The client resends the request when it expires.
     case .busy: break
     }
     return effects
   }
 
-  /// Handles the timeout of the retry timer: sends the request again, and waits for longer than before.
+  /// Handles the expiry of the retry timer by resending the request with exponential backoff.
   ///
-  /// Both ends of the timeout double, up to `longestRetry`. At the limit a range from half of it is left: clients that
-  /// have waited for equally long must not all retry at the same moment. A server that was asked and has not responded
-  /// at all has timed out.
+  /// If the last server contacted has not responded at all, the route table records it as timed out. Both bounds of
+  /// `timeout` double: the upper bound is capped at `settings.longestRetry`, and the lower bound at half of that. The
+  /// timeout thus remains a range, which keeps clients from all retrying at the same moment.
   public mutating func retryTimerFired() -> [ClientEffect] {
     return hole("6.15", [])
   }
 
   // MARK: Requests
 
-  /// Begins the next call; if there is no session, with a request that opens one. Each of the two is a request of its
-  /// own, with its own number, timeout, and count of attempts.
+  /// Starts the next request: the first queued call's command or, if there is no session, a request to open one.
+  ///
+  /// Either request gets the next request number, starts with zero attempts, and uses the initial timeout,
+  /// `settings.retry`.
   private mutating func begin(into effects: inout [ClientEffect]) {
     guard !calls.isEmpty else { return effects.append(.disarmRetry) }
     hole("6.14")
     send(into: &effects)
   }
 
-  /// Sends the latest request, for the first time or again; or gives up, after as many attempts as the settings allow.
+  /// Sends or resends the current request, or gives up if it has already been sent `settings.attempts` times.
   private mutating func send(into effects: inout [ClientEffect]) {
     guard let call = calls.first else { return }
     if let attempts = settings.attempts, call.attempts >= attempts { return giveUp(into: &effects) }
@@ -101,14 +103,15 @@ public struct Client: ServiceClient {
     effects.append(.send(request, to: asked))
   }
 
-  /// Ends the call without a response.
+  /// Ends the current call after too many attempts. The outcome is `.refused` if the command was never sent, and
+  /// `.unknown` otherwise.
   private mutating func giveUp(into effects: inout [ClientEffect]) {
     hole("6.16")
   }
 
   // MARK: Responses
 
-  /// The session is open: sends the call itself.
+  /// Stores the newly opened session and sends the call's command.
   private mutating func opened(
     _ session: Request.Session, by server: ServerID, into effects: inout [ClientEffect]
   ) {
@@ -117,7 +120,8 @@ public struct Client: ServiceClient {
     begin(into: &effects)
   }
 
-  /// Reports the outcome of the call to the user, and begins the next call.
+  /// Reports the current call's outcome to the user and starts the next call. `server` is the leader that responded, or
+  /// nil if the client gave up.
   private mutating func end(_ outcome: CallOutcome, by server: ServerID?, into effects: inout [ClientEffect]) {
     if let server { routes.foundLeader(server) }
     calls.removeFirst()
@@ -125,13 +129,18 @@ public struct Client: ServiceClient {
     begin(into: &effects)
   }
 
-  /// The session does not exist any more. The command may have been executed in it, so it must not be sent in another.
+  /// Handles a response that the session has expired: discards the session and ends the call as `.unknown`.
+  ///
+  /// The command may have been executed before the session expired, so it must not be resent in a new session.
   private mutating func expired(by server: ServerID, into effects: inout [ClientEffect]) {
     hole("6.17")
   }
 
-  /// The server does not lead: tries the next one, if the round goes on. Otherwise the client waits for its timer, and
-  /// then begins the next round. Only the server that was asked last is believed.
+  /// Handles a "not leader" response. Only a response from the server that was contacted last counts; any other is
+  /// ignored.
+  ///
+  /// The client records the redirect in the route table. If a server remains untried in this round, it resends the
+  /// request immediately. Otherwise it waits for the retry timer, which starts the next round.
   private mutating func redirected(
     by server: ServerID, to hint: ServerID?, into effects: inout [ClientEffect]
   ) {

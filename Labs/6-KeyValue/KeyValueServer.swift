@@ -3,9 +3,9 @@ import Persistence
 import Snapshots
 import Vocabulary
 
-/// A replicated key-value store that survives crashes: the server of a deployment.
+/// A replicated key-value store that survives crashes. It combines lessons 1 to 6 in one server.
 public typealias KeyValueServer = Durable<ServiceServer<Store, ReconfigurableServer>>
 
-// A durable server offers the service of the server inside.
+// `Durable` is a service whenever the server that it wraps is one.
 
 extension Durable: Service where Server: Service {}

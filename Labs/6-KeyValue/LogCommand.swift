@@ -1,27 +1,28 @@
 import Bytes
 import Vocabulary
 
-/// What a service writes into the log for a request.
+/// A client's request, in the form in which the service stores it in the log.
 ///
-/// The entry carries the leader's time. It is the only clock of a session: servers that went by clocks of their own
-/// would not end the same sessions. For the same reason an entry that opens a session carries the leader's limits.
+/// The entry includes the leader's time, and sessions expire by that time alone. If each server used its own clock,
+/// servers would disagree about which sessions exist. For the same reason, an entry that opens a session includes the
+/// leader's session limits.
 public struct LogCommand: Hashable, Sendable {
   /// What the entry does when it is applied.
   public enum Call: Hashable, Sendable {
-    /// Opens a session. From here on these limits hold for all sessions.
+    /// Opens a session. These limits apply to all sessions from this entry onward.
     case open(SessionLimits)
-    /// Executes a command in this session.
+    /// Executes a command in the given session.
     case command([UInt8], in: Request.Session)
   }
 
-  /// The leader's time when it proposed the entry, in whole milliseconds since the beginning of the log.
+  /// The leader's time when it proposed the entry, in whole milliseconds since the log began.
   public let time: Duration
-  /// The number of the client's call.
+  /// The client's request number.
   public let number: UInt64
   /// What the entry does when it is applied.
   public let call: Call
 
-  /// The entry for a request.
+  /// Creates the log command for a request.
   public init(_ request: Request, at time: Duration, limits: SessionLimits) {
     self.time = time
     number = request.number
@@ -32,7 +33,7 @@ public struct LogCommand: Hashable, Sendable {
   }
 }
 
-// An entry as bytes: the time, the number of the call, one byte for its kind, and the rest as the kind says.
+// Encoding: the time, the request number, a one-byte kind, and a payload that depends on the kind.
 
 extension LogCommand {
   private enum Kind {
@@ -40,10 +41,10 @@ extension LogCommand {
     static let command: UInt8 = 2
   }
 
-  /// The latest time that an entry can have, in milliseconds: some thousand years.
+  /// The maximum time of an entry, in milliseconds (about 1,100 years).
   private static let latestTime: Int64 = 1 << 45
 
-  /// The bytes that go into the log.
+  /// The encoded command, as stored in the log.
   public var bytes: [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(number: time.milliseconds)
@@ -60,8 +61,8 @@ extension LogCommand {
     return bytes
   }
 
-  /// Reads an entry. Nil for bytes that no service has written: a program that proposes without the service can write
-  /// anything.
+  /// Decodes a log command, or returns nil if the bytes are malformed. The log can contain arbitrary bytes, because a
+  /// program can call `propose` directly and bypass the service.
   public init?(_ bytes: [UInt8]) {
     do throws(Undecodable) {
       var reader = ByteReader(bytes[...])
@@ -86,7 +87,7 @@ extension LogCommand {
 }
 
 extension [UInt8] {
-  /// Appends the limits of sessions.
+  /// Appends the encoded session limits.
   mutating func append(limits: SessionLimits) {
     append(number: limits.lifetime.milliseconds)
     append(number: UInt64(limits.count))
@@ -95,13 +96,13 @@ extension [UInt8] {
 }
 
 extension ByteReader {
-  /// The limits of sessions.
+  /// Reads session limits.
   mutating func limits() throws(Undecodable) -> SessionLimits {
     let lifetime = Duration.milliseconds(try number() as Int64)
     let count = Int(clamping: try number() as UInt64)
     let resultSize = Int(clamping: try number() as UInt64)
     guard SessionLimits.allowedLifetimes.contains(lifetime) else {
-      throw Undecodable("a session cannot last for \(lifetime)")
+      throw Undecodable("the session lifetime \(lifetime) is out of range")
     }
     guard count >= 1 else { throw Undecodable("the maximum number of sessions is 0") }
     return SessionLimits(lifetime: lifetime, count: count, resultSize: resultSize)

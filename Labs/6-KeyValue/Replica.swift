@@ -2,29 +2,30 @@ import Bytes
 import Holes
 import Vocabulary
 
-/// The replicated state: the state machine, and the sessions of its clients. After the same entries it is the same on
-/// every server.
+/// The replicated state: the state machine and the client sessions (§8, thesis §6.3).
+///
+/// Any two servers that have applied the same entries have equal replicas.
 public struct Replica<Machine: StateMachine>: Hashable, Sendable {
   /// The state machine.
   public private(set) var machine = Machine()
-  /// The sessions.
+  /// The client sessions.
   public private(set) var sessions = Sessions()
-  /// The index of the last entry that was applied.
+  /// The index of the last applied entry.
   public private(set) var applied = Index.zero
 
   /// The state before the first entry.
   public init() {}
 
-  /// Lets the state machine observe an event of its server.
+  /// Notifies the state machine of a server event.
   mutating func observe(_ event: ServerEvent) { machine.observe(event) }
 
   // MARK: Entries
 
-  /// Applies committed entries. Returns an answer for each entry, or nil if there is nothing to answer: the entry is
-  /// not a request, or its client has gone on.
+  /// Applies committed entries and returns one answer per entry. The answer is nil if the entry is not a client
+  /// request, or if the client has already moved on to a later request.
   ///
-  /// New commands are collected in a batch, which the state machine executes at once. How the entries are divided into
-  /// calls of this method differs between servers, so it makes no difference to state and answers.
+  /// New commands are collected into batches, and the state machine executes each batch in one call. Servers group the
+  /// same entries into different calls to this method, so the grouping must not affect the state or the answers.
   public mutating func apply(_ entries: [CommittedEntry]) -> [Response.Answer?] {
     var answers: [Response.Answer?] = entries.map { _ in nil }
     var batch: [BatchedCommand] = []
@@ -52,16 +53,20 @@ public struct Replica<Machine: StateMachine>: Hashable, Sendable {
     return answers
   }
 
-  /// Whether a command can be executed together with those of the batch.
+  /// Returns whether a command can be added to the batch without changing any result.
   ///
-  /// It cannot if it may be a duplicate of one of them: that shows when the batch is executed. It cannot either if its
-  /// entry opens or ends sessions: these see what the entries before did to the sessions.
+  /// A command from a session that is already in the batch cannot join: it may be a duplicate, which can only be
+  /// detected after the batch has been executed. An entry that opens a session or advances the time cannot join either:
+  /// it may end sessions, and which sessions it ends depends on the earlier commands.
   private func canJoin(_ batch: [BatchedCommand], _ command: LogCommand) -> Bool {
     guard case .command(_, let session) = command.call, command.time <= sessions.time else { return false }
     return !batch.contains { $0.session == session }
   }
 
-  /// The answer to a command that is not executed. A new command is executed, and answered then.
+  /// Returns the answer for a command that will not be executed.
+  ///
+  /// A duplicate gets the cached result, or `.resultNotKept` if there is none. A command whose session does not exist
+  /// gets `.expired`. The answer is nil for an outdated command, and also for a new command, which `execute` answers.
   private func answer(to check: Sessions.DuplicateCheck) -> Response.Answer? {
     return hole("6.6", nil)
   }
@@ -69,7 +74,7 @@ public struct Replica<Machine: StateMachine>: Hashable, Sendable {
   private mutating func execute(_ batch: [BatchedCommand], into answers: inout [Response.Answer?]) {
     guard !batch.isEmpty else { return }
     let results = machine.apply(batch.map { $0.bytes })
-    assert(results.count == batch.count, "a state machine returns one result for each command")
+    assert(results.count == batch.count, "a state machine must return one result per command")
     for (command, result) in zip(batch, results) {
       sessions.keep(result, of: command.number, in: command.session)
       answers[command.place] = .done(result)
@@ -78,29 +83,29 @@ public struct Replica<Machine: StateMachine>: Hashable, Sendable {
 
   // MARK: Snapshots
 
-  /// The serialized state: the sessions, then the state machine.
+  /// The serialized state: the encoded sessions, followed by the serialized state machine.
   public var serialized: [UInt8] {
     return hole("6.7", [])
   }
 
-  /// Replaces the state by a snapshot.
+  /// Replaces the sessions, the state machine and `applied` with the contents of a snapshot.
   ///
-  /// - Throws: what is wrong with the bytes of the snapshot. The state is unchanged then.
+  /// - Throws: `Undecodable` if the snapshot is malformed, in which case the replica is left unchanged.
   public mutating func restore(_ snapshot: Snapshot) throws(Undecodable) {
     hole("6.8")
   }
 }
 
-/// A committed entry, and where in the log it is.
+/// A committed entry together with its log index.
 public struct CommittedEntry: Hashable, Sendable {
-  /// The term of the leader that made the entry.
+  /// The term in which the entry was created.
   public let term: Term
   /// The index of the entry.
   public let index: Index
-  /// What the entry is for.
+  /// The entry's payload.
   public let content: Entry.Content
 
-  /// The entry at an index.
+  /// Creates a committed entry from the log entry at `index`.
   public init(_ entry: Entry, at index: Index) {
     term = entry.term
     self.index = index
@@ -108,12 +113,12 @@ public struct CommittedEntry: Hashable, Sendable {
   }
 }
 
-/// A new command that waits to be executed with others.
+/// A new command that is waiting to be executed as part of a batch.
 ///
-/// The type is not nested in `Replica`: the compiler would then look its metadata up at run time for every machine,
-/// with every batch.
+/// This type is deliberately not nested in the generic `Replica`. Nesting it would cost a runtime metadata lookup for
+/// every batch.
 private struct BatchedCommand {
-  /// The place of its entry among those that are applied.
+  /// The position of the command's entry in the array of entries being applied.
   let place: Int
   let session: Request.Session
   let number: UInt64

@@ -1,63 +1,66 @@
 import Holes
 import Vocabulary
 
-/// What a client knows of the cluster: its servers, and which of them leads (thesis §6.1, §6.2).
+/// A client's view of the cluster: its servers and its current leader (thesis §6.1 and §6.2).
 ///
-/// The cluster can change, so every response carries the members. A hint at the leader can be out of date: it can name
-/// a server that is down, and two servers can name each other. So the client tries the servers in rounds. In a round it
-/// tries every server once, in whatever order the hints lead it, and does not follow a hint to a server that it has
-/// tried in this round.
+/// Membership can change, so every response lists the members. A leader hint can be stale: it may point to a server
+/// that is down, or two servers may point to each other. The client therefore works in rounds. It tries each server
+/// once per round, following hints where it can, and ignores a hint that points to a server it has already tried.
 public struct RouteTable: Hashable, Sendable {
   /// The members of the cluster.
   public private(set) var members: ServerSet
-  /// The index of the configuration with these members.
+  /// The log index of the configuration that `members` came from.
   public private(set) var membersIndex = Index.zero
-  /// The server that the client takes for the leader.
+  /// The server that the client believes to be the leader.
   public private(set) var leader: ServerID?
-  /// All servers that were ever members or named as leader. If no member is of use, one of them may know the new
-  /// members.
+  /// Every server that has ever been a member or been named in a hint. These are the fallback: if no member can help, a
+  /// former member may know the current configuration.
   private var known: ServerSet
-  /// The servers that were tried in this round, without success.
+  /// The servers that have been tried without success in this round.
   private var tried: ServerSet = []
 
-  /// A table that begins with these servers.
+  /// Creates a table whose initial members are `servers`.
   public init(_ servers: ServerSet) {
     members = servers
     known = servers
   }
 
-  /// The server to try next, after `last`. Nil if no server is known.
+  /// Returns the server to try after `last`, or nil if no server is known.
   ///
-  /// It is the leader, if one is known. Otherwise it is the first after `last`, in ascending order and then from the
-  /// lowest on, of the members that were not tried in this round; or, if all members were, of all known servers that
-  /// were not. If all known servers were tried, a new round begins.
+  /// If a leader is known, that is the result. Otherwise the candidates are the members that have not been tried in
+  /// this round or, if there are none, the known servers that have not been tried. The result is the first candidate
+  /// after `last` in ascending order, wrapping around to the lowest. Once all known servers have been tried, a new
+  /// round begins.
   public mutating func nextServer(after last: ServerID?) -> ServerID? {
     return hole("6.10", members.min())
   }
 
-  /// A response named the members of a configuration.
+  /// Records the members listed in a response, and adds them to the known servers.
   ///
-  /// Responses can arrive in any order: an older configuration changes nothing. Neither does one without members, which
-  /// a server sends that is not in a cluster yet.
+  /// Responses can arrive out of order, so a configuration older than `membersIndex` is ignored. So is an empty list,
+  /// which comes from a server that has not joined a cluster yet.
   public mutating func update(members servers: ServerSet, asOf index: Index) {
     hole("6.11")
   }
 
-  /// A server responded as a leader does.
+  /// Records that `server` responded as the leader, and starts a new round.
   public mutating func foundLeader(_ server: ServerID) {
     leader = server
     tried = []
   }
 
-  /// A server responded that it does not lead, and named the leader that it knows, or none. Returns whether this round
-  /// goes on: a server is left to try, so the client can try it at once.
+  /// Records that `server` responded "not leader", with an optional hint about who the leader is.
   ///
-  /// The named server becomes the leader in this table, unless it was tried in this round.
+  /// `server` counts as tried, and the previous leader is forgotten. The hinted server becomes the leader and a known
+  /// server, unless it has already been tried in this round.
+  ///
+  /// - Returns: Whether any known server is still untried in this round, in which case the client can retry
+  ///   immediately.
   public mutating func redirected(by server: ServerID, to hint: ServerID?) -> Bool {
     return hole("6.12", false)
   }
 
-  /// A server did not respond in time.
+  /// Records that `server` did not respond in time. It counts as tried in this round, and the leader is forgotten.
   public mutating func timedOut(_ server: ServerID) {
     hole("6.13")
   }

@@ -1,16 +1,16 @@
 import Bytes
 import Vocabulary
 
-// This file keeps old data readable. It has no holes, and you don't need it to solve the lesson.
+// This file keeps old journals readable. It has no holes, and you don't need it to solve the lab.
 
 extension ServiceServer {
-  /// Adds session limits to the entries and the snapshot of a journal in format 1.
+  /// Upgrades the entries and the snapshot of a format 1 journal by adding session limits.
   ///
-  /// The first release took the limits from each server's settings, and kept results of any size. The limits decide
-  /// which commands of the log are executed, so `settings` must have the session lifetime and the maximum number of
-  /// sessions that the cluster ran with.
+  /// Format 1 does not record the limits: each server took them from its settings and cached results of any size. The
+  /// limits determine which commands in the log are executed, so `settings` must specify the session lifetime and the
+  /// maximum number of sessions that the cluster ran with.
   ///
-  /// - Throws: `BootFailure`, if the snapshot does not begin with sessions in format 1.
+  /// - Throws: `BootFailure` if the snapshot does not begin with sessions in format 1.
   public static func upgradeFormat1(
     _ state: PersistentState, settings: Settings
   ) throws(BootFailure) -> PersistentState {
@@ -24,8 +24,8 @@ extension ServiceServer {
     } catch {
       throw BootFailure(
         """
-        the snapshot through \(snapshot.last) cannot be upgraded from journal format 1: \(error.description). Was it \
-        made by another service? The journal is unchanged
+        the snapshot through \(snapshot.last) cannot be upgraded from journal format 1: \(error.description). It may \
+        have been written by another service. The journal is unchanged
         """)
     }
     return state
@@ -33,7 +33,8 @@ extension ServiceServer {
 }
 
 extension Entry {
-  /// In format 1, a command that opens a session is its time (8 bytes), its number (8 bytes) and its kind, 1.
+  /// Appends the limits to a command that opens a session. In format 1, such a command consists of the time (8 bytes),
+  /// the request number (8 bytes) and the kind (one byte, with the value 1).
   fileprivate func adding(_ limits: SessionLimits) -> Entry {
     guard case .command(var bytes) = content, bytes.count == 17, bytes.last == 1 else { return self }
     bytes.append(limits: limits)
@@ -42,7 +43,8 @@ extension Entry {
 }
 
 extension Snapshot {
-  /// In format 1, a snapshot has no limits before its sessions, and no flag before each result.
+  /// Inserts the two things that a format 1 snapshot lacks: the limits before the sessions, and a presence flag before
+  /// each result.
   fileprivate func adding(_ limits: SessionLimits) throws(Undecodable) -> Snapshot {
     var reader = ByteReader(data[...])
     var converted: [UInt8] = []

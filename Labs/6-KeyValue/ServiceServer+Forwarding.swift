@@ -1,12 +1,12 @@
 import Vocabulary
 
-// Everything else is forwarded to the server inside.
+// These members forward to the wrapped server.
 
 extension ServiceServer {
-  /// The client that goes with the server.
+  /// The client type for this service.
   public typealias Client = KeyValue.Client
 
-  /// Appends bytes to the log, without the checks that a client's request goes through.
+  /// Appends raw bytes to the log, bypassing the checks that apply to client requests.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     handle { server in server.propose(command) }
   }
@@ -16,26 +16,26 @@ extension ServiceServer {
     handle { server in server.change(change) }
   }
 
-  /// Declares these servers to be the cluster.
+  /// Forces the configuration to consist of `voters`, without the agreement of a majority.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) {
     handle { server in server.resetPeers(to: voters) }
   }
 
-  /// The state machine is part of the server.
+  /// Always true: this server contains its own state machine.
   public static var holdsStateMachine: Bool { true }
-  /// Whether the server inside writes to its disk.
+  /// Whether the wrapped server writes to its disk.
   public static var writesToDisk: Bool { Server.writesToDisk }
 
-  /// The persistent state of the server inside.
+  /// The wrapped server's persistent state.
   public var persistent: PersistentState { server.persistent }
-  /// The status of the server inside.
+  /// The wrapped server's status.
   public var status: Status { server.status }
-  /// The position before the first entry that the server inside still holds.
+  /// The position just before the first entry that is still in the log.
   public var base: LogPosition { server.base }
-  /// The configuration of the server inside, for its host.
+  /// The wrapped server's membership status, for use by the host.
   public var membership: MembershipStatus? { server.membership }
-  /// The configuration that is in force at the server inside.
+  /// The wrapped server's current configuration.
   public var configuration: Configuration { server.configuration }
-  /// The index of that configuration.
+  /// The log index of the current configuration.
   public var configurationIndex: Index { server.configurationIndex }
 }

@@ -2,25 +2,26 @@ import Bytes
 import Holes
 import Vocabulary
 
-/// Lesson 6's server: a replicated state machine that clients use (§8).
+/// Lesson 6's server: a replicated state machine that serves client requests (§8).
 ///
-/// The server inside is any server whose membership can change; it does not know about state machines or clients. A
-/// leader puts a request into the log. Every server applies the entry when it is committed; the leader that put it
-/// there responds to the client. So a response is about a committed command.
+/// It wraps any server that supports membership changes. The wrapped server knows nothing about state machines or
+/// clients. The leader appends each request to the log, every server applies the entry once it is committed, and the
+/// leader that appended it responds to the client. A client therefore only receives the result of a committed command.
 public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Service {
-  /// The server inside.
+  /// The wrapped server, which elects a leader and replicates the log.
   public private(set) var server: Server
   /// The replicated state.
   public private(set) var replica = Replica<Machine>()
-  /// The requests that this server has put into its log, and not answered yet.
+  /// The requests that this server has appended to its log and has not answered yet.
   public private(set) var pending = PendingRequests()
-  /// Why the server does not go on: it has a snapshot that its state machine cannot read. Nil as long as it goes on.
+  /// The reason why the server has failed, or nil if it is healthy. A server fails when its state machine cannot decode
+  /// a snapshot.
   public private(set) var failure: String?
-  /// The term in which the server leads, as of the latest event, or nil.
+  /// The term in which this server is the leader, or nil if it is not the leader. Updated after every event.
   public private(set) var ledTerm: Term?
-  /// The leader that the server follows, as of the latest event.
+  /// The leader that this server follows. Updated after every event.
   private var followed: FollowedLeader?
-  /// The time that the server has counted in heartbeats, while it led.
+  /// A logical clock that advances by one heartbeat interval per heartbeat while this server is the leader.
   private var clock = Duration.zero
   private let settings: Settings
 
@@ -29,9 +30,9 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     self.settings = settings
   }
 
-  /// Starts a server. Its state machine begins with the snapshot on the disk, if there is one.
+  /// Starts a server, and restores its state machine from the snapshot on disk if there is one.
   ///
-  /// - Throws: `BootFailure`, if the disk cannot be read, or if the state machine cannot read the snapshot.
+  /// - Throws: `BootFailure` if the disk cannot be read or the state machine cannot decode the snapshot.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ServiceServer, [Effect]) {
@@ -44,14 +45,14 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
 
   // MARK: Events
 
-  /// Handles another server's message.
+  /// Handles a message from another server.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     let requested = server.receive(message, from: sender)
     return performing(requested)
   }
 
-  /// Handles the timeout of a timer. Each heartbeat of a leader advances its clock. A server that has failed does not
-  /// start elections: it could not serve as a leader.
+  /// Handles an expired timer. Each heartbeat advances the leader's clock. A failed server ignores its election timer,
+  /// because it could not serve clients if it were elected.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     if timer == .election, failure != nil { return [] }
     if timer == .heartbeat { clock = now + settings.election.heartbeatInterval }
@@ -66,14 +67,15 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     return effects.list
   }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Discards the log through `index`, given a snapshot of the state machine at that index.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     let (answer, effects) = handle { server in server.compact(through: index, data) }
     if case .done = answer { replica.observe(.snapshotSaved(through: index)) }
     return (answer, effects)
   }
 
-  /// Lets the server inside handle an event that is not a message, a timeout, or a client's request.
+  /// Runs an operation on the wrapped server and processes the resulting effects. Used for events other than messages,
+  /// timers and client requests.
   public mutating func handle<Answer>(
     _ event: (inout Server) -> (Answer, [Effect])
   ) -> (Answer, [Effect]) {
@@ -83,19 +85,25 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
 
   // MARK: Requests
 
-  /// Puts a request into the log, if this server leads, the command is valid, and not too many requests are pending.
+  /// Proposes a client's request as a `LogCommand` and records it as pending, unless one of these cases applies. They
+  /// are checked in order:
+  /// - A copy of a request that is already pending here is ignored.
+  /// - A server that is not the leader, or that has failed, redirects the client to the leader that it knows.
+  /// - A command with a validation error is `.refused`.
+  /// - If `settings.service.pendingRequests` requests are already pending, the answer is `.busy`.
   ///
-  /// Reads go through the log like all commands: a leader can be deposed without knowing it, and its own state is out
-  /// of date then. A copy of a request that is pending here gets no entry and no answer. Whether a command was executed
-  /// before shows when it is applied, not here. If the server inside postpones the command, the answer is `.busy`.
+  /// The answer is also `.busy` if the wrapped server postpones the proposal.
+  ///
+  /// Reads go through the log like any other command, because a leader may have been deposed without knowing it, and
+  /// its state would then be stale. Duplicates of executed commands are detected when they are applied, not here.
   private mutating func handle(_ request: Request, from client: ClientID, into effects: inout Effects) {
     hole("6.20")
   }
 
-  /// The leader's time. It is not before the time in the log, which another leader has advanced.
+  /// The leader's time. It is never earlier than the log time, which a previous leader may have advanced.
   private var now: Duration { max(clock, replica.sessions.time) }
 
-  /// The leader that this server knows, if it is another one.
+  /// The leader that this server follows, or nil if it knows none or is the leader itself.
   private var leader: ServerID? { server.status.role.followed }
 
   private func validationError(of request: Request) -> String? {
@@ -110,18 +118,20 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     effects.respond(Response(to: number, answer, members: voters, asOf: server.configurationIndex), to: client)
   }
 
-  // MARK: Effects of the server inside
+  // MARK: Effects of the wrapped server
 
-  /// The effects of an event: those that the server inside requests, and the responses to clients.
+  /// Processes the wrapped server's effects, and returns them together with any responses to clients.
   private mutating func performing(_ requested: [Effect]) -> [Effect] {
     var effects = Effects()
     perform(requested, into: &effects)
     return effects.list
   }
 
-  /// Performs what the server inside requests of the state machine, in order, and passes all effects on to the host.
+  /// Processes the wrapped server's effects in order: applies entries, restores snapshots, and passes every effect on
+  /// to the host.
   ///
-  /// The responses come after the entries that they are about, and a snapshot after the entries before it.
+  /// A response always follows the `.apply` effect of its entry. A snapshot is restored only after the entries that
+  /// precede it have been applied.
   private mutating func perform(_ requested: [Effect], into effects: inout Effects) {
     var committed: [CommittedEntry] = []
     for effect in requested {
@@ -137,21 +147,25 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     observeRole(into: &effects)
   }
 
-  /// Applies committed entries, and answers the requests among them that are pending here.
+  /// Applies committed entries to the replica, calls `observeConfigurations`, and answers the requests that are pending
+  /// at the entries' indexes. Does nothing if the server has failed.
+  ///
+  /// If another leader's entry was committed at a request's index, the client is redirected.
   private mutating func apply(_ entries: [CommittedEntry], into effects: inout Effects) {
     hole("6.19")
   }
 
-  /// Replaces the replicated state by a snapshot. If the state machine cannot read it, the server has failed.
+  /// Replaces the replicated state with a snapshot. The server fails if the state machine cannot decode the snapshot.
   private mutating func restore(_ snapshot: Snapshot) {
     do throws(Undecodable) {
       try replica.restore(snapshot)
       replica.observe(.snapshotLoaded(through: snapshot.last))
       replica.observe(.configurationCommitted(snapshot.metadata.configuration))
     } catch {
-      let reason = """
-        the snapshot through \(snapshot.last) cannot be read: \(error.description). Was it made by another service, or \
-        by another version? Start the server with an empty disk and under a new identifier: it then receives the \
+      let reason =
+        """
+        the snapshot through \(snapshot.last) cannot be read: \(error.description). It may have been written by \
+        another service or version. Start the server with an empty disk and a new identifier, so that it receives the \
         leader's snapshot
         """
       failure = reason
@@ -159,15 +173,18 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     }
   }
 
-  /// Fails all pending requests, in the order of their entries. The next leader may commit the entries or overwrite
-  /// them, so the answer is that this server does not lead.
+  /// Removes all pending requests and redirects their clients, in log order, to the leader that this server knows.
+  ///
+  /// The next leader may either commit or overwrite the entries. A redirect is correct in both cases, because it makes
+  /// no claim about whether the command is executed.
   private mutating func failPendingRequests(into effects: inout Effects) {
     hole("6.21")
   }
 
-  // MARK: Events of the server
+  // MARK: Server events
 
-  /// Compares the role with that after the event before. What has ended is observed before what begins.
+  /// Notifies the state machine of any role change since the previous event. The end of the old role is reported before
+  /// the start of the new one.
   private mutating func observeRole(into effects: inout Effects) {
     let status = server.status
     let leader = status.role.followed.map { FollowedLeader($0, in: status.term) }
@@ -177,7 +194,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     followed = leader
   }
 
-  /// Compares the leadership with that after the event before, and acts on the difference.
+  /// Detects whether the server has gained or lost leadership since the previous event. Losing it fails the pending
+  /// requests.
   private mutating func observeLeadership(_ status: Status, into effects: inout Effects) {
     let former = ledTerm
     ledTerm = status.isLeader ? status.term : nil
@@ -198,12 +216,12 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   }
 }
 
-// What the host asks of the state machine.
+// The host's access to the state machine.
 
 extension ServiceServer {
-  /// The state machine, as it is on this server.
+  /// This server's copy of the state machine.
   public var machine: Machine { replica.machine }
 
-  /// The serialized replicated state, and the index of the last entry that was applied.
+  /// The index of the last applied entry, and the serialized replicated state at that index.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { (replica.applied, replica.serialized) }
 }

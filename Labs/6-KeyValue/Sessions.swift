@@ -2,77 +2,80 @@ import Bytes
 import Holes
 import Vocabulary
 
-/// What the service keeps of its clients, so that each command is executed once (§8, thesis §6.3).
+/// The client sessions, which ensure that a command is not executed twice (§8, thesis §6.3).
 ///
-/// A client that receives no response sends its request again, perhaps to another server, so the same command can be in
-/// the log twice. Every server detects the duplicate when it applies the second entry: the session has reached that
-/// number already. The answer is the result that the session kept.
+/// A client that gets no response resends its request, possibly to another server, so the same command can appear in
+/// the log twice. When a server applies the second entry, it finds that the session has already reached that request
+/// number, and answers with the cached result instead of executing the command again.
 ///
-/// Sessions are part of the replicated state: only entries of the log change them, every snapshot contains them, and
-/// they are the same on all servers. A client makes one call at a time, so a session keeps one result.
+/// Sessions are part of the replicated state: only log entries change them, every snapshot includes them, and they are
+/// identical on all servers. A client makes one call at a time, so each session caches only one result.
 public struct Sessions: Hashable, Sendable {
-  /// Duplicate detection: what a session says about the number of a command.
+  /// The result of checking a command's request number against its session.
   public enum DuplicateCheck: Hashable, Sendable {
-    /// The command is new.
+    /// The number is higher than that of any command executed in the session.
     case new
-    /// The command is the last one that was executed, with this result. Nil: the result was too large to keep.
+    /// The command is the last one executed in the session. `result` is nil if the result was too large to cache.
     case duplicate(result: [UInt8]?)
-    /// A later command was executed. The client does not wait for this one any more.
+    /// A later command has been executed, so the client is no longer waiting for this one.
     case outdated
-    /// The session does not exist, or not any more.
+    /// The session has ended or never existed.
     case expired
   }
 
   private struct Session: Hashable, Sendable {
-    /// The number of the last command that was executed, or 0.
+    /// The request number of the last executed command, or 0 if there is none.
     var number: UInt64 = 0
-    /// The result of that command, if it is kept.
+    /// The cached result of the last executed command, if any.
     var result: [UInt8]?
-    /// The time in the log when the session was opened, or its last command was executed.
+    /// The log time at which the session was opened or last executed a command.
     var lastUse: Duration
   }
 
   private var sessions: [Request.Session: Session] = [:]
-  /// The time in the log: the latest time of all entries that were applied.
+  /// The log time: the latest timestamp in any applied entry.
   public private(set) var time = Duration.zero
-  /// The limits of the entry that opened the latest session.
+  /// The limits in effect, taken from the latest entry that opened a session.
   public private(set) var limits = SessionLimits()
 
-  /// No sessions.
+  /// Creates an empty session table.
   public init() {}
 
   /// The number of sessions.
   public var count: Int { sessions.count }
 
-  /// Advances the time in the log to the time of an entry, and ends the sessions that were idle for longer than the
-  /// lifetime.
+  /// Advances the log time to `now`, and removes the sessions that have been idle for longer than `limits.lifetime`.
   ///
-  /// The time in the log does not go back: the clock of a new leader can be behind the clock of the one before it.
+  /// Does nothing unless `now` is later than the log time. A new leader's clock can be behind its predecessor's, but
+  /// the log time never moves backward.
   public mutating func advance(to now: Duration) {
     hole("6.2")
   }
 
-  /// Opens a session whose entry is at this index, under the limits in that entry.
+  /// Adopts `limits`, opens a session, and returns its identifier, which is the `index` of the entry that opens it. The
+  /// new session counts as used at the current log time.
   ///
-  /// If there are too many sessions, the one that was idle for longest ends, and among several the one with the lowest
-  /// index.
+  /// If there would be more than `limits.count` sessions, the least recently used sessions are evicted first. Among
+  /// sessions with the same last use, the one with the lowest index is evicted.
   public mutating func open(at index: Index, limits: SessionLimits) -> Request.Session {
     return hole("6.3", index)
   }
 
-  /// Checks whether a command with this number is a duplicate. Numbers begin with 1: no call has the number 0.
+  /// Classifies a command by comparing its request number with the last number executed in its session. Numbers start
+  /// at 1 and may have gaps. The number 0 is always outdated.
   public func check(_ number: UInt64, in session: Request.Session) -> DuplicateCheck {
     return hole("6.4", .expired)
   }
 
-  /// Keeps the result of a command that was executed, unless it is larger than the limit. Changes nothing if the
-  /// session does not exist.
+  /// Records an executed command in its session: the request number, the result, and the log time as the last use.
+  ///
+  /// A result larger than `limits.resultSize` is stored as nil. Does nothing if the session does not exist.
   public mutating func keep(_ result: [UInt8], of number: UInt64, in session: Request.Session) {
     hole("6.5")
   }
 }
 
-// Sessions as bytes: the limits, the time, the number of sessions, and the sessions in ascending order.
+// Encoding: the limits, the log time, the number of sessions, and the sessions in ascending order of identifier.
 
 extension Sessions {
   /// Appends the serialized sessions.
@@ -104,7 +107,7 @@ extension Sessions {
 }
 
 extension [UInt8] {
-  /// Appends whether there are bytes, and if so, the bytes after their length.
+  /// Appends a presence flag, followed by the length-prefixed bytes unless they are nil.
   fileprivate mutating func append(optional bytes: [UInt8]?) {
     append(bytes == nil ? 0 : 1)
     guard let bytes else { return }
@@ -114,12 +117,12 @@ extension [UInt8] {
 }
 
 extension ByteReader {
-  /// Bytes after their length, if there are any.
+  /// Reads a presence flag and, if it is set, length-prefixed bytes.
   fileprivate mutating func optional() throws(Undecodable) -> [UInt8]? {
     switch try byte() {
     case 0: return nil
     case 1: return try bytes(Int(clamping: try number() as UInt64))
-    case let mark: throw Undecodable("\(mark) says neither that a result is kept nor that it is not")
+    case let mark: throw Undecodable("the presence flag of a cached result is \(mark), but must be 0 or 1")
     }
   }
 }

@@ -1,77 +1,78 @@
 import Bytes
 import Vocabulary
 
-/// A state machine: it executes commands in the order of the log, and every command gives a result (Figure 1).
+/// A deterministic state machine, which executes commands in log order and returns a result for each (Figure 1).
 ///
-/// All servers must reach the same state. So a command's effect depends on the state and the command only: not on a
-/// clock, not on a random number, not on the order of a hash table.
+/// All servers must reach the same state. A command's effect may therefore depend only on the current state and the
+/// command itself, never on a clock, a random number or the iteration order of a hash table.
 public protocol StateMachine: Hashable, Sendable {
-  /// The state before the first command.
+  /// Creates the initial state.
   init()
 
-  /// The state that `serialized` was taken of.
+  /// Restores a state from the bytes that `serialized` returned.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the bytes are malformed.
   init(serialized bytes: [UInt8]) throws(Undecodable)
 
-  /// The serialized state. Equal states have equal bytes.
+  /// The serialized state. Equal states serialize to equal bytes.
   var serialized: [UInt8] { get }
 
-  /// Executes committed commands in order, and returns the result of each.
+  /// Executes committed commands in order and returns one result per command.
   ///
-  /// Commands come in batches: a state machine that writes to a disk can do so once for all of them. Each command gives
-  /// the result that it would give in a batch of its own.
+  /// Commands arrive in batches so that a state machine that writes to disk can do so once per batch. Batching must not
+  /// change any command's result.
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]]
 
-  /// The validation error of a command, in words, or nil if the command is valid. A leader refuses a command with a
-  /// validation error before it is replicated.
+  /// Returns a description of why a command is invalid, or nil if it is valid. The leader refuses an invalid command
+  /// without replicating it.
   ///
-  /// The answer depends on the command only. A command that is invalid now was never valid, so it was never executed.
+  /// The result must depend only on the command. This guarantees that no earlier copy of a refused command was
+  /// executed.
   func validationError(for command: [UInt8]) -> String?
 
-  /// Handles an event of the server.
+  /// Handles a server event.
   ///
-  /// Events differ between servers, so neither a result nor the serialized state may depend on them.
+  /// Each server sees different events, so they must not affect any result or the serialized state.
   mutating func observe(_ event: ServerEvent)
 }
 
-/// An event of a server that its state machine can observe.
+/// An event on the local server that its state machine can observe.
 public enum ServerEvent: Hashable, Sendable {
-  /// The server leads in this term.
+  /// The server became leader in the given term.
   case leadershipGained(Term)
-  /// The server led in this term, and does not any more.
+  /// The server is no longer the leader of the given term.
   case leadershipLost(Term)
-  /// The server follows this leader.
+  /// The server started following the given leader.
   case followingStarted(FollowedLeader)
-  /// The server followed this leader, and does not any more.
+  /// The server stopped following the given leader.
   case followingEnded(FollowedLeader)
-  /// This configuration is committed.
+  /// The given configuration was committed.
   case configurationCommitted(Configuration)
-  /// The server has kept a snapshot of the state after this entry, and discarded the log up to it.
+  /// The server saved a snapshot through the given index and discarded the log up to that index.
   case snapshotSaved(through: Index)
-  /// The state was replaced by a snapshot of the state after this entry: when the server started, or because its log
+  /// The state was replaced with a snapshot through the given position, either at startup or because the server's log
   /// was too far behind the leader's.
   case snapshotLoaded(through: LogPosition)
-  /// The server received a snapshot that the state machine cannot read, for this reason. It applies no further entry
-  /// and accepts no request.
+  /// The server received a snapshot that the state machine cannot decode, for the given reason. It no longer applies
+  /// entries or accepts requests.
   case failed(String)
 }
 
 /// A leader that a server follows.
 public struct FollowedLeader: Hashable, Sendable {
-  /// The leader.
+  /// The leader's identifier.
   public let id: ServerID
-  /// The term in which it leads.
+  /// The leader's term.
   public let term: Term
 
-  /// The leader of this term.
+  /// Creates a value for the leader of `term`.
   public init(_ id: ServerID, in term: Term) { (self.id, self.term) = (id, term) }
 }
 
 extension StateMachine {
-  /// Every command is valid.
+  /// By default, every command is valid.
   public func validationError(for command: [UInt8]) -> String? { nil }
 
-  /// Events are ignored.
+  /// By default, events are ignored.
   public mutating func observe(_ event: ServerEvent) {}
 }

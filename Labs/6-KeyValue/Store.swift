@@ -2,12 +2,12 @@ import Bytes
 import Holes
 import Vocabulary
 
-/// A key-value store, as a state machine.
+/// A key-value store that implements `StateMachine`.
 public struct Store: StateMachine {
-  // Keys are compared as bytes. Two `String`s are equal if they look alike, even if their bytes differ.
+  // Keys are stored as bytes, because Swift treats canonically equivalent strings as equal even if their bytes differ.
   private var values: [[UInt8]: [UInt8]] = [:]
 
-  /// An empty store.
+  /// Creates an empty store.
   public init() {}
 
   /// The value of a key, or nil if it has none.
@@ -18,7 +18,7 @@ public struct Store: StateMachine {
 
   // MARK: Commands
 
-  /// Executes commands. Bytes that are not a command change nothing.
+  /// Decodes and executes commands. A malformed command changes nothing and returns `.notUnderstood`.
   public mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
     var results: [[UInt8]] = []
     for bytes in commands {
@@ -31,19 +31,21 @@ public struct Store: StateMachine {
     return results
   }
 
-  /// Executes a command.
+  /// Executes a command and returns its result, as documented by `StoreCommand` and `StoreResult`.
+  ///
+  /// A command that would store a value longer than `StoreCommand.longestValue` changes nothing and returns `.tooLong`.
   public mutating func execute(_ command: StoreCommand) -> StoreResult {
     return hole("6.1", .notUnderstood)
   }
 
-  /// Stores a value, unless it is too long. Returns whether the value is stored.
+  /// Stores a value unless it is too long, and returns whether it was stored.
   private mutating func put(_ value: [UInt8], under key: [UInt8]) -> Bool {
     guard value.count <= StoreCommand.longestValue else { return false }
     values[key] = value
     return true
   }
 
-  /// The validation error of bytes that are not a command, and of keys and values that are too long.
+  /// Returns an error message if the command is malformed or its key or value is too long, and nil otherwise.
   public func validationError(for command: [UInt8]) -> String? {
     do throws(Undecodable) {
       let command = try StoreCommand(command)
@@ -57,13 +59,13 @@ public struct Store: StateMachine {
       }
       return nil
     } catch {
-      return "the bytes are not a command of a key-value store: \(error.description)"
+      return "malformed key-value command: \(error.description)"
     }
   }
 
   // MARK: Snapshots
 
-  /// All keys in ascending order, each with its value.
+  /// The serialized store: all key-value pairs in ascending key order.
   public var serialized: [UInt8] {
     var bytes: [UInt8] = []
     for (key, value) in values.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
@@ -73,7 +75,7 @@ public struct Store: StateMachine {
     return bytes
   }
 
-  /// The store that `serialized` was taken of.
+  /// Restores a store from the bytes that `serialized` returned.
   public init(serialized bytes: [UInt8]) throws(Undecodable) {
     var reader = ByteReader(bytes[...])
     while !reader.isAtEnd {

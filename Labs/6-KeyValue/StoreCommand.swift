@@ -11,15 +11,16 @@ public enum StoreCommand: Hashable, Sendable {
   case append(String, [UInt8])
   /// Removes a key and its value.
   case delete(String)
-  /// Sets the value of a key to the second value if it equals the first one. Nil stands for no value.
+  /// Sets a key to the second value if its current value equals the first. An expected value of nil means that the key
+  /// must have no value.
   case compareAndSwap(String, [UInt8]?, [UInt8])
 
-  /// The maximum size of a key, in bytes of UTF-8.
+  /// The maximum size of a key, in UTF-8 bytes.
   public static let longestKey = 1 << 10
   /// The maximum size of a value, in bytes.
   public static let longestValue = 1 << 20
 
-  /// The key that the command is for.
+  /// The key that the command operates on.
   public var key: String {
     switch self {
     case .get(let key), .put(let key, _), .append(let key, _), .delete(let key), .compareAndSwap(let key, _, _): key
@@ -35,7 +36,7 @@ public enum StoreCommand: Hashable, Sendable {
   }
 }
 
-// A command as bytes: one byte for its kind, then the key and the values, each after its length.
+// Encoding: a one-byte kind, followed by the key and any values, each prefixed with its length.
 
 extension StoreCommand {
   private enum Kind {
@@ -58,7 +59,7 @@ extension StoreCommand {
     }
   }
 
-  /// The command as bytes.
+  /// The encoded command.
   public var bytes: [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(9 + key.utf8.count + (value?.count ?? 0))
@@ -69,9 +70,9 @@ extension StoreCommand {
     return bytes
   }
 
-  /// Reads a command, which must take all of the bytes.
+  /// Decodes a command.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the bytes are malformed or continue past the end of the command.
   public init(_ bytes: [UInt8]) throws(Undecodable) {
     var reader = ByteReader(bytes[...])
     let kind = try reader.byte()
@@ -83,17 +84,17 @@ extension StoreCommand {
     case Kind.delete: self = .delete(key)
     case Kind.swap: self = .compareAndSwap(key, try reader.string(), try reader.string())
     case Kind.create: self = .compareAndSwap(key, nil, try reader.string())
-    default: throw Undecodable("no command has the kind \(kind)")
+    default: throw Undecodable("unknown command kind \(kind)")
     }
-    guard reader.isAtEnd else { throw Undecodable("bytes follow the end of the command") }
+    guard reader.isAtEnd else { throw Undecodable("unexpected bytes after the end of the command") }
   }
 }
 
 extension ByteReader {
-  /// Bytes after their length.
+  /// Reads length-prefixed bytes.
   mutating func string() throws(Undecodable) -> [UInt8] { try bytes(Int(try number() as UInt32)) }
 
-  /// A text after its length.
+  /// Reads a length-prefixed UTF-8 string.
   mutating func text() throws(Undecodable) -> String {
     let bytes = try slice(Int(try number() as UInt32))
     guard let text = String(utf8: bytes) else { throw Undecodable("a key is not UTF-8") }
@@ -102,7 +103,7 @@ extension ByteReader {
 }
 
 extension [UInt8] {
-  /// Appends bytes after their length.
+  /// Appends bytes, prefixed with their length.
   mutating func append(string: some Collection<UInt8>) {
     append(number: UInt32(string.count))
     self += string

@@ -1,29 +1,29 @@
 import Bytes
 
-/// The result of a command for the key-value store.
+/// The result of a `StoreCommand`.
 public enum StoreResult: Hashable, Sendable {
   /// The value of the key, or nil if it has none.
   case value([UInt8]?)
-  /// The command is done.
+  /// The put, append or delete succeeded.
   case done
-  /// Whether the key had the expected value. If so, it now has the new one.
+  /// The result of a compare-and-swap: true if the key had the expected value and was updated.
   case swapped(Bool)
-  /// Nothing is changed: the value would be larger than `StoreCommand.longestValue`.
+  /// The command had no effect because the value would be larger than `StoreCommand.longestValue`.
   case tooLong
-  /// Nothing is changed: the bytes are not a command of a store.
+  /// The command had no effect because it could not be decoded.
   case notUnderstood
 }
 
 extension StoreResult: CustomStringConvertible {
-  /// The result in a few words, a value as its text if it is one and short.
+  /// A short description of the result. A value is shown as a string if it is short text.
   public var description: String {
     switch self {
     case .value(nil): "no value"
     case .value(let value?): "the value \(value.shortText ?? "\(value)")"
     case .done: "done"
     case .swapped(let isDone): isDone ? "swapped" : "not swapped"
-    case .tooLong: "refused, the value is too long"
-    case .notUnderstood: "refused, it is no command"
+    case .tooLong: "refused (value too long)"
+    case .notUnderstood: "refused (malformed command)"
     }
   }
 }
@@ -39,7 +39,7 @@ extension StoreResult {
     static let notUnderstood: UInt8 = 7
   }
 
-  /// The result as bytes.
+  /// The encoded result.
   public var bytes: [UInt8] {
     switch self {
     case .value(nil): [Kind.noValue]
@@ -52,9 +52,9 @@ extension StoreResult {
     }
   }
 
-  /// Reads a result, which must take all of the bytes.
+  /// Decodes a result.
   ///
-  /// - Throws: what is wrong with the bytes.
+  /// - Throws: `Undecodable` if the bytes are malformed or continue past the end of the result.
   public init(_ bytes: [UInt8]) throws(Undecodable) {
     var reader = ByteReader(bytes[...])
     switch try reader.byte() {
@@ -65,8 +65,8 @@ extension StoreResult {
     case Kind.notSwapped: self = .swapped(false)
     case Kind.tooLong: self = .tooLong
     case Kind.notUnderstood: self = .notUnderstood
-    case let kind: throw Undecodable("no result has the kind \(kind)")
+    case let kind: throw Undecodable("unknown result kind \(kind)")
     }
-    guard reader.isAtEnd else { throw Undecodable("bytes follow the end of the result") }
+    guard reader.isAtEnd else { throw Undecodable("unexpected bytes after the end of the result") }
   }
 }

@@ -5,11 +5,10 @@ import Membership
 import Snapshots
 import Vocabulary
 
-/// Lesson 7's server: its leader stays as long as it can lead, goes when it cannot, and hands over when it is asked to.
+/// Lesson 7's server, which keeps the cluster available through network faults and planned maintenance.
 ///
-/// It does all that lesson 5's server does. New are the question before an election (`PreCandidacy`), the leader's look
-/// at its followers (`QuorumCheck`), the way from one leader to the next (`LeadershipTransfer`), learners that come and
-/// go, and a limit of what is not committed (`UncommittedSize`).
+/// It extends lesson 5's server with PreVote (`PreCandidacy`), CheckQuorum (`QuorumCheck`), leadership transfer
+/// (`LeadershipTransfer`), adding and removing learners, and a limit on uncommitted bytes (`UncommittedSize`).
 public struct AvailableServer: LeadershipTransferring {
   private var elector: Elector
   private var log: Log
@@ -18,14 +17,14 @@ public struct AvailableServer: LeadershipTransferring {
   private var history: ConfigurationHistory
   private var stickiness: LeaderStickiness
   private var preCandidacy = PreCandidacy()
-  /// Everything that exists only while the server leads.
+  /// The leader's state, or nil if this server is not the leader.
   private var tenure: Tenure?
   private let settings: Settings
 
   // MARK: Start
 
-  /// Starts a server, for the first time or again, with the configuration that the log says; if the log says none, with
-  /// the snapshot's; without a snapshot, with `configuration`, which is `.none` for a server that is yet to be added.
+  /// Starts or restarts a server. It uses the latest configuration in its log, or else the one in its snapshot, or else
+  /// `configuration`. Pass `.none` for a server that has not been added to a cluster yet.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (AvailableServer, [Effect]) {
@@ -44,34 +43,34 @@ public struct AvailableServer: LeadershipTransferring {
     return (server, effects.list)
   }
 
-  /// The configuration that is in force before the first entry of the log.
+  /// Returns the configuration in effect before the log's first entry. A snapshot takes precedence over the argument.
   private static func initial(_ configuration: Configuration, _ kept: PersistentState) -> Configuration {
     kept.snapshot?.metadata.configuration ?? configuration
   }
 
-  /// What the host keeps: the term, the vote, the snapshot, and the entries after it.
+  /// The state that must survive a crash: the term, the vote, the latest snapshot and the entries after it.
   public var persistent: PersistentState {
     PersistentState(
       term: elector.term, vote: elector.election.vote, snapshot: snapshots.latest, entries: log.entries)
   }
 
-  /// What Figure 2 says about the server.
+  /// The server's current state, in the terms of Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
       commitIndex: log.commitIndex, followers: tenure?.leadership.replication.status ?? [])
   }
 
-  /// The position before the first entry that the server still holds.
+  /// The log position just before the first entry that has not been compacted.
   public var base: LogPosition { log.base }
 
-  /// The configuration that is in force.
+  /// The current configuration: the latest one in the log, whether or not it is committed.
   public var configuration: Configuration { history.current }
 
-  /// Its index in the log.
+  /// The log index of the current configuration, or the index of `base` if the log contains no configuration.
   public var configurationIndex: Index { max(history.index, log.base.index) }
 
-  /// What the server shows of its cluster's membership.
+  /// The current configuration, its index, and whether the server is sticky.
   public var membership: MembershipStatus? {
     MembershipStatus(
       configuration: configuration, index: configurationIndex, isSticky: stickiness.isActive || elector.isLeader)
@@ -79,7 +78,7 @@ public struct AvailableServer: LeadershipTransferring {
 
   // MARK: Events
 
-  /// Handles a message. Its term comes first, whatever it is (§5.1), unless the server does not admit it.
+  /// Handles a message. Unless `admits` rejects the message, the server first adopts its term if that is newer (§5.1).
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     guard admits(message) else { return [] }
     var effects = Effects()
@@ -101,22 +100,24 @@ public struct AvailableServer: LeadershipTransferring {
     case .preVote(let question): receivePreVote(question, from: sender, into: &effects)
     case .preVoteReply(let reply): receivePreVoteReply(reply, from: sender, into: &effects)
     case .timeoutNow(let request): receiveTimeoutNow(request, from: sender, into: &effects)
-    // Everything else is for later lessons.
+    // Later lessons handle the other messages.
     default: break
     }
     advance(into: &effects)
     return effects.list
   }
 
-  /// Whether the server handles a message at all. A sticky server ignores RequestVote (`LeaderStickiness`) and PreVote,
-  /// but not the candidate that its own leader has asked to succeed it. A server without a cluster and without an entry
-  /// ignores all three: it may have lost its disk, and a vote with it.
+  /// Returns false if the server must ignore `message` entirely, including its term.
+  ///
+  /// Leaders and sticky servers ignore RequestVote and PreVote (`LeaderStickiness`), but handle
+  /// `.requestVoteInTransfer`, because the leader asked for that election. A server with no configuration and an empty
+  /// log ignores all three, because it may have lost its disk and forgotten an earlier vote.
   private func admits(_ message: Message) -> Bool {
     return hole("7.16", true)
   }
 
-  /// Asks for an election, if the server may; sends the next heartbeats; ends leader stickiness; looks whether a quorum
-  /// replies; or gives up a leadership transfer.
+  /// Handles an expired timer. Depending on the timer, the server starts a PreVote round, sends heartbeats, ends
+  /// stickiness, runs CheckQuorum, or aborts a leadership transfer.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     switch timer {
@@ -134,7 +135,8 @@ public struct AvailableServer: LeadershipTransferring {
     return effects.list
   }
 
-  /// Appends a command to the log, if the server leads and has no reason to postpone it, and replicates it at once.
+  /// Appends a command to the log and starts replicating it. Only the leader accepts commands, and it may postpone them
+  /// (`Tenure.postponement`).
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     guard elector.isLeader else { return (.refused(leader: elector.election.role.followed), []) }
     let entry = Entry(term: elector.term, .command(command))
@@ -146,7 +148,7 @@ public struct AvailableServer: LeadershipTransferring {
     return (.accepted(at: position), effects.list)
   }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Compacts the log through `index`. `data` is the state machine's snapshot at that index.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     if tenure?.leadership.replication.delaysCompaction(of: log) == true { return (.postponed, []) }
     let configuration = history.configuration(at: index)
@@ -155,7 +157,7 @@ public struct AvailableServer: LeadershipTransferring {
     return (answer, [])
   }
 
-  /// Handles an administrator's membership change request.
+  /// Handles an administrator's request to change the membership.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     guard elector.isLeader else { return (.refused(.notLeader(elector.election.role.followed)), []) }
     if let refusal = tenure?.refusal(of: change, history, log) { return (.refused(refusal), []) }
@@ -168,15 +170,21 @@ public struct AvailableServer: LeadershipTransferring {
     return (.accepted, effects.list)
   }
 
-  /// Handles an administrator's request to transfer the leadership. Without a target the leader chooses one
-  /// (`Tenure.successor`); if it finds none the answer is `noCandidate`, whatever else is the case. The transfer timer
-  /// runs for the maximum election timeout.
+  /// Handles an administrator's request to transfer leadership.
+  ///
+  /// A server that is not the leader refuses with `.notLeader` and names the leader it follows, if any. If `target` is
+  /// nil, the leader picks one (`Tenure.successor`), and refuses with `.noCandidate` if it finds none. It then checks
+  /// `Tenure.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election timeout,
+  /// and sends TimeoutNow at once if the target is already up-to-date.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     return hole("7.20", (.refused(.notLeader(nil)), []))
   }
 
-  /// Declares these servers to be the cluster: in a new term that has no leader, and then starts an election in the
-  /// next. While there is a leader, the cluster has not lost its majority, and `change` is the way.
+  /// Forces the cluster's voters to be `voters`, as a last resort after a majority is permanently lost.
+  ///
+  /// The server appends the new configuration in the next term and starts an election for the term after that. It
+  /// refuses while it is the leader or hears from one, because the cluster then still has a majority and can use
+  /// `change`.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) {
     guard voters.contains(elector.id) else { return (.refused(.notMember(elector.id)), []) }
     guard !elector.isLeader, !stickiness.isActive else { return (.refused(.leaderIsAlive), []) }
@@ -189,7 +197,8 @@ public struct AvailableServer: LeadershipTransferring {
     return (.accepted, effects.list)
   }
 
-  /// Does what follows from an event, whatever it was.
+  /// Runs after an event: updates the leader state, takes any membership steps that are due, and requests a snapshot if
+  /// one is needed.
   private mutating func advance(into effects: inout Effects) {
     updateLeadership(into: &effects)
     while let step = tenure?.leadership.nextStep(history, log) { take(step, into: &effects) }
@@ -202,19 +211,21 @@ public struct AvailableServer: LeadershipTransferring {
 
   // MARK: Elections
 
-  /// Asks whether a quorum would vote for this server, which has waited for its leader in vain and knows none any more.
-  /// The election timer restarts: when it runs out, the server asks again. If its term is contested
-  /// (`PreCandidacy.isContested`), the server starts the election without asking.
+  /// Starts a PreVote round after the election timer expires.
+  ///
+  /// The server becomes a follower with no known leader, and restarts the election timer so that a failed round is
+  /// retried. If its own support is already a quorum, it starts the election immediately. In a contested term
+  /// (`PreCandidacy.isContested`), it skips PreVote and starts the election directly.
   private mutating func becomePreCandidate(into effects: inout Effects) {
     hole("7.18")
   }
 
-  /// Says whether this server would vote for a pre-candidate. Nothing else changes.
+  /// Grants or refuses a PreVote request, in a reply that carries this server's own term. No state or timer changes.
   private func receivePreVote(_ question: PreVote, from candidate: ServerID, into effects: inout Effects) {
     hole("7.17")
   }
 
-  /// Counts a reply to this server's question.
+  /// Counts a PreVote reply and starts the election if a quorum supports this server.
   private mutating func receivePreVoteReply(
     _ reply: PreVote.Reply, from voter: ServerID, into effects: inout Effects
   ) {
@@ -222,14 +233,17 @@ public struct AvailableServer: LeadershipTransferring {
     startElectionIfSupported(into: &effects)
   }
 
-  /// Starts the election that a quorum would have this server win. It begins with no vote but its own.
+  /// Starts the election if the PreVote round has succeeded. Granted PreVotes do not count as votes in that election.
   private mutating func startElectionIfSupported(into effects: inout Effects) {
     guard preCandidacy.hasSucceeded(elector.election, in: configuration) else { return }
     elector.startElection(in: configuration, last: log.last, into: &effects)
   }
 
-  /// Starts an election at once, if the leader that this server follows asks for it. The question is skipped:
-  /// sticky servers would ignore it.
+  /// Handles TimeoutNow by starting a transfer election (`Effects.append(transferElection:)`). The server skips
+  /// PreVote, which sticky servers would ignore.
+  ///
+  /// The request is ignored unless it is from the current term, its sender is the leader that this server follows, and
+  /// this server may start elections (`ConfigurationHistory.mayStartElection`).
   private mutating func receiveTimeoutNow(
     _ request: TimeoutNow, from leader: ServerID, into effects: inout Effects
   ) {
@@ -238,10 +252,10 @@ public struct AvailableServer: LeadershipTransferring {
 
   // MARK: Leading
 
-  /// Takes up a leadership after an election is won, and ends it after the server has stepped down.
+  /// Creates the leader state when the server has won an election, and discards it when the server has stepped down.
   ///
-  /// The first leader of a cluster begins with the configuration that it was started with, instead of a no-op:
-  /// servers that are added later were not started with it.
+  /// A new leader normally appends a no-op. The cluster's first leader appends its initial configuration instead,
+  /// because servers that join later can learn that configuration only from the log.
   private mutating func updateLeadership(into effects: inout Effects) {
     guard elector.isLeader else {
       if tenure?.leadership.isAwaited == true { effects.append(.announce(.undecided)) }
@@ -259,7 +273,7 @@ public struct AvailableServer: LeadershipTransferring {
     tenure?.leadership.replicate(&log, history, into: &effects)
   }
 
-  /// Takes a step of a membership change.
+  /// Executes one step of a membership change.
   private mutating func take(_ step: ChangeStep, into effects: inout Effects) {
     switch step {
     case .append(let configuration): append(configuration, into: &effects)
@@ -267,7 +281,7 @@ public struct AvailableServer: LeadershipTransferring {
       effects.append(.announce(outcome))
       tenure?.leadership.announced()
     case .stepDown:
-      // The best successor need not wait for its election timer.
+      // Hand over to the best successor, so that the cluster does not have to wait for an election timeout.
       if let successor = tenure?.successor(in: configuration) {
         effects.send(.timeoutNow(TimeoutNow(term: elector.term)), to: successor)
       }
@@ -276,7 +290,7 @@ public struct AvailableServer: LeadershipTransferring {
     }
   }
 
-  /// Appends a configuration, which is in force at once, for its own entry too (§6).
+  /// Appends a configuration. It takes effect immediately, so it also determines the quorum for its own entry (§6).
   private mutating func append(_ configuration: Configuration, into effects: inout Effects) {
     let position = log.append(Entry(term: elector.term, .configuration(configuration)))
     history.update(from: log, after: position.index.advanced(by: -1))
@@ -284,20 +298,23 @@ public struct AvailableServer: LeadershipTransferring {
     tenure?.leadership.replicate(&log, history, into: &effects)
   }
 
-  /// Looks whether a quorum has replied since the last time. If none has, another server may lead by now, or has to.
+  /// Ends a CheckQuorum period. If a quorum replied during the period, the leader arms the quorum check timer again for
+  /// the maximum election timeout. Otherwise it steps down in its current term, so that another server can take over.
   private mutating func checkQuorum(into effects: inout Effects) {
     hole("7.19")
   }
 
-  /// Leads on, because the target of the transfer has not taken over in time.
+  /// Aborts the transfer in progress, if any, and reports `.givenUp`. The target did not take over in time, so this
+  /// server remains the leader.
   private mutating func giveUpTransfer(into effects: inout Effects) {
     hole("7.22")
   }
 
   // MARK: Following
 
-  /// Stores the entries of the leader of its own term. A snapshot may have replaced some of them. The configurations
-  /// among the others are in force at once.
+  /// Handles AppendEntries as in lesson 4, with two additions. A request from the current leader makes the server
+  /// sticky, and if the logs match, the history is updated from the entries that the request may have changed. The
+  /// request may start before `log.base`.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {
@@ -310,7 +327,9 @@ public struct AvailableServer: LeadershipTransferring {
     effects.send(.appendEntriesReply(request.reply(outcome, in: elector.term)), to: leader)
   }
 
-  /// Takes a chunk of a snapshot from the leader of its own term (Figure 13).
+  /// Handles a snapshot chunk as in lesson 4 (Figure 13), with two additions. A chunk from the current leader makes the
+  /// server sticky, and if the chunk completes a snapshot that moves the log's base, the history restarts from that
+  /// snapshot.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

@@ -3,41 +3,43 @@ import LogReplication
 import Vocabulary
 
 extension Timer {
-  /// A leadership transfer is given up when this timer runs out.
+  /// The timer that aborts a leadership transfer when it expires.
   public static let transfer = Timer("transfer")
 }
 
-/// A leadership transfer that is under way (thesis §3.10).
+/// A leadership transfer in progress (thesis §3.10).
 ///
-/// The leader accepts no commands, so that the target's log can become as complete as its own. Then it asks the target
-/// to start an election at once (TimeoutNow), and again after every further reply, because the request can be lost. The
-/// target wins: it is first, and every server may vote for it. If it does not take over within an election timeout, the
-/// leader gives the transfer up.
+/// The leader stops accepting commands so that the target can catch up with its log. It then sends TimeoutNow, which
+/// makes the target start an election immediately. Because that message can be lost, the leader resends it after each
+/// further reply from the target. The target normally wins, since it is the first candidate and its log is up-to-date.
+/// If it does not take over within the maximum election timeout, the leader aborts the transfer.
 public struct LeadershipTransfer: Hashable, Sendable {
-  /// The server that is to lead.
+  /// The server that should become the leader.
   public let target: ServerID
 
-  /// A transfer that begins.
+  /// Creates a transfer to `target`.
   public init(to target: ServerID) {
     self.target = target
   }
 
-  /// Whether the target may be asked to start its election: it holds everything that the leader's log does. Otherwise
-  /// it could lose the election, and the leader would have stepped down for nothing.
+  /// Returns whether the target is known to have the leader's entire log, including uncommitted entries. If it started
+  /// an election any earlier, it could depose the leader and still lose.
   public func isReady(_ followers: [Progress], _ log: Log) -> Bool {
     return hole("7.8", false)
   }
 
-  /// Which of these servers is most likely to win an election: the one that is known to hold most of the leader's log,
-  /// and of several the first. Nil if the leader replicates to none of them.
+  /// Returns the candidate that is most likely to win an election: the one with the highest match index. Ties go to the
+  /// one that comes first in `followers`. Returns nil if no candidate is in `followers`.
   public static func successor(among candidates: ServerSet, _ followers: [Progress]) -> ServerID? {
     return hole("7.9", nil)
   }
 }
 
 extension Effects {
-  /// Adds the effects of an election that the leader has asked for. Its requests for votes are `requestVoteInTransfer`:
-  /// otherwise the sticky followers of that leader would ignore them (thesis §4.2.3; etcd's campaignTransfer).
+  /// Appends the effects of an election that TimeoutNow triggered, replacing each RequestVote with
+  /// `.requestVoteInTransfer`. All other effects, and their order, are preserved.
+  ///
+  /// Sticky followers would ignore an ordinary RequestVote (thesis §4.2.3; `campaignTransfer` in etcd).
   public mutating func append(transferElection election: Effects) {
     hole("7.10")
   }

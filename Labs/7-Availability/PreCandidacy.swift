@@ -2,74 +2,79 @@ import Holes
 import LeaderElection
 import Vocabulary
 
-/// PreVote: a server asks whether a quorum would vote for it, before it raises its term (thesis §9.6).
+/// PreVote: before a server increments its term, it checks that a quorum would vote for it (thesis §9.6).
 ///
-/// A server that was cut off, or was removed, cannot win. Without the question it would raise its term at every
-/// timeout, and depose a healthy leader with it when it comes back. With the question its term stays as it is.
+/// A partitioned or removed server cannot win an election. Without PreVote it would still increment its term at every
+/// timeout, and that higher term would depose a healthy leader when the server reconnects. With PreVote its term does
+/// not change.
 ///
-/// A server is a pre-candidate from its question on, *for as long as its term, its vote and its role stay the same*: it
-/// is none any more when it has followed a leader, voted for a candidate, or adopted a newer term. So no event has to
-/// end a pre-candidacy.
+/// A server becomes a pre-candidate when it sends its PreVote requests, and remains one *only while its term, vote and
+/// role are unchanged*. Following a leader, granting a vote or adopting a newer term therefore ends the pre-candidacy
+/// implicitly, and no event handler has to reset it.
 public struct PreCandidacy: Hashable, Sendable {
-  /// The servers that would vote for this one, with itself.
+  /// The servers that would vote for this server, including the server itself.
   public private(set) var supporters: ServerSet = []
-  /// The number of the latest question. Replies to earlier ones are about another moment.
+  /// The number of the latest PreVote round. Replies from earlier rounds are stale.
   private var number = RequestNumber.zero
-  /// The server's term, vote and role when it asked.
+  /// The server's term, vote and role at the start of the latest round.
   private var asked: Election?
-  /// The server's term, vote and role when it received a RequestVote of a candidate that it cannot vote for.
+  /// The server's term, vote and role when it last refused a candidate whose log was less up-to-date than its own.
   private var contested: Election?
 
-  /// The server has not asked yet.
+  /// Creates the state of a server that has not started a PreVote round.
   public init() {}
 
   // MARK: The voter
 
-  /// Whether a server that is in `term`, and whose log ends at `last`, would vote for the sender of the question.
+  /// Returns whether a server in `term`, whose log ends at `last`, grants a PreVote request.
   ///
-  /// It would if the question is about a newer term, in which it has not voted yet, and if the sender's log is at least
-  /// as up-to-date. It promises nothing: it may say so to several servers, and its term, its vote and its timers stay
-  /// as they are.
+  /// It does if the request is for a term newer than `term`, in which it cannot have voted yet, and the sender's log is
+  /// at least as up-to-date as its own. A grant is not a promise: the server may grant several requests, and its term,
+  /// vote and timers do not change.
   public static func grants(_ question: PreVote, in term: Term, last: LogPosition) -> Bool {
     return hole("7.1", false)
   }
 
   // MARK: The pre-candidate
 
-  /// Asks every other voter about an election in the next term, for a server whose log ends at `last`.
+  /// Starts a PreVote round with a new number, and sends every other voter a request for the next term. The server
+  /// records `election` in `asked` and starts as its own only supporter. `last` is the position of its last entry.
   public mutating func ask(
     _ election: Election, last: LogPosition, in configuration: Configuration, into effects: inout Effects
   ) {
     hole("7.2")
-    // If a candidate was refused in this term, the server has followed a leader or voted since.
+    // If this term was contested, the server has since followed a leader or voted, so the record is obsolete.
     contested = nil
   }
 
-  /// Counts a reply to the latest question, if the server is still a pre-candidate.
+  /// Adds `voter` to the supporters if it granted the request, the reply belongs to the latest round, and the server is
+  /// still a pre-candidate.
   public mutating func receive(_ reply: PreVote.Reply, from voter: ServerID, _ election: Election) {
     hole("7.3")
   }
 
-  /// Whether it is time for an election: the server is a pre-candidate, and a quorum would vote for it.
+  /// Returns whether the server is still a pre-candidate and a quorum supports it, so that it can start an election.
   public func hasSucceeded(_ election: Election, in configuration: Configuration) -> Bool {
     asked == election && configuration.hasQuorum(supporters)
   }
 
   // MARK: Servers without PreVote
 
-  /// Notes a candidate of the server's own term.
+  /// Marks the term as contested, by recording `election`, if `request` is for the current term and the candidate's log
+  /// is less up-to-date than this server's log, which ends at `last`.
   ///
-  /// If the candidate's log is less up-to-date than this server's, which ends at `last`, it receives no vote here, and
-  /// perhaps nowhere. It has raised the term already, so the question would protect no leader.
+  /// This server refuses such a candidate, and the others may too. The candidate has already forced a new term, so
+  /// there is no leader left for PreVote to protect.
   public mutating func observe(_ request: RequestVote, _ election: Election, last: LogPosition) {
     hole("7.4")
   }
 
-  /// Whether the server may start its next election without asking, because a candidate that it cannot vote for has
-  /// begun one, and nothing has come of it.
+  /// Returns whether the server may skip PreVote for its next election. It may if it refused a candidate with an
+  /// outdated log in this term, and has not voted or followed a leader since.
   ///
-  /// A server that does not know PreVote ignores the question. If such servers are needed for a quorum, and only this
-  /// server's log is complete enough, no other way leads to a leader. It works once: the election changes the term.
+  /// Servers that do not implement PreVote ignore its requests. If a quorum needs those servers and only this server's
+  /// log is up-to-date enough to win, skipping PreVote is the only way to elect a leader. The exception applies only
+  /// once, because the election changes the term.
   public func isContested(_ election: Election) -> Bool {
     contested == election && election.role.followed == nil
   }

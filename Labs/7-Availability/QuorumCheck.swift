@@ -3,34 +3,36 @@ import LeaderElection
 import Vocabulary
 
 extension Timer {
-  /// A leader counts the followers that have replied when this timer runs out.
+  /// The timer that ends a CheckQuorum period when it expires.
   public static let quorumCheck = Timer("quorum check")
 }
 
-/// CheckQuorum: a leader that a quorum does not reply to steps down (thesis §6.2).
+/// CheckQuorum: a leader steps down if it stops receiving replies from a quorum (thesis §6.2).
 ///
-/// It can commit nothing. But its clients wait for it; and if its own heartbeats still arrive, its followers wait too,
-/// and elect no other leader.
+/// Such a leader cannot commit anything, yet its clients keep waiting for it. If its heartbeats still get through, they
+/// also prevent the followers from electing a replacement.
 ///
-/// The leader counts in periods of the maximum election timeout. In that time a follower receives several heartbeats,
-/// and one reply is enough.
+/// The leader counts replies in periods as long as the maximum election timeout. Each period spans several heartbeats,
+/// and one reply per follower is enough.
 public struct QuorumCheck: Hashable, Sendable {
-  /// The servers that have replied in this period.
+  /// The servers that have replied in the current period.
   public private(set) var active: ServerSet = []
-  /// The servers that replied in the period before.
+  /// The servers that replied in the previous period.
   private var formerlyActive: ServerSet = []
 
-  /// A period that begins.
+  /// Starts the first period.
   public init() {}
 
-  /// The servers that have replied lately: in this period, or in the one before.
+  /// The servers that have replied in the current period or the previous one.
   public var recentlyActive: ServerSet { active.union(formerlyActive) }
 
-  /// Notes that a follower has replied to this leader, whatever it said.
+  /// Records a reply from `follower`. Rejections count too.
   public mutating func receivedReply(from follower: ServerID) { active.insert(follower) }
 
-  /// Ends the period, and begins the next. False if the leader has to step down: it and the followers that have replied
-  /// are no quorum. Every voter group counts, and learners do not.
+  /// Ends the current period, which becomes the previous one, and starts an empty period.
+  ///
+  /// Returns whether the leader and the servers that replied in the period just ended form a quorum. If not, the leader
+  /// must step down. A joint configuration requires a majority of each group, and learners do not count.
   public mutating func endPeriod(of leader: ServerID, in configuration: Configuration) -> Bool {
     return hole("7.5", true)
   }

@@ -4,58 +4,62 @@ import Membership
 import Snapshots
 import Vocabulary
 
-/// Everything that exists only while a server leads: the leadership of lesson 5, and what decides when it pauses and
-/// ends.
+/// The state that a server keeps only while it is the leader. It combines lesson 5's `Leadership` with the state for
+/// CheckQuorum, leadership transfer and the limit on uncommitted bytes.
 public struct Tenure: Hashable, Sendable {
-  /// The replication, and the membership change under way.
+  /// Log replication and any membership change in progress.
   public var leadership: Leadership
-  /// Which followers reply.
+  /// Tracks which followers have replied recently.
   public var quorumCheck = QuorumCheck()
-  /// The transfer under way, if there is one.
+  /// The leadership transfer in progress, if any.
   public var transfer: LeadershipTransfer?
-  /// How much of the log is not committed.
+  /// The size of the uncommitted entries in the log.
   public var uncommitted: UncommittedSize
 
-  /// A tenure that begins, with this log.
+  /// Creates the state of a newly elected leader.
   public init(_ leadership: Leadership, _ log: Log) {
     self.leadership = leadership
     uncommitted = UncommittedSize(log)
   }
 
-  /// Why the leader postpones a command now, or nil. A transfer counts first.
+  /// Returns the reason to postpone `entry`, or nil if the leader can append it. A transfer in progress takes
+  /// precedence over the limit on uncommitted bytes.
   public func postponement(of entry: Entry, _ settings: AvailabilitySettings) -> Postponement? {
     return hole("7.11", nil)
   }
 
   // MARK: Leadership transfer
 
-  /// Why a transfer to `target` is refused now, or nil. If there are several reasons, the first one counts: there is
-  /// another transfer, the membership is changing, or the target itself is wrong.
+  /// Returns the reason to refuse a transfer to `target`, or nil if it can start. The checks are made in this order:
   ///
-  /// A leader that is asked for a change and for a transfer could complete neither: the next leader does not know which
-  /// servers were catching up.
+  /// - `.anotherTransfer`: a transfer is already in progress.
+  /// - `.membershipChange`: a catch-up is in progress, or the current configuration is joint or uncommitted.
+  /// - `.leadsAlready` or `.notVoter`: the target is the leader itself, or is not a voter.
+  ///
+  /// Transfers and membership changes exclude each other, because the next leader would not know which servers were
+  /// catching up.
   public func refusal(
     ofTransferTo target: ServerID, _ history: ConfigurationHistory, _ log: Log
   ) -> TransferAnswer.Refusal? {
     return hole("7.12", .noCandidate)
   }
 
-  /// The voter that should lead next: of those that have replied lately the one with the most complete log.
+  /// Returns the best voter to take over: the one with the highest match index among those that replied recently.
   public func successor(in configuration: Configuration) -> ServerID? {
     let candidates = configuration.voters.intersection(quorumCheck.recentlyActive)
     return LeadershipTransfer.successor(among: candidates, leadership.replication.followers)
   }
 
-  /// Asks the target of the transfer to start its election, if its log is complete.
+  /// Sends TimeoutNow to the transfer's target if the target has the leader's entire log.
   public func requestElection(_ log: Log, into effects: inout Effects) {
     guard let transfer, transfer.isReady(leadership.replication.followers, log) else { return }
     effects.send(.timeoutNow(TimeoutNow(term: leadership.term)), to: transfer.target)
   }
 
-  /// Handles what every reply of a follower means, whatever it is about: the follower is there; and if it is the target
-  /// of the transfer, its log may be complete now.
+  /// Records a follower's reply for CheckQuorum. If the follower is the target of a transfer, this also sends it
+  /// TimeoutNow, provided that it has the entire log.
   ///
-  /// A reply of another term says neither. In a newer term the server follows another leader, or none.
+  /// A reply from any other term is ignored, because it does not show that the sender follows this leader.
   public mutating func receivedReply(
     of replyTerm: Term, from follower: ServerID, _ log: Log, into effects: inout Effects
   ) {
@@ -64,8 +68,11 @@ public struct Tenure: Hashable, Sendable {
 
   // MARK: Membership changes
 
-  /// Why a membership change is refused now, or nil: because of a transfer, for the reasons of lesson 5, or because the
-  /// learners that it asks for make no sense.
+  /// Returns the reason to refuse `change`, or nil if the leader can start it.
+  ///
+  /// Every change is refused during a transfer. Otherwise lesson 5's checks apply (`Leadership.refusal`), except that
+  /// `.setLearners` is `.unchanged` only if it names the current learners, and is refused with `.noVoterLeft` if it
+  /// would demote every voter.
   public func refusal(
     of change: MembershipChange, _ history: ConfigurationHistory, _ log: Log
   ) -> ChangeAnswer.Refusal? {
@@ -74,10 +81,11 @@ public struct Tenure: Hashable, Sendable {
 }
 
 extension Configuration {
-  /// The configuration with which a change begins that makes exactly these servers the learners.
+  /// Returns the first configuration of a change that replaces the set of learners with `learners`.
   ///
-  /// Learners decide nothing, so they come and go in one step. A voter that becomes a learner leaves its group: the old
-  /// group and the new one both have to agree, as in every change of the voters (§6).
+  /// Learners do not count toward a quorum, so adding or removing them takes a single step. Demoting a voter to a
+  /// learner changes the voters, so the result is then a joint configuration of the current and the remaining voters
+  /// (§6).
   public func changingLearners(to learners: ServerSet) -> Configuration {
     return hole("7.15", self)
   }

@@ -2,32 +2,33 @@ import Holes
 import LogReplication
 import Vocabulary
 
-/// How many bytes of a leader's log are not committed.
+/// Tracks the total size of the uncommitted entries in a leader's log.
 ///
-/// A leader that cannot commit, or commits more slowly than its clients propose, would fill its memory. The size is
-/// counted from the log: entries that are appended are added, and the same entries are subtracted when they are
-/// committed. So it is right whatever happened in between.
+/// Without a limit on this size, a leader that cannot commit, or that commits more slowly than clients propose, would
+/// run out of memory. The count is derived from the log itself: each entry's size is added when the entry is appended
+/// and subtracted when it is committed, so the count cannot drift.
 public struct UncommittedSize: Hashable, Sendable {
-  /// The number of bytes, as `Entry.size` counts them.
+  /// The sum of `Entry.size` over the uncommitted entries.
   public private(set) var bytes = 0
-  /// The entries after `committed` up to `last` are counted.
+  /// `bytes` covers the entries after `committed`, through `last`.
   private var committed: Index
   private var last: Index
 
-  /// The size for a leader whose log is this one.
+  /// Counts the uncommitted entries in a new leader's log.
   public init(_ log: Log) {
     committed = log.commitIndex
     last = log.commitIndex
     update(from: log)
   }
 
-  /// Counts what has been appended and committed since. A leader's log only grows, and it is not compacted beyond what
-  /// is committed.
+  /// Adds the entries appended, and subtracts the entries committed, since the last update. They are all still in
+  /// `log`, because a leader never truncates its log and compacts only committed entries.
   public mutating func update(from log: Log) {
     hole("7.6")
   }
 
-  /// Whether another command of `size` bytes may be appended. If all of the log is committed, any command may.
+  /// Returns whether `size` more bytes fit within `limit`. If nothing is uncommitted, a command of any size is
+  /// admitted.
   public func admits(_ size: Int, limit: Int) -> Bool {
     return hole("7.7", true)
   }

@@ -2,53 +2,53 @@ import Holes
 import Vocabulary
 
 extension Timer {
-  /// A follower asks its leader again when this timer runs out.
+  /// When this timer expires, a follower resends its unanswered ReadIndex requests.
   public static let readRetry = Timer("read retry")
 }
 
-/// The reads that clients have sent to a follower or a learner (thesis §6.4).
+/// The reads that are waiting at a follower or learner (thesis §6.4).
 ///
-/// The server asks its leader how far the log is committed, waits until it has applied that much, and answers from its
-/// own state. So every server takes its part of the reads.
+/// For each read, the server asks the leader for its commit index, called the read index. It waits until it has applied
+/// the log up to that index and then answers from its own state. This spreads the read load across all servers.
 public struct ForwardedReads: Hashable, Sendable {
   private struct Item: Hashable, Sendable {
     let read: PendingRead
-    /// The index that has to be applied, or nil as long as the leader has not replied.
+    /// The read index, or nil until the leader replies.
     var index: Index?
   }
 
   private var items: [Item] = []
 
-  /// No reads.
+  /// Creates an empty collection.
   public init() {}
 
-  /// The number of reads.
+  /// The number of waiting reads.
   public var count: Int { items.count }
 
-  /// Adds a read. A request that arrives twice is one read.
+  /// Adds a read, unless the same read is already waiting.
   public mutating func add(_ read: PendingRead) {
     if !items.contains(where: { $0.read == read }) { items.append(Item(read: read)) }
   }
 
-  /// Asks a leader about all reads whose index is not known. Questions and replies can be lost.
+  /// Sends `leader` a ReadIndex request for every read that has no read index yet. Requests and replies can be lost, so
+  /// the server calls this periodically.
   public func ask(_ leader: ServerID, in term: Term, into effects: inout Effects) {
     for item in items where item.index == nil {
       effects.send(.readIndex(ReadIndex(term: term, read: item.read.id)), to: leader)
     }
   }
 
-  /// Handles a leader's reply. If there are several about one read, the first one is enough.
+  /// Records the read index from a leader's reply. If several replies arrive for the same read, the first one counts.
   public mutating func receive(_ reply: ReadIndex.Reply) {
     hole("8.11")
   }
 
-  /// Removes the reads that can be answered by a state machine that has applied the log up to `applied`, and returns
-  /// them.
+  /// Removes and returns, in arrival order, the reads whose read index is known and is at most `applied`.
   public mutating func takeReady(applied: Index) -> [PendingRead] {
     return hole("8.12", [])
   }
 
-  /// Removes all reads, and returns them.
+  /// Removes and returns all reads.
   public mutating func removeAll() -> [PendingRead] {
     defer { items = [] }
     return items.map { $0.read }

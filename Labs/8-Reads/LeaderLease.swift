@@ -3,28 +3,29 @@ import LeaderElection
 import Vocabulary
 
 extension Timer {
-  /// A lease ends when its timer runs out. The next lease begins before that, so there are two timers.
+  /// The timer of the first lease and of every other lease after it. Consecutive leases overlap, so they alternate
+  /// between two timers.
   public static let firstLease = Timer("first lease")
-  /// The timer of every second lease.
+  /// The timer that alternates with `firstLease`.
   public static let secondLease = Timer("second lease")
 }
 
-/// A leader's lease: for how long no other server can lead (thesis §6.4.1).
+/// A leader lease: a period during which no other server can become leader (thesis §6.4.1).
 ///
-/// A follower that receives a heartbeat elects no other leader for the minimum election timeout (leader stickiness). So
-/// after a quorum has received heartbeats, this leader is the only one for that time, and needs to ask no server before
-/// it answers a read.
+/// A follower that receives a heartbeat does not vote for another server for the minimum election timeout (leader
+/// stickiness). Once a quorum has received heartbeats, no other leader can be elected during that time, so the leader
+/// can answer reads without contacting any other server.
 ///
-/// The time counts from the moment *before the heartbeats leave*: the followers' time begins when they receive them,
-/// and the leader does not know when that is. A reply that arrives late does not extend the lease. The leader's timer
-/// is shorter than the followers' by the percentage by which two clocks may differ.
+/// The lease starts *before the heartbeats are sent*. Each follower's timeout starts when it receives the heartbeat,
+/// and the leader only knows that this happens after sending. A late reply therefore does not extend the lease. To
+/// allow for clock drift, the lease is `settings.reads.clockDrift` percent shorter than the followers' timeout.
 public struct LeaderLease: Hashable, Sendable {
-  /// A lease whose timer runs.
+  /// A lease whose timer has not expired yet.
   private struct Lease: Hashable, Sendable {
     let timer: Timer
-    /// The number of the first heartbeat that was sent as the lease began.
+    /// The request number of the first heartbeat sent under this lease.
     let first: RequestNumber
-    /// The followers that have received such a heartbeat, or a later request.
+    /// The followers that have acknowledged request `first` or a later one.
     var followers: ServerSet = []
   }
 
@@ -32,39 +33,43 @@ public struct LeaderLease: Hashable, Sendable {
   private var isRevoked = false
   private let duration: Duration
 
-  /// No lease has begun.
+  /// Creates the lease state of a new leader, which has no lease yet.
   public init(_ settings: Settings) {
     duration = settings.election.minimumTimeout * (100 - settings.reads.clockDrift) / 100
   }
 
-  /// Begins a lease, before heartbeats are sent of which the first has this number. The effects of the heartbeats
-  /// follow. If both timers run, the older lease makes way.
+  /// Starts a lease and arms its timer for `duration`. Does nothing after `revoke()`.
+  ///
+  /// Call this just before sending a round of heartbeats; `first` is the request number of the first of them. The new
+  /// lease uses whichever of the two timers the latest lease does not use, and replaces any older lease on that timer.
   public mutating func begin(with first: RequestNumber, into effects: inout Effects) {
     hole("8.6")
   }
 
-  /// Notes that a follower has received the request of this number, and follows this leader.
+  /// Records that `follower` acknowledged request `number`. The reply counts toward every lease whose first heartbeat
+  /// is that request or an earlier one.
   public mutating func receivedReply(to number: RequestNumber, from follower: ServerID) {
     hole("8.8")
   }
 
-  /// Whether a quorum has received the heartbeats of a lease that has not ended.
+  /// Returns whether the leader and the followers that acknowledged any single unexpired lease form a quorum.
   ///
-  /// A leader that is no voter any more has no lease. It may have left a single voter, which is a quorum by itself: if
-  /// that one restarts, it leads at once, whatever it has promised.
+  /// A leader that is no longer a voter has no lease. Its removal may have left a single voter, which is a quorum by
+  /// itself and becomes leader immediately after a restart, regardless of leader stickiness.
   public func isValid(for leader: ServerID, in configuration: Configuration) -> Bool {
     guard configuration.voters.contains(leader) else { return false }
     return hole("8.7", false)
   }
 
-  /// Ends the lease of a timer that has run out.
+  /// Ends the lease whose timer has expired.
   public mutating func timerFired(_ timer: Timer) {
     leases.removeAll { $0.timer == timer }
   }
 
-  /// Ends all leases of this leadership, and begins no other: another server may be elected at any moment.
+  /// Ends all leases and prevents new ones for the rest of the term.
   ///
-  /// The leader has agreed to a transfer. Even if it gives the transfer up, its TimeoutNow may still be on the way.
+  /// Call this when the leader accepts a leadership transfer. From then on another server may be elected at any moment,
+  /// even if the transfer is aborted, because the TimeoutNow message may still be in flight.
   public mutating func revoke() {
     hole("8.9")
   }

@@ -1,18 +1,18 @@
 import Holes
 import Vocabulary
 
-/// Everything about reads that exists only while a server leads.
+/// The state that a server keeps for reads while it is the leader.
 public struct LeaderReads: Hashable, Sendable {
-  /// The term that it leads.
+  /// The term in which the server is the leader.
   public let term: Term
-  /// The leader's first entry.
+  /// The index of the first entry from the leader's term.
   private let first: Index
-  /// The rounds in which the leadership is confirmed.
+  /// The rounds of messages that confirm that the server is still the leader.
   public var rounds: ReadRounds
-  /// For how long it needs no confirmation.
+  /// The lease, during which reads need no confirmation.
   public var lease: LeaderLease
 
-  /// A leadership that begins, with an entry of its own at `first`.
+  /// Creates the state for a new leader whose first entry is at index `first`.
   public init(by leader: ServerID, in term: Term, first: Index, _ settings: Settings) {
     self.term = term
     self.first = first
@@ -20,10 +20,10 @@ public struct LeaderReads: Hashable, Sendable {
     lease = LeaderLease(settings)
   }
 
-  /// Whether everything that was ever committed is known to be, if the log is committed up to `commitIndex`.
+  /// Returns whether `commitIndex` is certain to cover every entry committed in earlier terms.
   ///
-  /// A new leader's log holds all committed entries, but the leader does not know how far they go. It knows when an
-  /// entry of its own is committed (§5.4.2, §8). Until then a read could return an old value.
+  /// A new leader's log contains all committed entries, but the leader does not know which entries those are until it
+  /// has committed the first entry from its own term (§5.4.2, §8). Before that, a read could return a stale value.
   public func knowsCommitted(_ commitIndex: Index) -> Bool {
     return hole("8.10", false)
   }

@@ -1,15 +1,15 @@
 import Vocabulary
 
-/// A read that has no answer yet.
+/// A read that has not been answered yet.
 public struct PendingRead: Hashable, Sendable {
-  /// Which call of which client it is.
+  /// The client and request number that identify the read.
   public let id: ReadID
-  /// The server that the client asked, and that will answer.
+  /// The server that received the read from the client and will answer it.
   public let server: ServerID
-  /// The command. Only that server needs it.
+  /// The read-only command. It is empty at a leader that only confirms the read for another server.
   public let command: [UInt8]
 
-  /// A read that `server` will answer.
+  /// Creates a read that `server` will answer.
   public init(_ id: ReadID, at server: ServerID, _ command: [UInt8] = []) {
     self.id = id
     self.server = server

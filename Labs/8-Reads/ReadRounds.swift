@@ -2,60 +2,64 @@ import Holes
 import LeaderElection
 import Vocabulary
 
-/// The rounds in which a leader has its leadership confirmed (thesis §6.4).
+/// The confirmation rounds in which a leader checks that it is still the leader before it answers reads (thesis §6.4).
 ///
-/// A leader can be deposed without knowing it. Then its state is old, and a read of it is wrong. So the leader asks the
-/// other voters whether they know a newer leader. If a quorum does not, there was none when the round began, and
-/// everything that had been committed up to then is in this leader's log.
+/// A leader may have been deposed without knowing it, in which case its state is stale. It therefore asks the other
+/// voters whether they know of a newer term. If a quorum does not, no newer leader existed when the round began, and
+/// this leader's log contains everything that had been committed by then.
 ///
-/// Reads share rounds. Those that arrive while a round is under way wait for the next one: a reply to a question that
-/// was sent before a read arrived says nothing about that read.
+/// One round confirms a whole batch of reads. Reads that arrive during a round wait for the next one, because a reply
+/// to a request that was sent before a read arrived proves nothing about that read.
 public struct ReadRounds: Hashable, Sendable {
   private let leader: ServerID
   private let term: Term
   /// The number of the latest round.
   private var number = RequestNumber.zero
-  /// The voters that know no newer leader, by their replies in this round.
+  /// The voters that have confirmed the leader in the latest round.
   private var supporters: ServerSet = []
-  /// The reads that the round under way is for. Without one there is none.
+  /// The reads that the current round will confirm. Empty if no round is in progress.
   private var asked: [PendingRead] = []
-  /// The reads that have arrived since.
+  /// The reads that are waiting for the next round.
   private var waiting: [PendingRead] = []
 
-  /// The leader of `term` has not asked yet.
+  /// Creates the state for the leader of `term`, before its first round.
   public init(by leader: ServerID, in term: Term) {
     self.leader = leader
     self.term = term
   }
 
-  /// All reads, in the order in which they arrived.
+  /// All unconfirmed reads, in arrival order.
   public var reads: [PendingRead] { asked + waiting }
 
-  /// The number of reads.
+  /// The number of unconfirmed reads.
   public var count: Int { asked.count + waiting.count }
 
-  /// Adds a read, for the next round. A request that arrives twice is one read.
+  /// Queues a read for the next round, unless the same read is already queued or in the current round.
   public mutating func add(_ read: PendingRead) {
     let isKnown = asked.contains(read) || waiting.contains(read)
     if !isKnown { waiting.append(read) }
   }
 
-  /// Begins the next round for all reads that wait. False, if none waits, or if a round is under way.
+  /// Starts a round for all waiting reads, with the next round number and no supporters.
+  ///
+  /// - Returns: Whether a round started. The result is false if a round is already in progress or no read is waiting.
   public mutating func begin() -> Bool {
     return hole("8.2", false)
   }
 
-  /// Asks all other voters that have not replied in the round under way, if there is one.
+  /// Sends ConfirmLeadership to every other voter that has not replied in the current round. Does nothing if no round
+  /// is in progress.
   public func ask(_ configuration: Configuration, into effects: inout Effects) {
     hole("8.3")
   }
 
-  /// Handles a reply. A reply of another term or in another round says nothing about this round.
+  /// Counts `voter` as a supporter if its reply matches both the leader's term and the latest round number.
   public mutating func receive(_ reply: ConfirmLeadership.Reply, from voter: ServerID) {
     hole("8.4")
   }
 
-  /// Ends the round, if its replies and the leader are a quorum, and returns its reads. Otherwise there are none.
+  /// Ends the current round and returns its reads if the supporters and the leader form a quorum. Otherwise returns an
+  /// empty array.
   public mutating func end(in configuration: Configuration) -> [PendingRead] {
     return hole("8.5", [])
   }

@@ -1,10 +1,10 @@
 import KeyValue
 
-/// A state machine that can execute some commands without changing its state.
+/// A state machine that can execute read-only commands without modifying its state.
 public protocol ReadableMachine: StateMachine {
-  /// The result of a command that only reads, or nil for any other command.
+  /// Returns the result of a read-only command, or nil for any other command.
   ///
-  /// It is the result that `apply` would give now. Whether a command only reads depends on the command, not on the
-  /// state.
+  /// The result must equal what `apply` would return in the current state. Whether a command is read-only must depend
+  /// only on the command, not on the state.
   func read(_ command: [UInt8]) -> [UInt8]?
 }

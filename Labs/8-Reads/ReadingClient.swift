@@ -1,13 +1,14 @@
 import KeyValue
 import Vocabulary
 
-/// A client that sends its reads to all members in turn, and everything else to the leader.
+/// A client that distributes reads round-robin across all members and sends every other request to the leader.
 ///
-/// Lesson 6's client is inside, and decides when to retry and which server to ask. This one sends the first attempt of
-/// a read to another server, the reader. If the reader redirects the client or does not respond, the read goes to the
-/// server that the client inside has chosen. So a read that fails elsewhere does not make the client forget its leader.
+/// It wraps lesson 6's `Client`, which decides when to retry and chooses a server for each attempt. The wrapper diverts
+/// the first attempt of each read to the next member, called the reader. If the reader redirects the client or does not
+/// respond, the read goes to the server that the wrapped client chose. A failed attempt at the reader thus never makes
+/// the wrapped client forget the leader.
 public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
-  /// A read that was sent to another server than the client inside has chosen.
+  /// A read that was sent to `reader` instead of the server that the wrapped client chose.
   private struct Detour: Hashable, Sendable {
     let read: Request
     let reader: ServerID
@@ -15,16 +16,16 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   }
 
   private var client: Client
-  /// The number of the latest read.
+  /// The request number of the latest read.
   private var number: UInt64 = 0
-  /// The latest read, until it goes to the chosen server.
+  /// The latest diverted read, or nil once a request has been sent to the chosen server instead.
   private var detour: Detour?
-  /// The readers that have not responded yet.
+  /// The readers that have not responded since they were last sent a read.
   private var silent: ServerSet = []
   private let consistency: ReadConsistency
   private let retry: ClosedRange<Duration>
 
-  /// A client of the service on these servers. Its reads are linearizable, unless told otherwise.
+  /// Creates a client for the cluster that consists of `servers`. Reads are linearizable by default.
   public init(
     of servers: ServerSet, _ settings: ServiceSettings = ServiceSettings(),
     consistency: ReadConsistency = .linearizable
@@ -34,13 +35,14 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     retry = settings.retry
   }
 
-  /// Calls the service for the user.
+  /// Submits a command on behalf of the user.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] {
     let effects = client.call(command)
     return directed(effects)
   }
 
-  /// Handles a server's response. To the client inside, the reader's response comes from the server that it has chosen.
+  /// Handles a server's response. A response from the reader is passed to the wrapped client as if it came from the
+  /// chosen server.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] {
     silent.remove(server)
     guard let detour, detour.read.number == response.number, detour.reader == server else {
@@ -50,19 +52,20 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     return directed(client.receive(response, from: detour.chosen))
   }
 
-  /// Handles the timeout of the retry timer.
+  /// Handles the expiry of the retry timer.
   public mutating func retryTimerFired() -> [ClientEffect] {
     if let detour { return end(detour) }
     return directed(client.retryTimerFired())
   }
 
-  /// The reader has no answer: sends the read to the chosen server.
+  /// Sends the read to the chosen server, after the reader has redirected the client or timed out.
   private mutating func end(_ detour: Detour) -> [ClientEffect] {
     self.detour = nil
     return [.armRetry(retry), .send(detour.read, to: detour.chosen)]
   }
 
-  /// The effects of the client inside, with its reads marked, and the first attempt of each sent to the next member.
+  /// Rewrites the wrapped client's effects: sets the consistency of every read, and diverts each read's first attempt
+  /// to the next member.
   private mutating func directed(_ effects: [ClientEffect]) -> [ClientEffect] {
     effects.flatMap { effect -> [ClientEffect] in
       guard case .send(let request, let server) = effect else { return [effect] }
@@ -75,8 +78,10 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     }
   }
 
-  /// Sends a read to the next member. If that one has not responded to its last read, the chosen server gets this one,
-  /// too: the client must not wait for a server that is down, and must find out when it is back.
+  /// Sends a read to the next member in the rotation.
+  ///
+  /// If that member never responded to its previous read, this read also goes to the chosen server. The client then
+  /// does not wait for a server that is down, but still notices when that server recovers.
   private mutating func begin(_ read: Request, chosen: ServerID) -> [ClientEffect] {
     let members = Array(client.members)
     let reader = members.isEmpty ? chosen : members[Int(read.number % UInt64(members.count))]

@@ -1,18 +1,18 @@
 import KeyValue
 import Vocabulary
 
-// Everything else is forwarded to the service inside.
+// These members forward to the wrapped service.
 
 extension ReadingServer {
-  /// The client that goes with the server.
+  /// The client type for this service.
   public typealias Client = ReadingClient<Machine>
 
-  /// Appends bytes to the log.
+  /// Appends raw bytes to the log.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     handle { service in service.propose(command) }
   }
 
-  /// Discards the log up to an entry, of which the state machine has taken a snapshot.
+  /// Discards the log through `index`, given a snapshot of the state machine at that index.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     handle { service in service.compact(through: index, data) }
   }
@@ -22,32 +22,32 @@ extension ReadingServer {
     handle { service in service.change(change) }
   }
 
-  /// Declares these servers to be the cluster, without a majority.
+  /// Forces the configuration to consist of `voters`, without the agreement of a majority.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) {
     handle { service in service.resetPeers(to: voters) }
   }
 
-  /// Converts the commands and the snapshot from a journal in format 1.
+  /// Upgrades the entries and the snapshot of a format 1 journal.
   public static func upgradeFormat1(
     _ state: PersistentState, settings: Settings
   ) throws(BootFailure) -> PersistentState {
     try ServiceServer<Machine, Server>.upgradeFormat1(state, settings: settings)
   }
 
-  /// The state machine is part of the server.
+  /// Always true: this server contains its own state machine.
   public static var holdsStateMachine: Bool { true }
-  /// Whether the server inside writes to its disk.
+  /// Whether the wrapped server writes to its disk.
   public static var writesToDisk: Bool { Server.writesToDisk }
-  /// The serialized replicated state, and the index of the last entry that was applied.
+  /// The index of the last applied entry, and the serialized replicated state at that index.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { service.stateMachineSnapshot }
-  /// What the server must not lose in a crash.
+  /// The state that must survive a crash.
   public var persistent: PersistentState { service.persistent }
-  /// What Figure 2 says about the server.
+  /// The server's Raft state, as defined in Figure 2.
   public var status: Status { service.status }
-  /// The position before the first entry that the server still holds.
+  /// The position just before the first entry that is still in the log.
   public var base: LogPosition { service.base }
-  /// The configuration that is in force.
+  /// The current configuration.
   public var configuration: Configuration { service.configuration }
-  /// The index of that configuration.
+  /// The log index of the current configuration.
   public var configurationIndex: Index { service.configurationIndex }
 }

@@ -5,20 +5,23 @@ import LeaderElection
 import Membership
 import Vocabulary
 
-/// Lesson 8's server: it answers commands that only read without an entry in the log (thesis §6.4).
+/// Lesson 8's server: it answers read-only commands without appending them to the log (thesis §6.4).
 ///
-/// The service inside handles all other commands, and the server inside the service elects leaders and replicates.
-/// This server adds the question whether it still leads (`ReadRounds`), the time in which it need not ask
-/// (`LeaderLease`), and reads at followers and learners (`ForwardedReads`). The server inside must have leader
-/// stickiness, on which a lease rests. Transfers must pass through this server, because they end the lease.
+/// It wraps a `ServiceServer`, which handles all other commands and in turn wraps the server that runs elections and
+/// replication. This layer adds leadership confirmation (`ReadRounds`), leases that make confirmation unnecessary
+/// (`LeaderLease`), and reads at followers and learners (`ForwardedReads`).
+///
+/// Leases are safe only if the innermost server implements leader stickiness and every leadership transfer goes through
+/// this layer, which revokes the lease.
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
-  /// The service inside.
+  /// The wrapped service.
   public private(set) var service: ServiceServer<Machine, Server>
-  /// Everything about reads that exists only while the server leads.
+  /// The leader's read state, or nil if this server is not the leader.
   private var leading: LeaderReads?
-  /// The reads for which the server asks its leader.
+  /// The reads that this server will answer after getting a read index from the leader.
   private var forwarded = ForwardedReads()
-  /// Whether the server may have received a heartbeat within the minimum election timeout, but before it restarted.
+  /// Whether the server restarted so recently that a leader's lease may still depend on a heartbeat that it
+  /// acknowledged before the crash.
   private var mayHavePromised = false
   private let id: ServerID
   private let settings: Settings
@@ -27,10 +30,11 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Starts a server.
   ///
-  /// A server that has been in a cluster before ignores candidates for the minimum election timeout. It may have
-  /// received a heartbeat right before it crashed, and that leader's lease may rest on it.
+  /// If the term on disk is not zero, the server ignores candidates until the `.stickiness` timer expires, after the
+  /// minimum election timeout. It may have acknowledged a heartbeat just before it crashed, and the leader's lease may
+  /// depend on that acknowledgment.
   ///
-  /// - Throws: `BootFailure`, if the disk or the state machine's snapshot cannot be read.
+  /// - Throws: `BootFailure` if the disk or the state machine's snapshot cannot be read.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ReadingServer, [Effect]) {
@@ -49,7 +53,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     self.settings = settings
   }
 
-  /// What the server shows of its cluster's membership.
+  /// The server's membership status. The server also counts as sticky while it ignores candidates after a restart.
   public var membership: MembershipStatus? {
     service.membership.map { status in
       MembershipStatus(
@@ -59,13 +63,13 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   // MARK: Events
 
-  /// Handles a message. The server inside handles it first: it adopts a newer term, whatever the message is.
+  /// Handles a message. The wrapped service gets it first, so that a newer term is adopted whatever the message type.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     guard admits(message) else { return [] }
     var effects = Effects(service.receive(message, from: sender))
     switch message {
     case .appendEntriesReply(let reply) where reply.term == leading?.term && reply.outcome != .refused:
-      // A refusal answers a request of an earlier leadership, whose number says nothing about this one.
+      // A refusal is a reply to a request from an earlier term, so its request number is meaningless in this term.
       leading?.lease.receivedReply(to: reply.number, from: sender)
     case .confirmLeadership(let question):
       effects.send(.confirmLeadershipReply(question.reply(in: service.status.term)), to: sender)
@@ -78,8 +82,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     return effects.list
   }
 
-  /// Whether the server handles a message at all. One whose service has failed takes no leadership over: it could not
-  /// serve clients.
+  /// Returns whether to process a message or drop it. A recently restarted server drops vote requests. A failed server
+  /// drops TimeoutNow, because it could not serve clients as leader.
   private func admits(_ message: Message) -> Bool {
     switch message {
     case .requestVote, .preVote: !mayHavePromised
@@ -88,8 +92,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     }
   }
 
-  /// Handles the timeout of a timer. With each heartbeat a lease begins, and voters that have not replied are asked
-  /// again.
+  /// Handles an expired timer. On each heartbeat, the leader starts a new lease if leases are enabled, and resends
+  /// ConfirmLeadership to the voters that have not replied.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     let requested = service.timerFired(timer)
     var effects = Effects()
@@ -119,7 +123,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     return effects.list
   }
 
-  /// Lets the service inside handle any other event.
+  /// Runs an operation on the wrapped service, and then advances any waiting reads.
   mutating func handle<Answer>(
     _ event: (inout ServiceServer<Machine, Server>) -> (Answer, [Effect])
   ) -> (Answer, [Effect]) {
@@ -129,7 +133,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     return (answer, effects.list)
   }
 
-  /// Does what follows from an event, whatever it was.
+  /// Runs after every event: detects leadership changes, advances the confirmation rounds, and answers the forwarded
+  /// reads that are ready.
   private mutating func advance(into effects: inout Effects) {
     if leading?.term != service.ledTerm { updateLeadership(into: &effects) }
     if leading?.rounds.count ?? 0 > 0 { advanceRounds(into: &effects) }
@@ -140,25 +145,28 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   // MARK: Reads
 
-  /// Whether a command is answered without an entry in the log.
+  /// Returns whether this server should handle a command as a read that bypasses the log.
   ///
-  /// It has to be one that only reads. Without a consistency the leader answers it so, unless its settings say that
-  /// reads go through the log. With a consistency every server does.
+  /// The command must be read-only. If the request specifies a consistency, any server handles it as a read. If not,
+  /// only the leader does, and only if `settings.reads.way` is not `.log`.
   private func isRead(_ command: [UInt8], _ consistency: ReadConsistency?) -> Bool {
     return hole("8.14", false)
   }
 
-  /// Handles a read: a stale one is answered at once, a leader's own is confirmed first, and any other server asks its
-  /// leader. Without a leader the client has to try another server. If as many reads wait here as
-  /// `settings.service.pendingRequests` says, the answer is `busy`. The first read that waits for a leader's reply
-  /// starts `.readRetry`, for a heartbeat interval.
+  /// Handles a client's read. The first case that applies decides:
+  /// - A stale read is answered immediately.
+  /// - If `settings.service.pendingRequests` reads are already waiting here, the answer is `.busy`.
+  /// - The leader passes the read to `confirm`.
+  /// - A server that knows no leader redirects the client.
+  /// - Any other server adds the read to `forwarded` and sends ReadIndex to the leader. If no other read was waiting,
+  ///   it also arms `.readRetry` for one heartbeat interval.
   private mutating func receiveRead(
     _ read: PendingRead, _ consistency: ReadConsistency?, into effects: inout Effects
   ) {
     hole("8.15")
   }
 
-  /// Answers a client from the state as it is.
+  /// Answers a read from the current local state. A failed server redirects the client instead.
   private func answer(_ read: PendingRead, into effects: inout Effects) {
     let result = service.failure == nil ? service.machine.read(read.command) : nil
     respond(result.map { .done($0) } ?? .redirected(to: service.status.role.followed), to: read, into: &effects)
@@ -169,13 +177,16 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     effects.respond(Response(to: read.id.number, answer, members: voters, asOf: index), to: read.id.client)
   }
 
-  // MARK: Leading
+  // MARK: Leader
 
-  /// Up to which index the log is committed. The service has applied as much.
+  /// The commit index. The service applies entries as soon as they are committed, so this is also the last applied
+  /// index.
   private var commitIndex: Index { service.replica.applied }
 
-  /// Begins and ends what exists only while the server leads. A new leader confirms the reads for which it was asking
-  /// the leader before it. Clients of a leader that is deposed have to try another server.
+  /// Discards or creates the leader's read state when leadership changes.
+  ///
+  /// A deposed leader redirects the clients whose reads were waiting for confirmation. A new leader takes over the
+  /// reads that it had forwarded as a follower and confirms them itself.
   private mutating func updateLeadership(into effects: inout Effects) {
     for read in leading?.rounds.reads ?? [] where read.server == id {
       respond(.redirected(to: service.status.role.followed), to: read, into: &effects)
@@ -186,7 +197,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     for read in forwarded.removeAll() { leading?.rounds.add(read) }
   }
 
-  /// Begins a lease, if the server sends heartbeats.
+  /// Starts a lease if the requested effects include heartbeats.
   private mutating func beginLease(with requested: [Effect], into effects: inout Effects) {
     for case .send(.appendEntries(let heartbeat), _) in requested {
       leading?.lease.begin(with: heartbeat.number, into: &effects)
@@ -194,43 +205,50 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     }
   }
 
-  /// Completes a read at once, if the lease allows it. Otherwise the read waits for a round.
+  /// Completes a read immediately if the leader knows what is committed and has a valid lease. Otherwise queues the
+  /// read for the next confirmation round.
   private mutating func confirm(_ read: PendingRead, into effects: inout Effects) {
     hole("8.16")
   }
 
-  /// Completes the reads that a quorum has confirmed, and begins the next round for those that wait. A server that is a
-  /// quorum by itself completes them in the same step.
+  /// Completes the reads that a quorum has confirmed, then starts a round for the waiting reads and sends its requests.
+  /// Does nothing until the leader knows what is committed.
+  ///
+  /// A leader that is a quorum by itself will receive no replies, so it completes the new round in the same call.
   private mutating func advanceRounds(into effects: inout Effects) {
     hole("8.17")
   }
 
-  /// Answers a client of this server, or tells the server that asked up to which index it has to apply the log.
+  /// Finishes a confirmed read: answers the client if it is this server's own, and otherwise sends the read index to
+  /// the server that forwarded the read.
   private func complete(_ read: PendingRead, into effects: inout Effects) {
     guard read.server != id else { return answer(read, into: &effects) }
     let reply = ReadIndex.Reply(term: service.status.term, read: read.id, index: commitIndex)
     effects.send(.readIndexReply(reply), to: read.server)
   }
 
-  /// Handles another server's question about a read, if this server leads. The read is confirmed like one of its own.
+  /// Handles a ReadIndex request. A leader confirms the read like one from its own client; other servers ignore it.
   private mutating func receiveReadIndex(
     _ question: ReadIndex, from server: ServerID, into effects: inout Effects
   ) {
-    // The term of a leadership that is over does not change this: what matters is whether the server leads now.
+    // The request may be from an earlier term. That is harmless, because only the current leadership is confirmed.
     if leading != nil { confirm(PendingRead(question.read, at: server), into: &effects) }
   }
 
-  // MARK: Following
+  // MARK: Follower
 
-  /// Asks the leader again about all reads whose index is not known, as long as there are reads: the question or the
-  /// reply may have been lost, or there is another leader.
+  /// Resends ReadIndex for every read that has no read index yet, in case a message was lost or the leader has changed.
+  ///
+  /// Does nothing if no forwarded read is waiting. Otherwise it rearms `.readRetry` for one heartbeat interval, even if
+  /// no leader is known.
   private func askLeader(into effects: inout Effects) {
     hole("8.18")
   }
 }
 
 extension ReadingServer: LeadershipTransferring {
-  /// Handles an administrator's request to transfer the leadership. From then on there is no lease.
+  /// Handles an administrator's request to transfer leadership. If the transfer is accepted, the lease is revoked for
+  /// the rest of the term.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     let (answer, effects) = handle { service in service.handle { server in server.transferLeadership(to: target) } }
     hole("8.19")

@@ -2,7 +2,7 @@ import Holes
 import KeyValue
 
 extension Store: ReadableMachine {
-  /// The result of a get.
+  /// Returns the encoded result of a `.get`, or nil for any other command or for malformed bytes.
   public func read(_ command: [UInt8]) -> [UInt8]? {
     return hole("8.1", nil)
   }

@@ -205,8 +205,8 @@ extension RunPlayer: Playable {
       ("s", isAtEnd ? "first event" : "last event"), ("q", "quit"),
     ]
     let faults = [
-      ("1-\(min(9, run.servers))", "crash"), ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "halt"),
-      ("p", "write"), (":", "command"),
+      ("1-\(min(9, run.servers))", "crash"), ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "stall"),
+      ("p", "send"), (":", "command"),
     ]
     return [Line(keys: moves), Line(keys: faults)]
   }

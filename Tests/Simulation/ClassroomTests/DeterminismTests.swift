@@ -12,7 +12,7 @@ import Vocabulary
 @Suite("Determinism")
 struct DeterminismTests {
   private static let recorded: [UInt64: String] = [
-    1: "328fad09d412e2d2", 2: "81008a595eb03bbd", 3: "0f35413c61d309b8",
+    1: "99d7def4cbf5d0b6", 2: "5a641bcd5a0181e5", 3: "bf45d0eddef7a646",
   ]
   private static let isUpdating = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1"
 

@@ -24,7 +24,7 @@ struct HandoutTests {
     let paths = Set(try handout().files.map(\.path))
     for path in [
       "Package.swift", "README.md", ".gitignore", ".swift-format", "Labs/1-LeaderElection/Election.swift",
-      "Labs/6-KeyValue/README.md", "Notes/6-key-value-service.md", "Tests/LabSuite/Ledger.swift",
+      "Labs/6-KeyValue/README.md", "Notes/6-key-value-service.md", "Tests/LabSuite/Lab.swift",
       "Tests/1-LeaderElection/Votes.swift", "Sources/CourseTools/lab/main.swift",
       "Sources/Visualization/demo/main.swift",
       "Sources/Analysis/history/main.swift", "Sources/Support/Holes/Hole.swift", "Sources/2-LogReplication/Log.swift",

@@ -60,8 +60,8 @@ struct GradingPlanTests {
   @Test(
     "an option that has changed is named",
     arguments: [
-      ("--seeds 9", "another --seeds"), ("--time-limit 60", "another --time-limit"), ("--parts", "another --parts"),
-      ("--own-seeds", "another --own-seeds"),
+      ("--seeds 9", "different --seeds"), ("--time-limit 60", "different --time-limit"), ("--parts", "different --parts"),
+      ("--own-seeds", "different --own-seeds"),
     ])
   func namesDifferences(option: String, words: String) throws {
     let line = "a --output b --labs 1 --seed-base 7"
