@@ -5,9 +5,9 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("A cluster and its disks", .serialized)
+@Suite("Cluster storage", .serialized)
 struct DiskTests {
-  @Test("a command is acknowledged when a majority has synced it, and not before", arguments: [1, 3])
+  @Test("a command is acknowledged only after a majority has synced it", arguments: [1, 3])
   func durability(count: Int) throws {
     let disks = (1...count).map { _ in WatchedDisk() }
     let cluster = try TestCluster(of: count, on: disks.map { $0.calls })
@@ -16,28 +16,32 @@ struct DiskTests {
       let before = disks.map { $0.syncs }
       #expect(try cluster.reply(to: "SET a \(number)", of: client) == "+OK")
       let synced = zip(disks, before).count { $0.syncs > $1 && !$0.isDirty }
-      try #require(synced > count / 2, "\(synced) of \(count) servers have synced command \(number)")
+      try #require(
+        synced > count / 2, "Expected a majority to sync command \(number), but only \(synced) of \(count) servers did."
+      )
     }
   }
 
-  @Test("a leader's entries travel before its own sync, but not what they say of it")
+  @Test("a leader sends entries before its own sync, but not a commit index that covers them")
   func entriesAhead() throws {
     // A leader without other voters commits an entry at once. A learner must not apply it before it is on a disk.
     let configuration = Configuration(groups: [[1]], learners: [2])
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: NodePlan.settings, from: DiskImage())
     let hosted = HostedServer(of: 0, server, effects)
-    #expect(hosted.takeEffects().early.isEmpty, "the term is not on the disk yet")
+    #expect(hosted.takeEffects().early.isEmpty, "Expected no early sends before the term is durable.")
     hosted.synced()
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
     hosted.handleRequests()
     let schedule = hosted.takeEffects()
     #expect(schedule.early.count == 1)
     let others = schedule.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
-    #expect(others.count == 1, "the second request says that the first entry is committed")
+    #expect(
+      others.count == 1,
+      "Expected the second request to wait for the sync, because it reports the first entry as committed.")
   }
 
-  @Test("a server whose disk is full stops, and says so; with room again it goes on")
+  @Test("a server stops with an error when its disk is full, and can restart once space is freed")
   func fullDisk() throws {
     let disks = (1...3).map { _ in WatchedDisk() }
     let cluster = try TestCluster(of: 3, on: disks.map { $0.calls })
@@ -47,7 +51,7 @@ struct DiskTests {
     let failure = try #require(throws: ClusterFailure.self) {
       // The other two may commit the command before S3 receives it.
       _ = try cluster.reply(to: "SET a 2", of: client)
-      try cluster.run(until: { false }, "S3 stops")
+      try cluster.run(until: { false }, "S3 to stop")
     }
     #expect(failure.description.contains("stopping after a disk error: cannot write to"))
     #expect(failure.description.contains("Free some disk space"))
@@ -58,7 +62,7 @@ struct DiskTests {
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "3")
   }
 
-  @Test("a server that has lost its disk is not listened to, and one with a new number takes its place")
+  @Test("a server that has lost its disk is rejected and can be replaced by a server with a new ID")
   func lostDisk() throws {
     let cluster = try TestCluster(of: 3)
     let client = try cluster.connect(to: 1)
@@ -70,7 +74,7 @@ struct DiskTests {
       try cluster.start(id)
     }
     try cluster.start(2)
-    #expect(try cluster.reasonToStop(of: 2).contains("knows it with another data folder"))
+    #expect(try cluster.reasonToStop(of: 2).contains("recorded a different data folder for S2"))
     #expect(cluster.notes.contains { $0.contains("S2 has a different data folder than before") })
     let other = try cluster.connect(to: 3)
     #expect(try cluster.reply(to: "SET a 2", of: other) == "+OK")
@@ -80,11 +84,11 @@ struct DiskTests {
     try cluster.join(2)
     #expect(try cluster.reasonToStop(of: 2).contains("an unused --id"))
     try cluster.join(4)
-    try cluster.run(until: { cluster.nodes[cluster.leader ?? 1]?.network.knows(4) == true }, "S4 connects")
+    try cluster.run(until: { cluster.nodes[cluster.leader ?? 1]?.network.knows(4) == true }, "S4 to connect")
     #expect(try cluster.reply(to: "RAFT ADD 4", of: other) == "done, the voters are {S1, S3, S4}")
   }
 
-  @Test("a process of another cluster, and one that looks for another server, are refused")
+  @Test("a connection with the wrong cluster name or receiver ID is rejected")
   func refusedProcesses() throws {
     let cluster = try TestCluster(of: 2)
     try cluster.run(until: { cluster.leader != nil }, "a leader")
@@ -101,11 +105,11 @@ struct DiskTests {
           connection.flush()
           connection.receive(limit: 1 << 20)
           return !connection.isOpen
-        }, "the connection is closed")
+        }, "the connection to close")
       #expect(cluster.notes.last?.contains(reason) == true)
     }
     _ = try cluster.reply(to: "*x", of: cluster.connect(to: 1))
-    try cluster.run(until: { cluster.nodes[1]?.clients.count == 0 }, "the Redis client's connection is closed")
+    try cluster.run(until: { cluster.nodes[1]?.clients.count == 0 }, "the Redis client's connection to close")
     #expect(cluster.nodes[1]?.status.text.contains("refused_connections:3\r\n") == true)
   }
 }

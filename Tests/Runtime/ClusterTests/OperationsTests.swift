@@ -56,7 +56,7 @@ struct OperationsTests {
     #expect(try cluster.ask(3, "GET a") == "precious")
   }
 
-  @Test("a server with another cluster's log is refused, although the names and the founders' ids are the same")
+  @Test("a server with another cluster's log is rejected even if the cluster names and founder IDs match")
   func foreignLog() throws {
     let (cluster, other) = (try makeCluster(of: 2), try makeCluster(of: 2))
     #expect(try cluster.ask(1, "SET a own") == "+OK")
@@ -70,7 +70,7 @@ struct OperationsTests {
     #expect(try cluster.ask(2, "GET a") == "own")
   }
 
-  @Test("a second cluster that new servers have founded does not touch the first one")
+  @Test("a second cluster founded by new servers does not affect the first")
   func secondFounding() throws {
     let cluster = try makeCluster(of: 1)
     #expect(try cluster.ask(1, "SET a precious") == "+OK")
@@ -83,7 +83,7 @@ struct OperationsTests {
     #expect(try cluster.ask(1, "GET a") == "precious")
   }
 
-  @Test("a greeting that is read after its sender has founded another cluster does not unite the two")
+  @Test("a stale greeting from a server that has since founded another cluster does not merge the clusters")
   func lateGreeting() {
     var old = ClusterIdentity(founders: [1], folders: [1: 11], isEstablished: true)
     var new = ClusterIdentity(founders: [1, 2, 3], folders: [2: 22, 3: 33])
@@ -92,17 +92,17 @@ struct OperationsTests {
     #expect(old.verdict(of: 1, on: 2, with: new) != .accept && new.verdict(of: 2, on: 1, with: old) != .accept)
   }
 
-  @Test("founders that were started with --join by mistake can be started again without it")
+  @Test("founders that were started with --join by mistake can be restarted without it")
   func mistakenJoin() throws {
     let cluster = try makeCluster(of: 2, starts: false)
     for id in cluster.servers { try cluster.join(id) }
-    try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "they meet")
+    try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "the servers to connect")
     for id in cluster.servers { cluster.kill(id) }
     for id in cluster.servers { try cluster.start(id) }
     #expect(try cluster.ask(1, "SET a 1") == "+OK")
   }
 
-  @Test("learned addresses survive a restart, and a member without one is logged")
+  @Test("learned addresses survive a restart, and a missing address is logged")
   func addresses() throws {
     let cluster = try makeCluster(of: 1)
     for id in [2, 3] as ServerSet { try cluster.start(id, naming: [1, id]) { $0.isJoining = true } }
@@ -112,12 +112,12 @@ struct OperationsTests {
     for id in [2, 3] as ServerSet { try cluster.start(id, naming: [id]) }
     #expect(try cluster.ask(3, "GET a") == "1")
     cluster.kill(3)
-    try cluster.run(until: { cluster.leader == nil }, "S2 does not lead")
+    try cluster.run(until: { cluster.leader == nil }, "the cluster to have no leader")
     try cluster.run(until: { try cluster.ask(2, "RAFT RESET 2 9") == "OK" }, "a reset")
     try cluster.awaitNote("S2 has no address for S9")
   }
 
-  @Test("a server that was rolled back stops when a peer knows better")
+  @Test("a server whose folder was rolled back stops when a peer detects the rollback")
   func rollback() throws {
     let cluster = try makeCluster(of: 2)
     #expect(try cluster.ask(1, "SET a old") == "+OK")
@@ -126,7 +126,7 @@ struct OperationsTests {
     try backUp(follower, of: cluster)
     #expect(try cluster.ask(1, "SET a new") == "+OK")
     // The leader saves what it has seen, and still knows it after a restart.
-    try cluster.run(until: { cluster.nodes[leader]?.registry.deadline == nil }, "the record is saved")
+    try cluster.run(until: { cluster.nodes[leader]?.registry.deadline == nil }, "the folder record to be saved")
     for id in cluster.servers { cluster.kill(id) }
     try restore(follower, of: cluster, inPlace: true)
     for id in cluster.servers { try cluster.start(id) }
@@ -137,7 +137,7 @@ struct OperationsTests {
     #expect(failure?.description.contains("its folder is out of date") == true)
   }
 
-  @Test("a restored copy does not help a server win that lacks an acknowledged write")
+  @Test("a server restored from a backup does not help elect a candidate that lacks an acknowledged write")
   func quarantine() throws {
     let cluster = try makeCluster(of: 3)
     #expect(try cluster.ask(1, "SET a old") == "+OK")
@@ -160,7 +160,7 @@ struct OperationsTests {
     #expect(cluster.leader == nil)
     // Having met the former leader, it does not support the stale server either.
     try cluster.start(leader)
-    try cluster.run(until: { cluster.nodes[restored]?.servers[0].quarantine?.floor != nil }, "the logs are compared")
+    try cluster.run(until: { cluster.nodes[restored]?.servers[0].quarantine?.floor != nil }, "the logs to be compared")
     cluster.kill(leader)
     try run(cluster, turns: 300)
     #expect(cluster.leader == nil)
@@ -169,7 +169,7 @@ struct OperationsTests {
     try cluster.awaitNote("\(restored) has left quarantine")
   }
 
-  @Test("the documented procedures: back up, replace a server, and restore a cluster from one backup")
+  @Test("the documented procedures for backup, server replacement and cluster restore work")
   func procedures() throws {
     let cluster = try makeCluster(of: 3)
     #expect(try cluster.ask(1, "SET a saved") == "+OK")
@@ -199,16 +199,16 @@ struct OperationsTests {
     // Servers of the old cluster that come back cannot undo that, even one that the backup has never heard of.
     for id in [2, 4] as ServerSet {
       try cluster.start(id, naming: [1, 2, 4])
-      #expect(try cluster.reasonToStop(of: id).contains("the cluster was reset without it"))
+      #expect(try cluster.reasonToStop(of: id).contains("\(id) was excluded when the cluster was reset"))
     }
     #expect(try cluster.ask(1, "GET a") == "restored")
   }
 
-  @Test("a local cluster tells new servers from lost ones")
+  @Test("a local cluster distinguishes new servers from servers that have lost their data")
   func localFolders() throws {
     let cluster = try makeCluster(of: 3)
     let root = cluster.folder(of: 1).deletingLastPathComponent()
-    #expect(!LocalFolders(in: root).isNew(4), "without data, all servers are founders")
+    #expect(!LocalFolders(in: root).isNew(4), "Expected every server to be a founder while the cluster has no data.")
     #expect(try cluster.ask(1, "SET a 1") == "+OK")
     try cluster.destroy(3)
     let folders = LocalFolders(in: root)

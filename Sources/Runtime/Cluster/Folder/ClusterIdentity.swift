@@ -39,7 +39,7 @@ package struct ClusterIdentity: Hashable, Sendable {
   func verdict(of server: ServerID, on peer: ServerID, with other: ClusterIdentity) -> Verdict {
     if isEstablished, other.isEstablished {
       guard hasSameFounding(as: other) else {
-        return .refuse("the log of \(peer) belongs to another cluster; only a server with a new folder can join")
+        return .refuse("the log of \(peer) belongs to another cluster; a joining server needs an empty data folder")
       }
       if let verdict = resetVerdict(of: server, on: peer, with: other.reset) { return verdict }
     } else if !isEstablished, !other.isEstablished, !founders.isEmpty, !other.founders.isEmpty,
@@ -51,7 +51,8 @@ package struct ClusterIdentity: Hashable, Sendable {
     }
     // If only one side is established, its folder numbers are authoritative.
     if other.isEstablished || !isEstablished, let known = other.folders[server], known != folders[server] {
-      return .stop("\(peer) knows it with another data folder, so its votes and entries are lost")
+      return .stop(
+        "\(peer) recorded a different data folder for \(server), so \(server) has lost its votes and entries")
     }
     if isEstablished || !other.isEstablished, let known = folders[peer], known != other.folders[peer] {
       return .refuse(
@@ -67,10 +68,10 @@ package struct ClusterIdentity: Hashable, Sendable {
 
   private func resetVerdict(of server: ServerID, on peer: ServerID, with other: Reset) -> Verdict? {
     if reset.time > other.time, !reset.survivors.contains(peer) {
-      return .refuse("the cluster was reset without \(peer), whose log may conflict with it")
+      return .refuse("\(peer) was excluded when the cluster was reset, so its log may conflict with the cluster's log")
     }
     if reset.time < other.time, !other.survivors.contains(server) {
-      return .stop("the cluster was reset without it, and its log may conflict with the cluster's")
+      return .stop("\(server) was excluded when the cluster was reset, so its log may conflict with the cluster's log")
     }
     return nil
   }

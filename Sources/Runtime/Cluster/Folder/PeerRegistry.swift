@@ -68,8 +68,8 @@ final class PeerRegistry {
     for (log, watermark) in zip(initialLogs, greeting.watermarks) where reports[peer] == nil && !log.reaches(watermark)
     {
       throw stop(
-        "its folder is out of date, as after restoring an old backup: \(peer) has seen it reach \(watermark), "
-          + "but it ends at index \(log.last.index) in term \(log.term)")
+        "its folder is out of date, possibly because an old backup was restored: \(peer) recorded that "
+          + "\(plan.id) had reached \(watermark), but the log ends at index \(log.last.index) in term \(log.term)")
     }
     reports[peer] = greeting.logs
     try update(peer, to: greeting.identity)
