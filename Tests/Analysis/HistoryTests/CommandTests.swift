@@ -10,7 +10,7 @@ struct CommandTests {
   private let good = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n"
   private let bad = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t1\n"
 
-  @Test("options and files may stand in any order")
+  @Test("options and files may appear in any order")
   func understands() throws {
     let words = ["a", "--whole", "--page", "p", "b", "--timeline", "--seconds", "3", "--mebibytes=64"]
     let options = Options(paths: ["a", "b"], whole: true, timeline: true, page: "p", seconds: 3, mebibytes: 64)
@@ -19,7 +19,7 @@ struct CommandTests {
   }
 
   @Test(
-    "other options are refused in one line that says what is accepted",
+    "invalid arguments produce a one-line usage error",
     arguments: [
       ("", "history needs a file or a folder"), ("--whole", "history needs a file or a folder"),
       (
@@ -39,7 +39,7 @@ struct CommandTests {
     #expect(!problem.message.contains("\n"))
   }
 
-  @Test("a folder stands for the files in it, in the order of their names")
+  @Test("a folder expands to its files, sorted by name")
   func findsFiles() throws {
     try withFolder(of: ["b.log": "", "a.log": "", ".hidden": ""]) { folder in
       let files = try Files.named(by: [folder, folder + "/b.log", folder + "/"])
@@ -47,7 +47,7 @@ struct CommandTests {
     }
   }
 
-  @Test("the folder of a Jepsen run stands for its most precise history file")
+  @Test("a Jepsen run folder expands to its most precise history file")
   func findsHistoryOfRun() throws {
     let names = ["history.edn", "history.txt", "jepsen.log"]
     for skipped in names.indices {
@@ -72,7 +72,7 @@ struct CommandTests {
     }
   }
 
-  @Test("a missing file or folder is named")
+  @Test("missing files, unreadable files and empty folders are reported")
   func missesFiles() throws {
     try withFolder(of: [:]) { folder in
       let empty = try #require(throws: CommandError.self) { try Files.named(by: [folder]) }
@@ -84,7 +84,7 @@ struct CommandTests {
     }
   }
 
-  @Test("a mistake in a file is named with file and line")
+  @Test("a parse error includes the file and line")
   func namesPlaces() throws {
     try withFolder(of: ["a.log": good + "INFO  jepsen.util - 0"]) { folder in
       let problem = try #require(throws: CommandError.self) { try Files.history(in: folder + "/a.log") }
@@ -102,7 +102,7 @@ struct CommandTests {
     return (code.rawValue, printed.results.lines.map(String.init), printed.notes.lines.map(String.init))
   }
 
-  @Test("with --format json the output is one document")
+  @Test("--format json prints a single JSON document")
   func writesJSON() throws {
     try withFolder(of: ["good": good, "bad": bad, "none": ""]) { folder in
       let result = run(["good", "bad", "none"].map { "\(folder)/\($0)" } + ["--format", "json"])
@@ -119,7 +119,7 @@ struct CommandTests {
   }
 
   @Test(
-    "the exit code is 0 if all is linearizable, 1 if not, and 70 if a file cannot be read",
+    "the exit code is 0 if all histories are linearizable, 1 if not, and 70 if a file is unreadable",
     arguments: [(["good"], 0), (["good", "bad"], 1), (["bad", "none"], 70), (["none", "good"], 70)])
   func exits(names: [String], code: Int) throws {
     try withFolder(of: ["good": good, "bad": bad, "none": ""]) { folder in
@@ -131,7 +131,7 @@ struct CommandTests {
     #expect(run(["no such file"]).code == 70)
   }
 
-  @Test("a violation is drawn if it is the only history, or with --timeline; several are counted")
+  @Test("a timeline is printed for a single history or with --timeline, and a summary for several histories")
   func draws() throws {
     try withFolder(of: ["good": good, "bad": bad]) { folder in
       #expect(run(["\(folder)/good"]).said.count == 1)
@@ -144,7 +144,7 @@ struct CommandTests {
     }
   }
 
-  @Test("a page is written for each violation, into a folder that is made")
+  @Test("--page creates the folder and writes one page per violation")
   func writesPages() throws {
     try withFolder(of: ["good": good, "bad.log": bad]) { folder in
       let result = run([folder, "--page", folder + "/pages/here"])
@@ -157,13 +157,13 @@ struct CommandTests {
     }
   }
 
-  @Test("pages of files with the same name do not meet")
+  @Test("files with the same name get distinct page names")
   func namesPages() {
     let names = Report.pageNames(for: ["a/x.log", "b/x.log", "x-2.txt", "run.1.log", "y"])
     #expect(names == ["x.html", "x-2.html", "x-2-2.html", "run.1.html", "y.html"])
   }
 
-  @Test("a line shows name, verdict, number of operations, and time")
+  @Test("a report line shows the name, verdict, operation count and time")
   func reports() throws {
     let judgement = Judgement(try RecordedHistory(Array(bad.utf8)), Options())
     let line = Report.line(about: "a.log", judgement, width: 8)
@@ -174,7 +174,7 @@ struct CommandTests {
         "C0's read → 1 is impossible as the first operation: the register holds nothing.") == true)
   }
 
-  @Test("a verdict that is not known comes with the reason")
+  @Test("an unknown verdict includes the reason")
   func knowsItsBounds() throws {
     var options = Options()
     options.mebibytes = 1

@@ -113,7 +113,7 @@ struct FormatTests {
     #expect(judgement.verdict == .linearizable && judgement.notes.first?.contains("no client operations") == true)
   }
 
-  @Test("signs of truncation and concatenation are noted")
+  @Test("signs of truncation or concatenation produce a note")
   func notesDamage() throws {
     let events = operation("write", "12") + operation("read", "12")
     #expect(try judge(String(Format.columns.text(events).dropLast(2))).notes.first?.contains("line 4 has no") == true)

@@ -25,12 +25,12 @@ struct KeyValueTests {
   private func history(_ lines: String...) throws -> History<KeyValueModel> {
     let text = lines.map { "{\($0)}\n" }.joined()
     guard case .keyValue(let history) = try RecordedHistory(Array(text.utf8)).workload else {
-      throw LineError("it was taken for another format")
+      throw LineError("expected a key-value history, but another workload was detected")
     }
     return history
   }
 
-  @Test("the keys of a map may stand in any order, with others among them")
+  @Test("map keys may appear in any order, and unknown keys are ignored")
   func reads() throws {
     let history = try history(
       #":process 0, :type :invoke, :f :append, :key "x", :value "1""#,
@@ -43,7 +43,7 @@ struct KeyValueTests {
       ])
   }
 
-  @Test("texts have escapes")
+  @Test("escape sequences in strings are decoded")
   func readsEscapes() throws {
     let history = try history(
       #":process 0 :type :invoke :f :put :key "a\"b\\c" :value "\n\t\r\b\f\u00e9\uD83D\uDE00é""#)
@@ -51,7 +51,7 @@ struct KeyValueTests {
     #expect(history.operations.first?.input == .put("a\"b\\c", value))
   }
 
-  @Test("texts that look the same are others if their bytes are, and a report shows it")
+  @Test("strings are compared by bytes, and the report shows invisible differences")
   func comparesBytes() throws {
     let history = try history(
       #":process 0 :type :invoke :f :put :key "é" :value "\u00e9""#,
@@ -65,7 +65,7 @@ struct KeyValueTests {
     #expect(found.description.contains(#"é is "é""#))
   }
 
-  @Test("nothing is the same as a key that is missing")
+  @Test("an empty string is equivalent to a missing key")
   func readsNothing() throws {
     let history = try history(
       #":process 0 :type :invoke :f :put :key "x" :value """#, #":process 0 :type :ok :f :put :key "x" :value """#,

@@ -2,7 +2,7 @@ import Testing
 
 @testable import history
 
-@Suite("Files that get no verdict")
+@Suite("Invalid history files")
 struct RefusalTests {
   private static let map = ":process 0 :type :invoke :f :put :key \"x\""
 
@@ -69,12 +69,12 @@ struct RefusalTests {
     #expect(!unreadable.message.contains("\n"))
   }
 
-  @Test("unbounded nesting doesn't overflow the stack", arguments: ["[", "{", "#_", "#a "])
+  @Test("deep nesting doesn't overflow the stack", arguments: ["[", "{", "#_", "#a "])
   func refusesNesting(opening: String) throws {
     #expect(try refusal(of: "{:value " + String(repeating: opening, count: 100_000)).line == 1)
   }
 
-  @Test("bytes that aren't text are refused", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0x80]])
+  @Test("invalid UTF-8 is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0x80]])
   func refusesBytes(bytes: [UInt8]) throws {
     let unreadable = try #require(throws: Unreadable.self) { try RecordedHistory(Array("{}\n".utf8) + bytes) }
     #expect(unreadable.line == 2 && unreadable.message.contains("not UTF-8"))
@@ -98,7 +98,7 @@ struct RefusalTests {
     }
   }
 
-  @Test("a log of several runs is refused")
+  @Test("a log that contains several runs is rejected")
   func refusesSecondRun() throws {
     let run = "INFO  jepsen.core - Running test:\n" + Format.oldLog.text(operation("write", "1"))
     #expect(try refusal(of: run + run).message.contains("second run, from line 4"))

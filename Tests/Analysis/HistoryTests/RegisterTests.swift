@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Register semantics")
 struct RegisterTests {
-  @Test("a failed :cas did not take place, unless --strict-cas makes it an observation", arguments: Format.allCases)
+  @Test("a failed :cas is ignored, unless --strict-cas treats it as an observation", arguments: Format.allCases)
   func failedCAS(format: Format) throws {
     let strictVerdicts: [(String, Judgement.Verdict)] = [
       ("", .notLinearizable), (" | nil", .notLinearizable), (" | :timeout", .linearizable),
@@ -19,7 +19,7 @@ struct RegisterTests {
     }
   }
 
-  @Test("--strict-cas understands errors that are printed without quotes, or in place of the value")
+  @Test("--strict-cas recognizes errors that are unquoted or printed in place of the value")
   func failedCASInColumns() throws {
     let start = operation("write", "1") + ["0 :invoke :cas [1 2]"]
     let refused = Format.columns.text(start + ["0 :fail :cas [1 2] | [:precondition-failed had \"3 (sic]"])
@@ -47,7 +47,7 @@ struct RegisterTests {
     #expect(try judge(text, "--ignore-nil-reads").verdict == .linearizable)
   }
 
-  @Test("a verdict that depends on the initial value says so", arguments: Format.allCases, ["0", "5"])
+  @Test("a verdict that depends on the initial value includes a note", arguments: Format.allCases, ["0", "5"])
   func initialValue(format: Format, value: String) throws {
     let text = format.text(operation("read", value) + operation("cas", "[\(value) 1]"))
     let judgement = try judge(text)

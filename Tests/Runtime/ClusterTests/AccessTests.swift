@@ -12,7 +12,7 @@ struct AccessTests {
     try TestCluster(of: count, clock: TestClock(), tick: .milliseconds(5)) { $0.password = password }
   }
 
-  @Test("HMAC-SHA256 gives the results of RFC 4231, cases 2 and 6")
+  @Test("HMAC-SHA256 matches test cases 2 and 6 of RFC 4231")
   func hmac() {
     let short = SHA256.hmac(of: Array("what do ya want for nothing?".utf8), key: Array("Jefe".utf8))
     #expect(short.starts(with: [0x5B, 0xDC, 0xC1, 0x46, 0xBF, 0x60, 0x75, 0x4E]))
@@ -21,7 +21,7 @@ struct AccessTests {
     #expect(long.starts(with: [0x60, 0xE4, 0x31, 0x59, 0x1E, 0xE0, 0xB6, 0x7F]))
   }
 
-  @Test("a handshake does not reveal the password, and its frames are of no use a second time")
+  @Test("a handshake does not reveal the password, and its proof cannot be replayed or reflected")
   func handshake() throws {
     let password = try Password("open sesame")
     var dialer = Handshake(as: .dialer, acceptor: 2, password: password)
@@ -29,13 +29,13 @@ struct AccessTests {
     let challenge = try #require(try acceptor.receive(dialer.opening))
     let proof = try #require(try dialer.receive(challenge))
     var impatient = dialer
-    #expect(throws: (any Error).self, "a reflected proof") { try impatient.receive(proof) }
+    #expect(throws: (any Error).self, "Expected a reflected proof to be rejected.") { try impatient.receive(proof) }
     let answer = try #require(try acceptor.receive(proof))
     #expect(try dialer.receive(answer) == nil && dialer.isComplete && acceptor.isComplete)
     #expect(![dialer.opening, challenge, proof, answer].contains { $0.bytes.contains(password.bytes) })
     var next = Handshake(as: .acceptor, acceptor: 2, password: password)
     _ = try next.receive(dialer.opening)
-    #expect(throws: (any Error).self, "a replayed proof") { try next.receive(proof) }
+    #expect(throws: (any Error).self, "Expected a replayed proof to be rejected.") { try next.receive(proof) }
   }
 
   @Test("Redis clients must authenticate")
@@ -53,7 +53,7 @@ struct AccessTests {
     (nil, "secret", "was started without one"),
   ]
 
-  @Test("servers with different passwords refuse each other", arguments: mismatches)
+  @Test("servers with different passwords reject each other", arguments: mismatches)
   func servers(own: String?, other: String?, reason: String) throws {
     let cluster = try makeCluster(of: 1, password: try own.map { try Password($0) })
     let password = try other.map { try Password($0) }
@@ -63,7 +63,7 @@ struct AccessTests {
     #expect(cluster.nodes[1]?.network.knows(2) == false)
   }
 
-  @Test("a program needs the same password as the servers", arguments: mismatches + [("secret", "secret", "done")])
+  @Test("a StoreClient needs the same password as the servers", arguments: mismatches + [("secret", "secret", "done")])
   func programs(own: String?, other: String?, outcome: String) throws {
     let cluster = try makeCluster(of: 1, password: try own.map { try Password($0) })
     let (addresses, password, result) = (cluster.addresses, try other.map { try Password($0) }, Outcome())
@@ -75,12 +75,12 @@ struct AccessTests {
         result.text.withLock { $0 = "\(error)" }
       }
     }
-    try cluster.run(until: { result.text.withLock { !$0.isEmpty } }, "the call ends")
+    try cluster.run(until: { result.text.withLock { !$0.isEmpty } }, "the call to finish")
     #expect(result.text.withLock { $0 }.contains(outcome))
   }
 
   @Test(
-    "a password file has one line",
+    "a password file must contain exactly one valid line",
     arguments: [
       ("a b\n", "a b"), ("\u{FEFF}é\r\n", "é"), ("a", "a"), ("\n", nil), ("a\nb\n", nil), ("a\0b\0", nil),
       ("a \n", nil),
@@ -93,7 +93,7 @@ struct AccessTests {
   }
 
   @Test(
-    "an address that other machines can reach gets a warning, unless there is a password",
+    "listening on a non-loopback address without a password produces a warning",
     arguments: [("127.0.0.2", false), ("::1", false), ("0.0.0.0", true), ("::", true), ("192.0.2.1", true)])
   func warning(host: String, isExposed: Bool) throws {
     // Nothing listens or connects here: the plan is only inspected.
@@ -104,7 +104,7 @@ struct AccessTests {
     #expect(plan.exposureWarning == nil && !"\(plan)".contains("115, 101"))
   }
 
-  @Test("a cluster's name stays text in every format, and in its folder")
+  @Test("the cluster name is escaped in every output format and survives a restart")
   func escaping() throws {
     let cluster = try TestCluster(of: 1, starts: false)
     cluster.name = "a \"b\"\\\n\t%41\u{600}<i>&\"\u{301}"

@@ -7,9 +7,9 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-@Suite("An administrator at the command line", .serialized)
+@Suite("Admin commands on the command line", .serialized)
 struct AdministratorTests {
-  @Test("an order finds the leader, also when the first server is down and another one has yet to be elected")
+  @Test("an admin command reaches the leader even if the first server is down and an election is pending")
   func route() throws {
     let cluster = try TestCluster(of: 3)
     #expect(try cluster.reply(to: "SET a 1", of: cluster.connect(to: 1)) == "+OK")
@@ -19,7 +19,7 @@ struct AdministratorTests {
     cluster.kill(leader)
     func run(_ words: String...) throws -> CommandEnd {
       let command = Command(words + ["--at", places.joined(separator: ",")])
-      try cluster.run(until: { command.end != nil }, "\(words) ends")
+      try cluster.run(until: { command.end != nil }, "\(words) to finish")
       return try #require(command.end)
     }
     #expect(try run("remove", "\(leader.number)") == .done("done, the voters are \(ServerSet(others))\n"))

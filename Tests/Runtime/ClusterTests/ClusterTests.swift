@@ -6,9 +6,9 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("A cluster on disks and sockets", .serialized)
+@Suite("A cluster with real disks and sockets", .serialized)
 struct ClusterTests {
-  @Test("what a client stores at one server, others read at every server")
+  @Test("a value written through one server can be read through every server")
   func everywhere() throws {
     let cluster = try TestCluster(of: 3)
     for (writer, value) in zip(cluster.servers, ["one", "two", "three"]) {
@@ -19,7 +19,7 @@ struct ClusterTests {
     }
   }
 
-  @Test("commands with conditions take effect at one moment")
+  @Test("conditional writes, counters and string commands return the expected replies")
   func conditions() throws {
     let cluster = try TestCluster(of: 1)
     let client = try cluster.connect(to: 1)
@@ -37,10 +37,10 @@ struct ClusterTests {
     try cluster.run(
       until: {
         _ = client.receive(); return client.isClosed
-      }, "the connection is closed")
+      }, "the connection to close")
   }
 
-  @Test("a transaction takes effect as a whole, unless a client of another server has written a watched key")
+  @Test("a transaction is atomic, and aborts if a client of another server writes a watched key")
   func transactions() throws {
     let cluster = try TestCluster(of: 2)
     let (client, other) = (try cluster.connect(to: 1), try cluster.connect(to: 2))
@@ -58,7 +58,7 @@ struct ClusterTests {
     #expect(try cluster.reply(to: "GET n", of: other) == "2")
   }
 
-  @Test("the longest value, and none, get through every server")
+  @Test("every server accepts and returns both maximum-size and empty values")
   func longValues() throws {
     let cluster = try TestCluster(of: 3)
     let value = String(repeating: "x", count: StoreCommand.longestValue)
@@ -75,7 +75,7 @@ struct ClusterTests {
     }
   }
 
-  @Test("a client that reads late gets every reply, and all of it")
+  @Test("a slow client receives every reply in full")
   func lateReader() throws {
     let cluster = try TestCluster(of: 1)
     let (client, other) = (try cluster.connect(to: 1), try cluster.connect(to: 1))
@@ -88,7 +88,7 @@ struct ClusterTests {
     #expect(client.takeReplies().allSatisfy { $0 == value })
   }
 
-  @Test("a client that sends no more commands gets the replies to all that it has sent, as from `nc -N`")
+  @Test("a client that half-closes its connection, as `nc -N` does, still receives all replies")
   func lastCommands() throws {
     let cluster = try TestCluster(of: 1)
     let client = try cluster.connect(to: 1)
@@ -98,11 +98,11 @@ struct ClusterTests {
       until: {
         _ = client.receive()
         return client.isClosed
-      }, "the connection is closed")
+      }, "the connection to close")
     #expect(client.takeReplies() == (1...1000).map { ":\($0)" })
   }
 
-  @Test("a command whose results would not fit into the memory has an error, and the server goes on")
+  @Test("a command with an oversized reply fails, and the server keeps running")
   func tooManyResults() throws {
     let cluster = try TestCluster(of: 2)
     let client = try cluster.connect(to: 1)
@@ -118,7 +118,7 @@ struct ClusterTests {
     #expect(client.takeReplies() == ["+OK", tooLong, ":2", ":2", ":2", ":1"])
   }
 
-  @Test("servers are killed again and again, and no increment that was acknowledged is lost or counted twice")
+  @Test("no acknowledged increment is lost or applied twice when servers are killed repeatedly")
   func kills() throws {
     let cluster = try TestCluster(of: 3)
     var clients = try cluster.servers.map { try cluster.connect(to: $0) }
@@ -141,11 +141,13 @@ struct ClusterTests {
     }
     for client in clients { acknowledged += client.takeReplies().compactMap { Int($0.dropFirst()) } }
     let total = Int(try cluster.reply(to: "GET n", of: cluster.connect(to: 1))) ?? 0
-    #expect(Set(acknowledged).count == acknowledged.count, "two increments have the same result")
+    #expect(
+      Set(acknowledged).count == acknowledged.count,
+      "Expected distinct results, but two increments returned the same value.")
     #expect(total >= acknowledged.count && total >= acknowledged.max() ?? 0 && total <= sent)
   }
 
-  @Test("commands that arrive together are executed in their order, and so are their replies")
+  @Test("pipelined commands are executed and answered in order")
   func pipelining() throws {
     let cluster = try TestCluster(of: 3)
     let client = try cluster.connect(to: 2)
@@ -160,7 +162,7 @@ struct ClusterTests {
     #expect(client.takeReplies() == steps.map(\.1) + steps.map(\.1) + steps.map(\.1))
   }
 
-  @Test("an administrator adds and removes servers, and hands the leadership over, at any server")
+  @Test("any server accepts commands to add a server, remove a server and transfer leadership")
   func administration() throws {
     let cluster = try TestCluster(of: 3)
     #expect(try cluster.reply(to: "SET a 1", of: cluster.connect(to: 1)) == "+OK")
@@ -169,11 +171,11 @@ struct ClusterTests {
     let client = try cluster.connect(to: other)
     #expect(try cluster.reply(to: "RAFT ADD 4", of: client).hasPrefix("-ERR {S4} has not connected"))
     try cluster.join(4)
-    try cluster.run(until: { cluster.nodes[first]?.network.knows(4) == true }, "S4 connects")
+    try cluster.run(until: { cluster.nodes[first]?.network.knows(4) == true }, "S4 to connect")
     #expect(try cluster.reply(to: "RAFT ADD 4", of: client) == "done, the voters are {S1, S2, S3, S4}")
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 4)) == "1")
     #expect(try cluster.reply(to: "RAFT TRANSFER 4", of: client) == "the leader has stepped down for S4")
-    try cluster.run(until: { cluster.leader == 4 }, "S4 leads")
+    try cluster.run(until: { cluster.leader == 4 }, "S4 to become leader")
     // A leader changes nothing before it has committed an entry of its own term.
     #expect(try cluster.reply(to: "SET a 2", of: client) == "+OK")
     #expect(try cluster.reply(to: "RAFT REMOVE \(first.number)", of: client).hasPrefix("done, the voters are"))
@@ -182,7 +184,7 @@ struct ClusterTests {
     #expect(try cluster.reply(to: "GET a", of: client) == "2")
   }
 
-  @Test("a server shows how it is by HTTP, in three forms")
+  @Test("a server exposes its status over HTTP as HTML, JSON and metrics")
   func status() throws {
     let cluster = try TestCluster(of: 3)
     try cluster.run(until: { cluster.leader != nil }, "a leader")
@@ -197,7 +199,7 @@ struct ClusterTests {
     #expect(try page("/metrics").contains("role=\"leader\",leader=\"\(leader)\",configuration=\"{S1, S2, S3}\""))
   }
 
-  @Test("connections that ask for nothing do not block the status page")
+  @Test("idle connections do not block the status page")
   func silentBrowsers() throws {
     let cluster = try TestCluster(of: 1)
     let place = try Address(host: "127.0.0.1", port: try #require(cluster.statusPorts[1])).resolved()
@@ -206,7 +208,7 @@ struct ClusterTests {
     #expect(try cluster.page("/", of: 1).contains("<th>role</th>"))
   }
 
-  @Test("a program counts in the store, and goes on when the leader is killed")
+  @Test("a StoreClient keeps incrementing a counter after the leader is killed")
   func program() throws {
     let cluster = try TestCluster(of: 3)
     let counted = Counted()
@@ -216,13 +218,13 @@ struct ClusterTests {
     let leader = try #require(cluster.leader)
     cluster.kill(leader)
     let before = counted.number
-    try cluster.run(until: { counted.number >= before + 5 }, "five more")
+    try cluster.run(until: { counted.number >= before + 5 }, "five more calls")
     counted.end()
-    try cluster.run(until: { counted.hasEnded }, "the program ends")
+    try cluster.run(until: { counted.hasEnded }, "the client to finish")
     #expect(Int(try cluster.reply(to: "GET n", of: cluster.connect(to: cluster.leader ?? 1))) == counted.number)
   }
 
-  @Test("a program that was idle for longer than its session lasts goes on in a new one")
+  @Test("a StoreClient opens a new session when its session has expired")
   func idleProgram() throws {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, clock: clock)
@@ -240,7 +242,7 @@ struct ClusterTests {
     #expect(program.outcomes == ["done", "done"])
   }
 
-  @Test("a client that takes no replies is not read any further, and the others go on")
+  @Test("the server applies backpressure to a client that reads no replies, and keeps serving others")
   func idleReader() throws {
     let cluster = try TestCluster(of: 1)
     let (client, other) = (try cluster.connect(to: 1), try cluster.connect(to: 1))
@@ -252,7 +254,7 @@ struct ClusterTests {
     #expect((1...30_000_000).contains(backlog), "\(backlog) bytes")
   }
 
-  @Test("all servers restart from their folders")
+  @Test("all servers restart from their data folders")
   func restart() throws {
     let cluster = try TestCluster(of: 3)
     #expect(try cluster.reply(to: "SET a 1", of: cluster.connect(to: 2)) == "+OK")
@@ -269,7 +271,7 @@ struct ClusterTests {
     #expect(sources(of: 2) == ["from its startup options", "from its snapshot"])
   }
 
-  @Test("a folder or a port that another server uses is refused, and says so")
+  @Test("a server reports an error if its folder or port belongs to another server")
   func refusals() throws {
     let cluster = try TestCluster(of: 2)
     let plan = try cluster.plan(1)

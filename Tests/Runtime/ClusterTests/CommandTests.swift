@@ -6,11 +6,11 @@ import Testing
 @testable import raft
 
 /// What `lab cluster` prints, and how it judges what it measures.
-@Suite("The commands about clusters")
+@Suite("Cluster commands")
 struct CommandTests {
   private static let status = "# Raft\r\nrole:leader\r\nterm:5\r\ncommit_index:1234\r\n"
 
-  @Test("a line says how a server is")
+  @Test("a status line shows a server's role, term, commit index and disk usage")
   func lines() {
     #expect(
       LiveStatus.line(of: 1, Self.status, disk: 2_340_000)
@@ -18,7 +18,7 @@ struct CommandTests {
     #expect(LiveStatus.line(of: 12, nil, disk: 0).contains("S12  not responding"))
   }
 
-  @Test("lines are replaced in a terminal, and nothing is written elsewhere", arguments: [true, false])
+  @Test("status lines are redrawn on a terminal and omitted from other output", arguments: [true, false])
   func terminals(isTerminal: Bool) {
     let written = Mutex("")
     let terminal = Terminal(showsProgress: isTerminal) { text, _ in written.withLock { $0 += text } }
@@ -30,7 +30,7 @@ struct CommandTests {
     #expect(written.withLock { $0 } == (isTerminal ? expected : ""))
   }
 
-  @Test("a cluster goes on with all servers that its folder has files of")
+  @Test("a local cluster restarts with every server that has data in its folder")
   func keptServers() throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "kept-\(UUID())")
     #expect(try LocalFolders(in: folder).count(nil) == 3)
@@ -42,7 +42,7 @@ struct CommandTests {
     #expect(problem?.message.contains("contains the data of 5 servers") == true)
   }
 
-  @Test("a number of seconds may say so")
+  @Test("a number of seconds accepts the suffix s")
   func units() throws {
     for (text, number) in [("5", 5), ("5s", 5)] {
       let arguments = try Arguments(["--every", text], of: "x", values: ["--every"])
@@ -54,7 +54,7 @@ struct CommandTests {
     }
   }
 
-  @Test("servers that need more at the end than in the middle are found")
+  @Test("the endurance check detects growth in memory use and open files")
   func growth() {
     func use(_ memory: Int, _ descriptors: Int) -> Endurance.Use {
       Endurance.Use(memory: memory << 20, descriptors: descriptors)

@@ -5,7 +5,7 @@ import Vocabulary
 @testable import Cluster
 
 /// What a server checks by itself before it starts.
-@Suite("A data folder and the start options", .serialized)
+@Suite("Data folders and startup options", .serialized)
 struct DataFolderTests {
   /// One stopped server with three groups, which has stored a key and recorded that it has.
   private func usedCluster(storing value: String = "precious") throws -> TestCluster {
@@ -29,11 +29,13 @@ struct DataFolderTests {
   ) throws -> String {
     let before = try contents(of: cluster.folder(of: 1))
     let failure = try #require(throws: ClusterFailure.self) { try cluster.start(1, naming: named, change) }
-    #expect(try contents(of: cluster.folder(of: 1)) == before, "a refused folder was written to")
+    #expect(try contents(of: cluster.folder(of: 1)) == before, "Expected the rejected folder to be unchanged.")
     return failure.description
   }
 
-  @Test("a missing file is refused by its name", arguments: ["owner", "journal", "2-journal", "shared"])
+  @Test(
+    "a folder with a missing file is rejected, and the error names the file",
+    arguments: ["owner", "journal", "2-journal", "shared"])
   func missing(file: String) throws {
     let cluster = try usedCluster()
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: file))
@@ -41,7 +43,7 @@ struct DataFolderTests {
     #expect(reason.contains("\"\(file)\" is missing") && reason.contains("--join"), "\(reason)")
   }
 
-  @Test("a file that was emptied or cut short is refused", arguments: ["owner", "journal", "shared"], [0, 60])
+  @Test("an empty or truncated file is rejected", arguments: ["owner", "journal", "shared"], [0, 60])
   func shortened(file: String, length: Int) throws {
     let cluster = try usedCluster()
     if file == "journal" {
@@ -54,7 +56,7 @@ struct DataFolderTests {
     #expect(try refusal(cluster).contains("S1"))
   }
 
-  @Test("a journal of another cluster is refused, although it is as long")
+  @Test("a journal from another cluster is rejected even if it has the same length")
   func foreignJournal() throws {
     let (cluster, other) = (try usedCluster(), try usedCluster(storing: "foreign!"))
     for file in ["journal", "shared"] {
@@ -64,7 +66,7 @@ struct DataFolderTests {
     #expect(try refusal(cluster).contains("does not match the committed entry at index"))
   }
 
-  @Test("options that contradict the folder are refused, and it still opens afterwards")
+  @Test("options that conflict with the folder are rejected, and the folder remains usable")
   func options() throws {
     let cluster = try usedCluster()
     #expect(try refusal(cluster) { $0.groups = 2 }.contains("start the server with --groups 3"))
@@ -75,17 +77,19 @@ struct DataFolderTests {
     cluster.name = "test"
     try cluster.start(1, naming: [1, 2, 3]) { $0.groups = 4 }
     #expect(try cluster.ask(1, "GET a") == "precious")
-    #expect(cluster.nodes[1]?.servers.map(\.members) == [[1], [1], [1], [1]], "a new group has the folder's founders")
+    #expect(
+      cluster.nodes[1]?.servers.map(\.members) == [[1], [1], [1], [1]],
+      "Expected the new group to start with the founders recorded in the folder.")
   }
 
-  @Test("where the configuration is not in the log, --servers cannot change")
+  @Test("--servers cannot change in lessons without membership changes")
   func fixedMembers() throws {
     let cluster = try TestCluster(of: 1) { $0.lesson = 3 }
     cluster.kill(1)
     #expect(try refusal(cluster, naming: [1, 2]).contains("membership changes require lesson 5"))
   }
 
-  @Test("a folder that was never used takes new options")
+  @Test("a folder without data accepts new options")
   func unused() throws {
     let cluster = try TestCluster(of: 3, starts: false)
     try cluster.start(1)
@@ -94,14 +98,14 @@ struct DataFolderTests {
     #expect(try cluster.ask(1, "SET a 1") == "+OK")
   }
 
-  @Test("a folder of a later format is refused as such")
+  @Test("a folder in a newer format is rejected with advice to use a newer release")
   func laterFormat() throws {
     let cluster = try usedCluster()
     try Data("RaftLabs data folder, format 3\n".utf8).write(to: cluster.folder(of: 1).appending(path: "owner"))
     #expect(try refusal(cluster) { $0.trustsFolder = true }.contains("use a newer release"))
   }
 
-  @Test("the last server of a cluster gets its data back from a folder without an owner, if it is told to")
+  @Test("a trusted folder opens with its data even if the owner file is missing")
   func trusted() throws {
     let cluster = try usedCluster()
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "owner"))
@@ -111,7 +115,7 @@ struct DataFolderTests {
 
   // MARK: Stored formats
 
-  @Test("a journal in a newer format is refused as newer, not as damaged", arguments: ["journal", "shared"])
+  @Test("a journal in a newer format is reported as newer, not as damaged", arguments: ["journal", "shared"])
   func newerJournal(file: String) throws {
     let cluster = try usedCluster()
     // A start moves the shared writes into the journals.
@@ -123,7 +127,7 @@ struct DataFolderTests {
     #expect(reason.contains("\"\(file)\" was written by a newer version") && !reason.contains("damaged"), "\(reason)")
   }
 
-  @Test("a folder with only a journal in format 1 is upgraded if it is trusted")
+  @Test("a trusted folder that contains only a format 1 journal is upgraded")
   func format1Journal() throws {
     let cluster = try TestCluster(of: 1, starts: false)
     let journal = cluster.folder(of: 1).appending(path: "journal")
@@ -152,7 +156,7 @@ struct DataFolderTests {
 
   /// Format 1 was written by release cd285d9e. It has a snapshot, a shared journal, and an `INCR` of `007`. Format 2 is
   /// the same cluster after an upgrade, a `WATCH`, a binary key and a further snapshot.
-  @Test("folders of every format open with all their data, and again after that", arguments: [1, 2])
+  @Test("folders in every format keep all their data across two starts", arguments: [1, 2])
   func fixtures(format: Int) throws {
     let cluster = try cluster(of: format)
     for _ in 1...2 {
@@ -163,12 +167,13 @@ struct DataFolderTests {
         ("GET both", "3"), (#"GET "\xff""#, format == 1 ? "$-1" : "binary"), ("SELECT 1", "+OK"),
         ("GET early", "other"), ("GET both", "3"), ("DBSIZE", ":2"),
       ] { #expect(try cluster.reply(to: command, of: client) == reply, "\(command)") }
-      try cluster.run(until: { cluster.nodes.values.allSatisfy { $0.network.connected.count == 2 } }, "all connect")
+      try cluster.run(
+        until: { cluster.nodes.values.allSatisfy { $0.network.connected.count == 2 } }, "all servers to connect")
       for id in cluster.servers { cluster.kill(id) }
     }
   }
 
-  @Test("a folder of format 1 is checked before it is migrated")
+  @Test("a format 1 folder is validated before it is migrated")
   func oldFolders() throws {
     let cluster = try cluster(of: 1)
     #expect(try refusal(cluster) { $0.groups = 1 }.contains("start the server with --groups 2"))
@@ -181,7 +186,7 @@ struct DataFolderTests {
     #expect(try refusal(cluster).contains("\"journal\" is missing or empty"))
   }
 
-  @Test("format 1 is read even if the cluster's name has a line break")
+  @Test("format 1 is readable even if the cluster name contains a line break")
   func oldNames() throws {
     let found = try FolderRecord.format1(owner: Array("S2 of a\nb\n77".utf8), others: Array("1 5\n".utf8))
     #expect(found.server == 2 && found.cluster == "a\nb" && found.folders == [1: 5, 2: 77])

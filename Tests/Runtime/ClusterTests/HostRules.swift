@@ -62,7 +62,9 @@ struct HostRules {
       try check(request, of: id, disk)
     default: break
     }
-    try require(isKept, "Durability", "\(id) sends \(message) in term \(message.term); its disk ends at \(disk.end)")
+    try require(
+      isKept, "Durability",
+      "\(id) sent \(message) in term \(message.term) before syncing; its durable log ends at \(disk.end)")
   }
 
   private mutating func check(_ request: AppendEntries, of id: ServerID, _ disk: PersistentState) throws {
@@ -70,24 +72,28 @@ struct HostRules {
     try require(other ?? id == id, "Election Safety", "term \(request.term) has two leaders")
     if other == nil, disk.term == request.term {
       let lost = applied.first { $0.value.by < request.term && !disk.holds($0.value.entry, at: $0.key) }
-      try require(lost == nil, "Leader Completeness", "\(id) leads term \(request.term) without a committed entry")
+      try require(
+        lost == nil, "Leader Completeness", "\(id) is the leader in term \(request.term) but lacks a committed entry")
     }
     for (place, entry) in request.entries.enumerated() {
       let position = LogPosition(term: entry.term, index: request.previous.index.advanced(by: place + 1))
       try require(
-        sent.updateValue(entry, forKey: position) ?? entry == entry, "Log Matching", "two entries at \(position)")
+        sent.updateValue(entry, forKey: position) ?? entry == entry, "Log Matching",
+        "two different entries were sent for position \(position)")
     }
   }
 
   private mutating func check(_ entry: Entry, appliedAt index: Index, by id: ServerID, _ step: Step) throws {
     if let first = applied[index] {
-      return try require(first.entry == entry, "State Machine Safety", "\(id) applies another entry at \(index)")
+      return try require(
+        first.entry == entry, "State Machine Safety",
+        "\(id) applied an entry at index \(index) that differs from the one applied earlier")
     }
     applied[index] = (entry, by: step.after?.term ?? step.before?.term ?? entry.term)
     let holders = ServerSet(durable.filter { $0.value.holds(entry, at: index) }.keys)
     try require(
       configurations.contains { $0.hasQuorum(holders) }, "Commitment",
-      "\(id) applies the entry at \(index), which only \(holders) have on their disks")
+      "\(id) applied the entry at index \(index), which is durable only on \(holders)")
     if case .configuration(let configuration) = entry.content {
       configurations = Set([configuration, step.after?.configuration].compactMap(\.self))
     }

@@ -9,7 +9,7 @@ import Vocabulary
 @testable import Cluster
 
 /// A server in its process, and what another thread does for it meanwhile.
-@Suite("A server and its host")
+@Suite("Hosted servers")
 struct HostedServerTests {
   private typealias Hosted = HostedServer<TestCluster.Server>
   private let queue = DispatchQueue(label: "test")
@@ -36,7 +36,7 @@ struct HostedServerTests {
     try FileManager.default.removeItem(at: folder)
   }
 
-  @Test("a leader whose follower receives a snapshot does not rewrite its journal between two heartbeats")
+  @Test("a leader postpones compaction that began while a follower was receiving a snapshot")
   func postponedCompaction() throws {
     var leader = try start(1, in: Configuration(groups: [[1]], learners: [2]))
     let reply = InstallSnapshot.Reply(
@@ -56,7 +56,7 @@ struct HostedServerTests {
     #expect(leader.effects.isEmpty)
   }
 
-  @Test("what a follower is about to write is not lost when its copy has installed a snapshot")
+  @Test("a follower keeps a term that it learns while installing a snapshot in the background")
   func unwrittenTerm() throws {
     let leader = try start(1, in: Configuration(voters: [1]))
     let data = try #require(leader.server.stateMachineSnapshot).data
@@ -73,7 +73,7 @@ struct HostedServerTests {
     #expect(follower.server.status.term == 9)
   }
 
-  @Test("a request that follows the start of a lease does not leave before it")
+  @Test("a request that follows the start of a lease is not sent before the lease starts")
   func leases() throws {
     let leader = try start(1, in: Configuration(groups: [[1]], learners: [2]))
     let request = Message.appendEntries(

@@ -30,13 +30,15 @@ struct KeyCommandTests {
     _ = try run(KeyCommand(.set, [Array("big".utf8), [UInt8](repeating: 1, count: StoreCommand.longestValue)]))
   }
 
-  @Test("integers are canonical", arguments: ["007", "+1", "-0", "1.0", "9223372036854775808"])
+  @Test(
+    "INCR rejects values that are not canonical 64-bit integers",
+    arguments: ["007", "+1", "-0", "1.0", "9223372036854775808"])
   mutating func integers(value: String) throws {
     _ = try run("SET n \(value)")
     #expect(try run("INCR n").hasPrefix("-ERR value is not an integer") && run("GET n").contains(value))
   }
 
-  @Test("a watch fails its transaction after any write, even one of the same value, and survives a snapshot")
+  @Test("a watch survives a snapshot, and any write to its key aborts the transaction")
   mutating func watches() throws {
     _ = try run("SET a 1")
     #expect(try run(KeyCommand(.watch, [[0x61], [0x62]])) == ":1 ")
@@ -52,7 +54,7 @@ struct KeyCommandTests {
     #expect(try run(first, second) == "*-1 *1 :2 ")
   }
 
-  @Test("large reads are put off, and the small commands of other clients are not")
+  @Test("large reads are deferred without delaying other clients' small commands")
   mutating func fairness() throws {
     try storeLargeValue()
     let heavy = Array(repeating: try command("GET big"), count: 40)
@@ -61,7 +63,7 @@ struct KeyCommandTests {
     #expect(results[2].replies.elementsEqual(":1\r\n$1\r\n1\r\n".utf8))
   }
 
-  @Test("a command whose reply is too long changes nothing")
+  @Test("a command whose reply is too large has no effect")
   mutating func longReplies() throws {
     try storeLargeValue()
     let reads = Array(repeating: try command("GET big"), count: 16)
@@ -71,17 +73,17 @@ struct KeyCommandTests {
     #expect(try run("STRLEN big") == ":1048576 ")
   }
 
-  @Test("matching stops when its budget is spent")
+  @Test("pattern matching stops when its budget is exhausted")
   func patterns() {
     var keys = KeySpace()
     for number in 1...50 { keys.set([UInt8](repeating: 0x61, count: 900) + String(number).utf8, to: []) }
     var budget = CommandBudget(steps: 100_000)
     let pattern = Array(("*" + String(repeating: "a", count: 400) + "b").utf8)
     #expect(keys.execute(KeyCommand(.keys, [pattern]), within: &budget).isError)
-    #expect(budget.steps == -1, "what is left must be the same on every server")
+    #expect(budget.steps == -1, "Expected the remaining budget to be the same on every server.")
   }
 
-  @Test("a scan returns every key once, and FLUSHDB removes them")
+  @Test("SCAN returns each matching key once, and FLUSHDB removes all keys")
   mutating func scan() throws {
     let keys = (1...300).map { "k\($0)" }
     _ = try run("MSET other 1 " + keys.map { "\($0) 1" }.joined(separator: " "))
@@ -95,7 +97,7 @@ struct KeyCommandTests {
     #expect(try run(command("DBSIZE"), command("FLUSHDB"), command("KEYS *")) == ":301 +OK *0 ")
   }
 
-  @Test("the store gives lesson 6's results for its commands")
+  @Test("lesson 6's commands return the same results as in lesson 6's store")
   mutating func storeCommands() {
     var reference = Store()
     let long = [UInt8](repeating: 1, count: StoreCommand.longestValue)
@@ -108,7 +110,7 @@ struct KeyCommandTests {
     #expect(store.apply(bytes) == reference.apply(bytes))
   }
 
-  @Test("connections leave descriptors for files", arguments: [64, 256, 1024, 10_240])
+  @Test("the connection limits reserve descriptors for files", arguments: [64, 256, 1024, 10_240])
   func descriptors(limit: Int) {
     let budget = DescriptorBudget(limit: limit)
     #expect(limit - budget.redisClients - budget.arrivals - budget.statusClients >= min(64, limit / 2))

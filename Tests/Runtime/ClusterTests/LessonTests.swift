@@ -12,7 +12,7 @@ import Vocabulary
 @testable import Cluster
 
 /// The servers of earlier lessons, as `lab cluster --lesson` runs them.
-@Suite("Servers of earlier lessons in processes", .serialized)
+@Suite("Real clusters with servers from earlier lessons", .serialized)
 struct LessonTests {
   typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<CountingStore>, Server>>
 
@@ -24,7 +24,7 @@ struct LessonTests {
     #expect(reply == "-ERR this command requires lesson 7, but the server runs lesson 1")
   }
 
-  @Test("from lesson 2 on they replicate a store, which outlives all processes")
+  @Test("servers from lesson 2 onward replicate a store that survives a full restart")
   func stores() throws {
     try check(WithStore<WithoutTransfers<WithoutChanges<ReplicatingServer>>>.self, lesson: 2)
     try check(WithStore<WithoutTransfers<WithoutChanges<CompactingServer>>>.self, lesson: 4)
@@ -79,7 +79,7 @@ private final class LessonCluster<Server: ProcessServer> {
   func run(until condition: () -> Bool) throws {
     let end = MonotonicInstant.now + .seconds(120)
     while !condition() {
-      guard MonotonicInstant.now < end else { throw ClusterFailure("not within two minutes") }
+      guard MonotonicInstant.now < end else { throw ClusterFailure("timed out after two minutes") }
       for node in nodes { try node.turn(waitingAtMost: .milliseconds(1)) }
     }
   }

@@ -3,7 +3,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("The connections between processes")
+@Suite("Connections between servers")
 struct NetworkTests {
   private let clock = TestClock()
 
@@ -11,13 +11,13 @@ struct NetworkTests {
   private func run(_ processes: TestProcess..., until condition: () -> Bool) throws {
     let end = MonotonicInstant.now + .seconds(60)
     while !condition() {
-      guard MonotonicInstant.now < end else { throw ClusterFailure("not within a minute") }
+      guard MonotonicInstant.now < end else { throw ClusterFailure("timed out after a minute") }
       for process in processes { process.turn() }
       clock.advance(by: .milliseconds(5))
     }
   }
 
-  @Test("servers that were added one after the other find each other through the first")
+  @Test("servers that join later discover each other through the first server")
   func introductions() throws {
     let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
     let first = try TestProcess(1, at: [1: places[0]], clock)
@@ -27,7 +27,7 @@ struct NetworkTests {
     try run(first, second, third) { second.connected == [1, 5] && third.connected == [1, 4] }
   }
 
-  @Test("a server that listens where another one has listened before takes its place")
+  @Test("a server that reuses another server's address replaces it as a peer")
   func successors() throws {
     let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
     let first = try TestProcess(1, at: [1: places[0], 2: places[1], 3: places[2]], clock)
@@ -39,7 +39,7 @@ struct NetworkTests {
     #expect(!first.knows(2) && !third.knows(2) && !next.knows(2))
   }
 
-  @Test("a server starts although the host of another one is unknown, and says so once")
+  @Test("a server starts even if a peer's host cannot be resolved, and logs the error once")
   func unknownHosts() throws {
     let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
     // No name has a part as long as this one, so no name server is asked for it.
@@ -53,7 +53,7 @@ struct NetworkTests {
     #expect(first.notes.count == 1)
   }
 
-  @Test("a connection that says nothing is closed, and so is a server's old one when it connects again")
+  @Test("a server closes connections that send no greeting or are superseded by a reconnect")
   func oldConnections() throws {
     let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let process = try TestProcess(1, at: [1: place], clock)
@@ -82,7 +82,7 @@ struct NetworkTests {
   private static let request = PeerFrame.message(.requestVote(RequestVote(term: 1, last: .origin)))
   private static let reply = PeerFrame.message(.requestVoteReply(RequestVote.Reply(term: 1, granted: true)))
 
-  @Test("a reply comes back on the connection of its request")
+  @Test("a reply is sent on the connection that carried the request")
   func replies() throws {
     let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
     let first = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
@@ -101,7 +101,7 @@ struct NetworkTests {
   }
 
   @Test(
-    "a reply counts only if its connection leads to the same server as before, with the same disk",
+    "after a reconnect, replies are accepted only from the same server with the same data folder",
     arguments: [
       (greeting(folder: 9), "S2 has a different data folder"), (greeting(in: "other"), "got other"),
       (greeting(of: 3), "a greeting from S2"), (reply, "a greeting from S2"),
@@ -127,7 +127,7 @@ struct NetworkTests {
     #expect(process.notes.last?.contains(reason) == true)
   }
 
-  @Test("after bytes that are no frame the connection is closed: where the next frame begins is unknown")
+  @Test("an invalid frame closes the connection")
   func nonsense() throws {
     let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let process = try TestProcess(1, at: [1: place], clock)

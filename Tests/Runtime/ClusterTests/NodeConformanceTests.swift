@@ -72,9 +72,9 @@ private enum Waits: ProbeScript {
   }
 }
 
-@Suite("A process as a host", .serialized)
+@Suite("Host conformance of a real server", .serialized)
 struct NodeConformanceTests {
-  @Test("a timer that runs out while a process waits comes before the message that arrives then")
+  @Test("a timer that expires during a wait is handled before a message that arrives in the same wait")
   func timersFirst() throws {
     let clock = TestClock()
     let folder = FileManager.default.temporaryDirectory.appending(path: "host-\(UUID())")
@@ -99,7 +99,7 @@ struct NodeConformanceTests {
     #expect(Array(events) == [.timer(.election), .message(message, from: 2)])
   }
 
-  @Test("a process does what every host must do", arguments: HostConformance.rules(for: RealProcesses()))
+  @Test("a real server satisfies the host contract", arguments: HostConformance.rules(for: RealProcesses()))
   func conforms(to rule: HostConformance) throws {
     try rule.check()
   }

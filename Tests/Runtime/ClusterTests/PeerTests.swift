@@ -4,7 +4,7 @@ import Vocabulary
 @testable import Cluster
 
 /// The connection to another server, when that server is not there, or does not read.
-@Suite("A server that does not answer")
+@Suite("Unresponsive peers")
 struct PeerTests {
   private let greeting = PeerFrame.greeting(
     Greeting(cluster: "test", sender: 1, receiver: 2, address: "x:1", incarnation: 1))
@@ -31,7 +31,7 @@ struct PeerTests {
     return connection
   }
 
-  @Test("the pauses between attempts to connect grow, up to a second")
+  @Test("the reconnect backoff doubles up to one second")
   func pauses() throws {
     let port = try #require(try TestPorts.take(1).first)
     var now = MonotonicInstant.now
@@ -51,7 +51,7 @@ struct PeerTests {
     #expect(pauses == [20, 40, 80, 160, 320, 640, 1000, 1000].map { .milliseconds($0) })
   }
 
-  @Test("an attempt to connect to which nothing replies is given up after a second")
+  @Test("a connection attempt times out after one second")
   func slowAttempts() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
@@ -64,7 +64,7 @@ struct PeerTests {
     #expect(peer.connect(at: peer.nextAttempt) == .begun)
   }
 
-  @Test("frames wait until the deadline of the first one, or until a frame follows that cannot wait")
+  @Test("deferred frames are sent at the earliest deadline or with the next urgent frame")
   func waitingFrames() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
@@ -74,7 +74,9 @@ struct PeerTests {
     for milliseconds in [5, 9] { peer.send(greeting, by: now + .milliseconds(milliseconds)) }
     peer.flush(at: now + .milliseconds(4))
     #expect(peer.hasBacklog && peer.deadline == now + .milliseconds(5))
-    #expect(peer.watched?.wantsToWrite == false, "the process would not rest until the deadline")
+    #expect(
+      peer.watched?.wantsToWrite == false,
+      "Expected no polling for writability, which would busy-wait until the deadline.")
     peer.send(greeting)
     peer.send(greeting, by: now + .milliseconds(9))
     peer.flush(at: now + .milliseconds(4))
@@ -82,7 +84,7 @@ struct PeerTests {
   }
 
   #if os(Linux)
-    @Test("a connection breaks when the other side takes nothing more")
+    @Test("a connection breaks when the peer stops reading")
     func silence() throws {
       let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
       let place = try Address(host: "127.0.0.1", port: listener.port).resolved()
@@ -101,7 +103,7 @@ struct PeerTests {
     }
   #endif
 
-  @Test("a snapshot that waits at a low rate goes on as soon as the rate is raised")
+  @Test("a throttled snapshot resumes as soon as the rate limit is raised")
   func snapshotRate() {
     let metadata = SnapshotMetadata(last: .origin, configuration: Configuration(voters: [1, 2]))
     let chunk = InstallSnapshot(
@@ -115,7 +117,7 @@ struct PeerTests {
     #expect(pace.takeDue(at: now + .seconds(1), bytesPerSecond: 1000).count == 1)
   }
 
-  @Test("what cannot be sent is lost, and does not fill the memory")
+  @Test("messages are dropped when the send backlog is full")
   func backlog() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let peer = makePeer(at: listener.port, from: .now)

@@ -11,9 +11,9 @@ import Vocabulary
 
 /// The power fails at every single call that a server makes to the system. What the server has told others must be on
 /// the disk by then.
-@Suite("When the power fails", .serialized)
+@Suite("Power loss", .serialized)
 struct PowerLossTests {
-  @Test("what clients were told is true after the restart", arguments: SimulatedSystem.Loss.allCases)
+  @Test("acknowledged writes survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func clients(losing loss: SimulatedSystem.Loss) throws {
     var plan = try SingleServer.plan(of: [1])
     plan.groups = 2
@@ -28,15 +28,15 @@ struct PowerLossTests {
       let name = hasFailed ? system.callsMade[call - 1] : "no failure"
       try #require(
         zip(counts, found).allSatisfy { ($0...$0 + 1).contains($1) },
-        "\(name), call \(call): the clients have counted to \(counts), and the server finds \(found)")
+        "\(name), call \(call): expected the acknowledged counts \(counts), but the server recovered \(found)")
       system.crash(losing: loss)
       let next = try SingleServer(on: system, plan).replies(to: "GET n")
-      try #require(next == found.map { "\($0 + 2)" }, "call \(call), and a crash after the next start")
+      try #require(next == found.map { "\($0 + 2)" }, "call \(call): expected the counts to survive a second crash")
     }
-    #expect(call > 60, "the script makes few calls")
+    #expect(call > 60, "Expected the scenario to make more system calls.")
   }
 
-  @Test("the commands of a hundred groups take a few syncs together, and outlive a power failure")
+  @Test("100 groups share a few syncs, and their writes survive a power loss")
   func sharedSyncs() throws {
     var plan = try SingleServer.plan(of: [1])
     plan.groups = 100
@@ -87,7 +87,7 @@ struct PowerLossTests {
     return found
   }
 
-  @Test("a vote, and entries that were acknowledged, are on the disk", arguments: SimulatedSystem.Loss.allCases)
+  @Test("granted votes and acknowledged entries survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func promises(losing loss: SimulatedSystem.Loss) throws {
     let other = try OtherServer()
     let plan = try SingleServer.plan(of: [1, 2, 3], other: other.port)
@@ -103,7 +103,7 @@ struct PowerLossTests {
       for message in try other.takeReceived() {
         promises += 1
         let name = hasFailed ? system.callsMade[call - 1] : "no failure"
-        try #require(state.keeps(message), "\(name), call \(call): \(message), and then \(state)")
+        try #require(state.keeps(message), "\(name), call \(call): S1 sent \(message), but recovered \(state)")
       }
     }
     #expect(call > 50 && promises > 100)

@@ -6,7 +6,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("What arrives at a server's ports")
+@Suite("Network protocols")
 struct ProtocolTests {
   private static let frames: [PeerFrame] = [
     .greeting(Greeting(cluster: "ü", sender: 1, receiver: 64, address: "[::1]:7101", incarnation: 7)),
@@ -19,7 +19,7 @@ struct ProtocolTests {
     .addresses([ServerAddress(1, at: "host:1"), ServerAddress(64, at: "[::1]:7101")]),
   ]
 
-  @Test("a frame is read when all of it has arrived, and as it was sent")
+  @Test("a frame decodes to its original value once it has fully arrived")
   func frames() throws {
     let bytes = Self.frames.flatMap(\.bytes)
     var rest = bytes[...]
@@ -33,7 +33,7 @@ struct ProtocolTests {
     #expect(rest.isEmpty)
   }
 
-  @Test("a changed byte is noticed, and no bytes trap")
+  @Test("a corrupted byte is detected, and random input never causes a trap")
   func damage() {
     var random = Random(seed: 1)
     for frame in Self.frames {
@@ -52,7 +52,7 @@ struct ProtocolTests {
     }
   }
 
-  @Test("frames have the bytes that processes of this version understand")
+  @Test("the frame encoding matches the current protocol version")
   func version() {
     // Other bytes are another version: then `Greeting.currentVersion` has to change, too.
     var checksum = Checksum()
@@ -62,14 +62,16 @@ struct ProtocolTests {
     for frame in [Self.frames[0], .challenge([])] { #expect(frame.encoded.starts(with: [0, 9, 0, 0, 0, 0, 0, 0, 0])) }
   }
 
-  @Test("a process of another version is refused by its version, whatever follows", arguments: [0, 6] as [UInt8])
+  @Test(
+    "a peer with another protocol version is rejected regardless of the rest of its frame",
+    arguments: [0, 6] as [UInt8])
   func otherVersions(kind: UInt8) {
     let contents = [kind, 99, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3]
     let failure = #expect(throws: Undecodable.self) { try PeerFrame.first(in: PeerFrame.framed(contents)[...]) }
     #expect(failure.map { "\($0)" }?.contains("version mismatch: expected \(kind == 0 ? 9 : 8), got 99") == true)
   }
 
-  @Test("a frame that says it is longer than any is refused before it has arrived")
+  @Test("an oversized frame is rejected as soon as its header arrives")
   func longFrames() throws {
     func header(_ length: UInt32) -> [UInt8] {
       var bytes = (0..<4).map { UInt8(truncatingIfNeeded: length >> ($0 * 8)) } + [0, 0, 0, 0]
@@ -84,7 +86,7 @@ struct ProtocolTests {
   }
 
   @Test(
-    "a Redis command is an array of byte strings, or a line",
+    "a Redis command can be an array of bulk strings or an inline command",
     arguments: [
       ("PING\r\n", ["PING"]), ("  set  a 1 \n", ["set", "a", "1"]), ("\r\n", []), ("*0\r\n", []),
       ("*2\r\n$3\r\nGET\r\n$3\r\na\r\n\r\n", ["GET", "a\r\n"]), ("*1\r\n$0\r\n\r\n", [""]),
@@ -97,13 +99,13 @@ struct ProtocolTests {
   }
 
   @Test(
-    "what is no command is refused",
+    "a malformed Redis request is rejected",
     arguments: ["*x\r\n", "*1\r\nx\r\n", "*1\r\n$-1\r\n", "*99999999\r\n", "*1\r\n$99999999\r\n"])
   func refuses(text: String) {
     #expect(throws: RedisRequest.ProtocolError.self) { try RedisRequest.first(in: Array(text.utf8)[...]) }
   }
 
-  @Test("a client's name says at which server it is, and is not used again after a restart")
+  @Test("a client ID identifies its server and is not reused after a restart")
   func names() throws {
     let (second, day) = (1_000_000_000, 86_400_000_000_000)
     for id in [1, 33, 64] as [ServerID] {
@@ -118,7 +120,7 @@ struct ProtocolTests {
     }
   }
 
-  @Test("orders are read as they are written, and other words are none")
+  @Test("admin commands round-trip through text, and invalid commands are rejected")
   func orders() {
     let orders: [AdminCommand] = [
       .settings, .set("snapshot_rate", to: 7),
@@ -131,7 +133,7 @@ struct ProtocolTests {
     }
   }
 
-  @Test("an address is a host and a port")
+  @Test("an address requires a host and a valid port")
   func addresses() throws {
     for text in ["127.0.0.1:7101", "localhost:1", "[::1]:65535"] { #expect(try "\(Address(text))" == text) }
     for text in ["", "host", "host:", "host:x", "host:65536", ":1"] {

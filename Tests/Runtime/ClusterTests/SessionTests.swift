@@ -5,9 +5,9 @@ import Vocabulary
 @testable import Cluster
 
 /// What a Redis client gets from its server alone. `ClusterTests` has the commands for which the store is needed.
-@Suite("A Redis client's connection")
+@Suite("Redis client sessions")
 struct SessionTests {
-  @Test("each of several commands that fail together has its own reply")
+  @Test("every command in a failed pipeline receives its own error reply")
   func failures() throws {
     let pair = try SessionPair()
     #expect(try pair.reply(to: "SET a 1\r\nSET b 2\r\nGET a\r\n") == "")
@@ -17,7 +17,7 @@ struct SessionTests {
     #expect(replies.count == 3 && replies.allSatisfy { $0.hasPrefix("-UNKNOWN the outcome is unknown") })
   }
 
-  @Test("the bytes of an ECHO and a PING come back as they are, by which `redis-cli --pipe` knows the end")
+  @Test("ECHO and PING return binary arguments unchanged, as `redis-cli --pipe` requires")
   func echo() throws {
     let bytes: [UInt8] = [0xFF, 0x00, 0x0D, 0x0A, 0xC3]
     for name in ["ECHO", "PING"] {
@@ -27,7 +27,7 @@ struct SessionTests {
   }
 
   @Test(
-    "what is not there is refused, in one line",
+    "the session answers local commands itself and rejects invalid commands in one line",
     arguments: [
       ("PING a b", "-ERR wrong number of arguments for 'ping' command"),
       ("ECHO", "-ERR wrong number of arguments for 'echo' command"),
@@ -46,7 +46,7 @@ struct SessionTests {
   }
 
   @Test(
-    "a transaction with a command that cannot be queued gives the store nothing",
+    "a transaction is aborted if one of its commands cannot be queued",
     arguments: [
       "NOSUCH", "GET", "SET a 1 EX 5", "SELECT 1", "RAFT SNAPSHOT", "GET " + String(repeating: "k", count: 2000),
     ])
@@ -57,7 +57,7 @@ struct SessionTests {
     #expect(pair.work.isEmpty)
   }
 
-  @Test("a transaction that was sent behind a WATCH is not executed if the WATCH fails")
+  @Test("a transaction pipelined after a WATCH is aborted if the WATCH fails")
   func failedWatch() throws {
     let pair = try SessionPair()
     #expect(try pair.reply(to: "WATCH a\r\nMULTI\r\nINCR a\r\nEXEC\r\n") == "")
@@ -66,7 +66,7 @@ struct SessionTests {
     #expect(pair.commands.map(\.operation) == [.watch])
   }
 
-  @Test("COMMAND says which commands there are, and where their keys stand")
+  @Test("COMMAND lists the supported commands and their key positions")
   func catalog() throws {
     let mget = "*7 $4 mget :-2 *0 :1 :-1 :1 *0 ".replacing(" ", with: "\r\n")
     #expect(try SessionPair().reply(to: "COMMAND INFO mget expire\r\n") == "*2\r\n\(mget)$-1\r\n")
@@ -75,7 +75,7 @@ struct SessionTests {
     #expect(all.hasPrefix("*" + (try SessionPair().reply(to: "COMMAND COUNT\r\n")).dropFirst()))
   }
 
-  @Test("a web page cannot have a browser send commands", arguments: ["POST", "PUT"])
+  @Test("an HTTP request to the Redis port cannot execute commands", arguments: ["POST", "PUT"])
   func pages(method: String) throws {
     let pair = try SessionPair()
     let reply = try pair.reply(to: "\(method) / HTTP/1.1\r\nHost: 127.0.0.1:6401\r\n\r\nDEL a\r\nRAFT REMOVE 1\r\n")
@@ -83,7 +83,7 @@ struct SessionTests {
     #expect(pair.work.isEmpty && !pair.session.connection.isOpen)
   }
 
-  @Test("an outcome that comes late is not taken for that of the next order")
+  @Test("a late result is not mistaken for the result of the next admin command")
   func lateOutcomes() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let clients = try RedisClients(NodePlan(1, of: "test", at: [1: address], redis: address, folder: ""))
@@ -101,7 +101,7 @@ struct SessionTests {
         clients.serve()
         if let order = clients.takeOrders(naming: &names).first { return order.name }
       }
-      throw ClusterFailure("the order does not arrive")
+      throw ClusterFailure("the admin command did not arrive")
     }
     func reply() -> String {
       clients.serve()

@@ -6,7 +6,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("How a process writes the journals of its servers")
+@Suite("The shared journal")
 struct SharedJournalTests {
   private var disk: FileDisk
   private var shared = SharedJournal()
@@ -20,14 +20,14 @@ struct SharedJournalTests {
   }
 
   @Test(
-    "a short append of a single server fills its last sector, and no further one",
+    "a short append by a single server is padded only to the end of its last sector",
     arguments: [(100, 0, 512), (12, 500, 512), (13, 500, 1024), (600, 0, 600)])
   mutating func sectors(count: Int, offset: Int, size: Int) throws {
     try append(count, at: offset, by: 0)
     #expect(try disk.files().mapValues(\.count) == [Journal.file: size])
   }
 
-  @Test("a server's append does not overtake an earlier one that it has shared with others")
+  @Test("an append does not overtake the same server's earlier append to the shared file")
   mutating func order() throws {
     try append(3, at: 0, by: 0, 1)
     try append(2, at: 3, by: 1)
@@ -36,14 +36,14 @@ struct SharedJournalTests {
     #expect(try disk.files().mapValues(\.count) == ["journal": 3, "1-journal": 5, "shared": 0])
   }
 
-  @Test("the shared file does not grow without end")
+  @Test("checkpoints limit the size of the shared file")
   mutating func checkpoints() throws {
     try append(1 << 21, at: 0, by: 0, 1)
     try append(1, at: 1 << 21, by: 0, 1)
     #expect(try disk.files().mapValues(\.count) == ["journal": 1 << 21, "1-journal": 1 << 21, "shared": 512])
   }
 
-  @Test("a damaged shared file is refused by its name, and stays")
+  @Test("a damaged shared file is reported by name and kept")
   mutating func damage() throws {
     try append(3, at: 0, by: 0, 1)
     try disk.perform(.bytes([99], of: SharedJournal.file, at: 30))

@@ -9,7 +9,7 @@ import Vocabulary
 @testable import Cluster
 
 /// The server and the store that `raft serve` runs, in the simulator, with the order of effects that it uses.
-@Suite("The real cluster's server in the simulator")
+@Suite("The production server in the simulator")
 struct SimulatedHostTests {
   typealias Schedule = @Sendable (GroupCommit, Status?) -> [Effect]
 
@@ -20,7 +20,7 @@ struct SimulatedHostTests {
     return schedule.effects
   }
 
-  @Test("group commit and early sends keep every invariant under all faults")
+  @Test("group commit and early sends preserve every invariant under all faults")
   func faults() throws {
     var total = HostRun.Counts()
     for seed in 1...TestSize.choose(quick: 30, full: 1000) {
@@ -33,7 +33,7 @@ struct SimulatedHostTests {
     #expect(total.calls > 200 && total.snapshots > 0 && total.changes > 0, "\(total)")
   }
 
-  @Test("without group commit the same server keeps the rules of the lessons")
+  @Test("without group commit, the server satisfies the lessons' rules")
   func lessonRules() throws {
     for seed in 1...TestSize.choose(quick: 2, full: 30) {
       var cluster = CheckedCluster<TestCluster.Server>(
@@ -84,7 +84,7 @@ struct SimulatedHostTests {
     }
   }
 
-  @Test("a wrong order of effects is caught", arguments: Mistake.allCases)
+  @Test("an unsafe order of effects is detected", arguments: Mistake.allCases)
   func wrong(mistake: Mistake) {
     let broken = #expect(throws: HostRules.Broken.self) {
       for seed in 1...12 as ClosedRange<UInt64> {

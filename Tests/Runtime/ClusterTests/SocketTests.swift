@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Sockets")
 struct SocketTests {
-  @Test("a server leaves its port free although a process that it has just started holds a copy of the socket")
+  @Test("closing a listener frees its port even if a duplicate of its descriptor is still open")
   func copies() throws {
     var socket: Socket? = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let address = Address(host: "127.0.0.1", port: try #require(socket?.port))
@@ -16,7 +16,7 @@ struct SocketTests {
     _ = try Socket.listening(at: address)
   }
 
-  @Test("bytes leave a connection's queue in their order, in whatever parts they come and go", arguments: 1...9)
+  @Test("a connection's byte queue preserves order for any chunk size", arguments: 1...9)
   func queue(taken: Int) {
     var queue = ByteQueue()
     var left: [UInt8] = []
@@ -30,7 +30,7 @@ struct SocketTests {
     #expect(left + queue.bytes == Array(0..<252))
   }
 
-  @Test("a deadline can be any time away")
+  @Test("deadline arithmetic is exact and does not overflow")
   func distantDeadlines() {
     let now = MonotonicInstant.now
     #expect(now + .seconds(Int64.max) > now + .seconds(1_000_000_000))

@@ -4,7 +4,7 @@ import Vocabulary
 @testable import Cluster
 
 /// Three servers whose clock stands still, unless the test advances it. So what waits for a moment waits for good.
-@Suite("Followers that the quorum does not need")
+@Suite("Spare followers")
 struct SpareFollowerTests {
   private let clock = TestClock()
   private let disks = (1...3).map { _ in WatchedDisk() }
@@ -16,7 +16,7 @@ struct SpareFollowerTests {
   init() throws {
     let (clock, cluster) = (clock, try TestCluster(of: 3, on: disks.map(\.calls), clock: clock))
     for node in cluster.nodes.values {
-      try #require(node.running.spareDelay == .zero, "the delay is off unless it is asked for")
+      try #require(node.running.spareDelay == .zero, "Expected spare_delay to be zero by default.")
       try node.running.set("spare_delay", to: 5)
     }
     try cluster.run(
@@ -58,7 +58,7 @@ struct SpareFollowerTests {
 
   private func awaitAllFollowers() throws { try cluster.run(until: { upToDate.count == 2 }, "all followers") }
 
-  @Test("a quorum commits the commands; the spare follower receives them later, and syncs them together")
+  @Test("a spare follower receives committed entries later and syncs them in batches")
   func bundles() throws {
     for _ in 1...20 { try commit() }
     try #require(upToDate.count == 1)
@@ -72,7 +72,7 @@ struct SpareFollowerTests {
     #expect(disks[spare.number - 1].syncs == syncs + 2)
   }
 
-  @Test("when the follower in the quorum crashes, one command waits for the spare one, and the next ones do not")
+  @Test("when the quorum's follower crashes, only the next command waits for the spare follower")
   func crash() throws {
     try commit()
     cluster.kill(try #require(upToDate.first))
@@ -82,7 +82,7 @@ struct SpareFollowerTests {
     for _ in 1...3 { try commit() }
   }
 
-  @Test("after each heartbeat an entry leaves for all followers at once")
+  @Test("the first entry after a heartbeat is sent to all followers immediately")
   func heartbeats() throws {
     try commit()
     try sendHeartbeats()
@@ -90,27 +90,27 @@ struct SpareFollowerTests {
     try awaitAllFollowers()
   }
 
-  @Test("with a delay of zero no entry waits")
+  @Test("no entry is delayed when spare_delay is zero")
   func noDelay() throws {
     try leader.running.set("spare_delay", to: 0)
     for _ in 1...3 { try commit() }
     try awaitAllFollowers()
   }
 
-  @Test("a large entry does not wait")
+  @Test("a large entry is not delayed")
   func largeEntries() throws {
     leader.servers[0].effects.add(leader.servers[0].server.propose(Array(repeating: 1, count: 1 << 16)).1)
     try awaitAllFollowers()
   }
 
-  @Test("a leader wakes up for the entries that wait")
+  @Test("a leader sets a deadline for delayed entries")
   func deadline() throws {
     try commit()
     #expect(leader.network.deadline == clock.now() + delay)
   }
 }
 
-@Suite("The choice of spare followers")
+@Suite("Choosing spare followers")
 struct SpareChoiceTests {
   /// The spare followers of S1 after it has committed more, if S2, S3 and so on hold so many entries.
   private func choose(_ spares: inout SpareFollowers, _ matches: [UInt64], in configuration: Configuration) -> ServerSet
@@ -126,7 +126,7 @@ struct SpareChoiceTests {
   }
 
   @Test(
-    "the voters that hold the most entries make the quorum",
+    "the voters with the most entries form the quorum",
     arguments: [
       (Configuration(voters: [1, 2, 3]), [4, 5], [2]),
       (Configuration(voters: [1, 2]), [5], []),
@@ -140,7 +140,7 @@ struct SpareChoiceTests {
     #expect(choose(&spares, matches, in: configuration) == expected)
   }
 
-  @Test("a spare follower that catches up stays spare, and one that is ahead does not")
+  @Test("a spare follower remains spare until it overtakes a follower in the quorum")
   func ties() {
     var spares = SpareFollowers()
     let chosen = [[4, 5], [6, 6], [7, 6]].map { choose(&spares, $0, in: Configuration(voters: [1, 2, 3])) }

@@ -4,9 +4,9 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("The store of a cluster, and the calls that clients share")
+@Suite("The cluster's store and request batching")
 struct StoreTests {
-  @Test("a key is in the same part of the store in every process, so that one can read the snapshot of another")
+  @Test("a key hashes to the same partition in every process, so snapshots are portable")
   func parts() throws {
     var store = KeySpace()
     store.set(Array("a".utf8), to: [1])
@@ -15,7 +15,7 @@ struct StoreTests {
     #expect(parts.indices.filter { !parts[$0].isEmpty } == [0x8C])
   }
 
-  @Test("an election has enough time before a client gives up, however many servers say that they do not lead")
+  @Test("a client retries long enough for an election to finish, regardless of the cluster size")
   func patience() {
     for count in [1, 3, 5, 9] {
       let servers = ServerSet((1...count).map { ServerID($0) })
@@ -38,7 +38,7 @@ struct StoreTests {
     }
   }
 
-  @Test("a session that was idle for long is not used again: it may have ended")
+  @Test("a session that may have expired is not reused")
   func idleSessions() throws {
     var settings = ServiceSettings()
     settings.sessions = SessionLimits(lifetime: .milliseconds(2))

@@ -8,9 +8,9 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-@Suite("A cluster under strain", .serialized)
+@Suite("A cluster under load", .serialized)
 struct StrainTests {
-  @Test("a snapshot is sent below its rate, goes on after a broken connection, and delays no heartbeat")
+  @Test("a snapshot transfer respects its rate limit, resumes after a disconnect and causes no election")
   func snapshots() throws {
     // Time advances with the servers' turns, so a busy machine cannot cause an election.
     let clock = TestClock()
@@ -35,14 +35,14 @@ struct StrainTests {
     link.requests = .cut
     link.heal()
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
-    try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 has the snapshot")
+    try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 to install the snapshot")
     // At the rate that was set all of it takes a second.
     #expect(clock.now() - start > .milliseconds(800))
-    #expect(link.forwarded - before < count * size * 4 / 3, "the transfer began anew")
+    #expect(link.forwarded - before < count * size * 4 / 3, "Expected the transfer to resume, but it restarted.")
     #expect(cluster.nodes[1]?.server.status.term == term)
   }
 
-  @Test("a server follows its leader while it installs a snapshot", arguments: [false, true])
+  @Test("a server keeps following the leader while it installs a snapshot", arguments: [false, true])
   func installation(underNextLeader: Bool) throws {
     let disk = HeldDisk()
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls])
@@ -56,12 +56,13 @@ struct StrainTests {
     let left = URL(filePath: try cluster.plan(3).folder).appending(path: "journal.prepared")
     try Data(repeating: 1, count: 100_000).write(to: left)
     try cluster.start(3)
-    try cluster.run(until: { disk.isHeld }, "S3 begins to write the snapshot")
+    try cluster.run(until: { disk.isHeld }, "S3 to start writing the snapshot")
     #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:loading") == true)
     for _ in 1...3 {
       let deadline = try #require(cluster.nodes[3]?.servers[0].timers[.election])
       try cluster.run(
-        until: { cluster.nodes[3]?.servers[0].timers[.election].map { $0 > deadline } ?? false }, "S3 follows")
+        until: { cluster.nodes[3]?.servers[0].timers[.election].map { $0 > deadline } ?? false },
+        "S3 to restart its election timer")
     }
     if underNextLeader {
       let outcome = try cluster.reply(to: "RAFT TRANSFER", of: client)
@@ -74,9 +75,9 @@ struct StrainTests {
     try cluster.run(
       until: {
         let server = try #require(cluster.nodes[3]?.server)
-        try #require(server.status.term >= term, "what S3 has written meanwhile is lost")
+        try #require(server.status.term >= term, "Expected S3 to keep the term that it saved during the installation.")
         return server.base.index != .zero
-      }, "S3 has the snapshot")
+      }, "S3 to install the snapshot")
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
     #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:idle") == true)
     cluster.kill(3)
@@ -84,21 +85,21 @@ struct StrainTests {
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
   }
 
-  @Test("a hundred groups share the ports and the thread of three processes")
+  @Test("100 groups on three servers share each server's ports and thread")
   func groups() throws {
     let cluster = try TestCluster(of: 3, groups: 100)
     func leaders(by id: ServerID) -> [ServerID?] {
       cluster.nodes[id]?.servers.map { $0.server.status.isLeader ? id : $0.server.status.role.followed } ?? []
     }
-    try cluster.run(until: { !leaders(by: 1).contains(nil) }, "every group has a leader")
-    #expect(Set(leaders(by: 1)).count > 1, "one server leads all groups")
+    try cluster.run(until: { !leaders(by: 1).contains(nil) }, "a leader in every group")
+    #expect(Set(leaders(by: 1)).count > 1, "Expected different leaders, but all groups have the same one.")
     let client = try cluster.connect(to: 1)
     for group in 0..<100 { for command in ["SELECT \(group)", "SET a \(group)"] { client.send(command) } }
-    try cluster.run(until: { client.receive() == 200 }, "every group stores a value")
+    try cluster.run(until: { client.receive() == 200 }, "every group to store a value")
     #expect(client.takeReplies().filter { $0 != "+OK" } == [])
     cluster.kill(2)
     try cluster.start(2)
-    try cluster.run(until: { !leaders(by: 2).contains(nil) }, "every group has a leader again")
+    try cluster.run(until: { !leaders(by: 2).contains(nil) }, "a leader in every group after the restart")
     let other = try cluster.connect(to: 2)
     for group in [0, 1, 50, 99] {
       #expect(try cluster.reply(to: "SELECT \(group)", of: other) == "+OK")
@@ -109,23 +110,25 @@ struct StrainTests {
     #expect(try cluster.page("/", of: 2).contains("<a href=\"/?group=99\">99</a>"))
     let metrics = try cluster.page("/metrics", of: 2)
     #expect(metrics.contains("raft_term{cluster=\"test\",server=\"S2\",group=\"99\"} "))
-    #expect(metrics.components(separatedBy: "# TYPE raft_term gauge\n").count == 2, "it is said once")
+    #expect(
+      metrics.components(separatedBy: "# TYPE raft_term gauge\n").count == 2,
+      "Expected exactly one TYPE line per metric.")
   }
 
-  @Test("a server with a thousand idle clients serves a new client, and the idle ones afterwards")
+  @Test("a server with 1,000 idle clients serves both new and idle clients")
   func idleClients() throws {
     let cluster = try TestCluster(of: 1)
     var idle: [RedisProbe] = []
     while idle.count < 1000 {
       for _ in 1...100 { idle.append(try cluster.connect(to: 1)) }
-      try cluster.run(until: { cluster.nodes[1]?.clients.count == idle.count }, "all are connected")
+      try cluster.run(until: { cluster.nodes[1]?.clients.count == idle.count }, "all clients to connect")
     }
     let client = try cluster.connect(to: 1)
     for number in 1...100 { #expect(try cluster.reply(to: "INCR n", of: client) == ":\(number)") }
     #expect(try cluster.reply(to: "GET n", of: idle[999]) == "100")
   }
 
-  @Test("a client that reads large values and takes no replies neither fails nor holds up another client")
+  @Test("a client that requests large values without reading them does not block other clients")
   func largeReads() throws {
     let cluster = try TestCluster(of: 1)
     let (heavy, light) = (try cluster.connect(to: 1), try cluster.connect(to: 1))
@@ -134,10 +137,11 @@ struct StrainTests {
     heavy.sendWithoutReading("GET big", times: 100)
     for _ in 1...50 { #expect(try cluster.reply(to: "GET small", of: light) == "y") }
     let backlog = try #require(cluster.nodes[1]).clients.backlog
-    #expect((4 << 20...6 << 20).contains(backlog), "reading stops at the limit, and no command is begun beyond it")
+    #expect(
+      (4 << 20...6 << 20).contains(backlog), "Expected the server to stop executing commands at the backlog limit.")
   }
 
-  @Test("when stalled clients hold too much memory, some of them are closed, and no other client is")
+  @Test("stalled clients are evicted when they use too much memory, and active clients are not")
   func eviction() throws {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, clock: clock)
@@ -146,17 +150,17 @@ struct StrainTests {
     let stalled = try (1...8).map { _ in try cluster.connect(to: 1) }
     for client in stalled { client.sendWithoutReading("MGET" + String(repeating: " big", count: 16), times: 2) }
     let clients = try #require(cluster.nodes[1]).clients
-    try cluster.run(until: { clients.backlog > 80 << 20 }, "the replies are ready")
+    try cluster.run(until: { clients.backlog > 80 << 20 }, "the replies to accumulate")
     try cluster.run(
       until: {
         clock.advance(by: .milliseconds(200))
         return clients.evictions > 0 && clients.backlog <= 64 << 20
-      }, "clients are closed")
+      }, "clients to be evicted")
     #expect(try cluster.reply(to: "PING", of: light) == "+PONG" && clients.count > 1)
     withExtendedLifetime(stalled) {}
   }
 
-  @Test("a client that sends more than fits before it reads anything is closed, instead of waiting forever")
+  @Test("a client that fills the buffers without reading is disconnected instead of deadlocking")
   func blockedClient() throws {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, clock: clock)
@@ -167,10 +171,10 @@ struct StrainTests {
         client.sendWithoutReading("", times: 0)
         clock.advance(by: .seconds(1))
         return clients.evictions == 1
-      }, "the client is closed")
+      }, "the client to be evicted")
   }
 
-  @Test("no more clients than the setting allows are connected; further ones wait")
+  @Test("clients beyond the connection limit wait for a free slot")
   func maxClients() throws {
     let cluster = try TestCluster(of: 1)
     let first = try cluster.connect(to: 1)
@@ -180,11 +184,11 @@ struct StrainTests {
     for _ in 1...50 { #expect(try cluster.reply(to: "PING", of: first) == "+PONG") }
     #expect(others.map { $0.receive() } == [0, 0])
     #expect(try cluster.reply(to: "QUIT", of: first) == "+OK")
-    try cluster.run(until: { others.contains { $0.receive() == 1 } }, "the next client's turn")
+    try cluster.run(until: { others.contains { $0.receive() == 1 } }, "the next client to be served")
     #expect(cluster.nodes[1]?.clients.count == 1)
   }
 
-  @Test("settings are shown, and those that only concern one server can be changed")
+  @Test("settings are listed, and only server-local settings can be changed")
   func settings() throws {
     let cluster = try TestCluster(of: 1)
     let client = try cluster.connect(to: 1)

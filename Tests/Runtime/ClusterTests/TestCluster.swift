@@ -114,14 +114,16 @@ final class TestCluster {
 
   /// Runs until a server stops by itself, and returns its reason.
   func reasonToStop(of id: ServerID) throws -> String {
-    let failure = try #require(throws: ClusterFailure.self) { try run(until: { false }, "\(id) is still running") }
+    let failure = try #require(throws: ClusterFailure.self) { try run(until: { false }, "\(id) to stop") }
     try #require(failure.description.hasPrefix("\(id) must stop"), "\(failure)")
     kill(id)
     return failure.description
   }
 
   /// Runs until a server has logged a line with this text.
-  func awaitNote(_ text: String) throws { try run(until: { notes.contains { $0.contains(text) } }, text) }
+  func awaitNote(_ text: String) throws {
+    try run(until: { notes.contains { $0.contains(text) } }, "the log line \"\(text)\"")
+  }
 
   /// The reply to a command on a new connection.
   func ask(_ id: ServerID, _ command: String) throws -> String { try reply(to: command, of: connect(to: id)) }
@@ -133,7 +135,7 @@ final class TestCluster {
       until: {
         answer = try ask(id, "RAFT \(command)")
         return !answer.hasPrefix("-TRYAGAIN") && !answer.contains("has not connected")
-      }, command)
+      }, "a reply to \(command)")
     return answer
   }
 
@@ -152,7 +154,9 @@ final class TestCluster {
   func run(until condition: () throws -> Bool, _ what: String) throws {
     let end = MonotonicInstant.now + Self.maxWait
     while try !condition() {
-      guard MonotonicInstant.now < end else { throw ClusterFailure("\(what): not within \(Self.maxWait)") }
+      guard MonotonicInstant.now < end else {
+        throw ClusterFailure("timed out after \(Self.maxWait) waiting for \(what)")
+      }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
       clock?.advance(by: tick)
       guard let link else { continue }
@@ -187,14 +191,14 @@ final class TestCluster {
         connection.flush()
         connection.receive(limit: 1 << 20)
         return !connection.isOpen
-      }, request)
+      }, "a response to \(request)")
     return String(decoding: connection.input, as: UTF8.self)
   }
 
   /// The reply to a command, as text.
   func reply(to command: String, of client: RedisProbe) throws -> String {
     client.send(command)
-    try run(until: { client.receive() > 0 }, command)
+    try run(until: { client.receive() > 0 }, "a reply to \(command)")
     return client.takeReply()
   }
 }

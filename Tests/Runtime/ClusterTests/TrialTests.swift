@@ -4,9 +4,10 @@ import Testing
 @testable import Cluster
 @testable import raft
 
-@Suite("The clients and links of a trial")
+@Suite("Trial clients and links")
 struct TrialTests {
-  @Test("a call that no server has received is in no history; one whose server ends is", arguments: [false, true])
+  @Test(
+    "an unanswered call is recorded in the history only if a server may have received it", arguments: [false, true])
   func lostCalls(isReceived: Bool) throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let listener = isReceived ? try Socket.listening(at: address) : nil
@@ -29,7 +30,7 @@ struct TrialTests {
     #expect(client.isIdle && isExplained == isReceived)
   }
 
-  @Test("a link that is cut in one direction lets bytes through in the other", arguments: [false, true])
+  @Test("a link that is cut in one direction still forwards bytes in the other", arguments: [false, true])
   func oneWay(areRepliesCut: Bool) throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let link = try TrialLink(to: Address(host: "127.0.0.1", port: listener.port))
@@ -42,7 +43,7 @@ struct TrialTests {
         link.advance(sockets)
         if let value = value() { return value }
       }
-      throw ClusterFailure("not within a minute")
+      throw ClusterFailure("timed out after a minute")
     }
     let place = try Address(host: "127.0.0.1", port: link.port).resolved()
     let near = Connection(try #require(Socket.connecting(to: place)))

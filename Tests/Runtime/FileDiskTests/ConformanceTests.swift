@@ -4,7 +4,7 @@ import Testing
 import Vocabulary
 
 /// What every disk does, be it in memory or in a folder.
-@Suite("Disks: what all do alike")
+@Suite("Disk conformance")
 struct ConformanceTests {
   enum Kind: CaseIterable, Sendable {
     case memory, folder
@@ -26,40 +26,42 @@ struct ConformanceTests {
 
   /// Changes, and what the files are then.
   private static let stories: [(name: String, changes: [DiskWrite], files: [String: [UInt8]])] = [
-    ("nothing", [], [:]),
+    ("no changes", [], [:]),
     ("a write", [.bytes([1, 2, 3], of: "a", at: 0)], ["a": [1, 2, 3]]),
-    ("no bytes", [.bytes([], of: "a", at: 0)], ["a": []]),
+    ("an empty write", [.bytes([], of: "a", at: 0)], ["a": []]),
     ("two files", [.bytes([1], of: "a", at: 0), .bytes([2], of: "b", at: 0)], ["a": [1], "b": [2]]),
-    ("growth", [.bytes([1, 2], of: "a", at: 0), .bytes([3], of: "a", at: 2)], ["a": [1, 2, 3]]),
+    ("an append", [.bytes([1, 2], of: "a", at: 0), .bytes([3], of: "a", at: 2)], ["a": [1, 2, 3]]),
     ("an overlap", [.bytes([1, 2], of: "a", at: 0), .bytes([7, 8], of: "a", at: 1)], ["a": [1, 7, 8]]),
     ("a write in the middle", [.bytes([1, 2, 3], of: "a", at: 0), .bytes([9], of: "a", at: 1)], ["a": [1, 9, 3]]),
     ("a gap", [.bytes([1], of: "a", at: 3)], ["a": [0, 0, 0, 1]]),
-    ("a cut", [.bytes([1, 2, 3], of: "a", at: 0), .cut("a", to: 1)], ["a": [1]]),
-    ("a cut beyond the end", [.bytes([1, 2], of: "a", at: 0), .cut("a", to: 5)], ["a": [1, 2]]),
-    ("a cut of what is not there", [.cut("a", to: 0)], [:]),
+    ("a truncation", [.bytes([1, 2, 3], of: "a", at: 0), .cut("a", to: 1)], ["a": [1]]),
+    ("a truncation beyond the end", [.bytes([1, 2], of: "a", at: 0), .cut("a", to: 5)], ["a": [1, 2]]),
+    ("a truncation of a missing file", [.cut("a", to: 0)], [:]),
     (
-      "a write after a cut", [.bytes([1, 2, 3], of: "a", at: 0), .cut("a", to: 1), .bytes([9], of: "a", at: 2)],
+      "a write after a truncation",
+      [.bytes([1, 2, 3], of: "a", at: 0), .cut("a", to: 1), .bytes([9], of: "a", at: 2)],
       ["a": [1, 0, 9]]
     ),
-    ("another name", [.bytes([1], of: "a", at: 0), .rename("a", to: "b")], ["b": [1]]),
+    ("a rename", [.bytes([1], of: "a", at: 0), .rename("a", to: "b")], ["b": [1]]),
     (
-      "the place of another", [.bytes([1], of: "a", at: 0), .bytes([2, 2], of: "b", at: 0), .rename("a", to: "b")],
+      "a rename over another file",
+      [.bytes([1], of: "a", at: 0), .bytes([2, 2], of: "b", at: 0), .rename("a", to: "b")],
       ["b": [1]]
     ),
-    ("another name for what is not there", [.bytes([2], of: "b", at: 0), .rename("a", to: "b")], ["b": [2]]),
-    ("its own name", [.bytes([1], of: "a", at: 0), .rename("a", to: "a")], ["a": [1]]),
+    ("a rename of a missing file", [.bytes([2], of: "b", at: 0), .rename("a", to: "b")], ["b": [2]]),
+    ("a rename to the same name", [.bytes([1], of: "a", at: 0), .rename("a", to: "a")], ["a": [1]]),
     (
       "a write under the old name", [.bytes([1], of: "a", at: 0), .rename("a", to: "b"), .bytes([2], of: "a", at: 0)],
       ["a": [2], "b": [1]]
     ),
     ("a removal", [.bytes([1], of: "a", at: 0), .remove("a")], [:]),
-    ("a removal of what is not there", [.remove("a")], [:]),
+    ("a removal of a missing file", [.remove("a")], [:]),
     (
       "a write after a removal", [.bytes([1, 1], of: "a", at: 0), .remove("a"), .bytes([2], of: "a", at: 0)], ["a": [2]]
     ),
   ]
 
-  @Test("changes have their effect, with a sync after each and without", arguments: Kind.allCases, [true, false])
+  @Test("changes take effect with or without a sync after each one", arguments: Kind.allCases, [true, false])
   func changes(kind: Kind, syncing: Bool) throws {
     for (name, changes, files) in Self.stories {
       try kind.use { disk in
@@ -86,7 +88,7 @@ struct ConformanceTests {
     ]
 
   @Test(
-    "a name or a place that no file has is refused, and so is everything after it", arguments: Kind.allCases, refused)
+    "an invalid file name or offset fails the operation and all later operations", arguments: Kind.allCases, refused)
   func refusals(kind: Kind, change: DiskWrite) throws {
     try kind.use { disk in
       try disk.perform(.bytes([1, 2], of: "a", at: 0))
@@ -97,7 +99,7 @@ struct ConformanceTests {
     }
   }
 
-  @Test("names have letters, digits and three marks", arguments: Kind.allCases)
+  @Test("file names may contain lowercase letters, digits, periods, hyphens and underscores", arguments: Kind.allCases)
   func names(kind: Kind) throws {
     let names = ["a", "0", "journal", "journal.new", "snapshot-12_3.part", String(repeating: "z", count: 255)]
     try kind.use { disk in
@@ -109,7 +111,7 @@ struct ConformanceTests {
   }
 
   @Test(
-    "whatever is done, in whatever order, a folder and the memory hold the same",
+    "FileDisk and MemoryDisk contain the same files after any sequence of changes",
     arguments: 1...30 as ClosedRange<UInt64>)
   func alike(seed: UInt64) throws {
     var random = Random(seed: seed)

@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 /// A durable server on a real disk, with a host that does nothing but perform effects.
-@Suite("A durable server in a folder")
+@Suite("A durable server on a real disk")
 struct DurableServerTests {
   private struct Host {
     var disk: FileDisk
@@ -38,7 +38,7 @@ struct DurableServerTests {
     }
   }
 
-  @Test("what it has applied is applied again after each of many restarts")
+  @Test("applied commands are replayed after every restart")
   func restarts() throws {
     try withTemporaryFolder { folder in
       var commands: [[UInt8]] = []
@@ -55,7 +55,7 @@ struct DurableServerTests {
     }
   }
 
-  @Test("a torn journal is mended in the folder, and a damaged one is left as it is")
+  @Test("a torn journal is repaired on disk, and a damaged journal is rejected")
   func damage() throws {
     try withTemporaryFolder { folder in
       do {

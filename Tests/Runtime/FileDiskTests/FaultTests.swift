@@ -7,7 +7,7 @@ import Testing
 import Vocabulary
 
 /// A disk on a system of which each single call fails in each way in which it may.
-@Suite("When the system fails")
+@Suite("System call failures")
 struct FaultTests {
   private enum Step { case change(DiskWrite), sync, read }
 
@@ -93,7 +93,7 @@ struct FaultTests {
     let found = try FileDisk(folder: "server", calls: system.calls).files()
     system.crash()
     let left = try FileDisk(folder: "server", calls: system.calls).files()
-    #expect(found == left, "a crash has taken what a server had found")
+    #expect(found == left, "Expected the data that was read at startup to survive a crash.")
     return found
   }
 
@@ -107,18 +107,18 @@ struct FaultTests {
     "flock": [ENOLCK, EIO],
   ]
 
-  @Test("a run without a fault keeps everything, and holds few files open")
+  @Test("without faults, all data is durable and few files are open at once")
   func noFault() throws {
     let system = SimulatedSystem()
     let outcome = play(on: system)
     #expect(outcome.failure == nil && outcome.promised.count == FileDisk.maxHeldFiles + 4)
     #expect(system.peakOpen < FileDisk.maxHeldFiles + 4)
-    #expect(Set(system.callsMade) == Set(Self.codes.keys), "the script leaves out a call")
+    #expect(Set(system.callsMade) == Set(Self.codes.keys), "Expected the script to use every system call.")
     system.crash()
     #expect(try filesFound(on: system) == outcome.promised)
   }
 
-  @Test("each failure of each call is reported, the disk is not used again, and what was promised is kept")
+  @Test("every failed system call is reported, and synced data survives the failure")
   func failures() throws {
     let reference = SimulatedSystem()
     _ = play(on: reference)
@@ -138,7 +138,7 @@ struct FaultTests {
     }
   }
 
-  @Test("bytes that the system fails to write back at any moment are reported by the next sync")
+  @Test("a write-back failure at any point is reported by the next sync")
   func writeBack() throws {
     let reference = SimulatedSystem()
     _ = play(on: reference)
@@ -150,10 +150,10 @@ struct FaultTests {
       system.crash()
       #expect(outcome.allows(try filesFound(on: system)), "before call \(number + 1), \(reference.callsMade[number])")
     }
-    #expect(failures > 20, "few write-backs had anything to lose")
+    #expect(failures > 20, "Expected more write-back failures to affect unsynced data.")
   }
 
-  @Test("a call that a signal interrupts is made again")
+  @Test("a system call that is interrupted by a signal is retried")
   func interruptions() throws {
     let reference = SimulatedSystem()
     let expected = play(on: reference).promised
@@ -166,7 +166,7 @@ struct FaultTests {
     }
   }
 
-  @Test("a folder that was made and not synced when its process was killed is synced by the next one")
+  @Test("a folder that a killed process created but did not sync is synced by the next process")
   func parent() throws {
     let system = SimulatedSystem()
     try system.calls.makeFolder("server")
@@ -179,7 +179,7 @@ struct FaultTests {
     #expect(try filesFound(on: system) == ["journal": [1]])
   }
 
-  @Test("a file whose last bytes cannot be read is not taken for a shorter one")
+  @Test("a partially readable file is not mistaken for a shorter file")
   func shortFile() throws {
     let system = SimulatedSystem()
     var disk = try FileDisk(folder: "server", calls: system.calls)
@@ -197,7 +197,7 @@ struct FaultTests {
 }
 
 /// A system whose `fsync` leaves the bytes in the device's own memory, as on macOS.
-@Suite("Where a sync of the device is a call of its own")
+@Suite("Platforms with a separate device sync")
 struct DeviceSyncTests {
   /// How a sync ends when that call fails with this error, and whether the other call was made then.
   private func sync(failingWith code: Int32) throws -> (failure: DiskFailure?, isSynced: Bool) {
@@ -220,13 +220,14 @@ struct DeviceSyncTests {
     }
   }
 
-  @Test("a file system that does not know the call is synced by fsync", arguments: [ENOTSUP, EINVAL, ENOTTY])
+  @Test(
+    "a sync falls back to fsync if the file system does not support device syncs", arguments: [ENOTSUP, EINVAL, ENOTTY])
   func unsupported(code: Int32) throws {
     let (failure, isSynced) = try sync(failingWith: code)
     #expect(failure == nil && isSynced)
   }
 
-  @Test("any other failure of it is a failure of the sync", arguments: [EIO, ENOSPC, EDQUOT, EROFS, EBADF, ENXIO])
+  @Test("any other device sync error fails the sync", arguments: [EIO, ENOSPC, EDQUOT, EROFS, EBADF, ENXIO])
   func failed(code: Int32) throws {
     let (failure, isSynced) = try sync(failingWith: code)
     #expect(failure?.description.contains("\(SystemError(code))") == true && !isSynced)

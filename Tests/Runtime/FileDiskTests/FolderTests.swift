@@ -3,7 +3,7 @@ import Foundation
 import Testing
 import Vocabulary
 
-@Suite("Disks in a folder")
+@Suite("File-backed disks")
 struct FolderTests {
   private func refusal(_ action: () throws -> Void) -> String? {
     do {
@@ -14,7 +14,7 @@ struct FolderTests {
     }
   }
 
-  @Test("another disk in the same folder finds what was written")
+  @Test("a reopened folder contains the data that was written")
   func reopened() throws {
     try withTemporaryFolder { folder in
       do {
@@ -27,7 +27,7 @@ struct FolderTests {
     }
   }
 
-  @Test("a folder is used by one server at a time")
+  @Test("only one server at a time can use a folder")
   func locked() throws {
     try withTemporaryFolder { folder in
       let first = try FileDisk(folder: folder)
@@ -37,7 +37,7 @@ struct FolderTests {
     }
   }
 
-  @Test("a folder that cannot be one is refused, with its path and the reason")
+  @Test("an unusable folder is rejected with its path and the reason")
   func noFolder() throws {
     try withTemporaryFolder { path in
       try Data([1]).write(to: URL(filePath: path))
@@ -48,7 +48,7 @@ struct FolderTests {
     #expect(missing?.contains("cannot create the folder no/such/place/at/all") == true)
   }
 
-  @Test("only plain names are names of files", arguments: ["", ".", "..", "a/b", "../a", "lock"])
+  @Test("paths and reserved names are rejected as file names", arguments: ["", ".", "..", "a/b", "../a", "lock"])
   func names(name: String) throws {
     try withTemporaryFolder { folder in
       var disk = try FileDisk(folder: folder)
@@ -57,7 +57,7 @@ struct FolderTests {
     }
   }
 
-  @Test("a full disk is said to be full, and is not used again")
+  @Test("a full disk is reported, and all later operations fail")
   func full() throws {
     try withTemporaryFolder { folder in
       var calls = SystemCalls.posix
@@ -90,7 +90,7 @@ struct FolderTests {
   }
 
   @Test(
-    "what is no plain file is not the server's, and is neither read nor waited for",
+    "directories and special files are neither read nor modified",
     arguments: [FileKind.folder, .pipe, .socket, .device])
   func otherKinds(kind: FileKind) throws {
     try withTemporaryFolder { outside in
@@ -118,7 +118,7 @@ struct FolderTests {
     }
   }
 
-  @Test("a link to a file is read and written like the file, and one that leads nowhere is no missing file")
+  @Test("a symbolic link to a file is followed, and a broken link is an error")
   func links() throws {
     try withTemporaryFolder { outside in
       try withTemporaryFolder { folder in
@@ -136,7 +136,7 @@ struct FolderTests {
     }
   }
 
-  @Test("a folder that is listed in part only is not taken for an emptier one")
+  @Test("a partial directory listing is an error")
   func listing() throws {
     try withTemporaryFolder { folder in
       do {
@@ -163,7 +163,7 @@ struct FolderTests {
     }
   }
 
-  @Test("a server stays with its folder when the path leads elsewhere")
+  @Test("a server keeps using its folder after the folder is moved")
   func movedFolder() throws {
     try withTemporaryFolder { elsewhere in
       try withTemporaryFolder { folder in

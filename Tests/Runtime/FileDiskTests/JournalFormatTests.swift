@@ -17,20 +17,20 @@ struct JournalFormatTests {
     try Server.boot(3, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage(files: files))
   }
 
-  @Test("the example of the first release is read")
+  @Test("the example journal from the first release is readable")
   func example() throws {
     let expected = PersistentState(term: 3, vote: 2, entries: [Entry(term: 3, .noop)])
     #expect(try Recovery(of: JournalFixtures.format1Example).state == expected)
   }
 
-  @Test("a journal in format 2 is read, and not rewritten")
+  @Test("a format 2 journal is read without being rewritten")
   func format2() throws {
     let recovery = try Recovery(of: JournalFixtures.format2)
     #expect(recovery.state == JournalFixtures.states(learners: [5]).last)
     #expect(recovery.repair.isEmpty)
   }
 
-  @Test("a server upgrades a journal in format 1, appends to it, and restarts")
+  @Test("a server upgrades a format 1 journal, appends to it, and restarts")
   func format1() throws {
     try withTemporaryFolder { folder in
       var disk = try FileDisk(folder: folder)
@@ -49,7 +49,7 @@ struct JournalFormatTests {
     }
   }
 
-  @Test("a torn tail in format 1 is dropped at any byte", arguments: [0, 1, 100])
+  @Test("a torn tail in format 1 is dropped, wherever the tear occurs", arguments: [0, 1, 100])
   func torn(zeros: Int) throws {
     try #require(boundaries.last == JournalFixtures.format1.count)
     for length in 0...JournalFixtures.format1.count {
@@ -75,7 +75,7 @@ struct JournalFormatTests {
     }
   }
 
-  @Test("a record that is invalid in format 1 is damage, although its checksums match")
+  @Test("an invalid format 1 record is reported as damage even if its checksums match")
   func invalidRecord() throws {
     var journal = try Recovery(of: nil).journal
     var disk = MemoryDisk()
@@ -86,7 +86,7 @@ struct JournalFormatTests {
     #expect(#expect(throws: CorruptJournal.self) { try Recovery(of: disk.files()[Journal.file]) }?.offset == 30)
   }
 
-  @Test("a crash at any point of the upgrade loses nothing")
+  @Test("a crash at any point during the upgrade loses no data")
   func crashes() throws {
     let leftover = JournalFixtures.format2 + JournalFixtures.format2
     let files = [Journal.file: JournalFixtures.format1 + [9, 0, 0], Journal.newFile: leftover]
@@ -107,14 +107,14 @@ struct JournalFormatTests {
     }
   }
 
-  @Test("a newer format is refused as newer, not as damaged", arguments: 3...9, [0, 40])
+  @Test("a newer format is reported as newer, not as damaged", arguments: 3...9, [0, 40])
   func newer(version: Int, length: Int) throws {
     let bytes = Array("RaftLab\(version)".utf8) + [UInt8](repeating: 7, count: length)
     let message = try #require(throws: BootFailure.self) { try boot(from: [Journal.file: bytes]) }.description
     #expect(message.contains("newer version") && message.contains("format \(version)") && !message.contains("damaged"))
   }
 
-  @Test("a signature of no version is damage", arguments: ["RaftLab0", "RaftLab:", "RaftLob3"])
+  @Test("an unrecognized signature is reported as damage", arguments: ["RaftLab0", "RaftLab:", "RaftLob3"])
   func unknown(signature: String) throws {
     let error = try #require(throws: CorruptJournal.self) { try Recovery(of: Array(signature.utf8)) }
     #expect(error.description.contains("damaged at byte 0"))

@@ -6,7 +6,7 @@ import Testing
 import Vocabulary
 
 /// A process that writes is killed at any moment, and everything that it has acknowledged is found.
-@Suite("Killed while writing")
+@Suite("Killing a process while it writes")
 struct KillTests {
   /// The bytes of the record of this number: their length first, and all of them different from other records'.
   static func record(_ number: Int) -> [UInt8] {
@@ -81,20 +81,22 @@ struct KillTests {
     guard FileManager.default.fileExists(atPath: folder + "/disk") else { return count }
     let found = try FileDisk(folder: folder + "/disk").files()["records"] ?? []
     let expected = (0..<count).flatMap { Self.record($0 + 1) }
-    #expect(found.starts(with: expected), "\(count) records were acknowledged, and \(found.count) bytes are there")
+    #expect(
+      found.starts(with: expected),
+      "Expected \(count) acknowledged records, but the \(found.count) bytes on disk do not contain them.")
     let next = expected + Self.record(count + 1) + Self.record(count + 2)
-    #expect(next.starts(with: found), "beyond what was acknowledged there is at most what was being written")
+    #expect(next.starts(with: found), "Expected only in-progress writes after the acknowledged records.")
     return count
   }
 
-  @Test("all acknowledged records are there, whenever the process is killed")
+  @Test("all acknowledged records survive, no matter when the process is killed")
   func killed() async throws {
     // Each call in turn, until the record after the first rewrite is acknowledged.
     var limit = 1
     while try await kill(atCall: limit) < 4 {
       limit += 1
-      try #require(limit < 100, "the writer makes no progress")
+      try #require(limit < 100, "Expected four acknowledged records within 100 system calls.")
     }
-    #expect(limit > 12, "four records and a rewrite take more calls than that")
+    #expect(limit > 12, "Expected four records and a rewrite to take more than 12 system calls.")
   }
 }

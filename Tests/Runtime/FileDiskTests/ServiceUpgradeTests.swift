@@ -6,7 +6,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-@Suite("A key-value service with a journal in format 1")
+@Suite("Upgrading a key-value service from journal format 1")
 struct ServiceUpgradeTests {
   /// The only server of a cluster, and its disk.
   private struct Host<Server: Service> {
@@ -50,7 +50,7 @@ struct ServiceUpgradeTests {
     #expect(try host.call(.get("a"), number: 4, in: 3) == value("123"))
   }
 
-  @Test("the limits of the settings at the upgrade go into the log")
+  @Test("the upgrade records the configured session limits in the log")
   func limits() throws {
     var settings = Settings()
     settings.service.sessions = SessionLimits(lifetime: .seconds(7), count: 5000, resultSize: 1)
@@ -60,13 +60,13 @@ struct ServiceUpgradeTests {
     #expect(restarted.server.server.replica.sessions.limits == expected)
   }
 
-  @Test("the server of lesson 8 upgrades the journal too")
+  @Test("lesson 8's server also upgrades the journal")
   func readingServer() throws {
     let host = try Host<Durable<ReadingServer<Store, AvailableServer>>>(files)
     #expect(host.server.server.service.machine["a"] == Array("123".utf8))
   }
 
-  @Test("a snapshot of another service is refused")
+  @Test("a snapshot from another service is rejected")
   func foreignSnapshot() throws {
     let failure = try #require(throws: BootFailure.self) {
       try Host<KeyValueServer>([Journal.file: JournalFixtures.format1])

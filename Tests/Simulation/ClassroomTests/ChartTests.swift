@@ -13,7 +13,7 @@ struct ChartTests {
       of: servers, link: Link(latency: .milliseconds(2) ... .milliseconds(2)), seed: 1, trace: Trace(servers: servers))
   }
 
-  @Test("heartbeats that follow each other are one line, except the last")
+  @Test("consecutive heartbeats are folded into one line, except for the last")
   func foldsHeartbeats() throws {
     var cluster = cluster(3)
     try cluster.startAll()
@@ -25,7 +25,7 @@ struct ChartTests {
     #expect(!lines[4].contains("heartbeats and replies"))
   }
 
-  @Test("the first heartbeat that is lost is not folded")
+  @Test("the first lost heartbeat is not folded")
   func showsLosses() throws {
     var cluster = cluster(3)
     try cluster.startAll()
@@ -37,7 +37,7 @@ struct ChartTests {
     #expect(lines.dropLast().count { $0.contains("is lost") } == 1, "\(lines)")
   }
 
-  @Test("a chart of seven servers fits 80 columns, and no word is lost")
+  @Test("a chart of seven servers fits in 80 columns without truncating text")
   func fits() throws {
     var cluster = cluster(7)
     try cluster.startAll()
@@ -48,7 +48,7 @@ struct ChartTests {
     #expect(words.contains("is a candidate with votes from {S"), "\(chart)")
   }
 
-  @Test("a chart is never empty, and can end before the run does")
+  @Test("a chart is never empty, and can end at an earlier time than the run")
   func ends() throws {
     var cluster = cluster(3)
     #expect(cluster.trace?.chart(last: 9).contains("nothing has happened yet") == true)
@@ -58,7 +58,7 @@ struct ChartTests {
     #expect(beginning.hasSuffix("S3 is a follower in term 0"), "\(beginning)")
   }
 
-  @Test("a message shows the configurations that it brings")
+  @Test("a chart shows the configurations that a message carries")
   func showsConfigurations() throws {
     var cluster = CheckedCluster<ReconfigurableServer>(of: 3, seed: 1, trace: Trace(servers: 3))
     try cluster.startAll()

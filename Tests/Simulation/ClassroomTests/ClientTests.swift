@@ -36,7 +36,7 @@ private struct Caller: ServiceClient {
   }
 }
 
-@Suite("Clients on the network")
+@Suite("Simulated clients")
 struct ClientTests {
   private typealias Cluster = Simulation<Puppet<Echo>>
 
@@ -52,7 +52,7 @@ struct ClientTests {
     while cluster.step(until: end) != nil {}
   }
 
-  @Test("a call goes over the network, and its outcome is reported")
+  @Test("a call is sent over the network, and its outcome is reported")
   func call() throws {
     var cluster = try cluster(clients: 2, link: Link(latency: .milliseconds(3) ... .milliseconds(3)))
     cluster.call([7], by: 2)
@@ -67,7 +67,7 @@ struct ClientTests {
     #expect(cluster.world.retryDeadline(of: 2) == nil)
   }
 
-  @Test("links of clients lose and duplicate messages and can be cut, and the client sends its request again")
+  @Test("clients retry over links that are lossy, duplicate messages or are cut")
   func faults() throws {
     var cluster = try cluster(clients: 3)
     cluster.world.network[requestsOf: 1, to: 1].loss = 0.9
@@ -83,7 +83,7 @@ struct ClientTests {
     #expect(cluster.clients.ended == 3)
   }
 
-  @Test("a request to a server that is down is lost, and one to a paused server waits")
+  @Test("a request is lost if the server is down, and delayed if the server is paused")
   func servers() throws {
     var cluster = try cluster(clients: 1)
     _ = cluster.crash(1)
@@ -98,7 +98,7 @@ struct ClientTests {
     #expect(cluster.clients.ended == 1)
   }
 
-  @Test("users follow a plan, one call after the other")
+  @Test("each client makes the calls in its plan sequentially")
   func plans() throws {
     var cluster = try cluster(clients: 4)
     cluster.setPlan { client, count, _ in count < 3 ? [UInt8(client.number), UInt8(count)] : nil }
@@ -109,7 +109,7 @@ struct ClientTests {
     for (call, next) in zip(first, first.dropFirst()) { #expect(call.end == next.start) }
   }
 
-  @Test("a script sends requests as any client, and reads the responses")
+  @Test("a script can send requests as any client and read the responses")
   func script() throws {
     var cluster = try cluster(clients: 1)
     let sent = cluster.send(Request(number: 4, .open), from: 70, to: 2)
@@ -123,7 +123,7 @@ struct ClientTests {
     #expect(cluster.clients.ids == [1, 71])
   }
 
-  @Test("there can be ten thousand clients")
+  @Test("the simulator supports 10,000 clients")
   func many() throws {
     var cluster = try cluster(clients: 10_000)
     for client in cluster.clients.ids { cluster.call([1], by: client) }
@@ -132,7 +132,7 @@ struct ClientTests {
     #expect(cluster.world.coverage[.message] == 20_000)
   }
 
-  @Test("a chart has a column for each of a few clients, and one for many")
+  @Test("a chart uses a single column for all clients when there are many")
   func chart() throws {
     var cluster = Cluster(servers: 1, link: Link(latency: .milliseconds(2) ... .milliseconds(2)), seed: 1)
     cluster.world.trace = Trace(servers: 1)

@@ -6,9 +6,9 @@ import Vocabulary
 
 /// Whole conversations, to be read as prose. After a change that is meant to change them, look at what the failing test
 /// prints, and write it down here.
-@Suite("Conversations")
+@Suite("Charts of complete runs")
 struct ConversationTests {
-  @Test("an election, from the first timer to the first heartbeat")
+  @Test("the chart shows an election from the first timeout to the first heartbeat")
   func election() throws {
     let quick = Settings(election: ElectionSettings(timeout: .milliseconds(100) ... .milliseconds(100)))
     var cluster = CheckedCluster<ElectingServer>(

@@ -31,7 +31,7 @@ struct DeterminismTests {
     return cluster.trace?.digest.description ?? ""
   }
 
-  @Test("a run is what it was when it was recorded")
+  @Test("runs match their recorded digests")
   func likeRecorded() throws {
     for (seed, recorded) in Self.recorded.sorted(by: <) {
       let digest = try Self.digest(seed: seed)
@@ -44,7 +44,7 @@ struct DeterminismTests {
     }
   }
 
-  @Test("a run is the same in another process", .disabled(if: isUpdating, "the digests are being rewritten"))
+  @Test("a seed produces the same run in another process", .disabled(if: isUpdating, "the digests are being rewritten"))
   func likeInAnotherProcess() async {
     await #expect(processExitsWith: .success) {
       for seed in DeterminismTests.recorded.keys.sorted() {
@@ -54,14 +54,14 @@ struct DeterminismTests {
     }
   }
 
-  @Test("a run is the same when it is repeated, and others are others")
+  @Test("the same seed produces the same run, and different seeds produce different runs")
   func likeBefore() throws {
     let digests = try (10...29).map { try Self.digest(seed: $0) }
     #expect(Set(digests).count == 20)
     #expect(try digests == (10...29).map { try Self.digest(seed: $0) })
   }
 
-  @Test("a run without a trace is the same run")
+  @Test("tracing does not change a run")
   func untraced() throws {
     var traced = CheckedCluster<ElectingServer>(of: 3, seed: 4, trace: Trace(servers: 3))
     var untraced = CheckedCluster<ElectingServer>(of: 3, seed: 4)

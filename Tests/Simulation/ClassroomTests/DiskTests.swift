@@ -3,7 +3,7 @@ import Vocabulary
 
 @testable import Simulator
 
-@Suite("Disks")
+@Suite("Simulated disks")
 struct DiskTests {
   /// What may be found after a crash, with many seeds. One write is synced, two or three come after it.
   private func leftovers(_ change: (inout MemoryDisk.Faults) -> Void = { _ in }) throws -> Set<[UInt8]> {
@@ -22,13 +22,13 @@ struct DiskTests {
     return found
   }
 
-  @Test("a crash loses the last writes that were not synced, or none")
+  @Test("a crash preserves a prefix of the unsynced writes")
   func prefix() throws {
     let found = try leftovers()
     #expect(found == [[1, 1], [1, 1, 2, 2], [1, 1, 2, 2, 3, 3]])
   }
 
-  @Test("a worse disk loses any of them")
+  @Test("with forgetsAnyWrite, a crash can lose any unsynced write")
   func anyWrite() throws {
     let found = try leftovers { $0.forgetsAnyWrite = true }
     #expect(found == [[1, 1], [1, 1, 2, 2], [1, 1, 2, 2, 3, 3], [1, 1, 0, 0, 3, 3]])
@@ -41,14 +41,14 @@ struct DiskTests {
     #expect(found.allSatisfy { $0.starts(with: [1, 1]) })
   }
 
-  @Test("a bit may flip, but not in what was synced")
+  @Test("bit flips affect only unsynced data")
   func bitFlip() throws {
     let found = try leftovers { $0.bitFlip = 1 }
     #expect(found.contains { $0.count == 4 && $0 != [1, 1, 2, 2] })
     #expect(found.allSatisfy { $0.starts(with: [1, 1]) })
   }
 
-  @Test("after a crash all is as durable as what was found")
+  @Test("data that survives one crash also survives the next")
   func settled() throws {
     var random = Random(seed: 1)
     var disk = MemoryDisk()

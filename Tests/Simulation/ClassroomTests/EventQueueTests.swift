@@ -9,7 +9,7 @@ struct EventQueueTests {
     Envelope(number: number, sender: 1, receiver: 2, message: .beat())
   }
 
-  @Test("events come in the order of time, and of one moment in the order of planning", arguments: 1...20)
+  @Test("events are ordered by time, and then by scheduling order", arguments: 1...20)
   func order(seed: UInt64) {
     var random = Random(seed: seed)
     var queue = EventQueue()
@@ -33,7 +33,7 @@ struct EventQueueTests {
     #expect(queue.nextTime == nil)
   }
 
-  @Test("a cancelled message does not come, and the others do")
+  @Test("canceling a message removes only that message")
   func cancel() {
     var queue = EventQueue()
     for number in 0..<5 { queue.plan(.arrival(envelope(number)), at: Instant(nanoseconds: Int64(number))) }
@@ -46,14 +46,14 @@ struct EventQueueTests {
     #expect(events.last == .alarm(0, of: 1))
   }
 
-  @Test("the numbers are those of SplitMix64, on every machine")
+  @Test("the random number generator matches SplitMix64")
   func splitMix() {
     var random = Random(seed: 0)
     let numbers = (0..<3).map { _ in random.next() }
     #expect(numbers == [0xE220_A839_7B1D_CDAF, 0x6E78_9E6A_A1B9_65F4, 0x06C4_5D18_8009_454F])
   }
 
-  @Test("draws stay within their bounds, and reach them")
+  @Test("random values stay within their range and include its bounds")
   func bounds() {
     var random = Random(seed: 5)
     let draws = Set((0..<1000).map { _ in random.number(in: -2...3) })

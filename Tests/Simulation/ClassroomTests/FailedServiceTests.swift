@@ -4,9 +4,9 @@ import Reads
 import Testing
 import Vocabulary
 
-@Suite("A service that has failed")
+@Suite("Failed services")
 struct FailedServiceTests {
-  @Test("a server whose state machine cannot read a snapshot does not take over the leadership")
+  @Test("a server whose state machine cannot read a snapshot ignores a leadership transfer")
   func takesNothingOver() throws {
     let voters = Configuration(voters: [1, 2])
     var (server, _) = try ReadingServer<Store, AvailableServer>.boot(

@@ -3,9 +3,9 @@ import Testing
 
 @testable import LabSuite
 
-@Suite("What the failures of a test leave")
+@Suite("Files saved by failing tests")
 struct FailureFileTests {
-  @Test("a later scenario replaces neither the trace nor the page of one that has failed")
+  @Test("a later scenario does not overwrite the trace or page of a failed scenario")
   func laterScenarios() throws {
     let test = UUID().uuidString
     let folder = FileManager.default.temporaryDirectory.appending(path: test)

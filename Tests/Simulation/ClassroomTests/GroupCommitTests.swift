@@ -23,7 +23,7 @@ struct GroupCommitTests {
     return simulation
   }
 
-  @Test("requests that arrive during a sync share the next one", arguments: [1, 2])
+  @Test("requests that arrive during a sync share the next sync", arguments: [1, 2])
   func shares(seed: UInt64) throws {
     let syncsPerCall = try [false, true].map { groupCommit in
       var simulation = try simulation(groupCommit: groupCommit, seed: seed)
@@ -31,10 +31,10 @@ struct GroupCommitTests {
       let syncs = simulation.world.servers.map { simulation.world.disk(of: $0).syncs }.reduce(0, +)
       return Double(syncs) / Double(simulation.clients.ended)
     }
-    #expect(syncsPerCall[1] * 3 < syncsPerCall[0], "\(syncsPerCall) syncs for a call, without group commit and with it")
+    #expect(syncsPerCall[1] * 3 < syncsPerCall[0], "Syncs per call, without and with group commit: \(syncsPerCall)")
   }
 
-  @Test("a server acknowledges no entry and no vote before it is durable", arguments: [1, 2])
+  @Test("a server acknowledges entries and grants votes only after they are durable", arguments: [1, 2])
   func acknowledges(seed: UInt64) throws {
     var simulation = try simulation(groupCommit: true, seed: seed)
     var acknowledged = 0
@@ -55,7 +55,7 @@ struct GroupCommitTests {
     #expect(acknowledged > 20)
   }
 
-  @Test("all servers apply the same entries, also after crashes", arguments: [1, 2])
+  @Test("all servers reach the same state despite crashes", arguments: [1, 2])
   func agree(seed: UInt64) throws {
     var simulation = try simulation(groupCommit: true, seed: seed)
     for id in simulation.world.servers {
@@ -70,7 +70,7 @@ struct GroupCommitTests {
     #expect(states[0] != nil && Set(states).count == 1 && simulation.clients.ended > 0)
   }
 
-  @Test("writes that follow one another are one write, and all other effects wait behind its sync")
+  @Test("contiguous writes are merged, and all other effects wait for their sync")
   func joins() {
     var group = GroupCommit()
     let answers = (1...3).map { Effect.arm(Timer("\($0)"), .zero ... .zero) }
@@ -80,7 +80,7 @@ struct GroupCommitTests {
     #expect(group.effects == [.write(.bytes([1, 2, 3], of: "f", at: 5)), .sync] + answers)
   }
 
-  @Test("no write moves ahead of one that it does not continue")
+  @Test("a write is never reordered before an unrelated write")
   func keepsOrder() {
     let rewriting: [Effect] = [
       .write(.bytes([9], of: "g", at: 0)), .sync, .write(.rename("g", to: "f")), .sync, .disarm(.election),

@@ -25,9 +25,9 @@ private struct Simulations: HostUnderTest {
   }
 }
 
-@Suite("The simulator as a host")
+@Suite("Host conformance of the simulator")
 struct HostConformanceTests {
-  @Test("the simulator does what every host must do", arguments: HostConformance.rules(for: Simulations()))
+  @Test("the simulator satisfies the host contract", arguments: HostConformance.rules(for: Simulations()))
   func conforms(to rule: HostConformance) throws {
     try rule.check()
   }

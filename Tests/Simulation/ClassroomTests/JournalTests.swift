@@ -6,9 +6,9 @@ import Vocabulary
 
 /// The journal's bytes, as `Notes/reference/journal-format.md` shows them: a format that drifts cannot be read any
 /// more.
-@Suite("The journal's bytes")
+@Suite("Journal encoding")
 struct JournalTests {
-  @Test("checksums are those of CRC-32C, whatever the length")
+  @Test("checksums match CRC-32C for inputs of any length")
   func checksums() {
     func checksum(_ bytes: [UInt8]) -> UInt32 {
       var checksum = Checksum()
@@ -31,7 +31,7 @@ struct JournalTests {
     }
   }
 
-  @Test("a journal is the bytes that the notes show")
+  @Test("a journal's bytes match the documented example")
   func golden() throws {
     var journal = Journal()
     let records: [Record] = [
@@ -39,7 +39,9 @@ struct JournalTests {
       .append([Entry(term: 3, .noop), Entry(term: 3, .command(Array("x=1".utf8)))], after: 0),
       .truncate(after: 1),
     ]
-    guard case .bytes(let bytes, "journal", at: 0)? = journal.append(records) else { throw DiskFailure("no write") }
+    guard case .bytes(let bytes, "journal", at: 0)? = journal.append(records) else {
+      throw DiskFailure("expected a write to the start of the journal")
+    }
     let lines = stride(from: 0, to: bytes.count, by: 16).map { start in
       bytes[start..<min(start + 16, bytes.count)].map { byte in
         let digits = String(byte, radix: 16)
@@ -60,7 +62,7 @@ struct JournalTests {
     #expect(recovery.state == PersistentState(term: 3, vote: 2, entries: [Entry(term: 3, .noop)]))
   }
 
-  @Test("term runs answer what a look at all terms would", arguments: 1...50 as ClosedRange<UInt64>)
+  @Test("TermRuns gives the same results as a scan of all entries", arguments: 1...50 as ClosedRange<UInt64>)
   func termRuns(seed: UInt64) {
     var random = Random(seed: seed)
     func draw(_ random: inout Random, after terms: [Term]) -> [Term] {

@@ -5,7 +5,7 @@ import Vocabulary
 @testable import Simulator
 
 /// Each rule about logs complains about the step that breaks it, and about the right thing.
-@Suite("Rules about logs")
+@Suite("Log rules")
 struct LogRuleTests {
   private typealias Story = (inout Play) throws -> Void
 
@@ -78,7 +78,7 @@ struct LogRuleTests {
     }
   }
 
-  @Test("what should be done is not complained about")
+  @Test("correct replication violates no rule")
   func innocence() {
     let property = guilt { play in
       try play.step(1, leads: true, [1])
@@ -93,7 +93,7 @@ struct LogRuleTests {
     #expect(property == nil)
   }
 
-  @Test("logs that differ at a position, and logs that change for no reason")
+  @Test("mismatched entries and unjustified log changes are detected")
   func matching() {
     let twins = guilt { play in
       try play.step(1, leads: true, [1])
@@ -106,7 +106,7 @@ struct LogRuleTests {
     #expect(guilt { try $0.step(2, append([1], of: 1), term: 2, [1]) } == .staleTerm)
   }
 
-  @Test("a leader that drops an entry, and one that writes in another's name")
+  @Test("a leader may not remove entries or append entries from another term")
   func appendOnly() {
     let dropped = guilt { play in
       try play.step(1, leads: true, [1, 1])
@@ -116,7 +116,7 @@ struct LogRuleTests {
     #expect(guilt { try $0.step(1, term: 2, leads: true, [1]) } == .leaderAppendOnly)
   }
 
-  @Test("an old request that removes what was acknowledged, and a crash that does")
+  @Test("neither a stale request nor a crash may remove acknowledged entries")
   func durability() {
     let shortened = guilt { play in
       try play.step(2, append([1, 1]), [1, 1])
@@ -131,7 +131,7 @@ struct LogRuleTests {
     #expect(forgotten == .durability)
   }
 
-  @Test("commits without a majority, of an earlier term, of what is another leader's, and backwards")
+  @Test("the commit index may not decrease or advance to an entry that is not safe to commit")
   func commits() {
     #expect(guilt { try $0.step(1, leads: true, [1], committed: 1) } == .leaderCompleteness)
     let earlier = guilt { play in
@@ -153,7 +153,7 @@ struct LogRuleTests {
     #expect(backwards == .commitIndex)
   }
 
-  @Test("a leader may commit by one configuration, and append the next one in the same step")
+  @Test("a leader may commit under one configuration and append the next in the same step")
   func commitsBeforeAChange() {
     func commit(isHeldByS2: Bool) -> Property? {
       guilt { play in
@@ -169,7 +169,7 @@ struct LogRuleTests {
     #expect(commit(isHeldByS2: false) == .leaderCompleteness)
   }
 
-  @Test("an entry that is applied twice, too early, or not at all")
+  @Test("an entry may not be applied twice, applied early or left unapplied")
   func applying() {
     #expect(guilt { try $0.step(2, append([1], committed: 1), [1], committed: 1) } == .replication)
     #expect(
@@ -179,7 +179,7 @@ struct LogRuleTests {
     #expect(guilt { try $0.step(2, append([1]), [1], [$0.apply(1, 1)]) } == .stateMachineSafety)
   }
 
-  @Test("a leader that knows what it cannot know")
+  @Test("a leader's matchIndex and nextIndex must be consistent with the logs")
   func progress() {
     let knows = { (match: Index, next: Index) in [Status.Follower(id: 2, matchIndex: match, nextIndex: next)] }
     #expect(guilt { try $0.step(1, leads: true, [1], knows: knows(1, 2)) } == .progress)
@@ -195,7 +195,7 @@ struct LogRuleTests {
     #expect(later(0, 3) == nil)
   }
 
-  @Test("a follower that answers what it cannot know")
+  @Test("a follower's reply must be consistent with its log")
   func answers() {
     #expect(guilt { try $0.step(2, append([1]), [1], [reply(.matched(through: 2))]) } == .progress)
     #expect(guilt { try $0.step(2, append([1]), [1], [reply(.matched(through: 0))]) } == .replication)
@@ -205,7 +205,7 @@ struct LogRuleTests {
     #expect(guilt { try $0.step(2, append([], after: far), [], [reply(.conflict(at: far, hint: far))]) } == .progress)
   }
 
-  @Test("a reply with another number than its request, and requests whose numbers do not increase")
+  @Test("request numbers must increase, and a reply must echo its request's number")
   func numbers() {
     #expect(guilt { try $0.step(2, append([1]), [1], [reply(.matched(through: 1), number: 3)]) } == .requestNumbers)
     let sent = { (numbers: [RequestNumber]) in
@@ -219,7 +219,7 @@ struct LogRuleTests {
     #expect(sent([5, 4]) == .requestNumbers)
   }
 
-  @Test("matchIndex decreases only to zero, and only for a current conflict at or below it")
+  @Test("matchIndex may decrease only to zero, and only after a current conflict at or below it")
   func startingOver() {
     func fall(to match: Index, number: RequestNumber, _ outcome: AppendEntries.Reply.Outcome) -> Property? {
       guilt { play in
@@ -238,9 +238,9 @@ struct LogRuleTests {
       AppendEntries.Reply.Outcome.conflict(at: LogPosition(term: 1, index: index), hint: .origin)
     }
     #expect(fall(to: 0, number: 1, conflict(2)) == nil)
-    #expect(fall(to: 0, number: 0, conflict(2)) == .progress, "an old conflict")
-    #expect(fall(to: 1, number: 1, conflict(2)) == .progress, "not to zero")
-    #expect(fall(to: 0, number: 1, conflict(3)) == .progress, "a conflict above matchIndex")
-    #expect(fall(to: 0, number: 1, .matched(through: 2)) == .progress, "no conflict")
+    #expect(fall(to: 0, number: 0, conflict(2)) == .progress, "The conflict is stale.")
+    #expect(fall(to: 1, number: 1, conflict(2)) == .progress, "matchIndex does not drop to zero.")
+    #expect(fall(to: 0, number: 1, conflict(3)) == .progress, "The conflict is above matchIndex.")
+    #expect(fall(to: 0, number: 1, .matched(through: 2)) == .progress, "The reply reports no conflict.")
   }
 }

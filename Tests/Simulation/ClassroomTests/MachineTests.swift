@@ -34,7 +34,7 @@ private enum Namer: Behaviour {
   }
 }
 
-@Suite("Machines")
+@Suite("Simulated machines")
 struct MachineTests {
   private typealias Cluster = Simulation<Puppet<Writer>>
 
@@ -51,7 +51,7 @@ struct MachineTests {
     return steps
   }
 
-  @Test("a timer that is stopped does not run out")
+  @Test("a canceled timer does not expire")
   func disarm() throws {
     var cluster = try cluster()
     #expect(cluster.world.deadline(of: .election, at: 1) == .start + .milliseconds(100))
@@ -60,7 +60,7 @@ struct MachineTests {
     #expect(cluster.world.deadline(of: .election, at: 1) == nil)
   }
 
-  @Test("a timer that is started anew runs out once, at the later time")
+  @Test("a restarted timer expires once, at the new deadline")
   func restart() throws {
     var cluster = try cluster()
     _ = cluster.fire(.heartbeat, of: 1)
@@ -71,7 +71,7 @@ struct MachineTests {
     #expect(fired.map(\.time) == [.start + .milliseconds(160)])
   }
 
-  @Test("a server can have timers of any name, each of which runs by itself")
+  @Test("timers can have any name and are independent of each other")
   func names() throws {
     var cluster = Simulation<Puppet<Namer>>(servers: 1, seed: 1)
     _ = try cluster.boot(1)
@@ -82,7 +82,7 @@ struct MachineTests {
     #expect(cluster.world.deadline(of: Timer("milk"), at: 1) == nil)
   }
 
-  @Test("a timer of a server that crashed does not run out after it has started again")
+  @Test("a timer armed before a crash does not expire after the restart")
   func crashedTimers() throws {
     var cluster = try cluster()
     _ = cluster.crash(1)
@@ -92,7 +92,7 @@ struct MachineTests {
     #expect(steps.map(\.event) == [.timer(.heartbeat)])
   }
 
-  @Test("a slow clock takes longer")
+  @Test("timers take longer on a slow clock")
   func clock() throws {
     var cluster = Cluster(servers: 2, seed: 1)
     cluster.world.setClockRate(1.5, of: 1)
@@ -101,7 +101,7 @@ struct MachineTests {
     #expect(steps.first?.time == .start + .milliseconds(45))
   }
 
-  @Test("a server that stands still loses nothing, and handles it when it goes on")
+  @Test("a paused server handles its pending events when it resumes")
   func pause() throws {
     var cluster = try cluster()
     _ = try cluster.boot(2)
@@ -111,7 +111,7 @@ struct MachineTests {
     #expect(steps.first?.time == .start + .milliseconds(500))
   }
 
-  @Test("what waits for a server keeps its order when the server stands still for longer")
+  @Test("pending events keep their order when a pause is extended")
   func longerPause() throws {
     var cluster = Simulation<Puppet<Namer>>(servers: 1, seed: 1)
     _ = try cluster.boot(1)
@@ -126,7 +126,7 @@ struct MachineTests {
     #expect(steps.map(\.time) == [end, end])
   }
 
-  @Test("a crash after any number of effects performs just these", arguments: 0...5)
+  @Test("a server that crashes after n effects performs exactly n effects", arguments: 0...5)
   func crashAfter(effects: Int) throws {
     var cluster = try cluster()
     cluster.world.crash(1, afterEffects: effects)
@@ -139,7 +139,7 @@ struct MachineTests {
     if effects < 5 { #expect(cluster.world.deadline(of: .election, at: 1) == nil) }
   }
 
-  @Test("what was synced outlives a crash, and a term is kept for a server that does not write it", arguments: [1, 2])
+  @Test("synced data and host-managed state survive a crash", arguments: [1, 2])
   func synced(effects: Int) throws {
     var found: Set<Bool> = []
     for seed in 1...20 as ClosedRange<UInt64> {
@@ -152,10 +152,12 @@ struct MachineTests {
       #expect(disk.kept.term == 1)
       found.insert(disk.files["log"] == [1])
     }
-    #expect(found == (effects == 2 ? [true] : [true, false]), "before the sync it may be there or not")
+    #expect(
+      found == (effects == 2 ? [true] : [true, false]),
+      "Expected a synced write to survive always, and an unsynced write only sometimes.")
   }
 
-  @Test("a slow sync holds up all that stands behind it, and a crash meanwhile undoes it")
+  @Test("a slow sync delays the effects that follow it, and a crash discards them")
   func slowSync() throws {
     var cluster = try cluster()
     var faults = MemoryDisk.Faults()
@@ -173,7 +175,7 @@ struct MachineTests {
     #expect(rest.first?.sent.count == 2 && !cluster.world.isWaiting(1))
   }
 
-  @Test("a server whose disk fails stops, and promises nothing", arguments: [0, 1])
+  @Test("a server whose disk fails stops without sending any message", arguments: [0, 1])
   func failingDisk(operations: Int) throws {
     var cluster = try cluster()
     var faults = MemoryDisk.Faults()
@@ -185,7 +187,7 @@ struct MachineTests {
     #expect(!cluster.world.isUp(1))
   }
 
-  @Test("a copy is a world of its own")
+  @Test("a copy of a simulation is independent of the original")
   func copies() throws {
     var original = try cluster()
     var copy = original

@@ -5,7 +5,7 @@ import Vocabulary
 @testable import Simulator
 
 /// Rules 8 and 10 of elections, where the configuration can change.
-@Suite("Rules about members")
+@Suite("Membership rules")
 struct MembershipRuleTests {
   /// What a server shows that is in term 3.
   private func view(
@@ -34,7 +34,7 @@ struct MembershipRuleTests {
     .message(.appendEntriesReply(AppendEntries.Reply(term: term, outcome: .matched(through: 1))), from: 2)
   }
 
-  @Test("a leader steps down in its own term only where the configuration can change, and then follows no server")
+  @Test("a leader may step down within its term only if the server supports membership changes")
   func removal() {
     let leader = view(.leader, isSticky: true)
     #expect(guilt(matched(3), leader, view(.follower(of: nil))) == nil)
@@ -44,7 +44,7 @@ struct MembershipRuleTests {
     #expect(guilt(matched(3), view(.leader, in: nil), view(.follower(of: nil), in: nil)) == .roles)
   }
 
-  @Test("a sticky server, a leader and a blank server ignore RequestVote")
+  @Test("a server must ignore RequestVote while it is sticky, and must not ignore it otherwise")
   func stickiness() {
     let request = Step.Event.message(.request(9), from: 2)
     let refusal = Effect.send(.vote(false, 9), to: 2)

@@ -15,7 +15,7 @@ private enum Drummer: Behaviour {
   }
 }
 
-@Suite("The network")
+@Suite("The simulated network")
 struct NetworkTests {
   /// Says when the hundred messages arrive.
   private func arrivals(
@@ -31,7 +31,7 @@ struct NetworkTests {
     return (times, simulation.world.coverage)
   }
 
-  @Test("a message takes its time")
+  @Test("a message arrives within the link's latency range")
   func latency() throws {
     let times = try arrivals(link: Link(latency: .milliseconds(3) ... .milliseconds(4))).times
     #expect(times.count == 100)
@@ -41,7 +41,7 @@ struct NetworkTests {
     }
   }
 
-  @Test("of the messages of a lossy link some are lost, of a cut one all")
+  @Test("a lossy link drops some messages, and a cut link drops all of them")
   func loss() throws {
     let lossy = try arrivals { $0.network[1, 2].loss = 0.5 }.times.count
     #expect(30...70 ~= lossy)
@@ -49,7 +49,7 @@ struct NetworkTests {
     #expect(try arrivals { $0.cut(from: [1], to: [2]) }.times.isEmpty)
   }
 
-  @Test("a link can be cut in one direction only, and mended")
+  @Test("a link can be cut in one direction and healed")
   func oneWay() throws {
     #expect(try arrivals { $0.cut(from: [2], to: [1]) }.times.count == 100)
     let mended = try arrivals {
@@ -75,7 +75,7 @@ struct NetworkTests {
     }
   }
 
-  @Test("a message can arrive twice, and late, and is counted")
+  @Test("duplicated and reordered messages are delivered and counted")
   func duplicates() throws {
     let doubled = try arrivals { $0.network[1, 2].duplication = 1 }
     #expect(doubled.times.count == 200)
@@ -86,7 +86,7 @@ struct NetworkTests {
     #expect(try arrivals(link: Link(latency: .zero ... .zero)).coverage[.reorderedMessage] == 0)
   }
 
-  @Test("a message to a server that is down, or that does not exist, is lost")
+  @Test("a message to a crashed or nonexistent server is lost")
   func unknownReceiver() throws {
     var simulation = Simulation<Puppet<Drummer>>(servers: 2, seed: 1)
     _ = try simulation.boot(1)

@@ -33,7 +33,7 @@ struct PlaygroundTests {
     var lastMessage: Int? { text.matches(of: /"n":(\d+)/).last.flatMap { Int($0.1) } }
   }
 
-  @Test("the same orders give the same run, and another seed another one")
+  @Test("the same commands and seed produce the same run, and another seed produces a different run")
   func repetition() {
     let runs = [1, 1, 2].map { (seed: UInt64) in
       var played = Played(seed: seed)
@@ -44,13 +44,13 @@ struct PlaygroundTests {
     #expect(runs[0] != runs[2])
   }
 
-  @Test("a person decides who is elected, and what becomes of each message")
+  @Test("the user controls elections and the delivery of each message")
   func election() throws {
     var played = Played()
     #expect(played.execute("fire S2 election") == 1)
     let request = try #require(played.lastMessage)
     #expect(played.execute("lose \(request)") == 1)
-    #expect(played.execute("deliver \(request)") == 0, "a lost message cannot arrive")
+    #expect(played.execute("deliver \(request)") == 0, "Expected a lost message to be undeliverable.")
     #expect(played.execute("deliver \(request - 1)") == 1)
     #expect(played.execute("deliver \(try #require(played.lastMessage))") == 1)
     #expect(played.text.contains(#""is":"state","role":"leader""#))
@@ -58,7 +58,7 @@ struct PlaygroundTests {
     #expect(played.text.contains(#"[1,"\u0022x\u0022"]"#))
   }
 
-  @Test("any timer can run out, also one whose name has two words")
+  @Test("the user can fire any timer, including one with a two-word name")
   func timers() {
     let run = Recording(servers: 3) { _ in }
     var played = Playground<Durable<AvailableServer>>.ofLesson(servers: 3, seed: 1, trace: Trace(run, servers: 3))
@@ -67,7 +67,7 @@ struct PlaygroundTests {
     }
   }
 
-  @Test("while all servers are down no time passes, and they go on when they are back")
+  @Test("time barely advances while all servers are down, and they elect a leader after restarting")
   func standstill() {
     let run = Recording(servers: 3) { _ in }
     var playground = Playground<ReplicatingServer>(servers: 3, seed: 1, trace: Trace(run, servers: 3))
@@ -81,7 +81,7 @@ struct PlaygroundTests {
     #expect(playground.cluster.leader != nil)
   }
 
-  @Test("a person decides what becomes of a client's messages, too")
+  @Test("the user also controls the delivery of client messages")
   func clientMessages() {
     final class Lines: Sendable { let bytes = Mutex<[UInt8]>([]) }
     let lines = Lines()
@@ -89,7 +89,7 @@ struct PlaygroundTests {
     var played = Playground<KeyValueServer>.ofLesson(servers: 3, seed: 1, trace: Trace(recording, servers: 3))
     for command in ["start all", "fire S1 election", "deliver all", "put S1 one"] { played.execute(command) }
     #expect(played.execute("lose C1 S1") == 1)
-    #expect(played.execute("deliver C1 S1") == 0, "a lost request cannot arrive")
+    #expect(played.execute("deliver C1 S1") == 0, "Expected a lost request to be undeliverable.")
     // The client retries, and knows its leader from then on.
     for command in ["run 1000", "deliver all", "put S1 two"] { played.execute(command) }
     for command in ["copy C1 S1", "deliver C1 S1", "deliver S1 S2", "deliver S2 S1", "lose S1 C1"] {
@@ -117,7 +117,7 @@ struct PlaygroundTests {
     #expect(played.execute("start S1") == 1)
   }
 
-  @Test("a server that is cut off is recorded with its links")
+  @Test("isolating a server records its cut links")
   func links() {
     var played = Played()
     played.execute("isolate S3")

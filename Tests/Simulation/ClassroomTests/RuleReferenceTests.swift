@@ -18,7 +18,7 @@ struct RuleReferenceTests {
     return "## \(heading)\n\n| Rule | What must hold | Source | Remarks |\n| --- | --- | --- | --- |\n" + rows.joined()
   }
 
-  @Test("every rule is classified, and is listed under its kind")
+  @Test("every rule has a kind and is listed under that kind")
   func listsRules() throws {
     #expect(Property.all.filter { $0.kind == nil }.map(\.name) == [])
     let text = try String(contentsOf: Self.page, encoding: .utf8).replacing("\r\n", with: "\n")
@@ -28,7 +28,7 @@ struct RuleReferenceTests {
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
       try expected.write(to: Self.page, atomically: true, encoding: .utf8)
     } else {
-      #expect(text == expected, "regenerate the page with RAFTLABS_TELL=1")
+      #expect(text == expected, "rules.md is out of date. Regenerate it with RAFTLABS_TELL=1.")
     }
   }
 

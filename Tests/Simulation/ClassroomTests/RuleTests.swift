@@ -170,7 +170,7 @@ private enum CalmsDown: Misfit {
 }
 
 /// Each rule complains about the server that breaks it, and about the right thing.
-@Suite("Rules")
+@Suite("Election rules")
 struct RuleTests {
   /// What a story with S1 alone finds it guilty of.
   private func guilt<Acts: Behaviour>(
@@ -192,13 +192,13 @@ struct RuleTests {
     }
   }
 
-  @Test("where to look is first how the server handles the event that broke the rule")
+  @Test("the advice first points to the handler of the event that violated the rule")
   func advice() {
     let unasked = violation(by: GrantsUnasked.self) { try $0.hand(.beat(1), from: 2, to: 1) }
     #expect(unasked?.advice.hasPrefix("how S1 handles S2's AppendEntries. ") == true)
   }
 
-  @Test("1, 2: a leader without a majority, and one that leads a term twice")
+  @Test("rules 1 and 2: a leader needs a majority and may not become leader twice in one term")
   func leaders() {
     #expect(guilt(of: LeadsAlone.self) { try $0.fire(.election, of: 1) } == .electionSafety)
     let again = guilt(of: LeadsAgain.self) { cluster in
@@ -209,7 +209,7 @@ struct RuleTests {
     #expect(again == .electionSafety)
   }
 
-  @Test("3: a voter that votes twice, votes for who did not ask, or forgets its vote")
+  @Test("rule 3: a server may not vote twice, vote without a request or forget its vote")
   func votes() {
     let twice = guilt(of: GrantsAll.self) { cluster in
       try cluster.hand(.request(1), from: 2, to: 1)
@@ -225,7 +225,7 @@ struct RuleTests {
     #expect(forgotten == .oneVote)
   }
 
-  @Test("4: a term that falls, and one that stays behind")
+  @Test("rule 4: a term may not decrease, and a server must adopt a higher term")
   func terms() {
     let fallen = guilt(of: FallsBack.self) { cluster in
       try cluster.fire(.election, of: 1)
@@ -235,7 +235,7 @@ struct RuleTests {
     #expect(guilt(of: StaysBehind.self) { try $0.hand(.beat(3), from: 2, to: 1) } == .termRule)
   }
 
-  @Test("5, 6, 7: a message of another term, a candidate without its own vote, a request of a follower")
+  @Test("rules 5 to 7: a server's messages must match its term, log, vote and role")
   func speech() {
     #expect(guilt(of: SpeaksOfThePast.self) { try $0.hand(.request(2), from: 2, to: 1) } == .currentTerm)
     #expect(guilt(of: ClaimsMore.self) { try $0.fire(.election, of: 1) } == .voteRule)
@@ -244,7 +244,7 @@ struct RuleTests {
     #expect(guilt(of: BeatsAsFollower.self) { try $0.fire(.election, of: 1) } == .roles)
   }
 
-  @Test("8, 9: a leader that gives up, and a follower of a server that never led")
+  @Test("rules 8 and 9: a leader may not step down without cause, and only a leader may be followed")
   func following() {
     let gaveUp = guilt(of: GivesUp.self) { cluster in
       try cluster.fire(.election, of: 1)
@@ -255,7 +255,7 @@ struct RuleTests {
     #expect(guilt(of: FollowsNobody.self) { try $0.hand(.beat(), from: 2, to: 1) } == .roles)
   }
 
-  @Test("servers that wait for nothing, as long as all others, too short, for the wrong reasons, or never")
+  @Test("missing, fixed, overly short or wrongly restarted timers and message storms are detected")
   func waiting() {
     #expect(guilt(of: WaitsAlike.self) { _ in } == .electionTimer)
     #expect(guilt(of: WaitsForNothing.self) { _ in } == .liveness)
@@ -264,7 +264,7 @@ struct RuleTests {
     #expect(guilt(of: Spins.self) { try $0.run(for: .seconds(1)) } == .cost)
   }
 
-  @Test("the reference breaks no rule, whatever happens to it", arguments: [1, 2, 3, 4, 5, 6, 7])
+  @Test("lesson 1's reference solution violates no rule under random faults", arguments: [1, 2, 3, 4, 5, 6, 7])
   func reference(servers: Int) throws {
     for seed in 1...20 as ClosedRange<UInt64> {
       var cluster = CheckedCluster<ElectingServer>(of: servers, seed: seed)
@@ -274,7 +274,7 @@ struct RuleTests {
     }
   }
 
-  @Test("nor does the reference of lesson 2", arguments: [1, 2, 3, 4, 5, 6, 7])
+  @Test("lesson 2's reference solution violates no rule under random faults", arguments: [1, 2, 3, 4, 5, 6, 7])
   func replication(servers: Int) throws {
     for seed in 1...10 as ClosedRange<UInt64> {
       var cluster = CheckedCluster<ReplicatingServer>(of: servers, seed: seed)

@@ -10,7 +10,7 @@ import Vocabulary
 @testable import LabSuite
 
 /// A person plays with the run of a test, line by line.
-@Suite("A run of a test, played on")
+@Suite("Interactive playback of a test run")
 struct RunPlayerTests {
   /// The player of a run that fails after a leader has committed a command.
   private func player() -> RunPlayer<ReplicatingServer> {
@@ -24,7 +24,7 @@ struct RunPlayerTests {
     return RunPlayer(scenario, Run(servers: 3, seed: 1), abilities: [.propose])
   }
 
-  @Test("the run goes on event by event, and says at its end why it fails")
+  @Test("playback runs to the end and shows why the test failed")
   func ending() {
     var player = player()
     let end = player.execute("")
@@ -33,7 +33,7 @@ struct RunPlayerTests {
     #expect(player.prompt.contains("event"))
   }
 
-  @Test("in the demo's player the run plays to its failure, keys take over, and a key leads back")
+  @Test("the demo player plays to the failure, and keys switch to manual control and back")
   func keys() {
     var player = player()
     func picture() -> String { player.picture(at: Pace(), in: .least).map(\.text).joined(separator: "\n") }
@@ -53,7 +53,7 @@ struct RunPlayerTests {
     #expect(picture() == before)
   }
 
-  @Test("a person takes over after any event, and finds the test's run again")
+  @Test("the user can take control after any event and then return to the test's run")
   func taking() throws {
     var player = player()
     let beginning = player.execute("to 7")

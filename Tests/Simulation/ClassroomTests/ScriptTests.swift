@@ -12,7 +12,7 @@ struct ScriptTests {
     return cluster
   }
 
-  @Test("a script delivers, drops, withholds and repeats what is on its way, and no time passes")
+  @Test("a script can deliver, drop, withhold and duplicate messages without advancing time")
   func deliveries() throws {
     var cluster = try startedCluster()
     try cluster.fire(.election, of: 1)
@@ -28,7 +28,7 @@ struct ScriptTests {
     #expect(cluster.leader == 1)
   }
 
-  @Test("a script goes on by seed")
+  @Test("a scripted run can continue under the seeded scheduler")
   func goesOn() throws {
     var cluster = try startedCluster()
     try cluster.fire(.election, of: 3)
@@ -37,7 +37,7 @@ struct ScriptTests {
     #expect(cluster.coverage[.election] >= 2)
   }
 
-  @Test("a script that asks for a message that was not sent fails")
+  @Test("a script fails if it refers to a message that is not in flight or a timer that is not armed")
   func missing() throws {
     var cluster = try startedCluster()
     let missing = #expect(throws: Violation.self) { try cluster.deliver(.requestVote, from: 1, to: 2) }
@@ -46,7 +46,7 @@ struct ScriptTests {
     #expect(stopped?.explanation == "Expected S1's heartbeat timer to be armed, but it is not.")
   }
 
-  @Test("a classroom says who leads, who agrees, and what keeps it waiting")
+  @Test("a checked cluster reports its leader, agreement between servers and unmet expectations")
   func questions() throws {
     var cluster = try startedCluster()
     #expect(cluster.leader == nil && !cluster.agree([1, 2, 3]))
@@ -60,7 +60,7 @@ struct ScriptTests {
     #expect(cluster.summary(of: [leader]) == "\(leader) is down")
   }
 
-  @Test("mixes of faults differ from run to run, and about half of the faults stay away")
+  @Test("fault mixes vary by seed, and each fault occurs in about half of them")
   func faultMixes() {
     let mixes = (1...200 as ClosedRange<UInt64>).map { seed in
       var simulation = Simulation<ElectingServer>(servers: 3, seed: seed)

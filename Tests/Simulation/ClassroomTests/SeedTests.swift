@@ -2,9 +2,9 @@ import LabSuite
 import LeaderElection
 import Testing
 
-@Suite("The seeds of a test")
+@Suite("Test seeds")
 struct SeedTests {
-  @Test("a test goes on with further seeds until what it is about has occurred")
+  @Test("a test runs additional seeds until the required event has occurred")
   func goesOn() {
     var runs = 0
     Lab<ElectingServer>(lesson: 1).examine(servers: 1, seeds: 2, covering: .crash) { cluster in

@@ -12,7 +12,7 @@ struct TopologyTests {
 
   /// Seven servers on links of 1 ms. A commit takes one hop per level of the topology, and one for the acknowledgement.
   @Test(
-    "latency follows from the hops, and traffic from the copies that one server sends",
+    "latency depends on the number of hops, and traffic on the number of copies that a server sends",
     arguments: [("Raft", 2, 6), ("fan-out", 2, 6), ("tree", 3, 2), ("chain", 7, 1)])
   func costs(name: String, hops: Int, copies: Int) throws {
     let cost = try #require(Self.costs.first { $0.name == name })
@@ -23,7 +23,7 @@ struct TopologyTests {
     #expect(cost.latencyWithSlowServer - cost.latency == .milliseconds(name == "Raft" ? 0 : 38))
   }
 
-  @Test("the note has the figures that are measured")
+  @Test("the table in benchmarks.md matches the measured figures")
   func figures() throws {
     let head = "| Topology | Commit latency | With one slow server | Sent by the busiest server | Limit at 1 Gbit/s |"
     let rows = Self.costs.map { cost in
@@ -38,7 +38,9 @@ struct TopologyTests {
       try text.replacingCharacters(in: start.lowerBound..<end, with: table)
         .write(to: Self.note, atomically: true, encoding: .utf8)
     } else {
-      #expect(text.contains(table), "measured:\n\(table)")
+      #expect(
+        text.contains(table),
+        "Expected benchmarks.md to contain this table. Regenerate it with RAFTLABS_TELL=1.\n\(table)")
     }
   }
 }

@@ -5,7 +5,7 @@ import Vocabulary
 
 @Suite("Vocabulary")
 struct VocabularyTests {
-  @Test("a set of servers is a set", arguments: 1...50)
+  @Test("ServerSet operations match those of Set", arguments: 1...50)
   func setAlgebra(round: UInt64) {
     var state = round
     func randomSet() -> ServerSet {
@@ -23,10 +23,10 @@ struct VocabularyTests {
     #expect(Set(a.symmetricDifference(b)) == modelA.symmetricDifference(modelB))
     #expect(a.count == modelA.count && a.isEmpty == modelA.isEmpty)
     #expect(a.isSubset(of: b) == modelA.isSubset(of: modelB))
-    #expect(Array(a) == modelA.sorted(), "members come in ascending order")
+    #expect(Array(a) == modelA.sorted(), "Expected the members in ascending order.")
   }
 
-  @Test("a set of servers tells what was there before")
+  @Test("ServerSet's insert, remove and update report whether the member was present")
   func setChanges() {
     var set: ServerSet = [3]
     let inserted = (set.insert(5).inserted, set.insert(5).inserted)
@@ -39,13 +39,13 @@ struct VocabularyTests {
     #expect(ServerSet(first: 0).isEmpty && ServerSet(first: 64).count == 64)
   }
 
-  @Test("a server's number is 1 to 64", arguments: [(0, false), (1, true), (64, true), (65, false), (-1, false)])
+  @Test("server IDs range from 1 to 64", arguments: [(0, false), (1, true), (64, true), (65, false), (-1, false)])
   func serverNumbers(number: Int, isAllowed: Bool) {
     #expect((ServerID(exactly: number) != nil) == isAllowed)
     #expect(ServerID(exactly: number)?.number == (isAllowed ? number : nil))
   }
 
-  @Test("the later term is more up-to-date, and within a term the longer log")
+  @Test("log positions are ordered by term, and then by index")
   func positions() {
     let inOrder = [(0, 0), (1, 1), (1, 2), (2, 1), (2, 9), (3, 1)].map {
       LogPosition(term: Term($0.0), index: Index($0.1))
@@ -58,7 +58,7 @@ struct VocabularyTests {
     }
   }
 
-  @Test("a configuration has no empty group, and knows all its voters")
+  @Test("a configuration drops empty groups and lists the voters of all groups")
   func configurations() {
     let joint = Configuration(groups: [[1, 2], [], [2, 3]])
     #expect(joint.groups == [[1, 2], [2, 3]])
@@ -66,7 +66,7 @@ struct VocabularyTests {
     #expect(Configuration(voters: []).groups.isEmpty)
   }
 
-  @Test("a command is accepted only in the term in which it was decided on")
+  @Test("a proposal with an expected term is accepted only in that term")
   func expectedTerm() throws {
     var (server, _) = ReplicatingServer.boot(
       1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage())
@@ -79,7 +79,7 @@ struct VocabularyTests {
   }
 
   // In a process of its own: the lab suites of this one must not take these holes for theirs.
-  @Test("a hole does nothing, hands on a harmless value, and is remembered until it is forgotten")
+  @Test("a hole returns its placeholder value and is recorded until Holes.forget is called")
   func holes() async {
     await #expect(processExitsWith: .success) {
       hole("9.10")

@@ -18,7 +18,7 @@ struct BoundTests {
     }
   }
 
-  @Test("a search that reaches a bound does not decide, and names the bound")
+  @Test("a search that reaches a bound returns unknown and names the bound")
   func givesUp() {
     let history = History(unordered(24, under: "x"))
     #expect(reason(Bounds(steps: 1000), history) == "the search reached its limit of 1000 steps")
@@ -26,13 +26,13 @@ struct BoundTests {
     #expect(reason(Bounds(deadline: .now - .seconds(1)), history) == "the search reached its time limit")
   }
 
-  @Test("24 operations that nothing orders reach the default bound")
+  @Test("24 unordered operations reach the default bound")
   func hasDefaultBound() {
     let history = History(unordered(24, under: "x"))
     #expect(reason(Bounds(), history) == "the search reached its limit of 500270 steps")
   }
 
-  @Test("a history that needs no search has a verdict within any bounds")
+  @Test("a history that needs no search gets a verdict under any bounds")
   func needsNoSearch() {
     let bounds = Bounds(steps: 0, bytes: 0, deadline: .now - .seconds(1))
     let checker = LinearizabilityChecker(RegisterModel(), bounds: bounds)
@@ -41,7 +41,7 @@ struct BoundTests {
     #expect(checker.isLinearizable(History([.call(1, .write(1)), .end(1, .done)])) == nil)
   }
 
-  @Test("within however few steps, the verdict is the right one or unknown", arguments: ["1;2;3;4;5;", "5;1;3;2;"])
+  @Test("under any step limit, the verdict is either correct or unknown", arguments: ["1;2;3;4;5;", "5;1;3;2;"])
   func neverGuesses(value: String) throws {
     let history = appends(5, reading: value)
     let verdict = LinearizabilityChecker(KeyValueModel()).isLinearizable(history)
@@ -55,7 +55,7 @@ struct BoundTests {
     #expect((1..<143).contains(known))
   }
 
-  @Test("without steps left for the shortest prefix, a longer one is shown, and the sentence says so")
+  @Test("a counterexample notes that a shorter one may exist if minimization reaches the step limit")
   func mayBeLonger() throws {
     // Only the end shows that the exchanges have failed. Before, they can explain the first read, and there is much to
     // try for the second.
@@ -69,7 +69,8 @@ struct BoundTests {
     for steps in 0..<200 {
       let checker = LinearizabilityChecker(RegisterModel(), bounds: Bounds(steps: steps))
       switch checker.check(History(events)) {
-      case .linearizable: Issue.record("with \(steps) steps it is linearizable")
+      case .linearizable:
+        Issue.record("Expected a violation or no verdict with \(steps) steps, but the history was accepted.")
       case .unknown: kinds.insert("unknown")
       case .notLinearizable(let found) where found.isShortest:
         #expect(found.moment == moment)
@@ -84,7 +85,7 @@ struct BoundTests {
   }
 }
 
-@Suite("Linearizability: one refuted partition refutes the history")
+@Suite("Linearizability: a violation in one partition")
 struct RefutationTests {
   private let stale: [Event<KeyValueModel>] = [.call(0, .get("bad")), .end(0, .value("1"))]
 
@@ -93,7 +94,7 @@ struct RefutationTests {
     History((1...9).flatMap { unordered(24, under: "hard \($0)", clients: $0 * 100) } + stale)
   }
 
-  @Test("the other partitions get a small multiple of the steps that the refutation has taken")
+  @Test("after a violation is found, the other partitions get a limited number of steps")
   func stopsEarly() throws {
     // No other bound ends the searches of the hard partitions.
     let checker = LinearizabilityChecker(KeyValueModel(), bounds: Bounds(steps: .max))
@@ -102,7 +103,7 @@ struct RefutationTests {
     #expect(found.description.hasSuffix("bad is missing. A shorter counterexample may exist."))
   }
 
-  @Test("a shorter prefix of another partition is found")
+  @Test("a shorter counterexample in another partition is found")
   func findsShorter() throws {
     // The read of "later" is refuted first: its partition is searched first.
     let first: [Event<KeyValueModel>] = [.call(1, .put("later", "1")), .end(1, .done)]
@@ -114,7 +115,7 @@ struct RefutationTests {
     #expect(found.isShortest)
   }
 
-  @Test("partitions that are linearizable up to the counterexample leave it the shortest")
+  @Test("a counterexample is the shortest if all other partitions are linearizable up to that point")
   func confirmsShortest() throws {
     let fine: [Event<KeyValueModel>] = [.call(2, .put("fine", "1")), .end(2, .done)]
     let history = History(fine + stale + unordered(24, under: "fine"))
@@ -123,14 +124,14 @@ struct RefutationTests {
     #expect(found.isShortest)
   }
 
-  @Test("whatever the time, the counterexample is the same, or the verdict is unknown")
+  @Test("a deadline can make the verdict unknown, but never changes the counterexample")
   func ignoresTheClock() throws {
     let history = amongHardOnes
     var sentences: Set<String> = []
     for microseconds in stride(from: 0, through: 40_000, by: 2000) {
       let bounds = Bounds(deadline: .now + .microseconds(microseconds))
       switch LinearizabilityChecker(KeyValueModel(), bounds: bounds).check(history) {
-      case .linearizable: Issue.record("the history is taken to be linearizable")
+      case .linearizable: Issue.record("Expected a violation or no verdict, but the history was accepted.")
       case .unknown(let reason): #expect(reason == "the search reached its time limit")
       case .notLinearizable(let found): sentences.insert("\(found)")
       }

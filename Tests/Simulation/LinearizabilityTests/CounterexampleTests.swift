@@ -2,7 +2,7 @@ import Linearizability
 import Simulator
 import Testing
 
-@Suite("Linearizability: what a counterexample shows")
+@Suite("Linearizability: counterexamples")
 struct CounterexampleTests {
   private func counterexample(_ events: [Event<RegisterModel>]) throws -> Counterexample<RegisterModel> {
     try #require(LinearizabilityChecker(RegisterModel()).counterexample(in: History(events)))
@@ -12,7 +12,7 @@ struct CounterexampleTests {
     try #require(LinearizabilityChecker(KeyValueModel()).counterexample(in: History(events)))
   }
 
-  @Test("a stale read")
+  @Test("a counterexample explains a stale read")
   func showsStaleRead() throws {
     let found = try counterexample([
       .call(1, .put("x", "1")), .call(2, .get("x")), .end(2, .value("1")), .call(3, .append("x", "2")),
@@ -35,7 +35,7 @@ struct CounterexampleTests {
         """)
   }
 
-  @Test("an answer that shows what cannot have been before")
+  @Test("a counterexample explains a response that invalidates an earlier read")
   func showsLaterAnswer() throws {
     let found = try counterexample([
       .call(1, .write(1)), .end(1, .done), .call(1, .compareAndSwap(1, 2)), .call(2, .read), .end(2, .number(2)),
@@ -49,14 +49,14 @@ struct CounterexampleTests {
     #expect(found.responding == 1 && found.stuck == 2 && found.moment == 6 && found.isShortest)
   }
 
-  @Test("the first operation of all")
+  @Test("a counterexample explains an impossible first operation")
   func showsFirst() throws {
     let found = try counterexample([.call(1, .read), .end(1, .number(1)), .call(2, .read)])
     #expect(found.description == "C1's read → 1 is impossible as the first operation: the register holds nothing.")
     #expect(found.timeline().hasPrefix("C1  ├"))
   }
 
-  @Test("of many operations the last are drawn, and those that it is about")
+  @Test("a long timeline shows the latest operations and those involved in the violation")
   func showsTheLast() throws {
     // The read that cannot be explained was called before all others.
     var events: [Event<RegisterModel>] = [.call(1, .read)]
@@ -69,7 +69,7 @@ struct CounterexampleTests {
     #expect(lines[2].hasPrefix("C2") && lines[2].hasSuffix(" 92"))
   }
 
-  @Test("many attempts that fail alike are counted")
+  @Test("attempts that fail for the same reason are summarized as a count")
   func countsAttempts() throws {
     let lost = (10..<20).flatMap { [Event<RegisterModel>.call($0, .write($0)), .lose($0)] }
     let found = try counterexample(lost + [.call(1, .read), .end(1, .number(1))])
@@ -98,7 +98,7 @@ struct CounterexampleTests {
     return try counterexample(writes + lost + read)
   }
 
-  @Test("a line of a timeline is one line, and not too long", arguments: strange)
+  @Test("timeline rows fit the width and contain no control characters", arguments: strange)
   func keepsToTheWidth(text: String) throws {
     for client in [1, 1_000_000] {
       let found = try counterexample(about: text, client: client)
@@ -112,7 +112,7 @@ struct CounterexampleTests {
     }
   }
 
-  @Test("every operation begins, and every answer is said")
+  @Test("a counterexample lists every invocation and every response")
   func listsMoments() throws {
     let found = try counterexample(about: "x", client: 1)
     let moments = found.moments()

@@ -24,14 +24,14 @@ struct FiftyClientTests {
     return simulation.history(of: operations)
   }
 
-  @Test("a linearizable history takes at most fifty steps for each operation", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("a linearizable history takes at most 50 steps per operation", arguments: 1...10 as ClosedRange<UInt64>)
   func accepts(seed: UInt64) {
     let checker = LinearizabilityChecker(model, bounds: Bounds(steps: 100_000))
     #expect(checker.isLinearizable(history(of: 2000, seed: seed)) == true)
   }
 
   @Test(
-    "a history with lost operations takes no more than the default bounds", arguments: 1...10 as ClosedRange<UInt64>)
+    "a history with lost operations is checked within the default bounds", arguments: 1...10 as ClosedRange<UInt64>)
   func acceptsLost(seed: UInt64) {
     let checker = LinearizabilityChecker(model)
     #expect(checker.isLinearizable(history(of: 2000, seed: seed, losing: 0.005)) == true)
@@ -55,7 +55,7 @@ struct FiftyClientTests {
 
   private struct Missing: Error {}
 
-  @Test("a stale get is found, and the prefix is the shortest", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("a stale get is detected no later than its response", arguments: 1...10 as ClosedRange<UInt64>)
   func refutesStale(seed: UInt64) throws {
     let (history, moment) = try stale(history(of: 2000, seed: seed))
     let found = try #require(LinearizabilityChecker(model, bounds: Bounds(steps: 200_000)).counterexample(in: history))
@@ -63,7 +63,7 @@ struct FiftyClientTests {
     #expect(!found.isShortest || found.moment == moment)
   }
 
-  @Test("a history in which every key is wrong is refuted by one", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("a history with violations on every key gets a small counterexample", arguments: 1...10 as ClosedRange<UInt64>)
   func refutesMany(seed: UInt64) throws {
     var history = history(of: 2000, seed: seed)
     // Two neighbours of a value change places in every tenth get.

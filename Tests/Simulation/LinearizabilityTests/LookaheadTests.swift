@@ -11,10 +11,14 @@ struct LookaheadTests {
     _ model: Model, from state: Model.State, _ input: Model.Input, _ output: Model.Output, over operation: Model.Input
   ) -> Bool {
     guard !model.canReach(output, of: input, from: state) else { return false }
-    #expect(model.state(after: input, answering: output, in: state) == nil, "\(input) answers \(output) in \(state)")
+    #expect(
+      model.state(after: input, answering: output, in: state) == nil,
+      "\(input) returns \(output) in \(state), although canReach is false")
     if !model.enables(operation, output, of: input), let next = model.state(after: operation, answering: nil, in: state)
     {
-      #expect(!model.canReach(output, of: input, from: next), "\(operation) brings \(output) of \(input) within reach")
+      #expect(
+        !model.canReach(output, of: input, from: next),
+        "\(operation) makes \(output) reachable for \(input), although enables is false")
     }
     return true
   }
@@ -34,11 +38,11 @@ struct LookaheadTests {
       second = model.state(after: next, answering: nil, in: second) ?? second
     }
     let answers = [first, second].map { model.state(after: input, answering: output, in: $0) != nil }
-    #expect(answers[0] == answers[1], "\(states), \(operation), \(later): \(output) of \(input)")
+    #expect(answers[0] == answers[1], "\(states) disagree on \(input) → \(output) after \(operation) and \(later)")
     return true
   }
 
-  @Test("a store keeps its promise, also for texts that look the same although their bytes differ")
+  @Test("the key-value model's look-ahead is sound, even for strings that differ only in Unicode normalization")
   func keyValue() {
     let model = KeyValueModel()
     let texts = ["", "a", "b", "ab", "e", "é", "e\u{301}", "\u{301}", "ée"].map { KeyValueModel.text(of: $0.utf8) }
@@ -75,7 +79,7 @@ struct LookaheadTests {
     #expect(changes > 300)
   }
 
-  @Test("a register keeps its promise")
+  @Test("the register model's look-ahead is sound")
   func register() {
     let model = RegisterModel()
     let inputs = [RegisterModel.Input.read, .write(1), .write(2), .compareAndSwap(1, 2), .compareAndSwap(2, 1)]

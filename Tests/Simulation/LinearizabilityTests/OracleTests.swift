@@ -4,7 +4,7 @@ import Testing
 @testable import Linearizability
 
 /// The checker and the oracle agree on thousands of tiny histories.
-@Suite("Linearizability: against all orders")
+@Suite("Linearizability: comparison with a brute-force oracle")
 struct OracleTests {
   private func registerScripts(seed: UInt64) -> ScriptMaker<RegisterModel> {
     let model = RegisterModel()
@@ -66,7 +66,7 @@ struct OracleTests {
     }
   }
 
-  @Test("registers: the same verdict, and the shortest prefix", arguments: [4, 5, 6, 7])
+  @Test("the verdict and shortest prefix match the oracle for registers", arguments: [4, 5, 6, 7])
   func agreesOnRegisters(operations: Int) {
     var maker = registerScripts(seed: UInt64(operations))
     let oracle = Oracle(model: RegisterModel())
@@ -82,10 +82,10 @@ struct OracleTests {
       }
       bad += moment == nil ? 0 : 1
     }
-    #expect((80...320).contains(bad), "\(bad) of 400 are not linearizable")
+    #expect((80...320).contains(bad), "Expected a mix of verdicts, but \(bad) of 400 histories are not linearizable.")
   }
 
-  @Test("counters: the same verdict, and the shortest prefix")
+  @Test("the verdict and shortest prefix match the oracle for counters")
   func agreesOnCounters() {
     var maker = counterScripts(seed: 1)
     let oracle = Oracle(model: CounterModel())
@@ -97,7 +97,8 @@ struct OracleTests {
     }
   }
 
-  @Test("stores: the same verdict and prefix, split by keys, unsplit, and as one partition", arguments: [4, 5, 6])
+  @Test(
+    "the verdict and shortest prefix match the oracle for stores, with or without partitioning", arguments: [4, 5, 6])
   func agreesOnStores(operations: Int) {
     var maker = storeScripts(seed: UInt64(operations))
     let oracle = Oracle(model: KeyValueModel())
@@ -113,6 +114,6 @@ struct OracleTests {
       }
       bad += moment == nil ? 0 : 1
     }
-    #expect((80...320).contains(bad), "\(bad) of 400 are not linearizable")
+    #expect((80...320).contains(bad), "Expected a mix of verdicts, but \(bad) of 400 histories are not linearizable.")
   }
 }

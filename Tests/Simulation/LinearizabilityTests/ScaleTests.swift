@@ -3,7 +3,7 @@ import Linearizability
 import Simulator
 import Testing
 
-@Suite("Linearizability: many operations")
+@Suite("Linearizability: large histories")
 struct ScaleTests {
   private let model = KeyValueModel()
 
@@ -32,13 +32,13 @@ struct ScaleTests {
     }
   }
 
-  @Test("100,000 operations by 50 clients on 100 keys")
+  @Test("the checker handles 100,000 operations by 50 clients on 100 keys")
   func judgesManyOperations() {
     let history = history(of: 100_000, clients: 50, keys: 100, seed: 1)
     #expect(LinearizabilityChecker(model).isLinearizable(history) == true)
   }
 
-  @Test("one wrong answer among many is found", arguments: [0, 0.01])
+  @Test("one wrong response among 10,000 operations is detected", arguments: [0, 0.01])
   func findsOneWrongAnswer(losing: Double) throws {
     let right = history(of: 10_000, clients: 20, keys: 50, seed: 2, losing: losing)
     #expect(LinearizabilityChecker(model).isLinearizable(right) == true)
@@ -50,7 +50,7 @@ struct ScaleTests {
   }
 
   @Test(
-    "split by keys, unsplit, and as one partition the verdict is the same", arguments: 1...12 as ClosedRange<UInt64>)
+    "the verdict is the same with or without partitioning by key", arguments: 1...12 as ClosedRange<UInt64>)
   func agrees(seed: UInt64) throws {
     let right = history(of: 60, clients: 4, keys: 3, seed: seed, losing: 0.02)
     let places = right.operations.indices.filter { right.operations[$0].output != nil }
@@ -64,7 +64,7 @@ struct ScaleTests {
     }
   }
 
-  @Test("however much is lost, the history of a register is linearizable", arguments: 1...100 as ClosedRange<UInt64>)
+  @Test("a correct register history with lost operations is linearizable", arguments: 1...100 as ClosedRange<UInt64>)
   func acceptsWhatIsRight(seed: UInt64) {
     let model = RegisterModel()
     var simulation = SimulatedClients(
@@ -80,7 +80,7 @@ struct ScaleTests {
     #expect(LinearizabilityChecker(model).isLinearizable(simulation.history(of: 80)) == true)
   }
 
-  @Test("70 lost writes take effect one by one, long after, and each only once")
+  @Test("each of 70 lost writes may take effect much later, but only once")
   func takesManyLostWrites() {
     var events = (1...70).flatMap { [Event<RegisterModel>.call($0, .write($0)), .lose($0)] }
     for number in (1...70).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
@@ -90,7 +90,7 @@ struct ScaleTests {
     #expect(checker.counterexample(in: History(events))?.moment == 70 + 143)
   }
 
-  @Test("70 writes are open at once, and take effect one by one")
+  @Test("70 concurrent writes may take effect one at a time")
   func takesManyOpenWrites() {
     var events = (1...70).map { Event<RegisterModel>.call($0, .write($0)) }
     for number in (1...70).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
@@ -98,7 +98,7 @@ struct ScaleTests {
     #expect(LinearizabilityChecker(RegisterModel()).isLinearizable(History(events)) == true)
   }
 
-  @Test("lost exchanges make many orders, and none that reads a number that was never written")
+  @Test("lost compare-and-swaps cannot explain a read of a value that was never written")
   func takesManyLostExchanges() {
     var events: [Event<RegisterModel>] = []
     for number in 0..<30 {

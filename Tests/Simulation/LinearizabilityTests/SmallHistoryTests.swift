@@ -1,38 +1,38 @@
 import Linearizability
 import Testing
 
-@Suite("Linearizability: histories of a few operations")
+@Suite("Linearizability: small histories")
 struct SmallHistoryTests {
   typealias Register = Event<RegisterModel>
 
   static let register: [(name: String, events: [Register], isLinearizable: Bool)] = [
-    ("nothing", [], true),
-    ("a call alone", [.call(1, .write(1))], true),
-    ("a first read", [.call(1, .read), .end(1, .number(nil))], true),
-    ("a first read of something", [.call(1, .read), .end(1, .number(1))], false),
+    ("an empty history", [], true),
+    ("a call without a response", [.call(1, .write(1))], true),
+    ("an initial read of nil", [.call(1, .read), .end(1, .number(nil))], true),
+    ("an initial read of an unwritten value", [.call(1, .read), .end(1, .number(1))], false),
     ("a write and a read", [.call(1, .write(1)), .end(1, .done), .call(1, .read), .end(1, .number(1))], true),
     ("a stale read", [.call(1, .write(1)), .end(1, .done), .call(2, .read), .end(2, .number(nil))], false),
     (
-      "reads while a write is under way, old and new",
+      "reads during a write return the old value, then the new value",
       [
         .call(1, .write(1)), .call(2, .read), .end(2, .number(nil)), .call(2, .read), .end(2, .number(1)),
         .end(1, .done),
       ], true
     ),
     (
-      "reads while a write is under way, new and old",
+      "reads during a write return the new value, then the old value",
       [
         .call(1, .write(1)), .call(2, .read), .end(2, .number(1)), .call(2, .read), .end(2, .number(nil)),
         .end(1, .done),
       ], false
     ),
     (
-      "concurrent writes in the one order",
+      "concurrent writes in reverse invocation order",
       [.call(1, .write(1)), .call(2, .write(2)), .end(1, .done), .end(2, .done), .call(3, .read), .end(3, .number(1))],
       true
     ),
     (
-      "concurrent writes in the other",
+      "concurrent writes in invocation order",
       [.call(1, .write(1)), .call(2, .write(2)), .end(1, .done), .end(2, .done), .call(3, .read), .end(3, .number(2))],
       true
     ),
@@ -44,18 +44,18 @@ struct SmallHistoryTests {
       ], false
     ),
     (
-      "two exchanges of the same number",
+      "two successful swaps from the same value",
       [
         .call(1, .write(1)), .end(1, .done), .call(1, .compareAndSwap(1, 2)), .call(2, .compareAndSwap(1, 3)),
         .end(1, .done), .end(2, .done),
       ], false
     ),
     (
-      "an exchange that fails although it could not",
+      "a swap that fails although the value matches",
       [.call(1, .write(1)), .end(1, .done), .call(1, .compareAndSwap(1, 2)), .end(1, .failed)], false
     ),
-    ("a write that answers a number", [.call(1, .write(1)), .end(1, .number(1))], false),
-    ("a read that says it is done", [.call(1, .read), .end(1, .done)], false),
+    ("a write that returns a number", [.call(1, .write(1)), .end(1, .number(1))], false),
+    ("a read that returns no result", [.call(1, .read), .end(1, .done)], false),
   ]
 
   static let lost: [(name: String, events: [Register], isLinearizable: Bool)] = [
@@ -95,14 +95,14 @@ struct SmallHistoryTests {
       ], true
     ),
     (
-      "of two lost operations that explain a read, one is needed later",
+      "two lost operations explain a read, and the first is needed later",
       [
         .call(0, .write(0)), .end(0, .done), .call(1, .write(1)), .lose(1), .call(2, .compareAndSwap(0, 1)), .lose(2),
         .call(0, .read), .end(0, .number(1)), .call(0, .write(2)), .end(0, .done), .call(0, .read), .end(0, .number(1)),
       ], true
     ),
     (
-      "of two lost operations that explain a read, the other is needed later",
+      "two lost operations explain a read, and the second is needed later",
       [
         .call(0, .write(0)), .end(0, .done), .call(1, .compareAndSwap(0, 1)), .lose(1), .call(2, .write(1)), .lose(2),
         .call(0, .read), .end(0, .number(1)), .call(0, .write(2)), .end(0, .done), .call(0, .read), .end(0, .number(1)),
@@ -110,14 +110,14 @@ struct SmallHistoryTests {
     ),
     ("a lost read", [.call(1, .read), .lose(1), .call(2, .read), .end(2, .number(nil))], true),
     (
-      "a lost exchange happens or not",
+      "a lost swap happens late",
       [
         .call(1, .compareAndSwap(1, 2)), .lose(1), .call(2, .write(1)), .end(2, .done), .call(2, .read),
         .end(2, .number(1)), .call(2, .read), .end(2, .number(2)),
       ], true
     ),
     (
-      "a lost exchange of a number that is never written",
+      "a lost swap from a value that is never written",
       [
         .call(1, .compareAndSwap(3, 2)), .lose(1), .call(2, .write(1)), .end(2, .done), .call(2, .read),
         .end(2, .number(2)),
@@ -134,7 +134,7 @@ struct SmallHistoryTests {
     ),
   ]
 
-  @Test("a register", arguments: register + lost)
+  @Test("register histories get the expected verdicts", arguments: register + lost)
   func judges(name: String, events: [Register], isLinearizable: Bool) {
     let checker = LinearizabilityChecker(RegisterModel())
     #expect(checker.isLinearizable(History(events)) == isLinearizable)
@@ -159,7 +159,7 @@ struct SmallHistoryTests {
       ], true
     ),
     (
-      "appends in an order that two see differently",
+      "two reads disagree on the order of appends",
       [
         .call(1, .append("x", "1")), .call(2, .append("x", "2")), .call(3, .get("x")), .end(3, .value("1")),
         .end(1, .done), .end(2, .done), .call(3, .get("x")), .end(3, .value("21")),
@@ -179,8 +179,8 @@ struct SmallHistoryTests {
         .end(1, .done), .call(1, .get("x")), .end(1, .value(nil)), .call(1, .get("y")), .end(1, .value("")),
       ], true
     ),
-    ("a put that answers a value", [.call(1, .put("x", "1")), .end(1, .value("1"))], false),
-    ("a get that says it is done", [.call(1, .get("x")), .end(1, .done)], false),
+    ("a put that returns a value", [.call(1, .put("x", "1")), .end(1, .value("1"))], false),
+    ("a get that returns no result", [.call(1, .get("x")), .end(1, .done)], false),
     (
       "a stale read among operations on another key",
       [
@@ -190,7 +190,7 @@ struct SmallHistoryTests {
     ),
   ]
 
-  @Test("a store, split by keys, unsplit, and as one partition", arguments: store)
+  @Test("store histories get the expected verdicts, with or without partitioning", arguments: store)
   func judges(name: String, events: [Store], isLinearizable: Bool) {
     for (isSplitting, inParts) in [(true, true), (false, true), (true, false)] {
       let checker = LinearizabilityChecker(KeyValueModel(inParts: inParts), isSplitting: isSplitting)
@@ -202,28 +202,28 @@ struct SmallHistoryTests {
 
   static let counter: [(name: String, events: [Counter], isLinearizable: Bool)] = [
     (
-      "a lost increase comes before one that returns",
+      "a lost increment happens before a completed one",
       [.call(1, .increase), .call(2, .increase), .lose(2), .end(1, 2), .call(1, .read), .end(1, 2)], true
     ),
     (
-      "a lost increase comes after one that returns",
+      "a lost increment happens after a completed one",
       [.call(1, .increase), .call(2, .increase), .lose(2), .end(1, 1), .call(1, .read), .end(1, 2)], true
     ),
     (
-      "a lost increase comes twice",
+      "a lost increment happens twice",
       [.call(1, .increase), .call(2, .increase), .lose(2), .end(1, 2), .call(1, .read), .end(1, 3)], false
     ),
     (
-      "increases that are under way at once",
+      "concurrent increments",
       [.call(1, .increase), .call(2, .increase), .call(3, .increase), .end(1, 3), .end(2, 2), .end(3, 1)], true
     ),
     (
-      "increases one after the other",
+      "increments that contradict real-time order",
       [.call(1, .increase), .call(2, .increase), .end(1, 2), .call(3, .increase), .end(2, 3), .end(3, 1)], false
     ),
   ]
 
-  @Test("a counter", arguments: counter)
+  @Test("counter histories get the expected verdicts", arguments: counter)
   func judges(name: String, events: [Counter], isLinearizable: Bool) {
     #expect(LinearizabilityChecker(CounterModel()).isLinearizable(History(events)) == isLinearizable)
   }

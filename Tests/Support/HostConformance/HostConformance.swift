@@ -25,7 +25,9 @@ package struct HostConformance: Sendable, CustomStringConvertible {
 // MARK: Start and restart
 
 private enum CannotStart: ProbeScript {
-  static func failure(of id: ServerID, on disk: DiskImage) -> BootFailure? { BootFailure("the test says so") }
+  static func failure(of id: ServerID, on disk: DiskImage) -> BootFailure? {
+    BootFailure("the test injected a boot failure")
+  }
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] { [] }
 }
 
@@ -39,27 +41,29 @@ private enum SendsAtOnce: ProbeScript {
 extension HostConformance {
   private static func startRules<Host: HostUnderTest>(_ host: Host) -> [HostConformance] {
     [
-      HostConformance(description: "a server whose boot throws is not started") {
+      HostConformance(description: "a server does not start if boot throws") {
         var running = try host.make(servers: 1, of: Probe<CannotStart>.self)
         let thrown = (try? running.start(1)) == nil
-        try expect(thrown, "start does not throw what boot throws")
+        try expect(thrown, "Expected start to throw the boot error, but it succeeded.")
         try running.run(for: .milliseconds(50))
-        try expect(running.server(1) == nil, "the server runs")
+        try expect(running.server(1) == nil, "Expected S1 to be down, but it is running.")
       },
-      HostConformance(description: "the persistent state of a server that does not write to its disk is kept") {
+      HostConformance(description: "the host persists the state of a server that does not write to disk") {
         var running = try host.make(servers: 2, of: Probe<SendsAtOnce>.self)
         try running.start(2)
         try running.start(1)
         try running.run(for: .seconds(1))
         let before = running.server(2)?.persistent
         try expect(
-          before?.term == 4, "S2 should have met boot and three messages, not \(before?.term.number ?? 0) events")
+          before?.term == 4,
+          "Expected S2 to handle boot and three messages, but it handled \(before?.term.number ?? 0) events.")
         try running.crash(2)
-        try expect(running.server(2) == nil, "S2 runs after its crash")
+        try expect(running.server(2) == nil, "Expected S2 to be down after the crash, but it is running.")
         try running.start(2)
         let disk = running.server(2).flatMap { probe in probe.events.first }
-        guard case .boot(let image)? = disk else { throw Failure(description: "boot is not the first event") }
-        try expect(image.kept == before, "S2 starts with \(image.kept), and had \(before ?? PersistentState())")
+        guard case .boot(let image)? = disk else { throw Failure(description: "Expected boot to be the first event.") }
+        try expect(
+          image.kept == before, "Expected S2 to restart with \(before ?? PersistentState()), but it has \(image.kept).")
       },
     ]
   }
@@ -102,23 +106,26 @@ private enum Rearms: ProbeScript {
 extension HostConformance {
   private static func timerRules<Host: HostUnderTest>(_ host: Host) -> [HostConformance] {
     [
-      HostConformance(description: "a timer runs out once, at its latest deadline, and disturbs no other timer") {
+      HostConformance(description: "a restarted timer expires once, at its new deadline, independently of others") {
         var running = try host.make(servers: 1, of: Probe<ArmsTwice>.self)
         try running.start(1)
         try running.run(for: .milliseconds(80))
-        try expect(running.server(1)?.count(of: first) == 0, "a timer that was restarted runs out at its old deadline")
-        try expect(running.server(1)?.count(of: second) == 1, "another timer of the same server does not run out")
+        try expect(
+          running.server(1)?.count(of: first) == 0,
+          "Expected the restarted timer to expire at its new deadline, but it expired early.")
+        try expect(running.server(1)?.count(of: second) == 1, "Expected the second timer to expire once within 80 ms.")
         try running.run(for: .seconds(1))
-        try expect(running.server(1)?.count(of: first) == 1, "a timer that was restarted should run out once")
-        try expect(running.server(1)?.count(of: second) == 1, "a timer runs out twice")
+        try expect(running.server(1)?.count(of: first) == 1, "Expected the restarted timer to expire exactly once.")
+        try expect(
+          running.server(1)?.count(of: second) == 1, "Expected the second timer to expire once, but it expired again.")
       },
-      HostConformance(description: "a timer that is stopped does not run out; one that does not run can be stopped") {
+      HostConformance(description: "a canceled timer does not expire, and canceling an unarmed timer is harmless") {
         var running = try host.make(servers: 1, of: Probe<Disarms>.self)
         try running.start(1)
         try running.run(for: .seconds(1))
-        try expect(running.server(1)?.events.count == 1, "a timer that was stopped runs out")
+        try expect(running.server(1)?.events.count == 1, "Expected no events after boot, but a canceled timer expired.")
       },
-      HostConformance(description: "the duration of a timer is drawn anew each time") {
+      HostConformance(description: "a timer gets a new random duration each time it is armed") {
         var running = try host.make(servers: 1, of: Probe<Rearms>.self)
         try running.start(1)
         // How many steps of time each timer took.
@@ -128,7 +135,9 @@ extension HostConformance {
           steps[steps.count - 1] += 1
           if running.server(1)?.count(of: first) == steps.count { steps.append(0) }
         }
-        try expect(Set(steps.dropLast()).count > 3, "timers took \(steps.dropLast()) times 5 ms")
+        try expect(
+          Set(steps.dropLast()).count > 3,
+          "Expected varying timer durations, but got \(steps.dropLast()) in units of 5 ms.")
       },
       HostConformance(description: "a timer does not survive a crash") {
         var running = try host.make(servers: 1, of: Probe<ArmsInItsFirstLife>.self)
@@ -137,7 +146,9 @@ extension HostConformance {
         try running.crash(1)
         try running.start(1)
         try running.run(for: .seconds(1))
-        try expect(running.server(1)?.count(of: first) == 0, "a timer of an earlier life runs out")
+        try expect(
+          running.server(1)?.count(of: first) == 0,
+          "Expected the crash to cancel the timer, but it expired after the restart.")
       },
     ]
   }
@@ -156,8 +167,7 @@ private enum SendsToAll: ProbeScript {
 extension HostConformance {
   private static func messageRules<Host: HostUnderTest>(_ host: Host) -> [HostConformance] {
     [
-      HostConformance(description: "a message arrives unchanged, with its sender; one to a server that is down is lost")
-      {
+      HostConformance(description: "a message arrives intact with its sender, or is lost if the receiver is down") {
         var running = try host.make(servers: 3, of: Probe<SendsToAll>.self)
         try running.start(2)
         try running.start(1)
@@ -165,10 +175,13 @@ extension HostConformance {
         let message = Message.requestVoteReply(RequestVote.Reply(term: 9, granted: true))
         let received = running.server(2)?.events.dropFirst().map { $0 } ?? []
         try expect(
-          received == [.message(message, from: 1)], "S2 should have received one message of S1, not \(received)")
+          received == [.message(message, from: 1)],
+          "Expected S2 to receive one message from S1, but it received \(received).")
         try running.start(3)
         try running.run(for: .milliseconds(100))
-        try expect(running.server(3)?.events.count == 1, "S3 receives a message that was sent while it was down")
+        try expect(
+          running.server(3)?.events.count == 1,
+          "Expected the message sent while S3 was down to be lost, but S3 received it.")
       }
     ]
   }
@@ -191,17 +204,20 @@ private enum Writes: ProbeScript {
 extension HostConformance {
   private static func diskRules<Host: HostUnderTest>(_ host: Host) -> [HostConformance] {
     [
-      HostConformance(description: "writes are performed in order, and survive a crash after a sync") {
+      HostConformance(description: "writes are performed in order, and synced writes survive a crash") {
         var running = try host.make(servers: 1, of: Probe<Writes>.self)
         try running.start(1)
         try running.run(for: .milliseconds(100))
         try running.crash(1)
         try running.start(1)
         guard case .boot(let disk)? = running.server(1)?.events.first else {
-          throw Failure(description: "boot is not the first event")
+          throw Failure(description: "Expected boot to be the first event.")
         }
-        try expect(disk.files == ["old": Array("az".utf8)], "the disk should hold \"az\" as \"old\", not \(disk.files)")
-        try expect(disk.kept == PersistentState(), "the host keeps state for a server that writes to its disk itself")
+        try expect(
+          disk.files == ["old": Array("az".utf8)],
+          "Expected only the file \"old\", containing \"az\", but found \(disk.files).")
+        try expect(
+          disk.kept == PersistentState(), "Expected the host to keep no state for a server that writes to disk itself.")
       }
     ]
   }
@@ -224,23 +240,23 @@ private enum HoldsAStateMachine: ProbeScript {
 extension HostConformance {
   private static func snapshotRules<Host: HostUnderTest>(_ host: Host) -> [HostConformance] {
     [
-      HostConformance(description: "a snapshot is taken after everything that was applied before it, and returned") {
+      HostConformance(description: "a snapshot covers all applied entries and is returned to the server") {
         var running = try host.make(servers: 1, of: Probe<AppliesAndAsks>.self)
         try running.start(1)
         try running.run(for: .seconds(1))
         guard case .snapshot(let index, _)? = running.server(1)?.events.last else {
-          throw Failure(description: "the snapshot is not returned to the server")
+          throw Failure(description: "Expected the host to return the snapshot to the server, but it did not.")
         }
-        try expect(index == 3, "the snapshot should go through index 3, not \(index)")
+        try expect(index == 3, "Expected a snapshot through index 3, but it ends at index \(index).")
       },
-      HostConformance(description: "the snapshot of a state machine that is part of the server comes from the server") {
+      HostConformance(description: "a server that contains its state machine provides its own snapshot") {
         var running = try host.make(servers: 1, of: Probe<HoldsAStateMachine>.self)
         try running.start(1)
         try running.run(for: .seconds(1))
         let last = running.server(1)?.events.last
         try expect(
           last == .snapshot(through: 7, [1, 2, 3]),
-          "the host returns another snapshot: \(last.map { "\($0)" } ?? "none")")
+          "Expected the server's own snapshot, but the last event was \(last.map { "\($0)" } ?? "none").")
       },
     ]
   }

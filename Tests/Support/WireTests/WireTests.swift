@@ -4,13 +4,13 @@ import Testing
 import Vocabulary
 import Wire
 
-@Suite("The vocabulary in bytes")
+@Suite("Wire encoding")
 struct WireTests {
   private func expectRoundTrip<Value: WireValue & Equatable>(_ values: [Value]) throws {
     for value in values { #expect(try Value(decoding: value.encoded) == value) }
   }
 
-  @Test("what is encoded is decoded as the same value")
+  @Test("values survive an encoding round trip")
   func roundTrips() throws {
     try expectRoundTrip(SampleValues.messages)
     try expectRoundTrip(SampleValues.effects)
@@ -37,7 +37,7 @@ struct WireTests {
         ].map { ChangeAnswer.refused($0) })
   }
 
-  @Test("the bytes of a message are these, and stay so: servers of two versions may speak to each other")
+  @Test("the encoding is stable, so that servers of different versions can communicate")
   func goldenBytes() {
     let request = Message.requestVote(RequestVote(term: 3, last: LogPosition(term: 2, index: 258)))
     #expect(request.encoded == [0, 3, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 2, 1, 0, 0, 0, 0, 0, 0])
@@ -61,13 +61,13 @@ struct WireTests {
     #expect(failure?.description == reason)
   }
 
-  @Test("a length that is not there takes no memory")
+  @Test("a length that exceeds the remaining input is rejected")
   func distrustsLengths() {
     let head = Message.appendEntries(AppendEntries(term: 1, previous: .origin, commitIndex: 0)).encoded.prefix(33)
     #expect(throws: Undecodable.self) { try Message(decoding: head + [255, 255, 255, 255]) }
   }
 
-  @Test("whatever the bytes are, they are refused, or they are the bytes of the value", arguments: 1...4)
+  @Test("corrupted input is either rejected or re-encodes to the same bytes", arguments: 1...4)
   func arbitraryBytes(seed: UInt64) {
     var random = Random(seed: seed)
     let seeds = SampleValues.effects.map(\.encoded)
@@ -80,7 +80,7 @@ struct WireTests {
       guard let effect = try? Effect(decoding: bytes) else { continue }
       decoded += 1
       guard effect.encoded == bytes else {
-        Issue.record("\(bytes) is decoded as \(effect), whose bytes are \(effect.encoded)")
+        Issue.record("Expected \(effect) to re-encode as \(bytes), but got \(effect.encoded).")
         return
       }
     }
