@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the README's first commands, and that untouched labs compile and fail.
+# Checks the first commands of the README and the handouts, and that untouched labs compile and fail.
 source .ci/common.sh
 
 step "The course map"
@@ -16,4 +16,12 @@ for lesson in $(seq "$last_lesson"); do
   expect 1 "Fill hole $lesson.1 first" swift run lab test "$lesson"
   if grep -E '^ *ok ' "$CI_WORK/output.txt"; then fail "these tests pass although nothing is written"; fi
   rm -f .progress.json
+
+  step "Lesson $lesson: the handout's first command shows the problem"
+  read -ra command < <(grep -m 1 '^swift run lab ' Labs/"$lesson"-*/README.md)
+  if [ "${command[3]}" = replay ]; then
+    expect 1 "Raft's safety" "${command[@]}"
+  else
+    expect 0 '^  S1 ' "${command[@]}"
+  fi
 done
