@@ -1,3 +1,13 @@
+// The LabSuite module is the test harness that all lessons' suites share.
+//
+// A test passes its scenario to `Lab.examine`, which runs it on a new `CheckedCluster` for each seed. If a run violates
+// a rule, the harness repeats it with tracing enabled and produces a `FailureReport`. `Lab.inspect` runs a component
+// test, which needs no simulation. Failures are reported to Swift Testing, and all results are written to the
+// `EventStream` that `lab` and the grader read. The `Graded` trait reports each test's points, and `Watchdog`
+// terminates the process if the code under test hangs.
+//
+// Start with `examine` below, then read Scenario.swift.
+
 import Checkers
 import Foundation
 import Holes

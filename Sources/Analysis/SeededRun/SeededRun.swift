@@ -1,3 +1,11 @@
+// The SeededRun module checks that the simulator is deterministic across builds and platforms.
+//
+// `SeededRun` simulates a key-value cluster with clients, snapshots, membership changes and faults, all derived from
+// one seed, and hashes the trace into a `Digest`. Native and WebAssembly builds must produce the same digest for the
+// same seed. The `WebAssembly` folder, which SwiftPM does not build, exports the run for that comparison.
+//
+// Start with `run(for:)` below.
+
 import KeyValue
 import Membership
 import Persistence

@@ -1,3 +1,11 @@
+// The Topologies module compares the cost of Raft's log replication with fan-out, tree and chain replication.
+//
+// A `Topology` defines the servers to which each server forwards entries. `RelayServer` replicates a log along a
+// topology, without elections or recovery from failures. `ReplicationCost` simulates each topology and Raft, and
+// reports the commit latency and the traffic of the busiest server.
+//
+// Start with `Topology` below, then read RelayServer.swift.
+
 import Vocabulary
 
 /// Along which links entries travel from the first server to all others.

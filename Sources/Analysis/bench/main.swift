@@ -1,7 +1,14 @@
+// The bench program implements `lab bench`, which measures the throughput of the simulator, the servers and the
+// linearizability checker.
+//
+// Each `Benchmark` counts operations per second of CPU time. `Measurement` takes the median of several runs, and
+// `Table` formats the results. `Trio` connects three servers directly, to measure them without the simulator's
+// overhead.
+//
+// Start with Benchmark.swift. Its extensions define the workloads.
+
 import Console
 import Vocabulary
-
-// `lab bench`: measures the throughput of the simulator, the servers and the linearizability checker.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in

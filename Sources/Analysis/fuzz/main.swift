@@ -1,7 +1,10 @@
-import Console
+// The fuzz program feeds random inputs to the parsers of untrusted data, and reports the first input that a parser
+// mishandles. The inputs are derived from a seed, so the same command reproduces a crash.
+//
+// The loop below alternates between `JournalFuzzer`, which tests journal recovery, and `FrameFuzzer`, which tests the
+// parsers for peer frames and Redis commands. Start with `tryNext()` in either type.
 
-// Feeds seeded random inputs to the parsers of untrusted bytes, and reports the first input that one of them
-// mishandles. The inputs are deterministic, so the same command reproduces a crash.
+import Console
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "fuzz", help: help).run { words, terminal in

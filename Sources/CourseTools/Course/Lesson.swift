@@ -1,3 +1,13 @@
+// The Course module is the library that `lab`, `author` and `grader` share. It locates the course's files, generates
+// labs from solutions, and builds and runs the test suites. It imports no lesson, so the tools keep working when a
+// student's code does not compile.
+//
+// `Lesson` lists the lessons and their folders, and `Checkout` reads and writes files in the package. `SuiteBuild`
+// compiles a lesson's tests. `SuiteRunner` runs them in child processes and turns their events into a `TestResult` for
+// each test. `Cutter` generates a lab file by replacing the marked code in a solution with calls to `hole`.
+//
+// Start with `Lesson` below, then read Suite/SuiteRunner.swift.
+
 import Console
 
 /// A lesson and the locations of its files. `all` is the registry of lessons that every tool uses.

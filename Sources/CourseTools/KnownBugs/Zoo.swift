@@ -1,3 +1,12 @@
+// The KnownBugs module loads the zoo, a collection of known bugs that the test suites must catch. The `author` program
+// uses these bugs to test the suites, and the book shows them next to the code.
+//
+// `Zoo` reads a lesson's `.bug` files from Tests/Zoo. Each file becomes a `Bug`, which lists find-and-replace edits to
+// the reference solution and the rules that the edited code violates. `Hunt` locates a bug's faulty lines for
+// `lab hunt`, and `BrokenRun` is the recording of a run in which a bug violates a rule.
+//
+// Start with Bug.swift, which shows the file format.
+
 import Console
 import Course
 import Foundation

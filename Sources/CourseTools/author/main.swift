@@ -1,8 +1,15 @@
+// The author program implements the commands for instructors and course authors. `lab` builds it on demand and passes
+// it the command's name and arguments. `lab help` prints the files in the Help folder.
+//
+// The Cutting folder generates the labs from the solutions and checks them (`lab cut`, `lab steps`). Handout generates
+// and updates student repositories (`lab handout`). Zoo applies known bugs and mutations to the solutions, and checks
+// that the tests catch them (`lab bugs`, `lab mutate`). Hunt implements a bug-finding exercise (`lab hunt`).
+//
+// Start with the switch below, which names the entry point of each command.
+
 import Console
 import Course
 
-// The commands for instructors and course authors. `lab` builds this executable and passes it the command's name and
-// arguments. `lab help` prints the files in Help.
 Program(name: "lab").run { words, terminal in
   let rest = words.dropFirst()
   let context = try Context.current(terminal)

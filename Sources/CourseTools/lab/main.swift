@@ -1,3 +1,13 @@
+// The lab program is the course's command-line tool. Students use it to start a lesson, run its tests, get hints,
+// replay failures and submit their work.
+//
+// `Commands` parses the command line. A subcommand is usually either a `Command`, which runs in this process, or a
+// `Tool`, which is a separate program that `lab` builds and launches on demand. `lab` itself imports no lesson, so it
+// still works when a student's code does not compile.
+//
+// Start with CommandLine/Commands.swift. Then follow `lab test` in the Testing folder: `TestCommand` parses the
+// options, `TestRun` builds and runs the suite, and `Report` formats the results.
+
 import Console
 import Course
 

@@ -1,3 +1,13 @@
+// The RemoteServer module lets the grader's tests simulate a cluster without loading submitted code into their own
+// process.
+//
+// The simulator uses `RemoteServer` like any other `RaftServer`. The proxy encodes each event as a `ServerCall` and
+// sends it to a `ServerProcess`, whose child process runs the submitted server and returns its effects. If the child
+// crashes, hangs or sends a malformed response, `ServerProcess` records a `SubmissionFailure`. `DeterminismProbe`
+// repeats some calls to detect servers that depend on global state.
+//
+// Start with `RemoteServer` below, then read ServerProcess.swift.
+
 import Bytes
 import ServerHost
 import Vocabulary

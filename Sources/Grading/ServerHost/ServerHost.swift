@@ -1,3 +1,12 @@
+// The ServerHost module runs a submission's servers and clients in a separate process on behalf of the grader's tests.
+// The RemoteServer module is the other end of the connection.
+//
+// A submission program calls `hold` with its server type. That function reads each `ServerCall` from a `FramePipe` on
+// standard input and passes it to `ServerHost`, which delivers the event to the addressed server. The resulting effects
+// and state are written to standard output. ClientHost.swift does the same for clients.
+//
+// Start with ServerCall.swift for the protocol, then read this file.
+
 import Bytes
 import Vocabulary
 import Wire

@@ -1,8 +1,14 @@
+// The grader program implements `lab grade`, which turns a class's submissions into grades and reports.
+//
+// `SubmissionList` finds the submissions, and `Batch` grades them in parallel. `Examiner` builds each submission in a
+// `GradingCheckout` and tests it with the `Judge`, a trusted test process that runs the submitted servers in a sandbox.
+// `GradeReports` stores each `SubmissionGrade`, and `Gradebook` combines the grades with the roster.
+//
+// The first three subcommands below are internal. The grader uses them to check a submission's object files and to run
+// its code under a supervisor, inside the sandbox. Start with Grading/GradeCommand.swift.
+
 import Console
 import Course
-
-// `lab grade`. The first three commands are for the grader itself: it checks the object files of a submission, and
-// starts its tests under a supervisor, inside a sandbox.
 
 private let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 

@@ -1,3 +1,9 @@
+// The FileDisk module stores a server's files in a real file system.
+//
+// `FileDisk` implements the `Disk` protocol. It performs each write and sync in a `Folder`, and holds a `FolderLock` so
+// that two servers cannot use the same folder. File access goes through `SystemCalls`, which tests replace to inject
+// failures. Start with the durability rules in the documentation of `FileDisk` below.
+
 import Vocabulary
 
 #if canImport(Darwin)

@@ -1,7 +1,15 @@
+// The raft program, also available as `lab cluster`, runs Raft servers as separate processes with real disks and
+// sockets.
+//
+// `Serving` runs one server in the current process, on a `Node` from the Cluster module. `LocalCluster`, the default
+// command, starts one such process per server. `Administration` sends admin commands to a running cluster. `Trial`
+// checks linearizability under injected faults, `Bench` measures throughput and latency, and `Endurance` checks for
+// resource leaks.
+//
+// Start with Serving.swift.
+
 import Cluster
 import Console
-
-// `raft`, also run as `lab cluster`: Raft servers as separate processes, with real disks and sockets.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 CommandName.raft.program(help: help).run { words, terminal in

@@ -1,10 +1,10 @@
-// An example client that counts how often it has been run. Start a cluster, then run the program in another terminal
-// with the addresses that the cluster printed:
+// The visits program is an example of using `StoreClient`. It counts its own runs by incrementing a key in the cluster.
+// Start a cluster, then run the program in another terminal with the addresses that the cluster printed:
 //
 //     swift run lab cluster
 //     swift run visits 1=127.0.0.1:6404,2=127.0.0.1:6405,3=127.0.0.1:6406
 //
-// It also works while servers are being killed: `swift run lab cluster --kill-every 3`.
+// The program also works while servers are being killed: `swift run lab cluster --kill-every 3`.
 
 import Cluster
 import Foundation

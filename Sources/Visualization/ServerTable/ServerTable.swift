@@ -1,3 +1,10 @@
+// The ServerTable module draws the state of a simulated cluster for the terminal. The demo and the interactive replay
+// both use it.
+//
+// `ServerTable` reads a `CheckedCluster` and produces one styled `Line` per server. `LogStrip` draws the end of each
+// server's log, and `Sides` determines which servers can communicate during a partition. The module performs no I/O.
+// Start with `ServerTable` below.
+
 import Checkers
 import Simulator
 import Vocabulary

@@ -1,3 +1,11 @@
+// The TerminalPlayer module provides the full-screen terminal interface of the demo and the interactive replay.
+//
+// Both conform to `Playable`, and `Player` drives them in a loop. Each iteration draws a frame through `Screen`, reads
+// keys from `RawTerminal` through `KeyParser`, and advances the simulation by the amount of time that `Pace` derives
+// from the real clock.
+//
+// Start with Playable.swift, then read `play()` below.
+
 /// Plays a `Playable` on an interactive terminal.
 package struct Player<Show: Playable> {
   /// The reason why playback ended.

@@ -1,8 +1,14 @@
+// The book program implements `lab book`, which generates the course's website. The site works offline.
+//
+// `Book` reads the sources, the notes and the lab handouts. `AnnotatedFile` splits each Swift file into passages and
+// pairs them with their comments. `Markdown` converts the prose to HTML, using `References` to link the names of types
+// and files. Each page is rendered as a `SitePage`, and `SiteLinks` checks the links before any file is written.
+//
+// Start with `pages()` in Book.swift.
+
 import Console
 import Course
 import Foundation
-
-// `lab book`: generates the book, a website that works offline.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in

@@ -1,8 +1,15 @@
+// The demo program implements `lab demo`, which shows a simulated cluster and its clients in the terminal.
+//
+// A `Demo` steps through a list of `Scene`s, each of which acts on a `DemoCluster`, for example by crashing the leader.
+// `Reporter` describes notable events as `Note`s. `DemoRunner` either draws the run as full-screen `Frame`s or prints
+// the notes as text or JSON, and then prints the linearizability checker's verdict. With `--script`, `ScriptRunner`
+// executes the commands in a story file instead.
+//
+// Start with Demo.swift.
+
 import Console
 import Foundation
 import TerminalPlayer
-
-// `lab demo`: runs a simulated cluster with clients in the terminal.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in

@@ -1,7 +1,11 @@
+// The quiz program implements `lab quiz`, which asks the user to predict how a server will handle an event.
+//
+// `QuizEvent` collects events from a simulated run, each with the cluster's state just before it. `Question` turns an
+// event into a multiple-choice question. `Quiz` selects and asks a varied set of questions, and `Rounds` saves the
+// score. Start with Quiz.swift.
+
 import Console
 import Course
-
-// `lab quiz`: stops a run before an event and asks the user to predict the outcome.
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in

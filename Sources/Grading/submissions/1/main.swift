@@ -1,5 +1,8 @@
+// The submission-1 program hosts the servers of a lesson 1 submission while the grader tests them. The grader builds it
+// with the student's code and runs it in a sandbox. `hold` handles the tests' calls if the last command-line argument
+// names its type, and otherwise returns immediately. See the ServerHost module for details.
+
 import LeaderElection
 import ServerHost
 
-// Holds the servers of a submission of lesson 1, while the grader plays the tests.
 hold(ElectingServer.self)

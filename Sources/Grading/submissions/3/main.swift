@@ -1,6 +1,9 @@
+// The submission-3 program hosts the servers of a lesson 3 submission while the grader tests them. The grader builds it
+// with the student's code and runs it in a sandbox. `hold` handles the tests' calls if the last command-line argument
+// names its type, and otherwise returns immediately. See the ServerHost module for details.
+
 import LogReplication
 import Persistence
 import ServerHost
 
-// Holds the servers of a submission of lesson 3, while the grader plays the tests.
 hold(Durable<ReplicatingServer>.self)

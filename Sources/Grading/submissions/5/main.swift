@@ -1,7 +1,10 @@
+// The submission-5 program hosts the servers of a lesson 5 submission while the grader tests them. The grader builds it
+// with the student's code and runs it in a sandbox. `hold` handles the tests' calls if the last command-line argument
+// names its type, and otherwise returns immediately. See the ServerHost module for details.
+
 import Membership
 import Persistence
 import ServerHost
 
-// Holds the servers of a submission of lesson 5, while the grader plays the tests.
 hold(ReconfigurableServer.self)
 hold(Durable<ReconfigurableServer>.self)

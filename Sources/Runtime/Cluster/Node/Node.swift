@@ -1,3 +1,14 @@
+// The Cluster module runs the lessons' servers with real sockets, disks and clocks, as a key-value store that Redis
+// clients can use.
+//
+// `Node` is the event loop of one process. It receives Raft messages from `NodeNetwork` and client requests from
+// `RedisClients`, and passes them, along with expired timers, to the `HostedServer` of each Raft group. It then
+// performs the resulting effects, such as writing to disk and sending messages. Committed commands are applied to
+// `CountingStore`. At startup, `DataFolder` validates the stored state. `StoreClient` is a Swift client for the store,
+// and `Administrator` sends admin commands.
+//
+// Start with `turn(waitingAtMost:)` below, then read HostedServer.swift.
+
 import Dispatch
 import FileDisk
 import Vocabulary
