@@ -3,21 +3,21 @@
 import Foundation
 import PackageDescription
 
-/// The lessons that are built from your files in `Labs/`; all others are built from `Sources/`.
-/// Set it to `[1]` to work on lesson 1 in an editor. The variable RAFTLABS_MINE (`RAFTLABS_MINE=1,2`) takes precedence.
+/// The lessons to build from your files in `Labs/` instead of the solutions in `Sources/`. For example, use `[1]` to
+/// work on lesson 1 in an editor. The environment variable `RAFTLABS_MINE`, such as `1,2`, overrides this setting.
 let mine: Set<Int> = []
 
-/// What a handout contains; nil in the full repository. `lab handout` writes this line.
+/// The number of solutions and labs in a student repository, or nil in the full repository. Set by `lab handout`.
 let handout: (solutions: Int, labs: Int)? = nil
 
-/// Must equal `CourseVersion.current`. An installed `lab` reads it to recognize a checkout of another version.
+/// Must equal `CourseVersion.current`. An installed `lab` reads it to detect a version mismatch.
 let courseVersion = 3
 
 // MARK: Targets
 
-// A target's dependencies are one string of names.
+// Each target lists its dependencies in one string, separated by spaces.
 
-/// Each lesson, with the modules that it uses besides `Vocabulary` and `Holes`.
+/// The lessons and their dependencies, apart from `Vocabulary` and `Holes`.
 let course: [(name: String, uses: String)] = [
   ("LeaderElection", ""),
   ("LogReplication", "LeaderElection"),
@@ -34,7 +34,7 @@ let simulation = "Checkers Simulator Vocabulary"
 let tooling = "Course Console"
 let toolTests = "CourseTestSupport Course Console"
 
-/// The lessons that the demo and the quiz are built with: `lab demo 1` needs no later lesson.
+/// The lessons to compile into the demo and the quiz. Limiting them lets `lab demo 1` build without later lessons.
 let played = numbers(in: "RAFTLABS_PLAYED") ?? Array(1...(handout?.labs ?? course.count))
 let playedLessons = played.map { course[$0 - 1].name }.joined(separator: " ")
 let playedStore = played.contains(6) ? "KeyValue StoreHistory" : ""
@@ -152,18 +152,18 @@ let folders: [String: [Target]] = [
   ],
 ]
 
-/// A lesson's three targets: its module, its test suite, and the program that runs its servers for the grader.
+/// Returns a lesson's module, its test suite, and the program that hosts its servers for the grader.
 func targets(ofLesson number: Int) -> [Target] {
   let (name, uses) = course[number - 1]
   let folder = "\(number)-\(name)"
   let isMine = numbers(in: "RAFTLABS_MINE")?.contains(number) ?? mine.contains(number)
   let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
   return [
-    // A student's files get no flags: they may have warnings, and a debugger can show their variables.
+    // Student code is compiled without extra flags, so warnings are allowed and a debugger can show its variables.
     isMine || (handout != nil && !exists("Sources/\(folder)"))
       ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], [])
       : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(folder)", Build.optimized),
-    // The tests in `Parts` call the guided design's functions, which the open form does not have.
+    // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
       "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) LabSuite", path: "Tests/\(folder)",
       exclude: ["points.txt", Build.variant.contains("open-\(number)") ? "Parts" : "Parts/points.txt"]),
@@ -180,13 +180,14 @@ for (folder, targets) in folders.sorted(by: { $0.key < $1.key }) {
   all += targets
 }
 
-// A handout has only some of the folders. In the full repository, SwiftPM reports a missing folder as an error.
+// A student repository omits some folders, so drop the targets that need them. In the full repository, a missing folder
+// is an error.
 if handout != nil {
   let present = Set(all.filter { exists($0.path ?? "") }.map(\.name))
   all = all.filter { needed(by: [$0.name], in: all).isSubset(of: present) }
 }
 
-// `RAFTLABS_SUITES=3` builds only the tests of lesson 3, and `RAFTLABS_ALSO=fuzz` adds other targets to them.
+// `RAFTLABS_SUITES=3` builds only the tests of lesson 3, and `RAFTLABS_ALSO=fuzz` adds the `fuzz` target.
 if let suites = numbers(in: "RAFTLABS_SUITES") {
   let roots = suites.map { Build.variant.contains("submission") ? "submission-\($0)" : "\(course[$0 - 1].name)Lab" }
   let names = needed(by: roots + words(in: "RAFTLABS_ALSO"), in: all)
@@ -211,18 +212,18 @@ let package = Package(name: "RaftLabs", platforms: [.macOS(.v15)], products: pro
 // MARK: Compiler flags
 
 enum Build {
-  /// The kind of build that `lab` or the grader asks for: see `Notes/reference/environment.md`.
+  /// The build variant that `lab` or the grader requested. See `Notes/reference/environment.md`.
   static let variant = Set(words(in: "RAFTLABS_VARIANT"))
   static let isJudge = variant.contains("judge")
 
-  /// Debug flags must not depend on the command: all commands share `.build`, and other flags would recompile a module.
+  /// The default settings. All commands share `.build`, so they must use the same debug flags to avoid recompilation.
   static var standard: [SwiftSetting] {
     var settings: [SwiftSetting] = [
       .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
     ]
-    // Warnings are errors only in CI: a newer compiler must not stop a student or a dependent package.
+    // Warnings are errors only in CI, so that a newer compiler does not break the build for students or dependents.
     if Context.environment["RAFTLABS_STRICT"] == "1" { settings.append(.treatAllWarnings(as: .error)) }
-    // Specializing the generic servers across modules makes reads 1.5 times as fast. The tests check exclusivity.
+    // Cross-module optimization specializes the generic servers. Exclusive access is still checked in test builds.
     if isJudge || variant.contains("fast") {
       let flags = ["-cross-module-optimization", "-enforce-exclusivity=unchecked"]
       settings.append(.unsafeFlags(flags, .when(configuration: .release)))
@@ -230,8 +231,8 @@ enum Build {
     return settings
   }
 
-  /// The code that every simulated event passes through is optimized in debug builds too, with assertions. That makes
-  /// it four times as slow to compile, so nothing else is.
+  /// Settings that enable optimization in debug builds while keeping assertions. They slow down compilation, so they
+  /// are used only for performance-critical modules, such as those that process every simulated event.
   static var optimized: [SwiftSetting] {
     let flags = ["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"]
     return standard + [.unsafeFlags(flags, .when(configuration: .debug))]
@@ -266,7 +267,7 @@ func dependencies(_ names: String) -> [Target.Dependency] {
   names.split(separator: " ").map { .byName(name: String($0)) }
 }
 
-/// The names of these targets and of all their dependencies.
+/// Returns the names of the root targets and their transitive dependencies.
 func needed(by roots: [String], in targets: [Target]) -> Set<String> {
   var names: Set<String> = []
   var waiting = roots

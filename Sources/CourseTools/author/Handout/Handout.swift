@@ -2,25 +2,25 @@ import Course
 import Foundation
 import KnownBugs
 
-/// The repository that students are given: all its files, before any of them is written.
+/// The contents of a student repository, assembled in memory before any file is written.
 struct Handout: Equatable {
-  /// A file, by its path in the repository.
+  /// A file and its path in the repository.
   struct File: Equatable {
     let path: String
     let text: String
   }
 
-  /// The last lesson whose solution students are given; 0 if they are given none.
+  /// The last lesson whose solution is included, or 0 if no solutions are included.
   let through: Int
-  /// The last lesson that is in it. The others are to come.
+  /// The last lesson that is included. An update can add later lessons.
   let last: Int
-  /// The files, in the order of their paths.
+  /// The files, sorted by path.
   let files: [File]
-  /// The labs' Swift files by their paths, with no server hidden.
+  /// The labs' Swift files, keyed by path, before any server is replaced with a placeholder.
   let cuts: [String: String]
 
-  /// Makes a handout of the course. It hides the servers of the lessons after the first one that students solve, and
-  /// those of `hidden`.
+  /// Assembles a student repository from the course. A lesson's server is hidden if the lesson is in `hidden` or comes
+  /// after the first lesson that students solve.
   init(of course: Checkout, through: Int, last: Int = Lesson.all.count, hidden: [Lesson] = []) throws {
     var cuts: [String: String] = [:]
     var files = try Lesson.all.prefix(last).flatMap { lesson in
@@ -52,24 +52,24 @@ struct Handout: Equatable {
     }
   }
 
-  /// A file of a lesson that students begin after others. Its server repeats what these ask for, and is hidden until
-  /// then.
+  /// Returns a placeholder and a hidden copy for a lesson's server file, and any other file unchanged. A later lesson's
+  /// server contains the answers to earlier labs, so it stays hidden until the student starts that lesson.
   private static func hiding(_ path: String, _ text: String, of lesson: Lesson, in course: Checkout) -> [File] {
     guard let empty = course.emptyPage(path, of: lesson) else { return [File(path: path, text: text)] }
     return [File(path: path, text: empty), File(lesson.hidden(path, text))]
   }
 
   static let package = "Package.swift"
-  /// Handouts of version 2 have no record. This one lists every file that any of them contained.
+  /// The record to use for version 2 repositories, which have none. It lists every file that they could contain.
   static let legacyRecord = "\(Layout.folder(of: "Generated"))/handout-2.json"
 
-  /// A manifest that states what the handout contains. SwiftPM caches a manifest by its text, so it notices new folders
-  /// only if this line changes.
+  /// Writes the included solutions and labs into the manifest's `handout` line. SwiftPM caches a manifest by its text,
+  /// so it detects new folders only if this line changes.
   static func package(_ text: String, _ through: Int, _ last: Int) -> String {
     text.replacing(/(let handout: .* = ).*/) { "\($0.1)(solutions: \(through), labs: \(last))" }
   }
 
-  /// The checksum by which an update recognizes an unedited file. It ignores the manifest's settings.
+  /// Returns the checksum that an update uses to detect edits to a file. Settings in the manifest are ignored.
   static func checksum(of text: String, at path: String) -> String {
     let settings = /\nlet (mine:[^\]]*|handout:|lessons = 1\.\.\.).*/
     let text = path == package ? text.replacing(settings, with: "") : text
@@ -86,16 +86,16 @@ struct Handout: Equatable {
       labs: Dictionary(uniqueKeysWithValues: labs.map { ($0.path, Data($0.text.utf8)) }))
   }
 
-  /// The lessons whose solutions students are given.
+  /// The lessons whose solutions are included.
   var given: [Lesson] { Lesson.all.filter { $0.number <= through } }
 
   /// The lessons that students solve themselves.
   var withheld: [Lesson] { Lesson.all.filter { $0.number > through && $0.number <= last } }
 
-  /// The student's files.
+  /// The Swift files in `Labs/`, which students edit.
   var labs: [File] { files.filter { $0.path.hasPrefix("Labs/") && $0.path.hasSuffix(".swift") } }
 
-  /// How many holes students are to fill.
+  /// The number of holes that students must fill in.
   var holes: Int {
     labs.filter { file in withheld.contains { file.path.hasPrefix($0.labFolder + "/") } }
       .reduce(0) { $0 + OpenHole.holes(in: $1.text, of: $1.path).count }
@@ -107,7 +107,7 @@ extension Handout.File {
 }
 
 extension Lesson {
-  /// Whether a file of the course is about this lesson alone.
+  /// Returns whether a course file belongs only to this lesson.
   func owns(_ path: String) -> Bool {
     [labFolder, testFolder, emptyServerFolder].contains { path.hasPrefix($0 + "/") }
       || [note, hints].contains(path) || path.hasPrefix("\(KnownMistakes.folder)/\(number)-")
@@ -116,8 +116,8 @@ extension Lesson {
 }
 
 extension Handout {
-  /// Which files of the course are copied into a handout: all but those that only the course itself can use, those that
-  /// are made anew, and the solutions that are withheld.
+  /// Selects the files to copy into a student repository. It excludes files that require the full repository, files
+  /// that are generated separately, and withheld solutions.
   private struct Contents {
     let through: Int
     let last: Int
@@ -127,13 +127,13 @@ extension Handout {
       "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "KnownBugs", "Topologies",
       "author", "book", "bench", "fuzz", "visits",
     ]
-    /// The notes about those programs, and the picture in the course's README.
+    /// The documents about those programs, and the screenshot in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "play.png",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
       "README.md",
     ]
-    /// A handout has its own workflow and README.
+    /// A student repository has its own workflow and README.
     private static let replaced: Set = [".ci", ".github", "README.md"]
 
     func keep(_ path: String) -> Bool {
