@@ -3,7 +3,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Scheduled and manual runs take all stages; the others take the commit's rotation.
+  # Scheduled and manual runs execute every stage. Other runs execute a subset that rotates with the commit.
   schedule:
     - cron: "17 3 * * 0"
   workflow_dispatch:
@@ -27,7 +27,7 @@ jobs:
     needs: plan
     name: ${{ matrix.stage }}
     runs-on: ubuntu-latest
-    # The Debian image, because Ubuntu has Chromium only as a snap.
+    # Use the Debian image, because Ubuntu provides Chromium only as a snap.
     container: swift:6.3.1-bookworm
     timeout-minutes: 45
     strategy:
@@ -37,7 +37,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # Two stages compare with earlier releases.
+          # Fetch the full history, because two stages test against earlier releases.
           fetch-depth: 0
       - if: matrix.stage == 'lint'
         uses: actions/setup-node@v4
