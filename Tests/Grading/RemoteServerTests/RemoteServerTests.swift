@@ -32,7 +32,7 @@ struct RemoteServerTests {
     return (cluster, Submission.endRun())
   }
 
-  @Test("a run with servers in another process is the same as one with servers in this one")
+  @Test("a run with remote servers is identical to a run with local servers")
   func isTheSame() throws {
     var here = CheckedCluster<ElectingServer>(of: 3, seed: 1)
     try here.startAll()
@@ -45,7 +45,7 @@ struct RemoteServerTests {
     for id in here.servers { #expect(there.status(id) == here.status(id)) }
   }
 
-  @Test("a copy goes its own way, and equal servers are equal")
+  @Test("a copy is equal to its original, and then evolves independently")
   func copies() throws {
     var (cluster, _) = play(ElectingServer.self, of: [Self.program("submission-1")])
     let copy = cluster
@@ -58,7 +58,7 @@ struct RemoteServerTests {
     #expect(cluster.simulation.server(other) != copy.simulation.server(other))
   }
 
-  @Test("a submission that keeps its state outside of the server is found out: lesson 1, lesson 3")
+  @Test("a submission that keeps state outside its server is detected in lessons 1 and 3")
   func stateOutside() {
     let strange = [Self.program("strange-submission"), "keeps-state-outside"]
     for failure in [
@@ -70,7 +70,7 @@ struct RemoteServerTests {
   }
 
   @Test(
-    "a process that ends, loops or babbles fails, and no other",
+    "a process that exits, traps, hangs or sends garbage fails without affecting other processes",
     arguments: [
       ("traps", "I give up"), ("exits", "called exit"), ("loops", "did not finish within"),
       ("babbles", "malformed response"), ("prints", "malformed response"),
@@ -86,7 +86,7 @@ struct RemoteServerTests {
     #expect(play(ElectingServer.self, of: [Self.program("submission-1")]).failure == nil)
   }
 
-  @Test("an event without an answer does not use up the time of the whole run")
+  @Test("an unanswered event times out before the run's time limit")
   func noAnswer() throws {
     let process = try ServerProcess([Self.program("strange-submission"), "loops"], holding: "ElectingServer")
     var limits = ServerProcess.Limits()

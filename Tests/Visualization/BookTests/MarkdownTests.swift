@@ -8,7 +8,7 @@ struct MarkdownTests {
     references: References(of: [], documents: ["Notes/reference/host.md": References.Document(page: "host.html")]))
 
   @Test(
-    "becomes HTML",
+    "Markdown is converted to HTML",
     arguments: [
       ("One\nparagraph.\n\nAnother.", "<p>One paragraph.</p>\n<p>Another.</p>"),
       ("## The *idea*", "<h2 id=\"the-idea\">The <em>idea</em></h2>"),

@@ -4,7 +4,7 @@ import Testing
 
 @testable import demo
 
-@Suite("The demo for a program")
+@Suite("The demo's JSON output")
 struct DocumentTests {
   @Test("every line is a JSON document, and the last one is the verdict")
   func writesDocuments() throws {

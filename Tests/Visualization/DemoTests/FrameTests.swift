@@ -10,7 +10,7 @@ import Vocabulary
 
 @Suite("The demo's display")
 struct FrameTests {
-  @Test("in every scene it fits a small terminal, and shows each server's role, term and commit", arguments: [3, 5, 7])
+  @Test("every scene fits a small terminal, and shows each server's role, term and commit index", arguments: [3, 5, 7])
   func fits(servers: Int) throws {
     var demo = try Demo(.all, servers: servers, seed: 4)
     var scenes: Set<Int> = []
@@ -59,7 +59,7 @@ struct FrameTests {
   }
 
   @Test(
-    "it fits terminals of other sizes",
+    "the display fits other terminal sizes",
     arguments: [(120, 40), (80, 30), (200, 24), (40, 24), (79, 23), (20, 5), (1, 1)])
   func sizes(columns: Int, lines: Int) throws {
     let size = Size(columns: columns, lines: lines)
@@ -80,7 +80,7 @@ struct FrameTests {
       frame.line(for: 1 as ClientID).text.prefix(4).last != frame.line(for: 4 as ClientID).text.prefix(4).last)
   }
 
-  @Test("without colours only text and positions are sent")
+  @Test("with colors disabled, the output contains no color escape sequences")
   func colourless() throws {
     let lines = Frame(of: try someDemo(at: .milliseconds(900)), at: Pace()).lines
     var plain = Screen(hasColours: false)
@@ -118,7 +118,7 @@ struct FrameTests {
     #expect(strip.line(of: log, base: Index(UInt64(base)), commitIndex: Index(UInt64(commit))).text == text)
   }
 
-  @Test("a log that ends before what is shown is marked")
+  @Test("a log that ends before the visible range is marked")
   func shortLog() {
     let log = [Entry(term: 1, .noop)]
     #expect(LogStrip(cells: 3, end: 10).line(of: log, base: .zero, commitIndex: nil).text == "<     ")

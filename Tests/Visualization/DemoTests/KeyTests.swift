@@ -25,13 +25,13 @@ struct KeyTests {
     ([], []),
   ]
 
-  @Test("keys are read from bytes, in however many chunks these arrive", arguments: typed)
+  @Test("keys are parsed regardless of how their bytes are split across reads", arguments: typed)
   func parses(pieces: [[UInt8]], keys: [Key]) {
     var parser = KeyParser()
     #expect(pieces.flatMap { parser.parse($0) } == keys)
   }
 
-  @Test("the parser recovers after any bytes")
+  @Test("the parser recovers from arbitrary input")
   func recovers() {
     let lost = (UInt16.min...UInt16.max).filter { number in
       var parser = KeyParser()

@@ -44,7 +44,7 @@ struct LessonTests {
     #expect((after.term == term) == (try LessonServers(lesson: lesson).features.contains(.preVote)))
   }
 
-  @Test("lesson 7's leadership goes to the server that was named")
+  @Test("lesson 7's tour transfers leadership to the chosen server")
   func transfer() throws {
     var demo = try tour(of: 7)
     while demo.scene.title != "Leadership is transferred" { try demo.skip() }
@@ -84,7 +84,7 @@ struct LessonTests {
     #expect(Verdict(on: demo.stage.cluster).isGood)
   }
 
-  @Test("the key of an unknown server is ignored, and w needs a leader")
+  @Test("the key for an unknown server is ignored, and w requires a leader")
   func keysWithoutEffect() throws {
     var player = Player(try Demo(.crash, servers: 5, seed: 3), at: Pace(), hasColours: false)
     try player.press(.server(9))
@@ -109,7 +109,7 @@ struct LessonTests {
     }
   }
 
-  @Test("p makes a client call while one is idle")
+  @Test("p starts a call if a client is idle")
   func calls() throws {
     var demo = try Demo([.free], of: 6, servers: 5, seed: 1)
     #expect(Frame(of: demo, at: Pace()).lines.last?.text.contains("p call") == true)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import demo
 
-@Suite("The options of the demo")
+@Suite("Demo options")
 struct OptionTests {
   private func parse(_ line: String) throws -> Options {
     try Options(parsing: line.split(separator: " ").map(String.init))

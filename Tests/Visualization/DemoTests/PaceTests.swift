@@ -3,9 +3,9 @@ import Testing
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("The pace")
+@Suite("Playback speed")
 struct PaceTests {
-  @Test("simulated time passes as the clock does, times the speed")
+  @Test("simulated time advances by real time multiplied by the speed")
   func advances() {
     var pace = Pace(speed: Speed(factor: 0.1))
     #expect(pace.advance(to: .seconds(5)) == .zero)
@@ -41,7 +41,7 @@ struct PaceTests {
     ("3/10", 0.3, "0.3"), ("1000", 1000, "1000"), ("1/10000", 0.0001, "1/10000"),
   ]
 
-  @Test("speeds are read, and written as fractions or multiples", arguments: written)
+  @Test("speeds are parsed, and formatted as fractions or multiples", arguments: written)
   func speeds(text: String, factor: Double, description: String) throws {
     let speed = try #require(Speed(parsing: text))
     #expect(abs(speed.factor - factor) < 1e-9)
@@ -55,7 +55,7 @@ struct PaceTests {
     #expect(Speed(parsing: text) == nil)
   }
 
-  @Test("faster and slower lead from any speed to the next one, and stop at the ends")
+  @Test("faster and slower select the next preset speed, and stop at the limits")
   func steps() {
     #expect(Speed.usual.faster.description == "1/5")
     #expect(Speed.usual.slower.description == "1/20")

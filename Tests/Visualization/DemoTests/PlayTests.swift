@@ -18,7 +18,7 @@ struct PlayTests {
     return (printed.results, isGood)
   }
 
-  @Test("the same seed gives the same lines, which end with the verdict; another seed gives others")
+  @Test("the output is determined by the seed and ends with the verdict")
   func repeats() throws {
     var options = Options()
     let (first, isGood) = try lines(of: options)
@@ -59,7 +59,7 @@ struct PlayTests {
     #expect(whole.stage.cluster.coverage == sliced.stage.cluster.coverage)
   }
 
-  @Test("a single step is a single event, and a skip goes to the next scene")
+  @Test("a step advances one event, and a skip advances to the next scene")
   func steps() throws {
     var demo = try Demo(.crash, servers: 3, seed: 5)
     try demo.step()

@@ -46,7 +46,7 @@ struct ScriptTests {
   }
 
   @Test(
-    "a file that is not a script is refused with the cause",
+    "a file that is not a script is rejected with the reason",
     arguments: [
       ("> start all", "needs a line such as"), ("Lesson 1, 3 servers, seed 1.\n> start all", "has no commands"),
       ("Lesson 1, 0 servers, seed 1.", "asks for 0 servers"), ("Lesson 1, 99 servers, seed 1.", "asks for 99 servers"),
@@ -56,7 +56,9 @@ struct ScriptTests {
     #expect(error.message.contains(cause))
   }
 
-  @Test("it needs a lesson, and takes no option that it would ignore", arguments: ["", "1 --seed 2", "1 --story all"])
+  @Test(
+    "--script requires a lesson, and rejects options that would have no effect",
+    arguments: ["", "1 --seed 2", "1 --story all"])
   func options(line: String) {
     let words = (line + " --script a.md").split(separator: " ").map(String.init)
     #expect(throws: CommandError.self) { try Options(parsing: words) }

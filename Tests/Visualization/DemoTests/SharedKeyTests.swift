@@ -50,7 +50,7 @@ struct SharedKeyTests {
     #expect(inReplay == expected)
   }
 
-  @Test("the demo's help describes the keys as a replay does")
+  @Test("the demo's help and the replay describe the keys identically")
   func sameHelp() {
     #expect(String(decoding: PackageResources.help_txt, as: UTF8.self).contains(Key.help))
   }

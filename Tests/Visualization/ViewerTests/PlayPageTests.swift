@@ -12,7 +12,7 @@ private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"]
 
 /// A page in which servers run.
 @Suite(
-  "Pages with servers",
+  "The browser playground",
   .enabled(if: Browser.installed != nil, "no Chromium is installed"),
   .enabled(if: madePage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
 struct PlayPageTests {
@@ -38,7 +38,7 @@ struct PlayPageTests {
     #expect(outcome == "passed")
   }
 
-  @Test("a run in the page is the native run")
+  @Test("a run in the browser is identical to the native run")
   func sameRun() throws {
     let orders = [("start all", 1), ("step", 3000), ("put S1 x", 1), ("crash S1", 1), ("step", 3000)]
     let lines = Lines()
@@ -114,7 +114,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a reader who has left a story can go back to it")
+  @Test("a reader can return to a story after deviating from it")
   func comeback() throws {
     let steps = """
       await open("A lost response");
@@ -126,7 +126,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("several servers can be cut off, one after the other")
+  @Test("several servers can be isolated in succession")
   func links() throws {
     let steps = """
       await order("isolate S1");
@@ -152,7 +152,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("time passes as often as it is asked for, and stands still when all servers are down")
+  @Test("time can be advanced repeatedly, and playback stops when all servers are down")
   func time() throws {
     let steps = """
       for (const time of [1, 2, 3, 4]) await order("run 100");
@@ -166,13 +166,13 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a link to a run of other servers opens the page as it is without a link")
+  @Test("a link to a run of another lesson is ignored")
   func otherLink() throws {
     let steps = #"expect(document.querySelectorAll(".servers tbody tr").length, 5, "servers")"#
     try play(steps, link: "#run=1.3.1;start%20all")
   }
 
-  @Test("a link that is pasted into the open page opens its run")
+  @Test("pasting a link into an open page loads its run")
   func pastedLink() throws {
     let steps = """
       if (location.hash.startsWith("#run=6.5")) {
@@ -184,7 +184,7 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a link is a run")
+  @Test("a link restores the run that it encodes")
   func link() throws {
     let steps = """
       expect(document.querySelectorAll(".servers tbody tr").length, 3, "servers");

@@ -11,7 +11,7 @@ import Vocabulary
 @testable import lab
 
 /// Pages of runs, in a browser that is installed here.
-@Suite("Pages of runs", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The run viewer", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
 struct RunPageTests {
   /// A run in which a leader crashes, as a recording.
   private static func recording(violation: Bool = false) throws -> String {
@@ -48,7 +48,7 @@ struct RunPageTests {
     }
   }
 
-  @Test("a reader steps through the events, and sees each server")
+  @Test("a reader can step through the events and see each server")
   func steps() throws {
     let steps = """
       expect(text(".panel h2"), "0.000 ms S1 starts", "the first event");
@@ -64,7 +64,7 @@ struct RunPageTests {
     try play(steps, Self.recording())
   }
 
-  @Test("a reader asks why, and is led from an effect to its cause")
+  @Test("a reader can trace an effect back to its cause")
   func causes() throws {
     let steps = """
       press("End");
@@ -80,7 +80,7 @@ struct RunPageTests {
     try play(steps, Self.recording())
   }
 
-  @Test("a reader predicts what happens, and is told why")
+  @Test("the quiz asks for a prediction and explains the answer")
   func quiz() throws {
     let steps = """
       const events = text("[name=time]") + document.querySelector("[name=time]").max;
@@ -103,7 +103,7 @@ struct RunPageTests {
     try play(steps, Self.recording())
   }
 
-  @Test("the quiz counts the votes of the configuration, not those of all servers")
+  @Test("the quiz counts only votes from servers in the configuration")
   func voters() throws {
     let steps = """
       const before = { name: "S1", term: 1, votes: ["S1"], configuration: "{S1, S2, S3}, learners {S4}" };
@@ -162,7 +162,7 @@ struct RunPageTests {
     try play(steps, Self.recording(violation: true))
   }
 
-  @Test("beside another run, the first effect that differs is marked")
+  @Test("when two runs are compared, the first differing effect is highlighted")
   func comparison() throws {
     let lines = try Self.recording()
     let other = lines.replacing("vote granted", with: "vote refused", maxReplacements: 1)
@@ -216,7 +216,7 @@ struct RunPageTests {
     try play(steps, recording)
   }
 
-  @Test("a run in which the code traps is the same when its link is opened again")
+  @Test("the link to a run that traps includes the steps needed to reproduce the trap")
   func trap() throws {
     let steps = """
       const obey = () => { throw new Error("unreachable"); };
@@ -228,7 +228,7 @@ struct RunPageTests {
     try play(steps, Self.recording())
   }
 
-  @Test("an endless loop in a module ends")
+  @Test("an infinite loop in a WebAssembly module is terminated")
   func fuel() throws {
     // A module whose function `run` loops forever.
     let steps = """

@@ -122,7 +122,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("the README says which solutions there are, and where to begin")
+  @Test("the README lists the included solutions and the first lesson to solve")
   func readmeSaysWhere() throws {
     func readme(_ through: Int) -> String { HandoutReadme(through: through).text }
     let last = Lesson.all.count

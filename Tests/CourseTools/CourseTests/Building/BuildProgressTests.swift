@@ -5,7 +5,7 @@ import Testing
 
 @testable import Course
 
-@Suite("The progress of a build")
+@Suite("Build progress")
 struct BuildProgressTests {
   /// Appends each text to a log at the given second, and updates the progress then.
   private func show(_ steps: [(second: Int, text: String)], on terminal: Terminal) throws {

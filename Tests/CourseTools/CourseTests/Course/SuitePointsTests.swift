@@ -47,7 +47,8 @@ struct SuitePointsTests {
   }
 
   @Test(
-    "a malformed or repeated line is reported with its place", arguments: ["A/b", "A/b -1", "b 1", "A/b 1 2", "A/a 1"])
+    "a malformed or repeated line is reported with its location",
+    arguments: ["A/b", "A/b -1", "b 1", "A/b 1 2", "A/a 1"])
   func refusesLines(line: String) throws {
     try withCheckout(of: []) { checkout in
       let path = "\(lesson.testFolder)/points.txt"

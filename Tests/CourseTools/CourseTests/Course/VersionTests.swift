@@ -34,7 +34,7 @@ struct VersionTests {
     }
   }
 
-  @Test("changing the tests makes earlier results outdated")
+  @Test("changing the tests invalidates earlier results")
   func outdates() throws {
     try withProgress("{}") { checkout in
       var progress = Progress()

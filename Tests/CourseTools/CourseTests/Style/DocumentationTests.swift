@@ -70,7 +70,7 @@ struct DocumentationTests {
     }
   }
 
-  @Test("the tests that commands name exist", arguments: documents)
+  @Test("tests mentioned in documented commands exist", arguments: documents)
   func namedTests(path: String) throws {
     for words in try labCommands(in: path) where words.count > 2 {
       guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
@@ -82,7 +82,7 @@ struct DocumentationTests {
     }
   }
 
-  @Test("the CI stages that documents name exist", arguments: documents)
+  @Test("CI stages mentioned in the documentation exist", arguments: documents)
   func stages(path: String) throws {
     let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
       .flatMap { $0.1.split(separator: " ") }.filter { !["all", "list"].contains($0) }

@@ -3,10 +3,10 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("Whose a submission is")
+@Suite("Submission authors and attempts")
 struct AttemptTests {
   @Test(
-    "the names that learning systems give are read",
+    "upload names from learning management systems are parsed",
     arguments: [
       ("alice", Attempt(student: "alice")),
       ("doejane_123_4567_submission", Attempt(student: "doejane", account: "123", number: 4567)),
@@ -30,7 +30,7 @@ struct AttemptTests {
     #expect(Attempt(named: name) == attempt)
   }
 
-  @Test("a later number is a later attempt; of equal numbers the file that was changed later")
+  @Test("attempts are ordered by number, then by modification time")
   func orders() {
     let first = Attempt(student: "a", number: 0, changed: 9)
     let second = Attempt(student: "a", number: 1, changed: 5)
@@ -39,7 +39,7 @@ struct AttemptTests {
     #expect(!first.hasAuthor(of: Attempt(student: "a", account: "1")))
   }
 
-  @Test("the parts of all machines together are all submissions, each once", arguments: [1, 3, 7, 20])
+  @Test("shards partition the submissions evenly", arguments: [1, 3, 7, 20])
   func shards(count: Int) throws {
     let all = Array(0..<17)
     let parts = try (1...count).map { try Shard("\($0)/\(count)").part(of: all) }

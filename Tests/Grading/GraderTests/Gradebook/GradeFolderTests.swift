@@ -8,7 +8,7 @@ import Testing
 @testable import grader
 
 /// What can be done with folders of grades, and with submissions, without grading.
-@Suite("Merging, comparing, and what else grade does")
+@Suite("The subcommands of lab grade")
 struct GradeFolderTests {
   /// A context that keeps what is said.
   private final class Listener: Sendable {
@@ -34,7 +34,7 @@ struct GradeFolderTests {
     for grade in grades { try reports.write(grade) }
   }
 
-  @Test("the grades of several machines become one table, if they were made in one way")
+  @Test("grades from several machines are merged only if they have the same grading plan")
   func merges() throws {
     try withCheckout(of: []) { folder in
       try write([SampleGrades.alice], plan(), to: folder.url("1"))
@@ -54,7 +54,7 @@ struct GradeFolderTests {
     }
   }
 
-  @Test("merged grades keep their visibility, and every attempt of a student unless only the latest counts")
+  @Test("a merge preserves visibility, and keeps every attempt unless only the latest counts")
   func keepsAttempts() throws {
     struct Results: Decodable {
       struct Test: Decodable { let visibility: String }
@@ -78,7 +78,7 @@ struct GradeFolderTests {
   }
 
   @Test(
-    "the attempt that counts depends neither on the order of gradings nor on options that are left out later",
+    "the attempt rule persists across merges, and selects an attempt regardless of merge order",
     arguments: [AttemptRule.latest, .best])
   func countsByRule(rule: AttemptRule) throws {
     try withCheckout(of: []) { folder in
@@ -96,7 +96,7 @@ struct GradeFolderTests {
     }
   }
 
-  @Test("merging keeps the options of the parts, even if their files are gone, and refuses options that differ")
+  @Test("a merge inherits its inputs' options even if the roster and settings files are deleted, and rejects conflicts")
   func keepsOptions() throws {
     try withCheckout(of: []) { folder in
       func merge(_ line: String) throws {
@@ -121,7 +121,7 @@ struct GradeFolderTests {
     }
   }
 
-  @Test("received.json opens in format 1, and a newer format is refused as such")
+  @Test("received.json can be read in format 1, and a newer format is rejected")
   func readsReceived() throws {
     let fixture = Checkout.own.url("Tests/Grading/GraderTests/Fixtures/received-1")
     #expect(try GradeReports(in: fixture).readUngraded(counting: .latest).map(\.attempt.account) == ["4101"])
@@ -134,7 +134,7 @@ struct GradeFolderTests {
     }
   }
 
-  @Test("before its tests are visible, Gradescope shows what was submitted, and no points")
+  @Test("Gradescope shows no points until the tests are visible")
   func hidesPoints() {
     var grade = SampleGrades.alice
     #expect(GradescopeResults(grade).output.contains("3 of 5 points"))
@@ -142,7 +142,7 @@ struct GradeFolderTests {
     #expect(!GradescopeResults(grade).output.contains("3 of"))
   }
 
-  @Test("a regrade says what has changed")
+  @Test("comparing two grade folders lists the changes")
   func compares() throws {
     var better = SampleGrades.alice
     better.labs[0] = SampleGrades.lab(
@@ -155,7 +155,7 @@ struct GradeFolderTests {
       ])
   }
 
-  @Test("submissions with the same unusual code are named; what the course itself has is not")
+  @Test("similar submissions are reported, ignoring code that the course provides")
   func findsSimilar() {
     func code(_ seed: Int) -> String {
       (0..<60).map { line in
@@ -173,7 +173,9 @@ struct GradeFolderTests {
     #expect(SimilarPair.pairs(among: submissions, besides: submissions[0].fingerprint.marks).isEmpty)
   }
 
-  @Test("a service gets its files, once", arguments: GradingService.allCases.filter { $0 != .gradescope })
+  @Test(
+    "setup writes a service's files, and fails if they already exist",
+    arguments: GradingService.allCases.filter { $0 != .gradescope })
   func setsUp(service: GradingService) throws {
     try withCheckout(of: []) { folder in
       let listener = Listener()
@@ -184,7 +186,7 @@ struct GradeFolderTests {
     }
   }
 
-  @Test("the commands that a service runs are understood")
+  @Test("the generated workflows use valid lab grade options")
   func usesOwnOptions() throws {
     let values = [
       "${{ matrix.part }}": "1", "$CI_NODE_INDEX/$CI_NODE_TOTAL": "1/4", "$SEED_BASE": "7", "$LABS": "1",

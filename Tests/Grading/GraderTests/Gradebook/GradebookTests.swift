@@ -18,7 +18,7 @@ struct GradebookTests {
       submission: submission, digest: "", labs: [lab(1, points, of: 10), lab(2, more, of: 30)], attempt: attempt)
   }
 
-  @Test("one submission of each student counts: the latest, the best, or all")
+  @Test("the attempt rule selects each student's latest submission, best submission, or all submissions")
   func chooses() {
     let grades = [
       grade("x-1", 9, of: Attempt(student: "x", number: 1)), grade("y", 1), grade("x", 5, of: Attempt(student: "x")),
@@ -32,7 +32,7 @@ struct GradebookTests {
         .grades.map(\.submission) == ["b"])
   }
 
-  @Test("labs have weights, and a graded lab without one is reported")
+  @Test("labs are weighted, and a graded lab without a weight is reported")
   func weighs() {
     var settings = GradeSettings()
     #expect(settings.result(of: grade("a", 5, 15), daysLate: 3) == 50)
@@ -44,7 +44,7 @@ struct GradebookTests {
     #expect(RosterReport(book: book).text.hasSuffix("no weight:\n  lab 2"))
   }
 
-  @Test("with a roster, every student has a row, followed by the submissions of others")
+  @Test("every student on the roster gets a row, followed by unmatched submissions")
   func listsStudents() throws {
     let table = try SampleClass(["ben": 40, "guest": 10], "name\nann\nben\n").table
     #expect(

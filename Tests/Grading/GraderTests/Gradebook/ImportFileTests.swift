@@ -6,7 +6,7 @@ import Testing
 struct ImportFileTests {
   private let zero = ["--missing", "zero"]
 
-  @Test("existing cells are kept without a submission, and zeros go only into empty cells on request")
+  @Test("a student without a submission keeps the existing mark, and --missing zero fills only empty cells")
   func keepsCells() throws {
     let roster = "name,Grade\nann,12\nben,EX\ncyd,45.00\ndan,\neve,EX\n"
     let result = try SampleClass(["ann": 90, "eve": 80], roster)
@@ -17,7 +17,7 @@ struct ImportFileTests {
     #expect(zeros.marks(in: "Grade") == ["90.00", "EX", "45.00", "0.00", "EX"])
   }
 
-  @Test("a student with an extension, or whom the roster shows as having submitted, gets no zero")
+  @Test("no zero is given if the roster shows an extension or a submission")
   func trustsRoster() throws {
     let roster = """
       Identifier,Status,Grade
@@ -30,7 +30,7 @@ struct ImportFileTests {
     #expect(result.marks(in: "Grade") == ["90.00", "", "", "0.00"])
   }
 
-  @Test("zeros are refused while a submission has no owner")
+  @Test("--missing zero is rejected while a submission is unmatched")
   func unmatchedIsNoZero() throws {
     let (points, roster) = (["ann": 90, "bne": 80], "name\nann\nben\n")
     #expect(try SampleClass(points, roster, options: zero).refusal.contains("bne may belong to a student"))
@@ -38,7 +38,7 @@ struct ImportFileTests {
     #expect(leftOut.marks() == ["90.00", "0.00"])
   }
 
-  @Test("a failure of the grader is never a mark, but a failure of the code is")
+  @Test("a grader failure leaves the mark empty, but a failure of the submitted code produces a mark")
   func failureIsNoZero() throws {
     let grades = [
       SampleClass.grade("ann", 0, state: .stopped("the compiler did not finish within 300 s")),
@@ -54,13 +54,13 @@ struct ImportFileTests {
         && result.report.contains("ann: lab 1: grading incomplete"))
   }
 
-  @Test("a stored grade from an earlier release that stopped after hanging tests is still a mark")
+  @Test("a grade from an earlier release still produces a mark if hanging tests stopped the grading")
   func readsLegacyHangs() throws {
     let grade = SampleClass.grade("dan", 40, state: .stopped("3 tests had to be ended; the others were not run"))
     #expect(try SampleClass([grade], Array("name\ndan\n".utf8)).marks() == ["40.00"])
   }
 
-  @Test("--points sets the maximum of a roster that has none, and must agree with one that has")
+  @Test("--points supplies the maximum if the roster has none, and otherwise must match it")
   func scales() throws {
     #expect(try SampleClass(["ann": 50], "name\nann", options: ["--points", "7.5"]).marks() == ["3.75"])
     let refusal = try SampleClass(["ann": 50], "name,Max Points\nann,20", options: ["--points", "30"]).refusal
@@ -68,7 +68,7 @@ struct ImportFileTests {
   }
 
   @Test(
-    "a maximum in the heading or in the next column is used",
+    "the maximum is read from the heading or the next column",
     arguments: [("Lab 1 [Total Pts: 20 Score] |123", ""), ("Lab 1,Points Possible", ",20"), ("Lab 1,Out of", ",20")])
   func findsMaximum(headings: String, cells: String) throws {
     let result = try SampleClass(["stu1": 50], "ID,\(headings)\nstu1,\(cells)\n", settings: #"{"column": "Lab 1"}"#)
@@ -88,7 +88,7 @@ struct ImportFileTests {
     #expect(refusal.contains(cause), "\(refusal)")
   }
 
-  @Test("a name that looks like a formula stays text")
+  @Test("a name that looks like a formula is written as text")
   func escapes() throws {
     let result = try SampleClass(["1": 50], "name,id,comment\n=1+1,1,- fine (really)\n@SUM(A1),2,-3\n")
     #expect(result.importFile == "name,id,comment,Raft\n'=1+1,1,- fine (really),50.00\n'@SUM(A1),2,-3,\n")

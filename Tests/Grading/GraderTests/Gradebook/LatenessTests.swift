@@ -7,7 +7,7 @@ struct LatenessTests {
   private let rule = #"{"late": {"percentPerDay": 10, "atMost": 50}}"#
 
   @Test(
-    "every day that has begun costs its share",
+    "the penalty applies per day late, rounded up",
     arguments: [
       ("days late", "2", "80.00"), ("Late Days", " 2.0 ", "80.00"), ("days_late", "9", "50.00"),
       ("days late", "-3", "100.00"), ("days late", "", "100.00"), ("Lateness (H:M:S)", "26:11:00", "80.00"),
@@ -19,7 +19,7 @@ struct LatenessTests {
   }
 
   @Test(
-    "Moodle's status states lateness in its language",
+    "lateness is read from Moodle's localized status column",
     arguments: [
       ("Submitted for grading - 2 days 3 hours late - Graded", "70.00"),
       ("Submitted for grading - 5 secs late", "90.00"),
@@ -34,7 +34,7 @@ struct LatenessTests {
   }
 
   @Test(
-    "a late rule is refused if lateness is missing or unclear; without the rule it does not matter",
+    "missing or ambiguous lateness data is an error only if a late penalty is configured",
     arguments: [
       ("name\nann", "no lateness data"), ("name,days late\nann,1.5", "line 2: \"1.5\""),
       ("name,late\nann,2", "no unit"),
@@ -51,7 +51,7 @@ struct LatenessTests {
     #expect(try SampleClass(["ann": 100], roster).importFile?.contains("100.00") == true)
   }
 
-  @Test("the settings can name the column, and a rule without a roster needs Canvas's names")
+  @Test("the settings can select the lateness column, and without a roster lateness comes from Canvas file names")
   func sources() throws {
     let named = #"{"late": {"percentPerDay": 10}, "columns": {"late": "X"}}"#
     #expect(try SampleClass(["ann": 100], "name,X\nann,2 days", settings: named).marks() == ["80.00"])
@@ -62,7 +62,7 @@ struct LatenessTests {
     #expect(try SampleClass(["ann_LATE_101_901_a": 100], nil, settings: rule).table.contains(",90.00,"))
   }
 
-  @Test("Canvas's marker counts as one day and is reported; the roster's days apply to the marked attempt only")
+  @Test("Canvas's LATE marker counts as one day and is reported; the roster's days apply only to the marked attempt")
   func canvasMarker() throws {
     let points = ["ann_101_901_a": 80, "ann_LATE_101_902_a": 100]
     let marked = try SampleClass(points, "name,id\nann,101", settings: rule)

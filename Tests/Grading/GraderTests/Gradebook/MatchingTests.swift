@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Matching submissions to students")
 struct MatchingTests {
-  @Test("Canvas: only the ID column matches, and the assignment's column is filled without its number")
+  @Test("Canvas: students match only by the ID column, and the assignment column can be named without its number")
   func canvas() throws {
     let roster = """
       Student,ID,SIS User ID,Section,Quiz (7001),Raft (7002)
@@ -23,7 +23,7 @@ struct MatchingTests {
   }
 
   @Test(
-    "Moodle's worksheet is filled in any language, and a group's number is not a participant's",
+    "Moodle: the worksheet is filled in any language, and group IDs are not mistaken for participant IDs",
     arguments: [
       ("Identifier,Full name,Group,Grade,Maximum grade", "Participant ", "Grade"),
       ("ID,Vollständiger Name,Gruppe,Bewertung,Bestwertung", "Teilnehmer/in", "Bewertung"),
@@ -38,7 +38,7 @@ struct MatchingTests {
     #expect(try SampleClass(grades, Array(roster.utf8)).marks(in: grade) == ["20.00", "10.00", "", "5.00", "5.00"])
   }
 
-  @Test("Moodle: a number under another name matches nobody, except with blind marking")
+  @Test("Moodle: a participant ID with the wrong name does not match, except with blind marking")
   func worksheetNames() throws {
     let roster = "Identifier,Full name,Grade\nParticipant 77,Pat Park,\nParticipant 78,Ada Abbot,\n"
     let points = ["Team Red_77_assignsubmission_file": 100, "Participant_78_assignsubmission_file": 50]
@@ -48,7 +48,7 @@ struct MatchingTests {
     #expect(try SampleClass(["Sam Park_77_assignsubmission_file": 1], roster).refusal.contains("no submission matches"))
   }
 
-  @Test("Moodle's participants match by name, and course groups do not share marks")
+  @Test("Moodle: participants match by name, and course groups do not share marks")
   func participants() throws {
     let roster = """
       First name,Last name,ID number,Groups
@@ -67,7 +67,7 @@ struct MatchingTests {
     #expect(result.report.contains("ambiguous: several accounts have the name of \"Max Moss\""))
   }
 
-  @Test("Gradescope: the Submission ID matches all its authors, and the metadata file is not a student")
+  @Test("Gradescope: a Submission ID matches all its authors, and the metadata file is not treated as a student")
   func gradescope() throws {
     let roster = """
       Name,SID,Total Score,Max Points,Submission ID
@@ -95,7 +95,7 @@ struct MatchingTests {
     #expect(try SampleClass(["raft-ada-1": 100], grades).marks() == ["100.00"])
   }
 
-  @Test("an exact identifier wins over a similar one, and an ambiguous one needs the settings")
+  @Test("an exact identifier takes precedence over a similar one, and the settings must resolve an ambiguous one")
   func ambiguity() throws {
     #expect(
       try SampleClass(["012": 10, "j.doe": 20], "id\n12\n012\njdoe\nj.doe\n").marks() == ["", "10.00", "", "20.00"])
@@ -109,7 +109,7 @@ struct MatchingTests {
     #expect(try SampleClass(["Abbot_Ada": 10], "X,Y\nAda,Abbot\n", settings: named).marks() == ["10.00"])
   }
 
-  @Test("a roster that matches nothing is refused, after the report")
+  @Test("a roster that matches no submission is reported and then rejected")
   func nothingMatches() throws {
     let result = try SampleClass(["ada": 100], "name,partner\nBen,ada\n")
     #expect(result.refusal.contains("no submission matches"))
@@ -117,7 +117,7 @@ struct MatchingTests {
   }
 
   @Test(
-    "a team shares a submission, but a placeholder is not a team",
+    "teammates share a submission, but a placeholder such as N/A is not a team name",
     arguments: ["none", "-", "N/A", "0", "Default group"])
   func teams(placeholder: String) throws {
     let roster = "name,group\nann,red\nben,Red\ncyd,blue team\ndan,blue team\neve,\(placeholder)\nfay,\(placeholder)\n"
@@ -127,7 +127,7 @@ struct MatchingTests {
     #expect(try SampleClass(["ann": 90], "name,group\nann,1.1\nben,11\n").marks() == ["90.00", ""])
   }
 
-  @Test("a group whose members all hand in their own work is not taken for a team")
+  @Test("a group is not treated as a team if all its members submit their own work")
   func sections() throws {
     let (roster, points) = ("name,group\nann,A\nben,A\ncyd,A\n", ["ann": 10, "ben": 20, "cyd": 30])
     #expect(try SampleClass(points, roster).refusal.contains("may not be a team"))
@@ -141,7 +141,7 @@ struct MatchingTests {
     #expect(team.report.contains("submission:\n  ann: cyd, instead of their own\n  ben: cyd, instead"))
   }
 
-  @Test("Canvas: a team's submission reaches its members, and the added columns are not imported")
+  @Test("Canvas: a team's mark goes to every member, and added columns are omitted from the import file")
   func canvasTeams() throws {
     let roster =
       "Student,ID,group,days late,Raft (7)\nPoints Possible,,,,10\nFay Frost,4106,team_1,,\nGus Gray,4107,team_1,,\n"

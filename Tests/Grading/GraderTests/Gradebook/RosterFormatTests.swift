@@ -4,12 +4,12 @@ import Testing
 
 @testable import grader
 
-@Suite("Rosters as spreadsheets save them")
+@Suite("Roster file formats")
 struct RosterFormatTests {
   private let grades = [SampleClass.grade("0012001", 80), SampleClass.grade("Zoë Müller", 60)]
 
   @Test(
-    "separators, line endings, titles and reformatted IDs give the same marks",
+    "separators, line endings, title rows and reformatted IDs do not affect the marks",
     arguments: [
       "name,id\nAda,0012001\nZoë Müller,7\n", "name;id\r\nAda;0012001\r\n\"Müller, Zoë\";7",
       "name\tid\rAda\t12001\rZoë Müller\t7",
@@ -24,7 +24,7 @@ struct RosterFormatTests {
   }
 
   @Test(
-    "the encoding is detected, and the import file has the same names in UTF-8",
+    "the encoding is detected, and the import file preserves the names in UTF-8",
     arguments: [
       (String.Encoding.utf16, "Zoë Müller"), (.utf16LittleEndian, "Zoë Müller"), (.utf16BigEndian, "Zoë Müller"),
       (.utf32, "Zoë Müller"), (.windowsCP1252, "Zoë O’Müller"), (.macOSRoman, "Zoë Müller"),
@@ -37,20 +37,20 @@ struct RosterFormatTests {
       try SampleClass([SampleClass.grade(name, 60)], Array(bytes)).importFile == "name,id,Raft\n\(name),7,60.00\n")
   }
 
-  @Test("headings that are not ASCII identify the encoding")
+  @Test("non-ASCII headings identify the encoding")
   func decodesHeadings() throws {
     let bytes = try #require(NSString(string: "姓名\n陳大文\n").data(using: 0x8000_0A03))
     #expect(try SampleClass([SampleClass.grade("陳大文", 60)], Array(bytes)).marks() == ["60.00"])
   }
 
-  @Test("an assumed encoding is reported, and the settings can correct it")
+  @Test("a guessed encoding is reported, and the settings can override it")
   func namesEncoding() throws {
     let roster = Array("name,id\nDvo".utf8) + [0xF8, 0xE1] + Array("k,12001\n".utf8)
     #expect(try SampleClass(grades, roster).report.contains("windows-1252 (assumed"))
     #expect(try SampleClass(grades, roster, settings: #"{"encoding": "windows-1250"}"#).marks(in: "name") == ["Dvořák"])
   }
 
-  @Test("totals are not students, and Canvas's row of points is found without its English label")
+  @Test("a totals row is skipped, and Canvas's points row is recognized without its English label")
   func skipsOtherRows() throws {
     let zero = ["--missing", "zero"]
     let withTotal = "id,Max Points\n1,2.0E+01\nTotal,40\n"
@@ -60,7 +60,7 @@ struct RosterFormatTests {
     #expect(try SampleClass(["1": 50], canvas, options: zero).marks(in: "Raft (7)") == ["20", "10.00"])
   }
 
-  @Test("a repeated student gets the mark in every row, and a repeated header is not a student")
+  @Test("a duplicated student gets the mark in every row, and a repeated header is skipped")
   func joinsRepeats() throws {
     let roster = "name,id,section\nAda,12001,A\nname,id,section\nAda,12001,B\n"
     #expect(
@@ -68,7 +68,7 @@ struct RosterFormatTests {
   }
 
   @Test(
-    "a roster that cannot be read with certainty is refused with the cause",
+    "an ambiguous or unreadable roster is rejected with the reason",
     arguments: [
       ("", "it is empty"), ("name,id\n", "no students"), ("Ada,12001\nBen,7\n", "no row has a heading"),
       ("name,id\nAbbot, Ada,12001\n", "line 2 has 3 cells"), ("name,id\nAda,12001\n\"Ben,7\nCy,8\n", "quote on line 3"),
@@ -83,7 +83,7 @@ struct RosterFormatTests {
   }
 
   @Test(
-    "cells survive being written and read again", arguments: ["a,b\r\n1,2\r\n", "\"a,\"\"b\"\"\",\r\n\"1\r\n2\",3\r\n"])
+    "cells are unchanged by writing and reading", arguments: ["a,b\r\n1,2\r\n", "\"a,\"\"b\"\"\",\r\n\"1\r\n2\",3\r\n"])
   func roundTrips(text: String) { #expect(ValueTable(reading: text).text == text) }
 
   // MARK: xlsx
@@ -111,12 +111,12 @@ struct RosterFormatTests {
     <mergeCells><mergeCell ref="D4:D5"/></mergeCells>
     """
 
-  @Test("xlsx: shared and formatted strings, numbers, gaps, merged cells, and a sheet without students")
+  @Test("xlsx: shared and formatted strings, numbers, gaps, merged cells and sheets without students are handled")
   func readsWorkbook() throws {
     #expect(try SampleClass(grades, workbook("<sheetData/>", sheet)).marks() == ["80.00", "80.00", "60.00"])
   }
 
-  @Test("xlsx: several sheets with students need a setting, and other spreadsheets are refused")
+  @Test("xlsx: multiple sheets with students require a setting, and other spreadsheet formats are rejected")
   func refusesWorkbook() throws {
     let two = workbook(sheet.replacing("1.2001E4", with: "9"), sheet)
     #expect(try SampleClass(grades, two).refusal.contains("\"S1\" and \"S2\""))

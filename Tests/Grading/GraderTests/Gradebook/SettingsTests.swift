@@ -6,7 +6,7 @@ import Testing
 @Suite("The settings file")
 struct SettingsTests {
   @Test(
-    "settings are read with comments, trailing commas and any Unicode encoding",
+    "settings may use comments, trailing commas and any Unicode encoding",
     arguments: [String.Encoding.utf8, .utf16])
   func reads(encoding: String.Encoding) throws {
     let text = """
@@ -19,7 +19,7 @@ struct SettingsTests {
   }
 
   @Test(
-    "settings that are malformed, or refer to nothing, are refused with the cause",
+    "malformed settings and unknown references are rejected with the reason",
     arguments: [
       (#"{"wieghts": {}}"#, "did you mean weights?"), (#"{"late": {"perDay": 1}}"#, "percentPerDay, atMost"),
       (#"{"weights": {"one": 1}}"#, "must be lab numbers"),
@@ -39,7 +39,7 @@ struct SettingsTests {
     #expect(refusal.contains(cause), "\(refusal)")
   }
 
-  @Test("a column is added to a list of students unless it is misspelled, and needs a roster")
+  @Test("the column setting requires a roster, and adds a new column unless the name looks like a typo")
   func addsColumn() throws {
     #expect(
       try SampleClass(["ann": 50], "name,Lab 1\nann,3", settings: #"{"column": "Lab 2"}"#).marks(in: "Lab 2") == [

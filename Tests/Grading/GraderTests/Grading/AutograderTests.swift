@@ -34,7 +34,7 @@ struct AutograderTests {
     }
   }
 
-  @Test("the grader gets the assignment's points, and its results are delivered")
+  @Test("the script passes the assignment's points to the grader and delivers its results")
   func delivers() throws {
     let (results, words) = try run(
       grader: #"mkdir -p "${@: -1}/submissions/a"; echo '{"score": 7}' >"$_/results.json""#)
@@ -54,7 +54,7 @@ struct AutograderTests {
     #expect(results["score"] == nil)
   }
 
-  @Test("without the assignment's points, nothing is graded")
+  @Test("nothing is graded if the assignment's points are missing")
   func needsPoints() throws {
     let (results, words) = try run(grader: "", totalPoints: "null")
     #expect((results["output"] as? String)?.contains("points are unknown") == true && words.isEmpty)

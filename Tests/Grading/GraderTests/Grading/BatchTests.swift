@@ -8,7 +8,7 @@ import Testing
 
 @Suite("A batch of submissions")
 struct BatchTests {
-  @Test("a submission that cannot be graded is named, and the others are graded")
+  @Test("a submission that cannot be graded is reported, and the rest are still graded")
   func goesOn() throws {
     try withCheckout(of: ["Package.swift", "all/ann/Labs/a.swift", "all/ben/Labs/a.swift", "all/cyd/Labs/a.swift"]) {
       folder in

@@ -4,9 +4,9 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("The course that submissions are built with")
+@Suite("The course copy used to build submissions")
 struct CourseCopyTests {
-  @Test("of Labs/ only the files of the course are copied: no build holds a stray file")
+  @Test("stray files in Labs/ are not copied")
   func takesNothingElse() throws {
     let files = [
       "Package.swift", "Sources/1-LeaderElection/Election.swift", "Sources/0-Vocabulary/Term.swift",
@@ -23,7 +23,7 @@ struct CourseCopyTests {
     }
   }
 
-  @Test("the file of one submission is gone for the next, also if their names differ only in how an umlaut is written")
+  @Test("the previous submission's files are removed, even if names differ only in Unicode normalization")
   func forgets() throws {
     try withCheckout(of: ["Package.swift"]) { checkout in
       let copy = try CourseCopy(of: checkout)
@@ -36,7 +36,7 @@ struct CourseCopyTests {
     }
   }
 
-  @Test("the suites find every module of the course that they import")
+  @Test("the copy contains every course module that its files import")
   func isWhole() throws {
     let files = try CourseCopy(of: .own).files
     let imports = files.values.flatMap { $0.matches(of: /(?m)^ *import (\w+)$/).map { String($0.1) } }

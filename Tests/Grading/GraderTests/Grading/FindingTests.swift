@@ -3,7 +3,7 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("From tests to points")
+@Suite("Converting test results to points")
 struct FindingTests {
   private let exam = Exam(lesson: Lesson.all[0], stack: .reference)
   private let reference = ReferenceResults(
@@ -32,13 +32,13 @@ struct FindingTests {
       reference: reference, plan: try plan(), remarks: [], seconds: 1)
   }
 
-  @Test("tests earn the points of the course, whatever a submission writes")
+  @Test("points come from the course's table, regardless of what a submission reports")
   func givesPoints() throws {
     #expect(try grade([result("A/a"), result("A/b")]).points == 100)
     #expect(try grade([result("A/a", points: 1000), result("B/new", points: 1000)]).points == 50)
   }
 
-  @Test("a test that ends without playing its runs has not passed")
+  @Test("a test that ends without completing its runs fails")
   func wantsRuns() throws {
     var empty = result("A/b")
     empty.digests = []
@@ -47,7 +47,7 @@ struct FindingTests {
     #expect(lab.tests[1].headline?.contains("without completing all of its runs") == true)
   }
 
-  @Test("tests in which a server is not deterministic are counted in a remark")
+  @Test("a remark counts the tests in which a server was nondeterministic")
   func namesChance() throws {
     var changeable = result("A/b")
     changeable.failures = [Failure(property: "Determinism", section: "§2", headline: "h", report: "r")]
@@ -56,7 +56,7 @@ struct FindingTests {
     #expect(lab.remarks.contains("not deterministic in 1 test"))
   }
 
-  @Test("points that from self-reported results, which can be forged are marked, and summed up in a remark")
+  @Test("points from self-reported results are flagged and totaled in a remark")
   func marksReports() throws {
     var own = reference
     own.reported = [own.judged.removeLast()]
@@ -67,7 +67,7 @@ struct FindingTests {
     #expect(lab.remarks == ["50 points from self-reported results, which can be forged"])
   }
 
-  @Test("a test that ended its process names the reason, and the command that plays it again")
+  @Test("a test that terminates its process is reported with the reason and a replay command")
   func tellsOfDeaths() throws {
     var dead = result("A/b")
     dead.lastRun = Run(servers: 3, seed: 12)
@@ -78,13 +78,13 @@ struct FindingTests {
     #expect(lab.remarks == ["1 test: the code under test exited the process"])
   }
 
-  @Test("a process that ends between two tests stops the grading of the lab")
+  @Test("grading of a lab stops if the process exits between tests")
   func tellsOfGaps() throws {
     let lab = try grade([result("A/a")])
     #expect(lab.state == .stopped("the test process was terminated between two tests"))
   }
 
-  @Test("tests for which no time was left are not run, and earn nothing")
+  @Test("tests left when the time limit expires are skipped and earn no points")
   func tellsOfTime() throws {
     let lab = try grade([result("A/a")], cut: .time)
     #expect(lab.points == 50)
@@ -92,7 +92,7 @@ struct FindingTests {
     #expect(!lab.tests[1].wasRun)
   }
 
-  @Test("after some tests that do not end the others are not run, and the grade says so")
+  @Test("after several timeouts, the remaining tests are skipped and the grade reports it")
   func tellsOfHangs() throws {
     let lab = try grade([result("A/a")], cut: .hangs(3))
     #expect(lab.state == .stopped("3 tests timed out, so the remaining tests were not run"))

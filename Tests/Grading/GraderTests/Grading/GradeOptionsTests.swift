@@ -10,7 +10,7 @@ struct GradeOptionsTests {
     try GradeOptions(parsing: line.split(separator: " ").map(String.init))
   }
 
-  @Test("submissions and options are read in any order")
+  @Test("submissions and options can be given in any order")
   func reads() throws {
     #expect(try parse("a --output b") == GradeOptions(submissions: ["a"], output: "b"))
     #expect(
@@ -24,7 +24,7 @@ struct GradeOptionsTests {
   }
 
   @Test(
-    "other options are refused in one line that says what is accepted",
+    "an invalid option produces a one-line error that lists the valid input",
     arguments: [
       ("", "grade needs submissions"),
       ("--output b", "grade needs submissions"),
@@ -54,7 +54,7 @@ struct GradeOptionsTests {
     #expect(!problem.message.contains("\n"))
   }
 
-  @Test("the policy of a sandbox is the same after it was written in words")
+  @Test("a sandbox policy is unchanged by conversion to and from command-line arguments")
   func writesPolicies() throws {
     let policy = SandboxPolicy(writable: ["a"], readable: ["b", "c"], fileMebibytes: 7, processorSeconds: 9)
     #expect(try SandboxPolicy(policy.words) == policy)

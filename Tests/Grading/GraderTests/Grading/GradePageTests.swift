@@ -5,9 +5,9 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("Grades as pages")
+@Suite("HTML grade reports")
 struct GradePageTests {
-  @Test("a page shows the total, every test, the compiler's output, the remarks, and how to play a failure again")
+  @Test("a page shows the total, every test, the compiler output, the remarks and the replay commands")
   func tellsAll() {
     let page = GradePage(grade: SampleGrades.alice).html
     for part in [
@@ -25,7 +25,7 @@ struct GradePageTests {
       ])
   }
 
-  @Test("every link within a page leads somewhere", arguments: SampleGrades.all)
+  @Test("every link within a page has a target", arguments: SampleGrades.all)
   func leadsSomewhere(grade: SubmissionGrade) {
     let page = GradePage(grade: grade).html
     for link in page.matches(of: /href="#([^"]*)"/) { #expect(page.contains("id=\"\(link.1)\""), "\(link.1)") }
@@ -40,7 +40,7 @@ struct GradePageTests {
     #expect(test.story.ranges(of: "To replay this failure").count == 1)
   }
 
-  @Test("no text of a submission becomes markup of a page")
+  @Test("text from a submission is escaped")
   func escapes() throws {
     for page in [GradePage(grade: SampleGrades.mallory).html, OverviewPage(book: Gradebook(SampleGrades.all)).html] {
       #expect(!page.contains("<script"))
@@ -53,7 +53,7 @@ struct GradePageTests {
     }
   }
 
-  @Test("a page needs no other file, and runs nothing")
+  @Test("a page is self-contained and has no scripts")
   func isSelfContained() {
     for page in [GradePage(grade: SampleGrades.alice).html, OverviewPage(book: Gradebook(SampleGrades.all)).html] {
       #expect(page.contains("content=\"default-src 'none'; style-src 'unsafe-inline'\""))
@@ -63,7 +63,7 @@ struct GradePageTests {
     }
   }
 
-  @Test("of a long text the beginning and the end are shown, and how much lies between them")
+  @Test("long text is truncated in the middle, with a note of how much was omitted")
   func cutsLongTexts() {
     let page = GradePage(grade: SampleGrades.mallory).html
     #expect(page.unicodeScalars.count < 30_000)
@@ -73,7 +73,7 @@ struct GradePageTests {
     #expect(text.excerpt(of: 40) == "\(text.prefix(30))\n\n… 60 characters omitted …\n\n\(text.suffix(10))")
   }
 
-  @Test("the overview has a row for each submission: points in each lab, the total, and a link to its page")
+  @Test("the overview lists each submission with its points per lab, its total and a link to its page")
   func hasAnOverview() throws {
     let page = OverviewPage(book: Gradebook(Array(SampleGrades.all.prefix(3)))).html
     let rows = page.replacing("\n<t", with: "<t").lines.filter { $0.contains("<tr>") }

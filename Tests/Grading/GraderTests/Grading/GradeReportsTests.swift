@@ -6,11 +6,11 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("The folder of grades")
+@Suite("The grade folder")
 struct GradeReportsTests {
   private func files(in folder: Checkout) -> [String] { folder.entries(in: ".") }
 
-  @Test("four files for each submission and two for all, and the grades are read back the same")
+  @Test("the folder has four files per submission and two for the class, and the grades can be read back")
   func writesAndReads() throws {
     try withCheckout(of: []) { folder in
       let reports = GradeReports(in: folder.root)
@@ -27,7 +27,7 @@ struct GradeReportsTests {
     }
   }
 
-  @Test("every submission has a folder of its own within, whatever it is called")
+  @Test("every submission gets a distinct subfolder, regardless of its name")
   func keepsNamesApart() throws {
     try withCheckout(of: []) { folder in
       let reports = GradeReports(in: folder.url("grades"))
@@ -45,7 +45,7 @@ struct GradeReportsTests {
     }
   }
 
-  @Test("grade.json holds what was earned, and the state of each lab in a word")
+  @Test("grade.json contains the points and the state of each lab")
   func holdsPoints() throws {
     struct Document: Decodable {
       struct Lab: Decodable {
@@ -74,19 +74,19 @@ struct GradeReportsTests {
     #expect(try document(SampleGrades.carol).labs.map(\.state) == ["stopped", "missing"])
   }
 
-  @Test("a grade is read back the same", arguments: SampleGrades.all)
+  @Test("a grade is unchanged by writing and reading", arguments: SampleGrades.all)
   func readsBack(grade: SubmissionGrade) throws {
     #expect(try JSONDecoder().decode(SubmissionGrade.self, from: Data(try grade.json().utf8)) == grade)
   }
 
-  @Test("a name that is harmless stays, and any other can still be recognized")
+  @Test("a safe name is used as the folder name, and any other is sanitized but stays recognizable")
   func keepsHarmlessNames() {
     #expect(GradeReports.folder(of: "mueller_anna-2.1") == "submissions/mueller_anna-2.1")
     let folder = GradeReports.folder(of: "Müller Anna (1)")
     #expect(folder.wholeMatch(of: /submissions\/M_ller_Anna_1_-[0-9a-f]{16}/) != nil, "\(folder)")
   }
 
-  @Test("a grade that cannot be read, or lies in another submission's folder, is ignored")
+  @Test("a grade is ignored if it is unreadable or is in another submission's folder")
   func ignoresTheRest() throws {
     try withCheckout(of: ["submissions/empty/grade.json", "submissions/grade.json"]) { folder in
       let reports = GradeReports(in: folder.root)
@@ -99,7 +99,7 @@ struct GradeReportsTests {
     }
   }
 
-  @Test("a folder that cannot be written to is a problem with one line")
+  @Test("an unwritable folder produces a one-line error")
   func reportsProblems() throws {
     try withCheckout(of: ["submissions"]) { folder in
       _ = #expect(throws: CommandError.self) { try GradeReports(in: folder.root).write(SampleGrades.alice) }

@@ -8,7 +8,7 @@ import Testing
 struct GradeSummaryTests {
   private let summary = GradeSummary(terminal: Terminal())
 
-  @Test("a submission is a line: its number, its points, and what it lacks")
+  @Test("each submission gets one line with its number, points and failures")
   func hasLines() {
     #expect(
       SampleGrades.all.prefix(3).enumerated().map { summary.line($1, number: $0 + 7, of: 100) } == [
@@ -19,7 +19,7 @@ struct GradeSummaryTests {
       ])
   }
 
-  @Test("no text of a submission controls the terminal")
+  @Test("text from a submission cannot inject terminal control sequences")
   func isHarmless() {
     let texts = [
       summary.line(SampleGrades.mallory, number: 1, of: 1), summary.text(of: SampleGrades.all),
@@ -28,7 +28,7 @@ struct GradeSummaryTests {
     #expect(!texts.joined().unicodeScalars.contains { $0 == "\u{1B}" || $0 == "\0" || $0 == "\r" })
   }
 
-  @Test("at the end: mean and median, the tests most often failed, and the submissions to look at")
+  @Test("the summary shows the mean, the median, the most frequently failed tests and the submissions to review")
   func summarizes() {
     #expect(
       summary.text(of: Array(SampleGrades.all.prefix(3))) == """
@@ -47,7 +47,7 @@ struct GradeSummaryTests {
     #expect(summary.text(of: []) == "0 submissions.")
   }
 
-  @Test("the five tests that failed most often, most often first, then as the labs have them")
+  @Test("the five most frequently failed tests are sorted by failure count, then in suite order")
   func ordersFailures() {
     let names = (1...7).map { "A/t\($0)" }
     let grades = [[3, 5], [3, 5, 7], [7, 3, 1, 2, 6]].map { failing in
@@ -66,7 +66,7 @@ struct GradeSummaryTests {
   }
 
   @Test(
-    "the median is the submission in the middle, or lies between two",
+    "the median is the middle score, or the mean of the two middle scores",
     arguments: [([5], "5.00"), ([1, 5], "3.00"), ([1, 2], "1.50"), ([9, 0, 1], "1.00")])
   func findsTheMiddle(points: [Int], median: String) {
     let grades = points.map { points in

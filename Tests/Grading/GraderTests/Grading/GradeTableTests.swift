@@ -4,9 +4,9 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("Grades as a table")
+@Suite("The CSV grade table")
 struct GradeTableTests {
-  @Test("a row for each submission, two columns for each lab, and what was not graded stays empty")
+  @Test("the table has one row per submission and two columns per lab, and ungraded labs are left empty")
   func hasRows() {
     let table = GradeTable(book: Gradebook(Array(SampleGrades.all.prefix(3)))).csv
     let heading =
@@ -25,7 +25,7 @@ struct GradeTableTests {
   }
 
   @Test(
-    "commas, quotation marks and ends of lines are quoted, and no value is taken for a formula",
+    "commas, quotes and line breaks are quoted, and no value can be interpreted as a formula",
     arguments: [
       ("plain", "plain"), ("a,b", "\"a,b\""), ("say \"a\"", "\"say \"\"a\"\"\""), ("a\nb", "\"a\nb\""),
       ("a\r\nb", "\"a\r\nb\""), ("=1+1", "'=1+1"), ("+1", "'+1"), ("-1", "'-1"), ("@a", "'@a"), ("\ta", "'\ta"),

@@ -20,7 +20,7 @@ struct GradescopeTests {
     try #require(try object(grade)["tests"] as? [[String: Any]])
   }
 
-  @Test("the fields of a submission are those of the documentation", arguments: SampleGrades.all)
+  @Test("the submission's fields match Gradescope's specification", arguments: SampleGrades.all)
   func hasTopFields(grade: SubmissionGrade) throws {
     let object = try object(grade)
     #expect(
@@ -40,7 +40,7 @@ struct GradescopeTests {
     #expect((object["extra_data"] as? [String: Any])?["digest"] as? String == grade.digest)
   }
 
-  @Test("the fields of a test are those of the documentation", arguments: SampleGrades.all)
+  @Test("each test's fields match Gradescope's specification", arguments: SampleGrades.all)
   func hasTestFields(grade: SubmissionGrade) throws {
     for test in try tests(grade) {
       #expect(
@@ -66,7 +66,7 @@ struct GradescopeTests {
   }
 
   @Test(
-    "the scores of the tests add up to that of the submission, and no two have one number", arguments: SampleGrades.all)
+    "test scores add up to the submission's score, and test numbers are unique", arguments: SampleGrades.all)
   func addsUp(grade: SubmissionGrade) throws {
     let tests = try tests(grade)
     #expect(tests.count == grade.labs.reduce(0) { $0 + ($1.tests.contains(where: \.wasRun) ? $1.tests.count : 1) })
@@ -75,7 +75,7 @@ struct GradescopeTests {
     #expect(Set(tests.compactMap { $0["number"] as? String }).count == tests.count)
   }
 
-  @Test("with the assignment's points, all scores are scaled, and an inconclusive grade has none")
+  @Test("scores are scaled to the assignment's points, and an inconclusive grade has no score")
   func scales() throws {
     var (perfect, partial, stopped) = (SampleGrades.bob, SampleGrades.alice, SampleGrades.carol)
     (perfect.assignmentPoints, partial.assignmentPoints, stopped.assignmentPoints) = (100, 18, 100)
@@ -84,7 +84,7 @@ struct GradescopeTests {
     #expect(try object(stopped)["score"] == nil && tests(stopped).allSatisfy { $0["score"] == nil })
   }
 
-  @Test("a student reads what went wrong, how to see it again, and what the compiler says")
+  @Test("the student sees the failure, the replay command and the compiler output")
   func tellsStudents() throws {
     let object = try object(SampleGrades.alice)
     #expect(
@@ -121,7 +121,7 @@ struct GradescopeTests {
       ])
   }
 
-  @Test("a test without runs passes, and names no seeds")
+  @Test("a passing test with no simulated runs mentions no seeds")
   func saysNothingOfNoSeeds() throws {
     let test = TestGrade(
       test: "Quorums/majority", title: "half is no majority", section: "§5.2", passed: true, of: 2, seeds: 0, seconds: 0
@@ -131,13 +131,13 @@ struct GradescopeTests {
     #expect(JUnitReport(grade: grade).xml.contains("(§5.2). 2 of 2 points.</system-out>"))
   }
 
-  @Test("what is earned on a submission's own labs is shown beside the total")
+  @Test("points from a cumulative run are shown separately from the total")
   func showsOwnStack() throws {
     let output = try #require(try object(SampleGrades.bob)["output"] as? String)
     #expect(output.contains("lab 2, own stack: 4 of 4 points (not in the total), graded"))
   }
 
-  @Test("text of a submission stays text")
+  @Test("text from a submission is not interpreted as markup")
   func isPlainText() throws {
     let object = try object(SampleGrades.mallory)
     for field in ["output_format", "test_output_format", "test_name_format"] {

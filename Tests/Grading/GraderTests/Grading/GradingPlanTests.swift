@@ -4,7 +4,7 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("The plan of a grading")
+@Suite("The grading plan")
 struct GradingPlanTests {
   private let tools = GradingPlan.Tools(compiler: "Swift", sandbox: 7)
 
@@ -13,18 +13,18 @@ struct GradingPlanTests {
   }
 
   @Test(
-    "labs are listed by their numbers",
+    "a list of lab numbers and ranges is parsed",
     arguments: [("1", [1]), ("1-3", [1, 2, 3]), ("5,1-2", [1, 2, 5]), ("1-6", [1, 2, 3, 4, 5, 6])])
   func listsLabs(text: String, numbers: [Int]) throws {
     #expect(try Lesson.list(text).map(\.number) == numbers)
   }
 
-  @Test("any other text is refused", arguments: ["", "0", "99", "3-1", "1-", "a", "1,,2", "1-2-3"])
+  @Test("an invalid list of labs is rejected", arguments: ["", "0", "99", "3-1", "1-", "a", "1,,2", "1-2-3"])
   func refusesLists(text: String) {
     #expect(throws: CommandError.self) { try Lesson.list(text) }
   }
 
-  @Test("seeds are drawn once, and kept with the grades")
+  @Test("seeds are chosen once and stored with the grades")
   func keepsSeeds() throws {
     let options = try options("a --output b --labs 1")
     let plan = try GradingPlan(for: options, course: "x", tools: tools, kept: nil)
@@ -32,7 +32,7 @@ struct GradingPlanTests {
     #expect(try GradingPlan(for: options, course: "x", tools: tools, kept: plan) == plan)
   }
 
-  @Test("grades of another plan are not overwritten")
+  @Test("grades from a different plan are not overwritten")
   func refusesOthers() throws {
     let plan = try GradingPlan(
       for: try options("a --output b --labs 1 --seed-base 7"), course: "x", tools: tools, kept: nil)
@@ -47,7 +47,7 @@ struct GradingPlanTests {
     }
   }
 
-  @Test("a lab stands on the course's own lessons; with --cumulative on the submission's own as well")
+  @Test("a lab builds on the reference solutions, and with --cumulative also on the student's earlier labs")
   func choosesStacks() throws {
     let alone = try GradingPlan(for: try options("a --output b --labs 1-2"), course: "x", tools: tools, kept: nil)
     #expect(alone.exams.map(\.name) == ["1-reference", "2-reference"])
@@ -58,9 +58,10 @@ struct GradingPlanTests {
   }
 
   @Test(
-    "an option that has changed is named",
+    "a changed option is reported by name",
     arguments: [
-      ("--seeds 9", "different --seeds"), ("--time-limit 60", "different --time-limit"), ("--parts", "different --parts"),
+      ("--seeds 9", "different --seeds"), ("--time-limit 60", "different --time-limit"),
+      ("--parts", "different --parts"),
       ("--own-seeds", "different --own-seeds"),
     ])
   func namesDifferences(option: String, words: String) throws {
@@ -72,7 +73,7 @@ struct GradingPlanTests {
     #expect(problem?.message.contains(words) == true, "\(problem?.message ?? "")")
   }
 
-  @Test("with --own-seeds each student has other seeds, which stay the same")
+  @Test("with --own-seeds, each student gets different seeds that stay the same across attempts")
   func givesOwnSeeds() throws {
     let plan = try GradingPlan(
       for: try options("a --output b --seed-base 7 --own-seeds"), course: "x", tools: tools, kept: nil)

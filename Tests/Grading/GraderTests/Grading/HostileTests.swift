@@ -12,14 +12,16 @@ import Testing
 /// --filter HostileTests`, or with the names of some of them: `RAFTLABS_HOSTILE=network,bomb`.
 @Suite("Hostile submissions", .enabled(if: Wanted.names != nil, "set RAFTLABS_HOSTILE=1 to run them"))
 struct HostileTests {
-  @Test("every name in RAFTLABS_HOSTILE is that of a submission")
+  @Test("RAFTLABS_HOSTILE names only known submissions")
   func names() throws {
     let known = ["1"] + HostileSubmission.all.map(\.name) + StrangeArchive.all.map(\.submission)
     let names = try #require(Wanted.names).map(String.init)
     #expect(!names.isEmpty && names.allSatisfy(known.contains), "known names: \(known.joined(separator: ", "))")
   }
 
-  @Test("each ends in a right grade and a clear line, and does no harm", .serialized, arguments: Wanted.partsOptions)
+  @Test(
+    "each submission gets the correct grade and a clear message, and causes no damage", .serialized,
+    arguments: Wanted.partsOptions)
   func all(countsParts: Bool) throws {
     let clean = HostileSubmission.clean
     let wanted = HostileSubmission.all.filter { Wanted.contains($0.name) && $0.countsParts == countsParts }

@@ -13,7 +13,7 @@ struct JUnitTests {
     return root
   }
 
-  @Test("elements, attributes and their values are those that the schema knows", arguments: SampleGrades.all)
+  @Test("elements, attributes and values conform to the schema", arguments: SampleGrades.all)
   func fitsSchema(grade: SubmissionGrade) throws {
     func check(_ element: ParsedElement) throws {
       let known = try #require(Self.schema[element.name], "\(element.name)")
@@ -42,7 +42,7 @@ struct JUnitTests {
     "system-out": ([], []),
   ]
 
-  @Test("the counts are right, in each suite and in all", arguments: SampleGrades.all)
+  @Test("the counts are correct for each suite and in total", arguments: SampleGrades.all)
   func counts(grade: SubmissionGrade) throws {
     let root = try root(grade)
     let suites = root.children("testsuite")
@@ -62,7 +62,7 @@ struct JUnitTests {
     }
   }
 
-  @Test("a test that fails is a failure; one that was not run an error, or skipped where there are no files")
+  @Test("a failed test is a failure; a test that did not run is an error, or skipped if no files were submitted")
   func tellsKindsApart() throws {
     let kinds = try [SampleGrades.alice, SampleGrades.carol].map { grade in
       try root(grade).children("testsuite").map { suite in
@@ -72,7 +72,7 @@ struct JUnitTests {
     #expect(kinds == [[["system-out", "failure"], ["error"]], [["failure", "error"], ["skipped"]]])
   }
 
-  @Test("a suite is a lab with its points, a test case a test with its time, its message and its story")
+  @Test("each lab is a suite with its points, and each test is a test case with its time, message and report")
   func hasFields() throws {
     let suites = try root(SampleGrades.alice).children("testsuite")
     #expect(suites[0].attributes["name"] == "lab 1: Leader election")
@@ -97,7 +97,7 @@ struct JUnitTests {
     #expect(suites[1].children("system-out")[0].text.hasSuffix("A.swift:1:1: error: what?"))
   }
 
-  @Test("text of a submission stays text, without the characters that XML does not allow")
+  @Test("text from a submission is escaped, and characters that XML forbids are replaced")
   func escapes() throws {
     let suite = try root(SampleGrades.mallory).children("testsuite")[0]
     let failure = suite.children("testcase")[0].children("failure")[0]

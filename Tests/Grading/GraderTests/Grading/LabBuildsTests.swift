@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("The build folders of labs")
+@Suite("Per-lab build folders")
 struct LabBuildsTests {
   private let first = Exam(lesson: Lesson.all[0], stack: .reference)
   private let second = Exam(lesson: Lesson.all[1], stack: .reference)
@@ -14,7 +14,7 @@ struct LabBuildsTests {
     try FileManager.default.attributesOfItem(atPath: checkout.url(file).path)[.modificationDate] as? Date
   }
 
-  @Test("a lab starts with what the previous one compiled, and later changes stay apart")
+  @Test("a lab's folder starts as a copy of the previous lab's, and later changes are independent")
   func seeds() throws {
     try withCheckout(of: []) { checkout in
       let builds = LabBuilds(in: checkout.root)
@@ -38,7 +38,7 @@ struct LabBuildsTests {
     }
   }
 
-  @Test("what an interrupted grading left active is not taken for another lab's")
+  @Test("a folder left active by an interrupted run is not reused for another lab")
   func interrupted() throws {
     try withCheckout(of: ["active/A.o"]) { checkout in
       try LabBuilds(in: checkout.root).activate(second)

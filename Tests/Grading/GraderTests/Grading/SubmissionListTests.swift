@@ -27,27 +27,27 @@ struct SubmissionListTests {
     try places(operands, among: files).map(\.name)
   }
 
-  @Test("an archive and a folder are one each; a folder of them is many")
+  @Test("an archive or a course folder is one submission, and a folder of them is several")
   func finds() throws {
     let files = ["all/alice.zip", "all/bob.tar.gz", "all/carol/Labs/1-LeaderElection/Election.swift", "all/.hidden"]
     #expect(try names(["all"], among: files) == ["alice", "bob", "carol"])
     #expect(try names(["all/carol", "all/bob.tar.gz"], among: files) == ["carol", "bob"])
   }
 
-  @Test("every file in a folder of submissions is one, whatever its name ends in")
+  @Test("every file in a folder of submissions counts as a submission, regardless of its extension")
   func keepsAll() throws {
     let files = ["all/Alice.ZIP", "all/bob.rar", "all/carol.7z", "all/dora.Tar.GZ", "all/emil", "all/__MACOSX/x"]
     #expect(try names(["all"], among: files) == ["Alice", "bob", "carol", "dora", "emil"])
   }
 
-  @Test("the folder of the grades is no submission")
+  @Test("the grade folder is not treated as a submission")
   func leavesGradesOut() throws {
     #expect(try names(["all"], among: ["all/alice.zip", "all/grades/plan.json"]) == ["alice"])
     #expect(try names(["all"], among: ["all/grades/plan.json"]) == [])
     #expect(throws: CommandError.self) { try names(["all/grades"], among: ["all/grades/alice.zip"]) }
   }
 
-  @Test("a folder that an archive was unpacked into is one, however deep the course lies in it")
+  @Test("an unpacked archive is one submission, however deeply the course is nested in it")
   func findsNested() throws {
     let files = ["dora", "emil"].map { "\($0)/raft-main/Labs/1-LeaderElection/Election.swift" }
     #expect(try names(["dora", "emil"], among: files) == ["dora", "emil"])
@@ -56,7 +56,7 @@ struct SubmissionListTests {
     #expect(try names(["dora"], among: ["dora/Election.swift"]) == ["dora"])
   }
 
-  @Test("a folder of submissions may hold a single one, or lie in another folder")
+  @Test("a folder of submissions may contain only one submission, or be nested in another folder")
   func findsSingle() throws {
     #expect(try names(["all"], among: ["all/alice/Labs/1-LeaderElection/Election.swift"]) == ["alice"])
     #expect(try names(["all"], among: ["all/alice/raft-main/Labs/1-LeaderElection/Election.swift"]) == ["alice"])
@@ -64,7 +64,7 @@ struct SubmissionListTests {
     #expect(try names(["in"], among: ["in/all/alice.zip", "in/all/bob.zip"]) == ["alice", "bob"])
   }
 
-  @Test("of two submissions of a student the latest counts, whatever the order in which they are given")
+  @Test("a student's latest submission counts, regardless of argument order")
   func choosesLatest() throws {
     for operands in [["week1/x.zip", "week2/x.tar.gz"], ["week2/x.tar.gz", "week1/x.zip"]] {
       let found = try places(operands, among: ["week1/x.zip", "week2/x.tar.gz"])
@@ -78,7 +78,7 @@ struct SubmissionListTests {
     #expect(alike.map(\.name) == ["a/x.zip", "b/x.zip"])
   }
 
-  @Test("archives that are named as `lab submit` names them have the names of their folders")
+  @Test("an archive with the default name from `lab submit` is named after its folder")
   func namesByFolders() throws {
     let files = ["alice/submission.zip", "bob/submission-1-2.zip"]
     #expect(try names(files, among: files) == ["alice", "bob"])
@@ -92,7 +92,7 @@ struct SubmissionListTests {
         == ["all/submission-1", "all/submission-2", "all/submission-3", "other"])
   }
 
-  @Test("the folders of Moodle are submissions, with an archive or loose files in them")
+  @Test("each Moodle folder is a submission, whether it contains an archive or loose files")
   func readsMoodle() throws {
     let one = "Student Ünö_123456_assignsubmission_file"
     let two = "Student Two_123457_assignsubmission_file"
@@ -107,7 +107,7 @@ struct SubmissionListTests {
     #expect(try names(["."], among: files + ["carol.zip"]) == [two, one, "carol"])
   }
 
-  @Test("a student's own names do not make a submission that of another student")
+  @Test("a student cannot impersonate another by choosing a file name")
   func keepsAuthors() throws {
     let forged = "Bob Roe_999999_999_x-99999.zip"
     let moodle = ["Alice_1_assignsubmission_file/\(forged)", "Bob Roe_2_assignsubmission_file/submission.zip"]
@@ -116,7 +116,7 @@ struct SubmissionListTests {
     #expect(try places(["all"], among: folders).map(\.attempt.student) == ["alice", "bob"])
   }
 
-  @Test("an archive with a report beside it is that archive; beside Swift files it is nothing")
+  @Test("an archive is graded if it comes with a report, but not if it comes with Swift files")
   func findsArchives() throws {
     let folder = "all/Jane_1_assignsubmission_file"
     func url(_ names: String...) throws -> String {
@@ -127,7 +127,7 @@ struct SubmissionListTests {
     #expect(try url("submission.zip", "Labs/1-LeaderElection/Election.swift") == "Jane_1_assignsubmission_file")
   }
 
-  @Test("files that a student has uploaded one by one are one submission")
+  @Test("files that a student uploaded individually form one submission")
   func joinsUploads() throws {
     let canvas = [
       "doejane_123_4001_Election.swift", "doejane_123_4002_Quorum-1.swift", "roe_124_4003_submission-3.zip",
@@ -142,7 +142,7 @@ struct SubmissionListTests {
       try names(["all"], among: blackboard.map { "all/\($0)" }) == ["\(attempts[0])_lab", attempts[1]])
   }
 
-  @Test("uploaded files are read under the names that the student gave them")
+  @Test("uploaded files are read under their original names")
   func readsUploads() throws {
     let files = ["doejane_123_4001_Election.swift", "doejane_123_4002_Quorum-1.swift"]
     try withCheckout(of: files.map { "all/\($0)" } + ["Labs/1-LeaderElection/Election.swift"]) { course in
@@ -152,7 +152,7 @@ struct SubmissionListTests {
     }
   }
 
-  @Test("a submission that does not exist is refused")
+  @Test("a nonexistent submission is rejected")
   func refuses() {
     #expect(throws: CommandError.self) { try names(["missing"], among: []) }
   }

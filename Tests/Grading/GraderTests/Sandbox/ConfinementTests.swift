@@ -32,7 +32,7 @@ import Testing
       }
     }
 
-    @Test("it can read files, but has no capabilities, and can neither write nor signal")
+    @Test("a confined process can read files, but has no capabilities and cannot write or send signals")
     func confines() async throws {
       let script = """
         cd "$(dirname "$(readlink /proc/$$/fd/1)")" && cat output.txt && echo readable
@@ -53,9 +53,9 @@ import Testing
     }
   }
 
-  @Suite("The sandbox of a submission", .enabled(if: Landlock.version > 0, "this system has no sandbox"))
+  @Suite("The submission sandbox", .enabled(if: Landlock.version > 0, "this system has no sandbox"))
   struct ConfinementTests {
-    @Test("it changes no file, not even its rights and its times")
+    @Test("a confined process cannot change a file's contents, permissions or timestamps")
     func leavesFilesAlone() throws {
       try withCheckout(of: ["file.txt"]) { folder in
         let file = folder.url("file.txt").path
@@ -66,7 +66,7 @@ import Testing
       }
     }
 
-    @Test("it reaches no other process: not its command line, not its priority, not by a signal")
+    @Test("a confined process cannot read another process's command line, change its priority or signal it")
     func leavesProcessesAlone() throws {
       let other = Process()
       other.executableURL = URL(filePath: "/bin/sleep")
@@ -86,7 +86,7 @@ import Testing
       #expect(other.isRunning)
     }
 
-    @Test("it reads the system's libraries, but not what else is in /usr: the course may be there")
+    @Test("a confined process can read system libraries, but not the rest of /usr, which may contain the course")
     func readsLibrariesOnly() throws {
       let text = try output(of: "ls -d /usr/lib/* > /dev/null && echo libraries; ls /usr && echo all")
       #expect(text.contains("libraries") && !text.contains("all"), "\(text)")

@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("The supervisor of a submission")
+@Suite("The submission supervisor")
 struct SupervisorTests {
   /// What a shell script prints under a supervisor.
   private func output(of script: String, tasks: Int = 1000) throws -> String {
@@ -22,14 +22,14 @@ struct SupervisorTests {
 
   // macOS has no subreapers and no control groups.
   #if os(Linux)
-    @Test("what a program has started ends with it, also when its parent is gone")
+    @Test("a program's descendants are terminated with it, including orphans")
     func endsAll() throws {
       let process = try #require(Int32(try output(of: "(setsid sleep 4243 & echo $!)").trimmed))
       #expect(kill(process, 0) == -1)
     }
 
     @Test(
-      "the kernel limits how many processes there are",
+      "the kernel limits the number of processes",
       .enabled(if: FileManager.default.isWritableFile(atPath: "/sys/fs/cgroup/pids"), "no control groups to be made"))
     func limitsProcesses() throws {
       let text = try output(of: "for i in $(seq 60); do sleep 4243 & done; echo started", tasks: 30)

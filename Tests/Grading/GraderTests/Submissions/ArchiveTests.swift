@@ -12,7 +12,7 @@ struct ZipTests {
     try Archive.entries(of: ZipMaker.archive(files), limits: limits)
   }
 
-  @Test("files that are packed and files that are not")
+  @Test("compressed and stored files are read")
   func reads() throws {
     let squares = ZipMaker.File(
       path: "squares", bytes: PackedSample.deflatedSquares, method: 8, size: PackedSample.squares.count,
@@ -24,14 +24,14 @@ struct ZipTests {
     #expect(try found[1].contents() == PackedSample.squares)
   }
 
-  @Test("one that was written into a pipe, with the sizes behind the files")
+  @Test("a streamed archive, whose sizes follow the file data, is read")
   func readsStreamed() throws {
     let found = try Archive.entries(of: PackedSample.streamedZip, limits: ArchiveLimits())
     #expect(found.map(\.path) == ["Labs/1-LeaderElection/Election.swift"])
     #expect(try found[0].contents() == Array(String(repeating: "struct Election {}\n", count: 3).utf8))
   }
 
-  @Test("large build products do not count, and the limits for other files can be raised")
+  @Test("large build products are ignored, and the limits for other files can be raised")
   func buildProducts() throws {
     let product = ZipMaker.File(path: ".build/a.o", bytes: Array(repeating: 0, count: 70 << 20), checksum: 0)
     let source = ZipMaker.File(path: "a", bytes: Array(repeating: 0, count: 1 << 20 + 1))
@@ -42,7 +42,7 @@ struct ZipTests {
     #expect(try entries(source, limits: ArchiveLimits(mebibytes: 128))[0].contents().count == 1 << 20 + 1)
   }
 
-  @Test("links and devices are not files")
+  @Test("links and devices are not treated as files")
   func kinds() throws {
     let found = try entries(
       ZipMaker.File(path: "link", mode: 0o120777), ZipMaker.File(path: "pipe", mode: 0o010644),
@@ -51,7 +51,7 @@ struct ZipTests {
   }
 
   @Test(
-    "what cannot be read is refused with a word",
+    "an unreadable file is rejected with the reason",
     arguments: [
       (ZipMaker.File(path: "a", flags: 1), "it is encrypted"),
       (ZipMaker.File(path: "a", method: 12), "it uses the unsupported compression method 12"),
@@ -70,7 +70,7 @@ struct ZipTests {
     #expect(throws: Unreadable(reason)) { try found[0].contents() }
   }
 
-  @Test("an archive whose files share their data, a bomb that grows with the square of its size, is refused")
+  @Test("a zip bomb with overlapping entries is rejected")
   func refusesOverlap() {
     var archive = ZipMaker.archive([ZipMaker.File(path: "a", bytes: [UInt8](repeating: 1, count: 400))])
     let directory = archive.count - 22 - 47
@@ -82,7 +82,7 @@ struct ZipTests {
     }
   }
 
-  @Test("a path or a number of entries beyond the limit is refused before anything is read")
+  @Test("an archive that exceeds the path or entry limit is rejected before any file is read")
   func limits() {
     let files = ["a", "b", "long/path"].map { ZipMaker.File(path: $0) }
     #expect(throws: Unreadable("it contains more than 2 files and folders")) {
@@ -93,7 +93,7 @@ struct ZipTests {
     }
   }
 
-  @Test("bytes before an archive and after it do no harm")
+  @Test("data before and after an archive is ignored")
   func surroundings() throws {
     let archive = ZipMaker.archive([ZipMaker.File(path: "a", bytes: [1, 2]), ZipMaker.File(path: "b", bytes: [3])])
     for bytes in [Array("#!/bin/sh\n".utf8) + archive, archive + [0, 0, 7], [9] + archive + archive.prefix(20)] {
@@ -103,14 +103,14 @@ struct ZipTests {
     }
   }
 
-  @Test("small files may have the fields of zip64")
+  @Test("small files may use zip64 fields")
   func wideNumbers() throws {
     let found = try Archive.entries(of: ZipMaker.wideArchive("a", [1, 2]), limits: ArchiveLimits())
     #expect(found.map(\.path) == ["a"])
     #expect(try found[0].contents() == [1, 2])
   }
 
-  @Test("a directory that is of zip64, broken or missing")
+  @Test("a missing or invalid central directory, and a split archive, are rejected with the reason")
   func directory() {
     func refusal(_ change: (inout [UInt8]) -> Void) -> String? {
       var archive = ZipMaker.archive([ZipMaker.File(path: "a", bytes: [1])])
@@ -134,7 +134,7 @@ struct TarTests {
 
   private let long = String(repeating: "long/", count: 60) + "name"
 
-  @Test("files, folders, links and devices, packed with gzip or not")
+  @Test("files, folders, links and devices are recognized, with or without gzip")
   func reads() throws {
     let archive =
       TarMaker.entry("a", [1, 2, 3]) + TarMaker.entry("b", type: "5") + TarMaker.entry("c", type: "2")
@@ -147,7 +147,7 @@ struct TarTests {
     }
   }
 
-  @Test("long names, the POSIX way and GNU's")
+  @Test("long names are read in POSIX and GNU formats")
   func longNames() throws {
     let record = "path=\(long)\n"
     let pax = Array("\(record.utf8.count + 4) \(record)".utf8)
@@ -162,7 +162,7 @@ struct TarTests {
     }
   }
 
-  @Test("a size may stand in a pax header, or in binary; what is stored in pieces is no file")
+  @Test("sizes in pax headers are read, and a sparse file is not treated as a regular file")
   func sizes() throws {
     let sized = TarMaker.entry("x", Array("9 size=3\n".utf8), type: "x") + TarMaker.entry("a", [1, 2, 3], size: "0")
     #expect(try entries(sized)[0].contents() == [1, 2, 3])
@@ -171,7 +171,7 @@ struct TarTests {
   }
 
   @Test(
-    "what makes no sense is refused",
+    "a malformed archive is rejected with the reason",
     arguments: [
       (TarMaker.entry("a", size: "77777777777"), "it is damaged (unexpected end of data)"),
       (TarMaker.entry("a", size: "9"), "it is neither a folder nor"),
@@ -193,7 +193,7 @@ struct TarTests {
     }
   }
 
-  @Test("a bomb stops at the limit, and a file that is too large is not read")
+  @Test("decompression stops at the size limit, and an oversized file is not read")
   func limits() throws {
     let archive = TarMaker.entry("a", [UInt8](repeating: 0, count: 5000)) + TarMaker.entry("b", [1])
     #expect(throws: Unreadable("it is too large (the limit is 5000 bytes)")) {
@@ -235,7 +235,7 @@ struct DamageTests {
   }()
 
   @Test(
-    "whatever is changed, cut out or doubled: there is an error, or a result within the limits",
+    "random corruption produces an error or a result within the limits",
     arguments: archives.keys.sorted())
   func anyDamage(kind: String) throws {
     let archive = try #require(Self.archives[kind])
@@ -249,7 +249,7 @@ struct DamageTests {
     }
   }
 
-  @Test("deflated data too, where no checksum stands before it")
+  @Test("random corruption of raw DEFLATE data never exceeds the output limit")
   func damagedInflate() {
     var chance = Chance(state: 1951)
     for packed in [PackedSample.deflatedSquares, PackedSample.deflatedRose] {

@@ -30,7 +30,7 @@ struct ClassDownloadTests {
   }
 
   @Test(
-    "the download of each learning system is graded as it comes",
+    "each learning management system's download can be graded unmodified",
     arguments: [
       (["ada_4101_901_a.zip", "ben_LATE_4102_902_Election.swift", "cy_4103_text.html"], ["ada 1", "ben 1", "cy 0"]),
       (["ada_4101_901_a.zip", "../../escaped.zip", "__MACOSX/._x"], ["ada 1"]),
@@ -46,14 +46,14 @@ struct ClassDownloadTests {
     #expect(try students(in: ["download.zip": download(paths)]) == expected)
   }
 
-  @Test("a student's archive cannot submit in the name of another student")
+  @Test("a student's archive cannot impersonate another student")
   func keepsAuthors() throws {
     let forged = download(["ben_4102_999_a.zip"])
     #expect(try students(in: ["ada_4101_901_a.zip": forged]) == ["ada 0"])
     #expect(try students(in: ["ada.zip": forged, "ben.zip": download([Self.lab])]) == ["ada 0", "ben 1"])
   }
 
-  @Test("a damaged download is refused, so that nobody seems to have submitted nothing")
+  @Test("a damaged download is rejected, so that no submission is silently lost")
   func refusesDamage() throws {
     let damaged = ZipMaker.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
     let problem = #expect(throws: CommandError.self) { try students(in: ["download.zip": damaged]) }

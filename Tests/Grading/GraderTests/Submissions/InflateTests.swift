@@ -4,13 +4,13 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("Deflated data")
+@Suite("DEFLATE decompression")
 struct InflateTests {
   private func inflate(_ bytes: [UInt8], limit: Int = 1 << 20) throws -> [UInt8] {
     try Inflate(bytes[...], limit: limit).output
   }
 
-  @Test("all three types of blocks come out as they went in")
+  @Test("all three block types are decompressed correctly")
   func blocks() throws {
     #expect(try inflate(PackedSample.deflatedSquares) == PackedSample.squares)
     #expect(try inflate(PackedSample.deflatedRose) == Array("a rose is a rose is a rose".utf8))
@@ -19,14 +19,14 @@ struct InflateTests {
     #expect(try inflate([3, 0]) == [])
   }
 
-  @Test("it is known where the packed data ends")
+  @Test("the end of the compressed data is reported")
   func end() throws {
     let packed = PackedSample.deflatedSquares
     #expect(try Inflate((packed + [1, 2, 3])[...], limit: 1 << 20).end == packed.count)
     #expect(try Inflate(([9, 9] + packed)[2...], limit: 1 << 20).end == packed.count + 2)
   }
 
-  @Test("as much as the limit comes out, and no byte more")
+  @Test("the output may reach the limit but not exceed it")
   func limit() throws {
     let count = PackedSample.squares.count
     #expect(try inflate(PackedSample.deflatedSquares, limit: count) == PackedSample.squares)
@@ -37,7 +37,7 @@ struct InflateTests {
     }
   }
 
-  @Test("whatever is cut off is missed")
+  @Test("truncated data is rejected")
   func cutOff() {
     for packed in [PackedSample.deflatedSquares, PackedSample.deflatedRose, stored([1, 2, 3])] {
       for count in 0..<packed.count {
@@ -47,7 +47,7 @@ struct InflateTests {
   }
 
   @Test(
-    "what makes no sense is refused",
+    "malformed data is rejected",
     arguments: [
       ("a block of type 3", [7], "unknown block type"),
       ("a length that is not the one turned over", [1, 1, 0, 1, 0, 65], "invalid block length"),
@@ -67,7 +67,7 @@ struct InflateTests {
 struct GzipTests {
   private func unpack(_ bytes: [UInt8]) throws -> [UInt8] { try Gzip.unpack(bytes, limit: 1 << 20) }
 
-  @Test("members follow each other, and zeros may follow them")
+  @Test("concatenated members and trailing zeros are accepted")
   func members() throws {
     #expect(try unpack(gzipped([1, 2]) + gzipped([]) + gzipped([3]) + [0, 0, 0]) == [1, 2, 3])
     #expect(throws: Unreadable.damaged("invalid gzip header")) {
@@ -75,7 +75,7 @@ struct GzipTests {
     }
   }
 
-  @Test("a header may hold a name, a comment, an extra field and a checksum")
+  @Test("a header may contain a name, a comment, an extra field and a checksum")
   func header() throws {
     let plain = gzipped([1, 2, 3])
     var full = Array(plain[..<10]) + [2, 0, 9, 9] + Array("a.tar\0said\0".utf8) + [0, 0] + plain[10...]
@@ -87,7 +87,7 @@ struct GzipTests {
     #expect(throws: Unreadable.damaged("unexpected end of data")) { try unpack(endless) }
   }
 
-  @Test("one changed byte is noticed, and a limit holds for all members together")
+  @Test("a corrupted byte is detected, and the limit applies to all members together")
   func checks() {
     var changed = gzipped([1, 2, 3])
     changed[16] ^= 1
@@ -98,14 +98,14 @@ struct GzipTests {
 
 @Suite("Checksums")
 struct ChecksumTests {
-  @Test("CRC-32 of the usual nine digits")
+  @Test("CRC-32 matches its standard check value")
   func crc() {
     #expect(CRC32.of(Array("123456789".utf8)) == 0xCBF4_3926)
     #expect(CRC32.of([]) == 0)
   }
 
   @Test(
-    "SHA-256 of NIST's examples",
+    "SHA-256 matches NIST's test vectors",
     arguments: [
       ("", "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"),
       ("abc", "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"),

@@ -5,11 +5,11 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("Submissions in open form")
+@Suite("Open-form submissions")
 struct OpenFormTests {
   private let lesson = Lesson.all[0]
 
-  @Test("a lab is found by the files below it, and what a student has put aside is none")
+  @Test("open-form files are found, and shelved guided files are ignored")
   func isFound() throws {
     let paths = [
       "course/Labs/1-LeaderElection/Open/Server.swift", "course/Labs/.guided/1-LeaderElection/Election.swift",
@@ -21,7 +21,7 @@ struct OpenFormTests {
     #expect(placement.place(of: submitted[1]) == nil && placement.place(of: submitted[2]) == nil)
   }
 
-  @Test("no test of the course's parts counts, and where they count for others, the rest is worth as much")
+  @Test("component tests are excluded, and the remaining tests are rescaled to the same total")
   func hasNoParts() throws {
     func results(_ tests: [String]) -> [TestResult] {
       tests.map { TestResult(test: $0, title: "", points: 1, section: "") }
@@ -37,7 +37,7 @@ struct OpenFormTests {
     }
   }
 
-  @Test("it is built without the files of the guided form, each lesson by its own form, and leaves nothing behind")
+  @Test("a build omits the guided files of open-form lessons only, and leaves no files for the next build")
   func isBuiltAlone() throws {
     let files = Lesson.all.prefix(2).flatMap { ["\($0.sourceFolder)/A.swift", "\($0.labFolder)/README.md"] }
     try withCheckout(of: files + ["Package.swift"]) { checkout in

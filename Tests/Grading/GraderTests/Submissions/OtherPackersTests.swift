@@ -6,7 +6,7 @@ import Testing
 @testable import grader
 
 /// What the programs make that students pack with. Where one is not installed, its test is skipped.
-@Suite("Archives of other programs")
+@Suite("Archives created by other tools")
 struct OtherPackersTests {
   /// The paths at which files are packed; one is too long for a tar header.
   private static let paths = ["Election.swift", "Quorum.swift", String(repeating: "long/", count: 50) + "Own.swift"]
@@ -46,7 +46,7 @@ struct OtherPackersTests {
   private static func has(_ programs: String...) -> Bool { programs.allSatisfy { Toolchain.onPath($0) != nil } }
 
   @Test(
-    "zip, into a file",
+    "an archive created by zip is read",
     .enabled(if: has("zip"), "zip is not installed"))
   func zip() throws {
     expectAll(try packed(by: "zip -q -r ../a.zip Labs && mv ../a.zip \"$1\""))
@@ -54,7 +54,7 @@ struct OtherPackersTests {
   }
 
   @Test(
-    "tar, in the formats of POSIX and of GNU",
+    "archives created by tar are read in POSIX and GNU formats",
     .enabled(if: has("tar"), "tar is not installed"), arguments: ["pax", "gnu"])
   func tar(format: String) throws {
     // The tar of BSD and macOS has another name for GNU's format.
@@ -63,7 +63,7 @@ struct OtherPackersTests {
   }
 
   @Test(
-    "gzip, from the fastest to the smallest",
+    "gzip output is read from the fastest to the best compression level",
     .enabled(if: has("tar", "gzip"), "tar or gzip is not installed"), arguments: [1, 6, 9])
   func gzip(level: Int) throws {
     expectAll(try packed(by: "tar -cf - Labs | gzip -\(level) > \"$1\""))

@@ -36,7 +36,7 @@ struct SubmissionTests {
     submission.files.mapValues { String(decoding: $0, as: UTF8.self) }
   }
 
-  @Test("its name is the archive's, without the ending")
+  @Test("a submission is named after its archive, without the extension")
   func name() throws {
     let empty = ZipMaker.archive([])
     #expect(try submission(empty, named: "alice.zip").name == "alice")
@@ -44,7 +44,7 @@ struct SubmissionTests {
     #expect(try submission(empty, named: "carol.backup").name == "carol.backup")
   }
 
-  @Test("the labs are found however they are packed, and a remark names each guess")
+  @Test("labs are found in various archive layouts, and a remark reports each guess")
   func places() throws {
     let plain = try submission(of: Self.election, Self.log)
     #expect(origins(plain) == [Self.election: Self.election, Self.log: Self.log])
@@ -63,7 +63,7 @@ struct SubmissionTests {
     #expect(loose.remarks.first == "the files in hw were graded as Labs/1-LeaderElection, based on their names")
   }
 
-  @Test("a folder that was packed within itself, and a second copy")
+  @Test("a lab folder nested in itself is found, and a duplicate lab is skipped with a remark")
   func copies() throws {
     let nested = try submission(of: "1-LeaderElection/1-LeaderElection/Election.swift")
     #expect(Set(nested.files.keys) == [Self.election])
@@ -74,7 +74,7 @@ struct SubmissionTests {
         == "Labs/1-LeaderElection was found more than once; skipped: old/of/Labs/1-LeaderElection")
   }
 
-  @Test("loose files with the names of several labs belong to none of them")
+  @Test("loose files whose names match several labs are not assigned to any lab")
   func ambiguous() throws {
     let loose = try submission(of: "Election.swift", "Log.swift")
     #expect(loose.files.isEmpty)
@@ -82,7 +82,7 @@ struct SubmissionTests {
     #expect(loose.remarks.first?.contains("no lab folder that shows which files to grade") == true)
   }
 
-  @Test("the course's solutions and tests are not taken for a lab")
+  @Test("the course's solutions and tests are not mistaken for a lab")
   func solutions() throws {
     let solutions = try submission(of: "Sources/1-LeaderElection/Election.swift", "Tests/1-LeaderElection/Votes.swift")
     #expect(solutions.files.isEmpty)
@@ -93,7 +93,7 @@ struct SubmissionTests {
       ])
   }
 
-  @Test("a remark for each reason names the files that are left out, except those of systems and tools")
+  @Test("skipped files are listed in one remark per reason, except for system and tool files")
   func omissions() throws {
     let found = try submission(
       of: "R/\(Self.election)", "R/Labs/1-LeaderElection/README.md", "R/Labs/1-LeaderElection/a.out", "R/Package.swift",
@@ -110,7 +110,7 @@ struct SubmissionTests {
   }
 
   @Test(
-    "a path that leads out of the submission is refused",
+    "absolute paths, paths outside the submission and invalid names are rejected",
     arguments: [
       ("../Labs/1-LeaderElection/Election.swift", "points outside"),
       ("Labs/1-LeaderElection/../../../x.swift", "points outside"),
@@ -129,13 +129,13 @@ struct SubmissionTests {
     #expect(found.remarks.first?.contains(remark) == true)
   }
 
-  @Test("paths that Windows wrote are understood, and folders around the course may have any name")
+  @Test("Windows paths are accepted, and the folders that enclose the course may have any name")
   func windows() throws {
     #expect(Set(try submission(of: "\u{FFFD}bung\u{7} 1/\(Self.election)").files.keys) == [Self.election])
     #expect(Set(try submission(of: "R\\Labs\\1-LeaderElection\\Election.swift").files.keys) == [Self.election])
   }
 
-  @Test("what tools keep out of sight is not counted, however much it is")
+  @Test("hidden tool folders do not count toward the limits")
   func hiddenFiles() throws {
     let paths = [Self.election] + (0..<50).flatMap { ["R/.build/debug/\($0)", "__MACOSX/\($0)", "DerivedData/\($0)"] }
     let files = paths.map { ZipMaker.File(path: $0, bytes: Array($0.utf8)) }
@@ -147,7 +147,7 @@ struct SubmissionTests {
     }
   }
 
-  @Test("links in an archive lead nowhere, nor do files behind them get in")
+  @Test("links in an archive are not followed, and files below them are skipped")
   func links() throws {
     let code = Array("struct Log {}".utf8)
     let archive = [
@@ -169,7 +169,7 @@ struct SubmissionTests {
           + " followed"))
   }
 
-  @Test("a file twice, also by its capitals; a file that is no text; one that is too large; one that is damaged")
+  @Test("duplicate, non-text, oversized and damaged files are reported")
   func contents() throws {
     let files = [
       ZipMaker.File(path: Self.election, bytes: [65]), ZipMaker.File(path: Self.election, bytes: [66]),
@@ -191,7 +191,7 @@ struct SubmissionTests {
       ])
   }
 
-  @Test("what is left out after it was read counts, too: there is an end to reading")
+  @Test("files that are read and then skipped still count toward the limits")
   func endsReading() throws {
     let latin = (1...5).map { ZipMaker.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [0xE4, 0xF6]) }
     let many = try submission(ZipMaker.archive(latin), limits: ArchiveLimits(allBytes: 8))
@@ -207,7 +207,7 @@ struct SubmissionTests {
     #expect(try submission(ZipMaker.archive(broken.dropLast())).remarks.count == 1)
   }
 
-  @Test("a name with other capitals stands for that of the course; a letter that only looks right is named")
+  @Test("file names match case-insensitively, and look-alike letters from other alphabets are reported")
   func spelling() throws {
     let found = try submission(of: "labs/1-leaderelection/election.swift", "Own.swift")
     #expect(origins(found) == [Self.election: "labs/1-leaderelection/election.swift"])
@@ -221,7 +221,7 @@ struct SubmissionTests {
       ])
   }
 
-  @Test("a file that is no archive, or too large, is a submission without files, and a remark says why")
+  @Test("an invalid or oversized archive becomes an empty submission, with a remark that explains why")
   func unreadable() throws {
     let word = try submission(Array("%PDF-1.7".utf8), named: "essay.pdf")
     #expect(word.files.isEmpty)
@@ -237,14 +237,14 @@ struct SubmissionTests {
     #expect(try submission(ZipMaker.archive([])).remarks == ["the submission contains no lab"])
   }
 
-  @Test("a name without a file is a problem")
+  @Test("a nonexistent path is an error")
   func nothingThere() throws {
     try withCheckout(of: []) { course in
       _ = #expect(throws: CommandError.self) { try Submission(at: course.url("missing.zip"), of: course) }
     }
   }
 
-  @Test("a folder is read like an archive: links are not followed, and what is hidden is not looked at")
+  @Test("a folder is read like an archive, without following links or reading hidden files")
   func folder() throws {
     try withCheckout(of: Self.course + ["bob/R/\(Self.election)", "secret/Log.swift"]) { course in
       let files = FileManager.default
@@ -271,7 +271,7 @@ struct SubmissionTests {
     }
   }
 
-  @Test("the digest depends on the files, not on how they are packed")
+  @Test("the digest depends on the files, not on how they are archived")
   func digest() throws {
     let files = [Self.election, Self.log].map { ZipMaker.File(path: $0, bytes: Array($0.utf8)) }
     let one = try submission(ZipMaker.archive(files)).digest
@@ -282,7 +282,7 @@ struct SubmissionTests {
     #expect(try submission(ZipMaker.archive([])).digest != one)
   }
 
-  @Test("a file with the line ends of Windows is the untouched file with other line ends")
+  @Test("Windows line endings are converted to line feeds")
   func lineEnds() throws {
     let text = "func f() {}\r\nfunc g() {}\r\n"
     let submission = try submission(

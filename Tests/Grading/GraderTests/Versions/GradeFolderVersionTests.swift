@@ -19,7 +19,7 @@ enum Fixture {
   }
 }
 
-@Suite("Grade folders of other versions")
+@Suite("Grade folders from other versions")
 struct GradeFolderVersionTests {
   /// Runs a command line in which `@name` is a path in the folder, and returns all that it prints.
   @discardableResult
@@ -81,7 +81,7 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("compare does not take equal points on different tests for no change")
+  @Test("compare reports a change if the points are equal but the tests differ")
   func compares() throws {
     try withFolders { folder throws in
       let expected = "33 of 66 (tests of version 2) → 33 of 66 points; different tests, not comparable\n"
@@ -91,7 +91,7 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("a folder with a newer file is refused as such", arguments: ["plan.json", Fixture.gradeFile])
+  @Test("a folder that contains a file in a newer format is rejected", arguments: ["plan.json", Fixture.gradeFile])
   func refusesNewer(file: String) throws {
     try withFolders { folder in
       try folder.write(#"{"courseVersion": 99}"#, to: "3/\(file)")

@@ -45,14 +45,14 @@ struct SubmissionVersionTests {
     return grade
   }
 
-  @Test("the archive of each version is recognized", arguments: [(1, LabVersion.first), (2, .current), (3, .current)])
+  @Test("archives from every version are recognized", arguments: [(1, LabVersion.first), (2, .current), (3, .current)])
   func recognizesArchives(number: Int, version: LabVersion) throws {
     let submission = try archive(number)
     #expect(submission.files.count == 2 && submission.remarks.isEmpty && submission.newerVersion == nil)
     #expect(LabVersion(of: submission.files(of: Lesson.all[0]), in: Lesson.all[0]) == version)
   }
 
-  @Test("no current lab or solution is taken for an old one", arguments: Lesson.all)
+  @Test("no current lab or solution is mistaken for an old one", arguments: Lesson.all)
   func recognizesCurrentFiles(lesson: Lesson) throws {
     for folder in [lesson.labFolder, lesson.sourceFolder] {
       let files = try Checkout.own.sources(in: folder)
@@ -61,7 +61,7 @@ struct SubmissionVersionTests {
     }
   }
 
-  @Test("a broken current submission gets 0, whatever its manifest claims and its helpers are called")
+  @Test("a broken current submission gets 0, even if its manifest and helper names suggest version 1")
   func ignoresClaims() throws {
     var files = try archive(3).files(of: Lesson.all[0])
     files["\(Lesson.all[0].labFolder)/Helpers.swift"] = "func tally( // campaign, stepsDown"
@@ -69,7 +69,8 @@ struct SubmissionVersionTests {
     #expect(try SampleClass([grade], Array("name\nalice\n".utf8)).marks() == ["0.00"])
   }
 
-  @Test("without the release in the history, an old submission gets no mark, and the report says what to do")
+  @Test(
+    "if its release is missing from the git history, an old submission gets no mark and the report explains the fix")
   func withholdsOld() throws {
     let grade = try grade(
       archive(1).files(of: Lesson.all[0]), manifest: #"{"courseVersion": 3}"#, options: ["--labs", "1", "--parts"])
@@ -86,14 +87,14 @@ struct SubmissionVersionTests {
     #expect(grade.isWithheld && grade.reviewReason?.contains("newer version of RaftLabs (99") == true)
   }
 
-  @Test("a lab that fails to compile with files of both versions gets no mark")
+  @Test("a lab that mixes files from both versions and fails to compile gets no mark")
   func withholdsMixed() throws {
     var files = try archive(3).files(of: Lesson.all[0])
     files[Self.election] = try archive(1).files(of: Lesson.all[0])[Self.election]
     #expect(try grade(files).reviewReason?.contains("files of course version 1 (\(Self.election))") == true)
   }
 
-  @Test("labs that version 1 did not have cost nothing")
+  @Test("a version 1 submission is flagged for review if a requested lab did not exist in that version")
   func withholdsLaterLabs() throws {
     let files = ["\(Lesson.all[5].labFolder)/WaitingClients.swift": "struct WaitingClients {}"]
     #expect(try grade(files, options: ["--labs", "7"]).reviewReason?.contains("--labs 1-6") == true)
@@ -110,7 +111,7 @@ struct SubmissionVersionTests {
     #expect(book.report.contains("tests of course version 1") && book.report.contains("forge"))
   }
 
-  @Test("a withheld mark is retried by the next run, and replaces no grade in a run or a merge")
+  @Test("a withheld mark is retried on the next run, and never replaces a grade in a run or a merge")
   func resumes() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       let output = folder.url("grades")
