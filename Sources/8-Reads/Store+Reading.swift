@@ -1,7 +1,8 @@
 import KeyValue
 
 extension Store: ReadableMachine {
-  /// Returns the encoded result of a `.get`, or nil for any other command or for malformed bytes.
+  /// Returns the encoded result of a `.get`, or nil for any other command or for malformed bytes. A `.get` of a key
+  /// that has no value still has a result.
   public func read(_ command: [UInt8]) -> [UInt8]? {
     // hole 8.1: return nil
     guard case .get(let key)? = try? StoreCommand(command) else { return nil }

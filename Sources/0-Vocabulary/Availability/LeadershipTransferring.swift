@@ -24,7 +24,7 @@ public enum TransferAnswer: Hashable, Sendable {
     /// The target is not a voter. It is a learner, was removed, or is unknown.
     case notVoter(ServerID)
     /// No target was given, and no other voter has replied to the leader in the current or previous quorum check
-    /// period. The leader checks this condition first.
+    /// period. This reason takes precedence over `anotherTransfer` and `membershipChange`.
     case noCandidate
     /// A transfer to this server is already in progress. Try again when it ends.
     case anotherTransfer(to: ServerID)

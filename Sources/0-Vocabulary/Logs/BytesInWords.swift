@@ -3,7 +3,7 @@ extension Collection<UInt8> {
   /// The size with its unit, such as `1 byte` or `2 bytes`.
   package var sizeInWords: String { count.inBytes }
 
-  /// The bytes as quoted text, or nil unless they are at most 12 printable ASCII characters without spaces.
+  /// The bytes as quoted text if they are at most 12 printable ASCII characters with no spaces, and nil otherwise.
   package var shortText: String? {
     guard count <= 12, allSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
     return "\"\(String(decoding: self, as: UTF8.self))\""

@@ -12,8 +12,8 @@ public struct MembershipSettings: Hashable, Sendable {
   public var method: Method
   /// The maximum number of rounds that a new server gets to catch up with the leader's log (thesis §4.2.1).
   public var rounds: Int
-  /// The number of heartbeats without progress from a new server after which the leader aborts the change. It is also
-  /// the number of heartbeats for which the leader keeps replicating to a removed server after the change commits.
+  /// A timeout, in heartbeats. The leader aborts a change if a new server makes no progress for this long. After a
+  /// change commits, the leader also keeps replicating to the removed servers for this long.
   public var patience: Int
 
   /// Creates membership settings.

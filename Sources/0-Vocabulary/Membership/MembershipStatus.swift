@@ -2,7 +2,7 @@
 public struct MembershipStatus: Hashable, Sendable {
   /// The current configuration: the latest one in the log or, if the log has none, the snapshot's or the initial one.
   public let configuration: Configuration
-  /// The index of the configuration's entry. If the entry is not in the log, the index just before the first entry.
+  /// The index of the configuration's entry or, if that entry is not in the log, the index of the log's base.
   public let index: Index
   /// Whether the server is the leader or has heard from its leader within the minimum election timeout. While this is
   /// true, the server ignores RequestVote (leader stickiness, §6).

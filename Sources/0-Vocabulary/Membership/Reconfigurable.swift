@@ -3,7 +3,7 @@ public protocol Reconfigurable: CompactedLog {
   /// The server's current configuration, which is the latest one in its log.
   var configuration: Configuration { get }
 
-  /// The index of the configuration's entry. If the entry is not in the log, the index just before the first entry.
+  /// The index of the configuration's entry or, if that entry is not in the log, the index of the log's base.
   var configurationIndex: Index { get }
 
   /// Handles an administrator's membership change request.

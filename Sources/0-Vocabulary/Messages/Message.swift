@@ -27,7 +27,7 @@ public enum Message: Hashable, Sendable {
   case confirmLeadership(ConfirmLeadership)
   /// A voter replies to a ConfirmLeadership request.
   case confirmLeadershipReply(ConfirmLeadership.Reply)
-  /// A server asks its leader for the index to apply before serving a read (lesson 8).
+  /// A server asks its leader how much of the log it must apply before serving a read (lesson 8).
   case readIndex(ReadIndex)
   /// A leader replies with the read index.
   case readIndexReply(ReadIndex.Reply)

@@ -1,5 +1,5 @@
-/// A server's request to its leader for a read index: the index that the server must apply before it serves a client's
-/// read (thesis §6.4; lesson 8).
+/// A server's request to its leader for a read index (thesis §6.4; lesson 8). The server must apply the log through
+/// that index before it serves the client's read.
 public struct ReadIndex: Hashable, Sendable {
   /// The sender's term.
   public let term: Term

@@ -61,9 +61,9 @@ public struct GroupCommit: Hashable, Sendable {
   /// leader and its followers sync in parallel.
   ///
   /// A follower's copy of an entry counts toward the quorum regardless of the leader's copy, and the leader handles
-  /// replies only after its own sync. However, the request's term must already be durable on the leader. So must the
-  /// entries that the request reports as committed, because a leader that is the only voter commits them by itself. A
-  /// request also never overtakes an `arm` effect, because a lease must start before the followers receive the
+  /// replies only after its own sync. However, the request's term must already be durable on the leader. The entries up
+  /// to the request's commit index must be durable too, because a sole voter commits entries without waiting for any
+  /// reply. A request also never overtakes an `arm` effect, because a lease must start before the followers receive the
   /// heartbeat (lesson 8).
   ///
   /// - Parameter durable: the server's status when the host last finished performing its effects, or nil at startup.

@@ -3,7 +3,7 @@ import Vocabulary
 /// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
 /// (§7). The design is up to you.
 ///
-/// Election and replication work as in lesson 2. If you wrote that server in open form, copy what you need from it.
+/// Election and replication work as in lesson 2. If you wrote that server in the open form, copy what you need from it.
 /// Lesson 3's `Durable` saves the state that `persistent` returns, including the snapshot.
 public struct CompactingServer: CompactedLog {
   /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.
@@ -18,8 +18,8 @@ public struct CompactingServer: CompactedLog {
   /// The state that must survive a crash: the term, the vote, the latest snapshot, and the entries after the snapshot.
   public var persistent: PersistentState { PersistentState() }
 
-  /// The server's state, in the terms of Figure 2. While a follower needs the snapshot, its `nextIndex` must refer to
-  /// an entry that has been compacted.
+  /// The server's state, as defined in Figure 2. While a follower needs the snapshot, its `nextIndex` must refer to an
+  /// entry that has been compacted.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }

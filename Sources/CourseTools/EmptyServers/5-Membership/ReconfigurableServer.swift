@@ -2,8 +2,8 @@ import Vocabulary
 
 /// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///
-/// Elections, replication and compaction work as in lesson 4. If you wrote that server in open form, copy what you need
-/// from it.
+/// Elections, replication and compaction work as in lesson 4. If you wrote that server in the open form, copy what you
+/// need from it.
 ///
 /// A server always uses the latest configuration in its log: a configuration takes effect when its entry is appended,
 /// and is rolled back if the entry is truncated. A cluster's first leader appends its initial configuration instead of
@@ -23,7 +23,7 @@ public struct ReconfigurableServer: Reconfigurable {
   /// The state that must survive a crash: the term, the vote, the latest snapshot and the entries after it.
   public var persistent: PersistentState { PersistentState() }
 
-  /// The server's current state, in the terms of Figure 2.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }

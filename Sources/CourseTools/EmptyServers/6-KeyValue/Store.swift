@@ -4,7 +4,8 @@ import Vocabulary
 /// A key-value store that implements `StateMachine`. The internal representation is up to you.
 ///
 /// Commands and results are bytes, which `StoreCommand` and `StoreResult` encode and decode. Two keys are equal only if
-/// their bytes are equal. Note that Swift's `String` also treats canonically equivalent strings as equal.
+/// their bytes are equal. Swift's `String` comparison is looser: it treats canonically equivalent strings as equal even
+/// if their bytes differ.
 public struct Store: StateMachine {
   /// Creates an empty store.
   public init() {}

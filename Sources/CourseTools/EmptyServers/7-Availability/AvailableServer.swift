@@ -1,9 +1,9 @@
 import Vocabulary
 
-/// Lesson 7's server, which adds PreVote (thesis §9.6), CheckQuorum (§6.2), leadership transfer (§3.10) and learners
-/// (§4.2.1). The design is up to you.
+/// Lesson 7's server, which adds PreVote (thesis §9.6), CheckQuorum (thesis §6.2), leadership transfer (thesis §3.10)
+/// and learners (thesis §4.2.1). The design is up to you.
 ///
-/// Everything else works as in lesson 5. If you wrote that server in open form, copy what you need from it.
+/// Everything else works as in lesson 5. If you wrote that server in the open form, copy what you need from it.
 public struct AvailableServer: LeadershipTransferring {
   /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.
   public static func boot(
@@ -15,7 +15,7 @@ public struct AvailableServer: LeadershipTransferring {
   /// The state that must survive a crash: the term, the vote, the latest snapshot and the entries after it.
   public var persistent: PersistentState { PersistentState() }
 
-  /// The server's current state, in the terms of Figure 2.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
   }
@@ -37,9 +37,10 @@ public struct AvailableServer: LeadershipTransferring {
   /// Handles lesson 5's messages, plus PreVote and its reply, TimeoutNow, and `.requestVoteInTransfer`, which is exempt
   /// from leader stickiness.
   ///
-  /// A PreVote never changes the receiver's term, vote or timers. A sticky receiver does not reply. Any other receiver
-  /// grants the request if it is for a term newer than the receiver's own and the sender's log is at least as
-  /// up-to-date. A server acts on TimeoutNow only if the sender is the leader that it follows.
+  /// A PreVote never changes the receiver's term, vote or timers. A receiver does not reply if it is sticky, or if it
+  /// has no configuration and an empty log. Any other receiver grants the request if it is for a term newer than the
+  /// receiver's own and the sender's log is at least as up-to-date. A server acts on TimeoutNow only if the sender is
+  /// the leader that it follows.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
   /// Handles the expiry of a timer that the server armed.
@@ -48,7 +49,7 @@ public struct AvailableServer: LeadershipTransferring {
   /// a quorum grants them. One exception supports clusters in which some servers do not implement PreVote: if a
   /// candidate with a less up-to-date log requested this server's vote in the current term, the server skips PreVote
   /// for its next election. The exception does not apply if the server has followed a leader in that term, before or
-  /// after the request.
+  /// after the request, or if it has cast a vote since the request.
   ///
   /// A leader arms `Timer("quorum check")` for the maximum election timeout. When it expires, the leader steps down
   /// unless a quorum has replied to AppendEntries or InstallSnapshot since the timer was armed.
@@ -74,8 +75,9 @@ public struct AvailableServer: LeadershipTransferring {
     (.refused(.notLeader(nil)), [])
   }
 
-  /// Handles an administrator's request to transfer leadership. The leader sends TimeoutNow once the target has its
-  /// entire log, and resends it after each further reply from the target. Replies from other servers do not trigger it.
+  /// Handles an administrator's request to transfer leadership. The leader sends TimeoutNow once the target has the
+  /// leader's entire log, and resends it after each further reply from the target. Replies from other servers do not
+  /// trigger it.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     (.refused(.notLeader(nil)), [])
   }
