@@ -55,13 +55,13 @@ public struct Election: Hashable, Sendable {
 
   /// Grants or refuses a vote, and returns a reply with this server's term (Figure 2, RequestVote RPC).
   ///
-  /// The caller has already passed the request's term to `observe`. The server grants and records the vote only if all
-  /// of these conditions hold:
+  /// The caller has already passed the request's term to `observe`. The server grants and records the vote if, and only
+  /// if, all of these conditions hold:
   /// - The request is from the current term.
   /// - The server has not voted for a different candidate in this term.
   /// - The candidate's log is at least as up-to-date as this server's log, which ends at `last` (§5.4.1).
   ///
-  /// A candidate may repeat its request, because messages can be lost. The same conditions apply to a repeated request.
+  /// A candidate may retry its request, because messages can be lost. The same conditions apply to a retry.
   public mutating func receiveRequestVote(
     _ request: RequestVote, from candidate: ServerID, last: LogPosition
   ) -> RequestVote.Reply {

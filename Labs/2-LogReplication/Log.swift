@@ -59,7 +59,8 @@ public struct Log: Hashable, Sendable {
   /// `position.term`, or `base` if there is no such entry. Terms never decrease along a log, so the other log cannot
   /// have a higher term at or before `position`. This lets the leader skip a whole term at a time.
   ///
-  /// No other entries are ruled out. In particular, the result may be an entry with a lower term at `position.index`.
+  /// No other entries are ruled out. In particular, the result may be the entry at `position.index`, even if its term
+  /// is lower than `position.term`.
   public func highestShared(withLogThatHolds position: LogPosition) -> LogPosition {
     return hole("2.2", base)
   }
@@ -86,7 +87,8 @@ public struct Log: Hashable, Sendable {
     hole("2.3")
   }
 
-  /// Returns the next batch of entries after `index`, or an empty array if there are none.
+  /// Returns the next batch of entries after `index`, or an empty array if there are none. `index` must be between the
+  /// base and the last index, inclusive.
   ///
   /// The batch is as long as possible without exceeding `limit.entries` entries or `limit.bytes` bytes, as measured by
   /// `Entry.size`. If the first entry alone exceeds the byte limit, the batch consists of that entry.

@@ -34,9 +34,9 @@ public struct Progress: Hashable, Sendable {
   private var unacknowledged: [Index] = []
   /// The lowest request number whose reply is accepted. Earlier replies may describe a log that no longer exists.
   private var firstNumber: RequestNumber
-  /// The number of the first request sent after `matchIndex` last increased. The follower acknowledged `matchIndex`
-  /// before that request was sent, so if it reports the entry missing in reply to that request or a later one, it has
-  /// lost its disk.
+  /// The number of the first request sent after `matchIndex` last increased. The follower had already acknowledged the
+  /// entry at `matchIndex` by then. If its reply to that request, or to a later one, reports the entry as missing, the
+  /// follower has lost its disk.
   private var confirmedNumber: RequestNumber
 
   /// Creates the initial state for a follower whose log is unknown.
@@ -54,12 +54,13 @@ public struct Progress: Hashable, Sendable {
 
   /// Returns the next request to send, or nil if nothing can be sent yet. The caller repeats until it gets nil.
   ///
-  /// In probing mode, the request is a single heartbeat. After that, the result is nil until a reply changes the mode.
-  /// If the probe is lost, the next regular heartbeat repeats it.
+  /// In probing mode, the first call returns a heartbeat as the probe, and records that the probe was sent. Later calls
+  /// return nil until a reply changes the mode. If the probe is lost, the next regular heartbeat serves as the retry.
   ///
-  /// In streaming mode, the request carries a batch of entries starting at `nextIndex`. The request is recorded in
-  /// `unacknowledged`, and `nextIndex` moves past its entries immediately. The result is nil if there are no entries to
-  /// send or `settings.window` requests are already unacknowledged.
+  /// In streaming mode, the request carries a batch of entries that starts at `nextIndex` and is limited by
+  /// `settings.batch`. The request's last index is recorded in `unacknowledged`, and `nextIndex` moves past its entries
+  /// immediately. The result is nil if there are no entries to send or `settings.window` requests are already
+  /// unacknowledged.
   public mutating func nextRequest(
     in term: Term, number: RequestNumber, of log: Log, _ settings: ReplicationSettings
   ) -> AppendEntries? {
@@ -115,8 +116,8 @@ public struct Progress: Hashable, Sendable {
   /// The reply is stale, and is ignored, unless the rejected index is strictly between `matchIndex` and `nextIndex`.
   ///
   /// Otherwise `nextIndex` moves back to just after the highest position that `log` could share with a log containing
-  /// `hint`. It must end up above `matchIndex` and no higher than the rejected index. The leader then empties the
-  /// window and switches to probing mode, with a new probe due.
+  /// `hint`. The new value is clamped so that it is above `matchIndex` and no higher than the rejected index. The
+  /// leader then empties the window and enters probing mode. A new probe is due even if the leader was already probing.
   private mutating func conflicted(at rejected: LogPosition, hint: LogPosition, _ log: Log) {
     hole("2.9")
   }

@@ -12,7 +12,7 @@ extension Durable {
   /// The state that must survive a crash.
   public var persistent: PersistentState { server.persistent }
 
-  /// The inner server's state, in the terms of Figure 2.
+  /// The inner server's state, as defined in Figure 2.
   public var status: Status { server.status }
 
   /// Whether the inner server compacts its log.

@@ -44,9 +44,11 @@ public struct Journal: Hashable, Sendable {
 
   /// Returns the effects that atomically replace the contents of the journal with `records`, and updates `length`.
   ///
-  /// The records are written to `newFile`, which is synced and then renamed to `file`. A second sync makes the rename
-  /// durable. A crash therefore leaves either the complete old journal or the complete new one. An interrupted rewrite
-  /// may have left a longer `newFile` behind, and none of its bytes may survive.
+  /// The signature and the records are written to `newFile`, which is synced and then renamed to `file`. A second sync
+  /// makes the rename durable. A crash therefore leaves either the complete old journal or the complete new one.
+  ///
+  /// An interrupted rewrite may have left a longer `newFile` behind, so the old contents of that file must be discarded
+  /// first. If `records` is empty, there are no effects and `length` becomes zero.
   public mutating func replace(with records: [Record]) -> [Effect] {
     return hole("3.9", [])
   }

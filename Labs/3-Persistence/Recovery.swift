@@ -70,6 +70,9 @@ package struct Scan {
   /// Returns the encoded record in the frame at offset `place`, as a slice of the file. Returns nil if the journal ends
   /// there, either because the file ends or because the frame is torn.
   ///
+  /// A frame is torn if either of its checksums was not completely written (`hasArrived`). The length is verified
+  /// before it is used, so a corrupt length is an error even if the rest of the frame is missing.
+  ///
   /// - Throws: `CorruptJournal` at `place` if the checksum of the length or of the record was completely written but
   ///   does not match.
   package func frame(at place: Int) throws(CorruptJournal) -> ArraySlice<UInt8>? {
@@ -97,10 +100,10 @@ extension PersistentState {
   ///
   /// - The current term never decreases. Within a term, a vote can be cast but never changed or withdrawn.
   /// - New entries directly follow the last index. Terms never decrease along the log, starting from the term of the
-  ///   base, and no entry has a higher term than the server.
+  ///   base, and no entry's term is higher than the current term.
   /// - A truncation index lies between the index of the base and the last index, inclusive.
-  /// - There is at most one snapshot, and it precedes all entries. Its term is not higher than the server's. Its index
-  ///   is at least 1 and less than 2^62, so that even the sum of two indexes cannot overflow.
+  /// - There is at most one snapshot, and it precedes all entries. Its term is at most the current term. Its index is
+  ///   at least 1 and less than 2^62, so that even the sum of two indexes cannot overflow.
   ///
   /// - Throws: `Undecodable` with the reason if the record violates one of these conditions. The state is then
   ///   unchanged.

@@ -20,10 +20,10 @@ public struct SavedState: Hashable, Sendable {
   /// Returns the records that bring the journal up to date with `state`, whose log must have the same base. The changes
   /// then count as saved, so a second call with the same state returns no records.
   ///
-  /// The result has up to three records, each included only if it is needed: the term and vote, a truncation, and the
-  /// new entries. They must be in that order, because a crash may preserve only the first one or two. Entries with a
-  /// higher term than the saved term would make the journal corrupt, and so would replacement entries without the
-  /// truncation that precedes them.
+  /// The result has up to three records, each included only if it is needed: the term and vote, a truncation after the
+  /// last index at which the two logs match, and the entries that follow that index. The records must be in that order,
+  /// because a crash may preserve only the first one or two. The journal would be corrupt if it contained entries from
+  /// a term higher than the saved term, or replacement entries with no truncation before them.
   public mutating func records(for state: PersistentState) -> [Record] {
     return hole("3.2", [])
   }

@@ -56,8 +56,8 @@ public struct CompactedReplication: Hashable, Sendable {
     for place in outgoing.indices where outgoing[place].heartbeatPassed() { sendChunk(at: place, into: &effects) }
   }
 
-  /// Starts and cancels transfers so that exactly those followers whose next entry has been compacted receive a
-  /// snapshot.
+  /// Starts a transfer to each follower that needs a snapshot, and cancels the transfers to all other followers. A
+  /// follower needs a snapshot if its `nextIndex` is at or before `base`. If `snapshot` is nil, no transfer starts.
   ///
   /// A new transfer takes a request number and immediately sends its first chunk with that number. A transfer in
   /// progress keeps the snapshot that it started with, even if `snapshot` is newer.
@@ -93,11 +93,12 @@ public struct CompactedReplication: Hashable, Sendable {
   /// A reply from another term is ignored. Every other reply postpones compaction for the next `maxDelay` heartbeats
   /// (see `delaysCompaction`), and is then handled according to its outcome:
   ///
-  /// - `.received`: Sends another chunk if `OutgoingSnapshot.acknowledged` calls for one. The reply is stale, and is
-  ///   ignored, unless it names the snapshot being sent to this follower and the transfer `covers` its request number.
-  /// - `.installed`: Ends the transfer to this follower, provided that its snapshot ends at or before the reported
-  ///   index and it `covers` the request number. In either case, the reply then counts as an AppendEntries reply that
-  ///   matched through the reported index.
+  /// - `.received`: Sends another chunk if `OutgoingSnapshot.acknowledged` calls for one. The reply is ignored as stale
+  ///   unless it names the snapshot that this follower is receiving and the transfer `covers` the reply's request
+  ///   number.
+  /// - `.installed`: Ends the transfer to this follower, provided that the transfer `covers` the request number and its
+  ///   snapshot ends at or before the reported index. Whether or not the transfer ends, the reply is then handled like
+  ///   an AppendEntries reply, with the same term and number, that matched through the reported index.
   /// - `.refused`: Requires no further action.
   public mutating func receive(
     _ reply: InstallSnapshot.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
@@ -113,7 +114,7 @@ public struct CompactedReplication: Hashable, Sendable {
   /// After the snapshot, the follower needs the entries that follow it. If the leader had discarded them in the
   /// meantime, the follower would immediately need another snapshot, and the cycle would repeat for as long as clients
   /// send commands. Compaction therefore waits until `maxDelay` heartbeats have passed without an InstallSnapshot
-  /// reply.
+  /// reply, as counted down by `compactionDelay`.
   ///
   /// The delay is bounded in two ways. A follower that stops replying stops delaying compaction, and a log whose
   /// entries total at least `settings.largestLog` bytes is always compacted.

@@ -47,7 +47,7 @@ public struct CompactingServer: CompactedLog {
       term: elector.term, vote: elector.election.vote, snapshot: snapshots.latest, entries: log.entries)
   }
 
-  /// The server's state, in the terms of Figure 2.
+  /// The server's state, as defined in Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
@@ -149,9 +149,10 @@ public struct CompactingServer: CompactedLog {
     hole("4.16")
   }
 
-  /// Handles a snapshot chunk (Figure 13), and always replies with the server's current term. A chunk from a stale term
-  /// is refused. Otherwise the server follows the sender, which restarts the election timer, and passes the chunk to
-  /// the snapshot store.
+  /// Handles a snapshot chunk (Figure 13), and always replies with the server's current term.
+  ///
+  /// If the elector accepts the sender as the current leader, the election timer restarts, and the snapshot store
+  /// processes the chunk and determines the outcome. Otherwise the outcome is `.refused`.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

@@ -21,12 +21,12 @@ public struct IncomingSnapshot: Hashable, Sendable {
   /// The number of bytes received so far.
   public var count: Int { data.count }
 
-  /// Appends a chunk if its offset equals the number of bytes received so far. Returns the snapshot if this completes
-  /// it, and nil otherwise.
+  /// Appends a chunk if its offset equals the number of bytes received so far. Returns the snapshot if the appended
+  /// chunk is marked as the last, and nil otherwise.
   ///
-  /// A chunk with a different term or different metadata first discards all bytes received so far, because two servers'
-  /// snapshots can differ even if they cover the same entries. This applies at any offset: a chunk from the middle of
-  /// another snapshot leaves the buffer empty.
+  /// If a chunk has a different term or different metadata, the buffer first discards its bytes and adopts that term
+  /// and metadata. This happens at any offset, so a chunk from the middle of another snapshot leaves the buffer empty.
+  /// The term matters because two leaders' snapshots can differ even if they cover the same entries.
   ///
   /// Once a snapshot is complete, the next one is received with a new `IncomingSnapshot`.
   public mutating func receive(_ chunk: InstallSnapshot) -> Snapshot? {

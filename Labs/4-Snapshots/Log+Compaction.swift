@@ -20,7 +20,8 @@ extension Log {
 }
 
 extension AppendEntries {
-  /// Returns this request without the entries through `base`, and with `base` as its previous position. A request whose
+  /// Returns this request without the entries through `base`, and with `base` as its previous position. The other
+  /// fields are preserved, and the result has no entries if the request ends at or before the base. A request whose
   /// previous index is at or after the base is returned unchanged.
   ///
   /// A delayed request can start before the follower's base. This is not a conflict: the entries through the base are

@@ -56,7 +56,7 @@ public struct OutgoingSnapshot: Hashable, Sendable {
     if carriers.count > 16 { carriers.removeFirst() }
   }
 
-  /// Returns the number of heartbeats since the request with this number carried the current chunk.
+  /// Returns the round-trip time, in heartbeats, of the request with this number, which carried the current chunk.
   ///
   /// Measuring from the chunk's first transmission would overestimate the round trip, because the link may have been
   /// down for a minute before this request. Only the last 16 requests are kept. A reply to an earlier request is

@@ -17,10 +17,11 @@ public struct SnapshotStore: Hashable, Sendable {
   }
 
   /// Replaces the log through `index` with a snapshot of the state machine. `configuration` is the cluster
-  /// configuration as of that entry.
+  /// configuration as of that entry. The snapshot becomes `latest`, and the result is `.done` with the new base.
   ///
   /// The snapshot is rejected, and nothing changes, if `index` is not after the base, if `index` is not committed, or
-  /// if `data` exceeds `Compaction.largestSnapshot` bytes. If several of these apply, the result reports the first.
+  /// if `data` exceeds `Compaction.largestSnapshot` bytes. If several of these apply, the result reports the first
+  /// reason.
   public mutating func compact(
     _ log: inout Log, through index: Index, _ data: [UInt8], configuration: Configuration
   ) -> Compaction {
@@ -31,8 +32,9 @@ public struct SnapshotStore: Hashable, Sendable {
   ///
   /// If the log contains the snapshot's last entry, or is already committed through its index, the server does not need
   /// the snapshot. It keeps its log and commits through that entry. Any other log either ends before the snapshot does
-  /// or conflicts with it. The server then collects the chunks, reporting `.received` until the snapshot is complete. A
-  /// complete snapshot becomes `latest`, replaces the whole log, and is restored into the state machine.
+  /// or conflicts with it. The server then collects the chunks, and reports `.received` with the number of bytes so far
+  /// until the snapshot is complete. A complete snapshot becomes `latest`, replaces the whole log, and is restored into
+  /// the state machine.
   ///
   /// Both an unneeded and a completed snapshot are reported as `.installed` through the snapshot's last index, even if
   /// the log is longer.

@@ -60,13 +60,13 @@ public struct CatchUp: Hashable, Sendable {
     verdict = learners.isEmpty ? .ready : .undecided
   }
 
-  /// Records a new server's progress after a reply, and ends the round if it is complete. `last` is the leader's last
-  /// log index.
+  /// Records a new server's progress after a reply, and ends the round if it is complete and the verdict is still
+  /// undecided. `last` is the leader's last log index.
   ///
   /// A round is complete when every new server has reached `goal`. Its duration is the number of heartbeats in the
   /// round times the heartbeat interval. If that is less than the minimum election timeout, the verdict is `.ready`.
-  /// Otherwise a new round starts with `last` as its goal, unless all `settings.rounds` rounds have been used, in which
-  /// case all new servers fail.
+  /// Otherwise a new round starts with `last` as its goal and an `age` of zero, unless all `settings.rounds` rounds
+  /// have been used, in which case all new servers fail.
   public mutating func receivedReply(from server: ServerID, matchIndex: Index, snapshotBytes: Int, last: Index) {
     note(server, matchIndex, snapshotBytes)
     hole("5.6")
@@ -84,8 +84,8 @@ public struct CatchUp: Hashable, Sendable {
   /// Counts one heartbeat toward the current round and the current progress window.
   ///
   /// Heartbeats are grouped into consecutive windows of `settings.patience` heartbeats. If the verdict is still
-  /// undecided at the end of a window, the servers that made no progress during that window fail, whether or not they
-  /// replied. Each window starts with no server marked active.
+  /// undecided at the end of a window, the servers that are not marked active fail. A reply marks a server active only
+  /// if the server has advanced or has reached the goal (`note`). Each window starts with no server marked active.
   public mutating func heartbeatPassed() {
     hole("5.7")
   }

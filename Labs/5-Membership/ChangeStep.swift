@@ -20,8 +20,9 @@ extension ConfigurationHistory {
   /// configuration is followed by C_new, which keeps the learners, and a leader that is not a voter in C_new steps
   /// down.
   ///
-  /// Waiting for an entry from `term` guards against a configuration that this log lacks. An earlier leader may have
-  /// appended one and could otherwise still be elected under it (the 2015 bug in `Notes/5-membership.md`).
+  /// The leader waits for an entry from `term` because an earlier leader may have appended a configuration that is
+  /// missing from this log. Until an entry from `term` commits, the earlier leader could still be elected under its
+  /// configuration (the 2015 bug in `Notes/5-membership.md`).
   public func nextStep(of leader: ServerID, in term: Term, _ log: Log) -> ChangeStep? {
     return hole("5.5", nil)
   }

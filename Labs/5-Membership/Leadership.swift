@@ -34,8 +34,9 @@ public struct Leadership: Hashable, Sendable {
     updateFollowers(history, log)
   }
 
-  /// Returns the servers that the leader replicates to: the other members of the current configuration, any new servers
-  /// that are catching up, and, while `removalPatience` is positive, the removed servers.
+  /// Returns the servers that the leader replicates to: the members of the current configuration, any new servers that
+  /// are catching up, and, while `removalPatience` is positive, the removed servers. The result never includes the
+  /// leader itself.
   ///
   /// Removed servers learn of their removal from the log. If they were cut off at once, they would start elections
   /// (§6).
@@ -59,8 +60,9 @@ public struct Leadership: Hashable, Sendable {
     return hole("5.10", .tooEarly)
   }
 
-  /// Starts an accepted change. The leader begins a catch-up to its last log index for the servers that will become
-  /// voters, replicates to them, and records that an administrator is waiting for the outcome.
+  /// Starts an accepted change. The leader creates a `CatchUp` for the servers that the change adds to the voters, even
+  /// if there are none, with its own last log index as the goal. It adds those servers to its followers, and records
+  /// that an administrator is waiting for the outcome.
   ///
   /// The leader first discards any replication progress that it has for these servers. A server that was removed and is
   /// being added again may have lost its disk in the meantime.
@@ -72,8 +74,8 @@ public struct Leadership: Hashable, Sendable {
   ///
   /// When the catch-up succeeds, the leader appends C_old,new, or C_new with the single-server method. When it fails,
   /// the leader announces which servers did not catch up. The other steps follow from the log
-  /// (`ConfigurationHistory.nextStep`). Once the change's C_new is committed, the leader announces `.done` if an
-  /// administrator is waiting. A removed leader makes that announcement before it steps down.
+  /// (`ConfigurationHistory.nextStep`). Once the change's C_new is committed, the leader announces `.done` with that
+  /// configuration if an administrator is waiting. A removed leader makes that announcement before it steps down.
   public func nextStep(_ history: ConfigurationHistory, _ log: Log) -> ChangeStep? {
     return hole("5.12", nil)
   }
@@ -139,8 +141,9 @@ public struct Leadership: Hashable, Sendable {
     noteProgress(of: follower, last: log.last.index)
   }
 
-  /// If `follower` is catching up, passes its progress to the catch-up: its match index and the offset of the snapshot
-  /// being sent to it, or zero if there is none. `last` is the leader's last log index.
+  /// Reports the progress of `follower` to `catchUp`, if that follower is catching up. The progress consists of its
+  /// match index and the offset of its snapshot transfer, which is zero if there is no transfer. `last` is the leader's
+  /// last log index.
   private mutating func noteProgress(of follower: ServerID, last: Index) {
     hole("5.13")
   }

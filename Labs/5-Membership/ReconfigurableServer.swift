@@ -57,7 +57,7 @@ public struct ReconfigurableServer: Reconfigurable {
       term: elector.term, vote: elector.election.vote, snapshot: snapshots.latest, entries: log.entries)
   }
 
-  /// The server's current state, in the terms of Figure 2.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
@@ -113,7 +113,8 @@ public struct ReconfigurableServer: Reconfigurable {
   }
 
   /// Handles an expired timer. The election timer starts an election if `ConfigurationHistory.mayStartElection` allows
-  /// it. On a leader, the heartbeat timer is restarted and heartbeats are sent. The stickiness timer ends stickiness.
+  /// it; otherwise the server does not even rearm the timer. On a leader, the heartbeat timer is restarted and
+  /// heartbeats are sent. The stickiness timer ends stickiness.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     hole("5.16")
@@ -150,8 +151,10 @@ public struct ReconfigurableServer: Reconfigurable {
 
   /// Forces the cluster's voters to be `voters`, as a last resort after a majority is permanently lost.
   ///
-  /// The server refuses with `.notMember` if it is not in `voters`. Otherwise it moves to the next term, discards any
-  /// leader state, appends the new configuration in that term, and starts an election for the term after that.
+  /// The server refuses with `.notMember` if it is not in `voters`. Otherwise it accepts: it moves to the next term,
+  /// discards any leader state (`updateLeadership`), appends the new configuration in that term, and starts an election
+  /// for the term after that. The configuration has no learners. If the server is the only voter, it takes over as
+  /// leader before this call returns (`advance`).
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) {
     return hole("5.18", (.refused(.noVoterLeft), []))
   }
@@ -212,8 +215,8 @@ public struct ReconfigurableServer: Reconfigurable {
   // MARK: Following
 
   /// Handles AppendEntries as in lesson 4, with two additions. A request from the current leader makes the server
-  /// sticky, and if the logs match, the history is updated from the entries that the request may have changed. The
-  /// request may start before `log.base`.
+  /// sticky, even if the logs conflict. If the logs match, the server also updates `history` for the entries after the
+  /// request's previous position. That position may be before `log.base`.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {
@@ -221,7 +224,7 @@ public struct ReconfigurableServer: Reconfigurable {
   }
 
   /// Handles a snapshot chunk as in lesson 4 (Figure 13), with two additions. A chunk from the current leader makes the
-  /// server sticky, and if the chunk completes a snapshot that moves the log's base, the history restarts from that
+  /// server sticky. If the chunk completes a snapshot and so moves the log's base, `history` restarts from that
   /// snapshot.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects

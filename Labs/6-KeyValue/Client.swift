@@ -70,9 +70,9 @@ public struct Client: ServiceClient {
 
   /// Handles the expiry of the retry timer by resending the request with exponential backoff.
   ///
-  /// If the last server contacted has not responded at all, the route table records it as timed out. Both bounds of
-  /// `timeout` double: the upper bound is capped at `settings.longestRetry`, and the lower bound at half of that. The
-  /// timeout thus remains a range, which keeps clients from all retrying at the same moment.
+  /// If the last server contacted has not responded to the latest attempt, the route table records it as timed out.
+  /// Both bounds of `timeout` double: the upper bound is capped at `settings.longestRetry`, and the lower bound at half
+  /// of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
   public mutating func retryTimerFired() -> [ClientEffect] {
     return hole("6.15", [])
   }
@@ -103,8 +103,8 @@ public struct Client: ServiceClient {
     effects.append(.send(request, to: asked))
   }
 
-  /// Ends the current call after too many attempts. The outcome is `.refused` if the command was never sent, and
-  /// `.unknown` otherwise.
+  /// Ends the current call after too many attempts. The outcome is `.refused` if the client has no session, because the
+  /// command was then never sent. Otherwise it is `.unknown`.
   private mutating func giveUp(into effects: inout [ClientEffect]) {
     hole("6.16")
   }
@@ -129,7 +129,8 @@ public struct Client: ServiceClient {
     begin(into: &effects)
   }
 
-  /// Handles a response that the session has expired: discards the session and ends the call as `.unknown`.
+  /// Handles a response that the session has expired: discards the session and ends the call as `.unknown`. The client
+  /// records `server` as the leader, and opens a new session for the next call.
   ///
   /// The command may have been executed before the session expired, so it must not be resent in a new session.
   private mutating func expired(by server: ServerID, into effects: inout [ClientEffect]) {

@@ -88,7 +88,8 @@ public struct Replica<Machine: StateMachine>: Hashable, Sendable {
     return hole("6.7", [])
   }
 
-  /// Replaces the sessions, the state machine and `applied` with the contents of a snapshot.
+  /// Replaces the sessions and the state machine with the contents of a snapshot, which has the format of `serialized`.
+  /// Sets `applied` to the snapshot's last index.
   ///
   /// - Throws: `Undecodable` if the snapshot is malformed, in which case the replica is left unchanged.
   public mutating func restore(_ snapshot: Snapshot) throws(Undecodable) {

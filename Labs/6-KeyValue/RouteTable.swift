@@ -29,8 +29,9 @@ public struct RouteTable: Hashable, Sendable {
   ///
   /// If a leader is known, that is the result. Otherwise the candidates are the members that have not been tried in
   /// this round or, if there are none, the known servers that have not been tried. The result is the first candidate
-  /// after `last` in ascending order, wrapping around to the lowest. Once all known servers have been tried, a new
-  /// round begins.
+  /// after `last` in ascending order, wrapping around to the lowest. If `last` is nil, the result is the lowest
+  /// candidate. If no leader is known and all known servers have been tried, a new round begins before the candidates
+  /// are chosen.
   public mutating func nextServer(after last: ServerID?) -> ServerID? {
     return hole("6.10", members.min())
   }
@@ -51,8 +52,8 @@ public struct RouteTable: Hashable, Sendable {
 
   /// Records that `server` responded "not leader", with an optional hint about who the leader is.
   ///
-  /// `server` counts as tried, and the previous leader is forgotten. The hinted server becomes the leader and a known
-  /// server, unless it has already been tried in this round.
+  /// `server` counts as tried, and the previous leader is forgotten. The hinted server becomes the presumed leader and
+  /// is added to the known servers, unless it has already been tried in this round.
   ///
   /// - Returns: Whether any known server is still untried in this round, in which case the client can retry
   ///   immediately.

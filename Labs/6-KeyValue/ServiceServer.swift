@@ -88,11 +88,14 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// Proposes a client's request as a `LogCommand` and records it as pending, unless one of these cases applies. They
   /// are checked in order:
   /// - A copy of a request that is already pending here is ignored.
-  /// - A server that is not the leader, or that has failed, redirects the client to the leader that it knows.
-  /// - A command with a validation error is `.refused`.
+  /// - A server that is not the leader, or that has failed, redirects the client to the leader that it follows, if any.
+  /// - A command with a validation error is `.refused` with that error.
   /// - If `settings.service.pendingRequests` requests are already pending, the answer is `.busy`.
   ///
-  /// The answer is also `.busy` if the wrapped server postpones the proposal.
+  /// The `LogCommand` carries `now` and this server's session limits. The request becomes pending only if the wrapped
+  /// server accepts the proposal; if it postpones the proposal, the answer is `.busy`. The proposal's effects go
+  /// through `perform`. A single-server cluster commits the entry immediately, so the request must be pending before
+  /// that call.
   ///
   /// Reads go through the log like any other command, because a leader may have been deposed without knowing it, and
   /// its state would then be stale. Duplicates of executed commands are detected when they are applied, not here.
@@ -150,7 +153,9 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// Applies committed entries to the replica, calls `observeConfigurations`, and answers the requests that are pending
   /// at the entries' indexes. Does nothing if the server has failed.
   ///
-  /// If another leader's entry was committed at a request's index, the client is redirected.
+  /// Each of those requests is removed from `pending`. If another leader's entry was committed at a request's index,
+  /// the client is redirected to `leader`. Otherwise the client gets the replica's answer, or no response if that
+  /// answer is nil.
   private mutating func apply(_ entries: [CommittedEntry], into effects: inout Effects) {
     hole("6.19")
   }
@@ -173,7 +178,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     }
   }
 
-  /// Removes all pending requests and redirects their clients, in log order, to the leader that this server knows.
+  /// Removes all pending requests and redirects their clients, in log order, to the leader that this server follows, if
+  /// any.
   ///
   /// The next leader may either commit or overwrite the entries. A redirect is correct in both cases, because it makes
   /// no claim about whether the command is executed.

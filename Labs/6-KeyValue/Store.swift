@@ -34,6 +34,8 @@ public struct Store: StateMachine {
   /// Executes a command and returns its result, as documented by `StoreCommand` and `StoreResult`.
   ///
   /// A command that would store a value longer than `StoreCommand.longestValue` changes nothing and returns `.tooLong`.
+  /// A compare-and-swap compares first, so a mismatch returns `.swapped(false)` whatever the length of the new value.
+  /// Deleting a key that has no value succeeds.
   public mutating func execute(_ command: StoreCommand) -> StoreResult {
     return hole("6.1", .notUnderstood)
   }

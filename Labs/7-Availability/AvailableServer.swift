@@ -54,7 +54,7 @@ public struct AvailableServer: LeadershipTransferring {
       term: elector.term, vote: elector.election.vote, snapshot: snapshots.latest, entries: log.entries)
   }
 
-  /// The server's current state, in the terms of Figure 2.
+  /// The server's current state, as defined in Figure 2.
   public var status: Status {
     Status(
       term: elector.term, vote: elector.election.vote, role: elector.election.role, last: log.last,
@@ -214,8 +214,9 @@ public struct AvailableServer: LeadershipTransferring {
   /// Starts a PreVote round after the election timer expires.
   ///
   /// The server becomes a follower with no known leader, and restarts the election timer so that a failed round is
-  /// retried. If its own support is already a quorum, it starts the election immediately. In a contested term
-  /// (`PreCandidacy.isContested`), it skips PreVote and starts the election directly.
+  /// retried. It sends its requests after that, because a role change ends a pre-candidacy. If its own support is
+  /// already a quorum, it starts the election immediately. In a contested term (`PreCandidacy.isContested`), it skips
+  /// PreVote and starts the election directly.
   private mutating func becomePreCandidate(into effects: inout Effects) {
     hole("7.18")
   }
@@ -313,8 +314,8 @@ public struct AvailableServer: LeadershipTransferring {
   // MARK: Following
 
   /// Handles AppendEntries as in lesson 4, with two additions. A request from the current leader makes the server
-  /// sticky, and if the logs match, the history is updated from the entries that the request may have changed. The
-  /// request may start before `log.base`.
+  /// sticky, even if the logs conflict. If the logs match, the server also updates `history` for the entries after the
+  /// request's previous position. That position may be before `log.base`.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects
   ) {
@@ -328,7 +329,7 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Handles a snapshot chunk as in lesson 4 (Figure 13), with two additions. A chunk from the current leader makes the
-  /// server sticky, and if the chunk completes a snapshot that moves the log's base, the history restarts from that
+  /// server sticky. If the chunk completes a snapshot and so moves the log's base, `history` restarts from that
   /// snapshot.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects

@@ -28,17 +28,18 @@ public struct PreCandidacy: Hashable, Sendable {
 
   /// Returns whether a server in `term`, whose log ends at `last`, grants a PreVote request.
   ///
-  /// It does if the request is for a term newer than `term`, in which it cannot have voted yet, and the sender's log is
-  /// at least as up-to-date as its own. A grant is not a promise: the server may grant several requests, and its term,
-  /// vote and timers do not change.
+  /// The server grants the request if it is for a term newer than `term` and the sender's log is at least as up-to-date
+  /// as the server's own. The server cannot have voted in a newer term yet. A grant is not a promise: the server may
+  /// grant several requests, and its term, vote and timers do not change.
   public static func grants(_ question: PreVote, in term: Term, last: LogPosition) -> Bool {
     return hole("7.1", false)
   }
 
   // MARK: The pre-candidate
 
-  /// Starts a PreVote round with a new number, and sends every other voter a request for the next term. The server
-  /// records `election` in `asked` and starts as its own only supporter. `last` is the position of its last entry.
+  /// Starts a PreVote round with a new number, and sends every other voter a request for the next term. Records
+  /// `election` in `asked`, and resets `supporters` to just this server. `last` is the position of the server's last
+  /// entry.
   public mutating func ask(
     _ election: Election, last: LogPosition, in configuration: Configuration, into effects: inout Effects
   ) {
@@ -70,7 +71,7 @@ public struct PreCandidacy: Hashable, Sendable {
   }
 
   /// Returns whether the server may skip PreVote for its next election. It may if it refused a candidate with an
-  /// outdated log in this term, and has not voted or followed a leader since.
+  /// outdated log in this term, follows no leader, and has not changed its vote or role since the refusal.
   ///
   /// Servers that do not implement PreVote ignore its requests. If a quorum needs those servers and only this server's
   /// log is up-to-date enough to win, skipping PreVote is the only way to elect a leader. The exception applies only

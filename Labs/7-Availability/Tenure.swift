@@ -22,8 +22,9 @@ public struct Tenure: Hashable, Sendable {
     uncommitted = UncommittedSize(log)
   }
 
-  /// Returns the reason to postpone `entry`, or nil if the leader can append it. A transfer in progress takes
-  /// precedence over the limit on uncommitted bytes.
+  /// Returns the reason to postpone `entry`, or nil if the leader can append it. The leader postpones every entry
+  /// during a transfer. Otherwise it postpones an entry if `uncommitted` does not admit the entry's size under the
+  /// limit in `settings`.
   public func postponement(of entry: Entry, _ settings: AvailabilitySettings) -> Postponement? {
     return hole("7.11", nil)
   }
@@ -84,8 +85,8 @@ extension Configuration {
   /// Returns the first configuration of a change that replaces the set of learners with `learners`.
   ///
   /// Learners do not count toward a quorum, so adding or removing them takes a single step. Demoting a voter to a
-  /// learner changes the voters, so the result is then a joint configuration of the current and the remaining voters
-  /// (§6).
+  /// learner changes the voters, so the result is then a joint configuration (§6). Its first group is the current
+  /// voters, and its second is the voters that remain.
   public func changingLearners(to learners: ServerSet) -> Configuration {
     return hole("7.15", self)
   }

@@ -3,8 +3,8 @@ import LeaderElection
 import Vocabulary
 
 extension Timer {
-  /// The timer of the first lease and of every other lease after it. Consecutive leases overlap, so they alternate
-  /// between two timers.
+  /// One of the two lease timers. Consecutive leases overlap, so they alternate between the two, starting with this
+  /// one.
   public static let firstLease = Timer("first lease")
   /// The timer that alternates with `firstLease`.
   public static let secondLease = Timer("second lease")
@@ -17,8 +17,9 @@ extension Timer {
 /// can answer reads without contacting any other server.
 ///
 /// The lease starts *before the heartbeats are sent*. Each follower's timeout starts when it receives the heartbeat,
-/// and the leader only knows that this happens after sending. A late reply therefore does not extend the lease. To
-/// allow for clock drift, the lease is `settings.reads.clockDrift` percent shorter than the followers' timeout.
+/// and the leader cannot know when that is, only that it is after the heartbeat was sent. A late reply therefore does
+/// not extend the lease. To allow for clock drift, the lease is `settings.reads.clockDrift` percent shorter than the
+/// followers' timeout.
 public struct LeaderLease: Hashable, Sendable {
   /// A lease whose timer has not expired yet.
   private struct Lease: Hashable, Sendable {
@@ -41,7 +42,8 @@ public struct LeaderLease: Hashable, Sendable {
   /// Starts a lease and arms its timer for `duration`. Does nothing after `revoke()`.
   ///
   /// Call this just before sending a round of heartbeats; `first` is the request number of the first of them. The new
-  /// lease uses whichever of the two timers the latest lease does not use, and replaces any older lease on that timer.
+  /// lease uses `.secondLease` if the latest unexpired lease uses `.firstLease`, and `.firstLease` otherwise. It
+  /// replaces any older lease on the same timer.
   public mutating func begin(with first: RequestNumber, into effects: inout Effects) {
     hole("8.6")
   }
@@ -52,7 +54,8 @@ public struct LeaderLease: Hashable, Sendable {
     hole("8.8")
   }
 
-  /// Returns whether the leader and the followers that acknowledged any single unexpired lease form a quorum.
+  /// Returns whether a quorum, counting the leader itself, has acknowledged an unexpired lease. Acknowledgments of
+  /// different leases cannot be combined.
   ///
   /// A leader that is no longer a voter has no lease. Its removal may have left a single voter, which is a quorum by
   /// itself and becomes leader immediately after a restart, regardless of leader stickiness.

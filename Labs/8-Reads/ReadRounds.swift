@@ -47,8 +47,8 @@ public struct ReadRounds: Hashable, Sendable {
     return hole("8.2", false)
   }
 
-  /// Sends ConfirmLeadership to every other voter that has not replied in the current round. Does nothing if no round
-  /// is in progress.
+  /// Sends ConfirmLeadership, with the leader's term and the current round number, to every other voter that is not yet
+  /// a supporter. Does nothing if no round is in progress.
   public func ask(_ configuration: Configuration, into effects: inout Effects) {
     hole("8.3")
   }

@@ -30,9 +30,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Starts a server.
   ///
-  /// If the term on disk is not zero, the server ignores candidates until the `.stickiness` timer expires, after the
-  /// minimum election timeout. It may have acknowledged a heartbeat just before it crashed, and the leader's lease may
-  /// depend on that acknowledgment.
+  /// If the term on disk is not zero, the server sets `mayHavePromised` and arms the `.stickiness` timer for the
+  /// minimum election timeout. It ignores candidates until that timer expires, because it may have acknowledged a
+  /// heartbeat just before it crashed, and the leader's lease may depend on that acknowledgment.
   ///
   /// - Throws: `BootFailure` if the disk or the state machine's snapshot cannot be read.
   public static func boot(
@@ -155,7 +155,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Handles a client's read. The first case that applies decides:
   /// - A stale read is answered immediately.
-  /// - If `settings.service.pendingRequests` reads are already waiting here, the answer is `.busy`.
+  /// - If `settings.service.pendingRequests` reads are already waiting here, counting both forwarded and unconfirmed
+  ///   reads, the answer is `.busy`.
   /// - The leader passes the read to `confirm`.
   /// - A server that knows no leader redirects the client.
   /// - Any other server adds the read to `forwarded` and sends ReadIndex to the leader. If no other read was waiting,
@@ -211,16 +212,16 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     hole("8.16")
   }
 
-  /// Completes the reads that a quorum has confirmed, then starts a round for the waiting reads and sends its requests.
-  /// Does nothing until the leader knows what is committed.
+  /// Completes the reads that a quorum has confirmed. Then, if reads are waiting and no round is in progress, starts a
+  /// round and sends its requests. Does nothing until the leader knows what is committed.
   ///
   /// A leader that is a quorum by itself will receive no replies, so it completes the new round in the same call.
   private mutating func advanceRounds(into effects: inout Effects) {
     hole("8.17")
   }
 
-  /// Finishes a confirmed read: answers the client if it is this server's own, and otherwise sends the read index to
-  /// the server that forwarded the read.
+  /// Finishes a confirmed read. If the client sent the read to this server, the server answers it. Otherwise it sends
+  /// the read index to the server that forwarded the read.
   private func complete(_ read: PendingRead, into effects: inout Effects) {
     guard read.server != id else { return answer(read, into: &effects) }
     let reply = ReadIndex.Reply(term: service.status.term, read: read.id, index: commitIndex)
