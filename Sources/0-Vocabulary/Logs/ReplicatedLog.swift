@@ -7,7 +7,7 @@ public protocol ReplicatedLog: RaftServer {
   /// index, the command was lost.
   mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect])
 
-  /// Converts the commands and the snapshot from a journal in format 1 to the encoding that this server uses.
+  /// Converts the commands and the snapshot in a format 1 journal to this server's encoding.
   ///
   /// `Durable` calls this method before it rewrites such a journal. All servers must convert a given entry to the same
   /// bytes.

@@ -10,7 +10,7 @@ public struct MembershipSettings: Hashable, Sendable {
 
   /// The algorithm that the leader uses.
   public var method: Method
-  /// The maximum number of rounds that a new server gets to catch up with the leader's log (thesis §4.2.1).
+  /// The maximum number of catch-up rounds for a new server (thesis §4.2.1).
   public var rounds: Int
   /// A timeout, in heartbeats. The leader aborts a change if a new server makes no progress for this long. After a
   /// change commits, the leader also keeps replicating to the removed servers for this long.

@@ -1,5 +1,5 @@
-/// A leader's request that a voter confirm it knows of no higher term (thesis §6.4; lesson 8). etcd uses MsgHeartbeat
-/// for this purpose.
+/// A leader's request to a voter for confirmation that the leader's term is still current (thesis §6.4; lesson 8). etcd
+/// uses MsgHeartbeat for this purpose.
 ///
 /// The message carries no log information and restarts no timer.
 public struct ConfirmLeadership: Hashable, Sendable {

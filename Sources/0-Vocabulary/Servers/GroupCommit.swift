@@ -16,10 +16,11 @@ public struct GroupCommit: Hashable, Sendable {
   private var write: Write?
   /// The effects that follow the shared write and its sync.
   private var others: [Effect] = []
-  /// Whether further events can join the shared write. False once an event has a disk effect that cannot be merged.
+  /// Whether later events' writes can be merged into the shared write. False once an event has a disk effect that
+  /// cannot be merged.
   private var isOpen = true
 
-  /// Creates an empty group.
+  /// Creates a `GroupCommit` with no effects.
   public init() {}
 
   /// Whether there is nothing to perform.

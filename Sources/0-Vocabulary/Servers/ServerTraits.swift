@@ -1,4 +1,4 @@
-/// The optional features that later lessons add to the contract between a server and its host.
+/// Optional features of the contract between a server and its host, introduced by later lessons.
 ///
 /// Each requirement has a default implementation for servers without the feature. A lesson implements only the features
 /// that it adds, and a host can run any server without knowing its lesson.

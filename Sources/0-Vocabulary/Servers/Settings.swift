@@ -1,5 +1,5 @@
-/// The timeouts and limits that the servers of a cluster start with. Each section is used by the lesson that introduces
-/// it and by later lessons.
+/// The timeouts and limits for the servers of a cluster. Each section is used by the lesson that introduces it and by
+/// later lessons.
 public struct Settings: Hashable, Sendable {
   /// Election and heartbeat timing (lesson 1 and later).
   public var election: ElectionSettings

@@ -1,6 +1,6 @@
 /// Settings for the service and its clients (§8; thesis, chapter 6).
 public struct ServiceSettings: Hashable, Sendable {
-  /// The session limits that this server, as leader, writes into each entry that opens a session.
+  /// The session limits. When this server is the leader, it writes them into each entry that opens a session.
   public var sessions: SessionLimits
   /// The maximum number of pending requests per server.
   public var pendingRequests: Int

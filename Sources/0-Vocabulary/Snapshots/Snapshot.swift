@@ -1,6 +1,6 @@
 /// The state of a state machine after it applied a committed entry. It replaces the log through that entry (§7).
 public struct Snapshot: Hashable, Sendable {
-  /// The last entry and the configuration that the snapshot includes.
+  /// The position of the snapshot's last entry, and the configuration as of that entry.
   public let metadata: SnapshotMetadata
   /// The serialized state. Its format is opaque to Raft.
   public let data: [UInt8]

@@ -1,6 +1,6 @@
 /// The contents of a server's disk at startup: everything that survived the last crash.
 public struct DiskImage: Hashable, Sendable {
-  /// The state that the host saved on behalf of a server that does not write to disk itself (lessons 1 and 2).
+  /// The state saved by the host, if the server does not write to disk itself (lessons 1 and 2).
   public var kept: PersistentState
   /// The files that the server wrote, keyed by name (lesson 3 and later).
   public var files: [String: [UInt8]]

@@ -9,9 +9,9 @@ import Vocabulary
 /// remain, possibly padded with zeros to the full length.
 ///
 /// An event that changes `server.persistent` must produce exactly one write, containing only the changes, and one sync.
-/// Both must precede every message that the event sends and every entry that it applies. Other events must not write or
-/// sync. The exception is a new snapshot (from lesson 4 on): you may then write a new file, sync it, and rename it over
-/// the old one.
+/// Both must precede all of the event's `.send` and `.apply` effects. Other events must not write or sync. The
+/// exception is a new snapshot (from lesson 4 on): you may then write a new file, sync it, and rename it over the old
+/// one.
 ///
 /// `Durable+Forwarding.swift` in the lab's folder forwards the requirements of later lessons. It is already complete.
 public struct Durable<Server: ReplicatedLog>: ReplicatedLog {

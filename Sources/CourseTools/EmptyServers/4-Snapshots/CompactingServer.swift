@@ -31,8 +31,8 @@ public struct CompactingServer: CompactedLog {
   ///
   /// If the next entry for a follower has been compacted, the leader sends its snapshot in chunks of
   /// `settings.snapshots.chunkSize` bytes (at least one). It sends each chunk when the previous one is acknowledged. It
-  /// retransmits an unacknowledged chunk after two heartbeats, and then at increasing intervals. A transfer keeps the
-  /// snapshot that it started with, even if the leader takes a newer one.
+  /// retransmits an unacknowledged chunk after two heartbeats, and then at increasing intervals. A transfer continues
+  /// with its original snapshot, even if the leader takes a newer one.
   ///
   /// A follower accepts each chunk once, in order, and ignores out-of-order chunks. It discards a partial snapshot when
   /// it receives a chunk of a different snapshot, or as soon as it moves to a higher term. If its log contains the
@@ -48,9 +48,9 @@ public struct CompactingServer: CompactedLog {
 
   /// Replaces the log through `index` with a snapshot of the state machine.
   ///
-  /// The server requests a snapshot with `.takeSnapshot` when the entries committed since its last request total
-  /// `settings.snapshots.interval` bytes or the size of the latest snapshot, whichever is larger. The host may also
-  /// call this method without a request.
+  /// The server requests a snapshot with `.takeSnapshot` when the total size of the entries committed since its last
+  /// request reaches a threshold. The threshold is `settings.snapshots.interval` bytes or the size of the latest
+  /// snapshot, whichever is larger. The host may also call this method without a request.
   ///
   /// A leader postpones compaction for ten heartbeats after every InstallSnapshot reply, including the last reply of a
   /// transfer, unless its log has reached `settings.snapshots.largestLog` bytes.
