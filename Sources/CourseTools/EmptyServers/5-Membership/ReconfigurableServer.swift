@@ -60,9 +60,9 @@ public struct ReconfigurableServer: Reconfigurable {
 
   /// Handles an administrator's request to change the membership.
   ///
-  /// The leader first replicates its log to the new servers, which do not vote yet. This catch-up runs in rounds. A
-  /// round ends when the new servers have every entry that the leader had at the start of the round, and they are ready
-  /// after a round that takes less than the minimum election timeout (thesis §4.2.1).
+  /// The leader first replicates its log to the new servers, which do not vote yet. This phase proceeds in rounds. A
+  /// round ends when the new servers have every entry that the leader had at the start of the round. They have caught
+  /// up once a round takes less than the minimum election timeout (thesis §4.2.1).
   ///
   /// The leader then appends C_old,new and, once that is committed, C_new. When C_new is committed, the leader
   /// announces the outcome and steps down if it is not in C_new. It keeps replicating to removed servers for a while,

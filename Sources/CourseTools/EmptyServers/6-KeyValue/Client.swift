@@ -22,8 +22,8 @@ public struct Client: ServiceClient {
 
   /// Handles a server's response.
   ///
-  /// A response to an earlier request only updates the members. A response to the current request from a server other
-  /// than the last one contacted can also end the request, but has no other effect.
+  /// A response to an earlier request only updates the members. If a server other than the last one contacted responds
+  /// to the current request, its response can also end the request, but has no other effect.
   ///
   /// The outcome is `.unknown` if the command may have been executed but its result is unavailable, because the session
   /// has expired or the result was not cached. If the last server contacted redirects the client, the client tries the

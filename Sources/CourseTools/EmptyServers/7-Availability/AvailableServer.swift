@@ -54,7 +54,8 @@ public struct AvailableServer: LeadershipTransferring {
   /// A leader arms `Timer("quorum check")` for the maximum election timeout. When it expires, the leader steps down
   /// unless a quorum has replied to AppendEntries or InstallSnapshot since the timer was armed.
   ///
-  /// `Timer("transfer")` aborts a leadership transfer that takes longer than the maximum election timeout.
+  /// The leader aborts a leadership transfer that takes longer than the maximum election timeout. Use
+  /// `Timer("transfer")` to measure that time.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 
   /// Appends a command to the log and starts replicating it. Only the leader accepts commands. It postpones a command
