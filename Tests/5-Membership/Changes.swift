@@ -20,7 +20,8 @@ struct Changes {
   }
 
   @Test(
-    "Servers are added and removed one at a time, with either method", .graded("§6, thesis §4.1"), arguments: [1, 2])
+    "Servers are added and removed one at a time, with or without joint consensus", .graded("§6, thesis §4.1"),
+    arguments: [1, 2])
   func oneByOne(method: Int) {
     lab.examine(
       servers: 5, voters: [1], seeds: 3, settings: method == 1 ? Settings() : oneAtATime,
@@ -99,7 +100,7 @@ struct Changes {
     }
   }
 
-  @Test("A change goes through C_old,new to C_new and is then announced", .graded("§6, Figure 11"))
+  @Test("A change commits C_old,new and then C_new before its outcome is announced", .graded("§6, Figure 11"))
   func steps() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()

@@ -136,7 +136,7 @@ struct Interruptions {
           \(leader) was asked to add S4 and can reach it. Expected its current configuration to include S4, but it is \
           \(cluster.configuration(leader)).
           """,
-          advice: "Check that S4 catches up and that the new configuration takes effect when it is appended.")
+          advice: "Check that S4 catches up, and that a configuration takes effect as soon as it is appended.")
         try cluster.awaitLeader(of: others)
         try cluster.commit(command("instead"), by: others)
         cluster.reconnect()

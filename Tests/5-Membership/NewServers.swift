@@ -33,7 +33,7 @@ struct NewServers {
   }
 
   @Test(
-    "The leader appends C_old,new after a catch-up, and aborts if it is too slow",
+    "The leader appends C_old,new once a new server catches up, and aborts if the server is too slow",
     .graded("§6, Figure 11"))
   func caughtUp() {
     lead { cluster in
@@ -141,7 +141,7 @@ struct NewServers {
   }
 
   @Test(
-    "The cluster stays available during a long catch-up, even with one voter down",
+    "The cluster stays available while a new server catches up slowly, even with one voter down",
     .graded("Thesis §4.2.1"))
   func availability() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 20), window: 1))
@@ -197,7 +197,7 @@ struct NewServers {
     }
   }
 
-  @Test("Replication starts over for a server that is removed and added again", .graded("Thesis §4.2.1"))
+  @Test("Replication restarts from scratch for a server that is removed and added again", .graded("Thesis §4.2.1"))
   func addedAgain() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .committedConfiguration) { cluster in
@@ -232,7 +232,7 @@ struct NewServers {
           S3 is being added again, so its state is unknown to S1. Expected any snapshot transfer to start at offset 0, \
           but S1 sent "\(chunk)".
           """,
-          advice: "Discard the replication progress of a server that is added again. It may have lost its disk.")
+          advice: "When a server is added again, reset its replication progress. It may have lost its disk.")
       }
     }
   }
@@ -269,8 +269,9 @@ struct NewServers {
       try require(
         isMade, .changesComplete,
         """
-        S4 needs a snapshot of 50 chunks, which takes longer than `patience` heartbeats. Expected S4 to be added, but \
-        it was not. The last announced outcome is "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
+        S4 needs a snapshot of 50 chunks, which takes more than `patience` heartbeats to send. Expected S4 to be \
+        added, but it was not. The last announced outcome is \
+        "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
         """,
         advice: "Check that the leader sends the snapshot and counts acknowledged bytes as catch-up progress.")
     }

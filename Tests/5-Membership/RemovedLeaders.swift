@@ -9,7 +9,7 @@ import Vocabulary
 @Suite("Removed leaders")
 struct RemovedLeaders {
   @Test(
-    "A removed leader stays the leader until its removal is committed", .graded("§6, thesis §4.2.2"),
+    "A leader that removes itself remains the leader until its removal is committed", .graded("§6, thesis §4.2.2"),
     arguments: [2, 3, 4, 5])
   func itself(servers: Int) {
     for method in [Settings(), oneAtATime] {
@@ -76,7 +76,7 @@ struct RemovedLeaders {
           try cluster.exchange(.appendEntries, from: 1, to: id)
         }
       }
-      try cluster.expect(1, inForce: voters([4, 5, 6]), "A majority of each group has C_old,new")
+      try cluster.expect(1, inForce: voters([4, 5, 6]), "Majorities of both C_old and C_new have stored C_old,new")
       let index = cluster.status(1)?.configurationIndex ?? .zero
       // S4 is the only member of C_new that receives the C_new entry.
       cluster.drop(.appendEntries, of: [2, 3, 5, 6])

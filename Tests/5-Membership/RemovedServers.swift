@@ -117,7 +117,7 @@ struct RemovedServers {
     }
   }
 
-  @Test("The leader does not contact a server whose removal has been compacted", .graded("§6, §7"))
+  @Test("The leader stops contacting a removed server once the entry that removed it is compacted", .graded("§6, §7"))
   func compacted() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
     lab.examine(servers: 5, settings: onRequest, link: inOrder, covering: .committedConfiguration, .compaction) {

@@ -21,7 +21,7 @@ struct Requests {
   }
 
   @Test(
-    "Only the leader accepts a change, and it replicates to the new server", .graded("§6"))
+    "Only the leader accepts a change and starts replicating to the new server", .graded("§6"))
   func accepted() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var leader = try server(1, voters([1]))
@@ -117,7 +117,7 @@ struct Requests {
     }
   }
 
-  @Test("A reelected leader does not resume a catch-up from its earlier term", .graded("§6"))
+  @Test("A reelected leader does not resume catching up a server from an earlier term", .graded("§6"))
   func again() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [4], link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()

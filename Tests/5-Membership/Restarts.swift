@@ -11,8 +11,8 @@ import Vocabulary
 struct Restarts {
   private let declaring =
     """
-    resetPeers must refuse voters that exclude the server itself. Otherwise it must append the configuration in a new \
-    term and start an election.
+    resetPeers must be refused if the server itself is not among the new voters. Otherwise it must append the \
+    configuration in a new term and start an election.
     """
 
   typealias DurableCluster = CheckedCluster<Submitted<Durable<ReconfigurableServer>>>
@@ -113,7 +113,7 @@ struct Restarts {
       try require(
         answer == .refused(.notMember(first)), .changesComplete,
         """
-        resetPeers was called on \(first) with voters that exclude \(first). Expected the answer \
+        resetPeers was called on \(first) with a set of voters that does not include \(first). Expected the answer \
         "\(ChangeAnswer.refused(.notMember(first)))", but got "\(answer?.description ?? "nothing")".
         """,
         advice: declaring)
@@ -148,7 +148,7 @@ struct Restarts {
   }
 
   @Test(
-    "At startup, the log's configuration overrides the snapshot's, which overrides the argument",
+    "At startup, the configuration comes from the log, then the snapshot, then the initial configuration",
     .graded("§6, §7"))
   func start() {
     lab.examine(servers: 1, absent: [1]) { _ in

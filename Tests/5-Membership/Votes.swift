@@ -9,7 +9,7 @@ import Vocabulary
 /// Tests elections and commits under joint configurations, and between servers whose configurations differ (§6).
 @Suite("Votes")
 struct Votes {
-  @Test("Winning an election under C_old,new requires a majority of each group", .graded("§6"))
+  @Test("Winning an election under C_old,new requires majorities of both C_old and C_new", .graded("§6"))
   func elections() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .election) { cluster in
       try cluster.elect(3, with: [1])
@@ -33,7 +33,8 @@ struct Votes {
     }
   }
 
-  @Test("Committing an entry under C_old,new requires a majority of each group", .graded("§6"), arguments: [1, 2])
+  @Test(
+    "Committing an entry under C_old,new requires majorities of both C_old and C_new", .graded("§6"), arguments: [1, 2])
   func commitment(side: Int) {
     lab.examine(servers: 7, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(3, with: [1])
@@ -49,10 +50,10 @@ struct Votes {
       try require(
         cluster.commitIndex(3) == before, .leaderCompleteness,
         """
-        \(cut), a majority of one group in C_old,new, is partitioned from the leader, S3. Expected S3's commit index \
-        to stay at \(before), but it advanced to \(cluster.commitIndex(3)).
+        \(cut), a majority of either C_old or C_new, is partitioned from the leader, S3. Expected S3's commit index to \
+        stay at \(before), but it advanced to \(cluster.commitIndex(3)).
         """,
-        advice: "Count the majority separately in each group of C_old,new.")
+        advice: "Under C_old,new, require separate majorities of C_old and C_new.")
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
       let target: ServerSet = [3, 4, 5, 6, 7]
@@ -116,7 +117,7 @@ struct Votes {
         its whole log, but it is \(server.status.role) with commit index \(server.status.commitIndex) and last entry \
         \(server.status.last).
         """,
-        advice: "A sole voter receives no replies, so it must win and commit while handling the timer.")
+        advice: "A sole voter receives no replies, so it must become leader and commit as soon as its timer expires.")
     }
   }
 
@@ -165,7 +166,7 @@ struct Votes {
   }
 
   @Test(
-    "A change survives partitions within and between C_old and C_new at any point", .graded("§6"),
+    "A change tolerates a partition at any point, within or between C_old and C_new", .graded("§6"),
     arguments: [1, 2, 3, 4])
   func partitions(story: Int) {
     let sides: [ServerSet] = [[1, 2], [1, 4], [1, 2, 3], [3]]

@@ -148,7 +148,7 @@ struct WipedServers {
   }
 
   @Test(
-    "The leader starts replication over when it detects that a voter lost its disk", .graded("§5.3; thesis §11.7.2"),
+    "The leader restarts replication when it detects that a voter lost its disk", .graded("§5.3; thesis §11.7.2"),
     arguments: [true, false])
   func startsOver(isCompacted: Bool) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))

@@ -159,7 +159,7 @@ struct Calls {
     return asked
   }
 
-  @Test("The client tries each server once per round, whatever the hints are", .graded("thesis §6.2"))
+  @Test("The client tries each server once per round, regardless of leader hints", .graded("thesis §6.2"))
   func rounds() {
     lab.inspect {
       var client = client()
@@ -212,13 +212,13 @@ struct Calls {
       try require(
         next == expected[0], .exponentialBackoff,
         """
-        Expected the backoff to start over for a new call, with a second timeout of \(words([expected[0]])), but got \
+        Expected the backoff to reset for a new call, with a second timeout of \(words([expected[0]])), but got \
         \(words(next.map { [$0] } ?? [])).
         """)
     }
   }
 
-  @Test("The client follows a hint immediately and avoids redirect loops", .graded("thesis §6.2"))
+  @Test("The client follows a leader hint immediately and avoids redirect loops", .graded("thesis §6.2"))
   func hints() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -265,7 +265,7 @@ struct Calls {
     }
   }
 
-  @Test("An uncertain outcome is reported as unknown, and the call is not repeated", .graded("§8"))
+  @Test("An uncertain outcome is reported as unknown, and the call is not retried", .graded("§8"))
   func unknown() {
     lab.inspect {
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
@@ -309,7 +309,7 @@ struct Calls {
     }
   }
 
-  @Test("A call whose result was not cached ends as unknown", .graded("lesson 6"))
+  @Test("A call's outcome is unknown if its result was not cached", .graded("lesson 6"))
   func resultNotKept() {
     lab.inspect {
       var (client, first) = try openCall()
@@ -421,8 +421,8 @@ struct Calls {
       try require(
         servers.sorted() == [2, 3, 4, 5, 6], .routes,
         """
-        Expected the client to try S2 to S6 after S1 timed out, but it tried \(servers). The members were {S1, S2, \
-        S3}, then {S4, S5}, and finally {S6}, and no server responds.
+        Expected the client to try S2 through S6 after S1 timed out, but it tried \(servers). The members were {S1, \
+        S2, S3}, then {S4, S5}, and finally {S6}, and no server responds.
         """)
     }
   }

@@ -65,7 +65,7 @@ struct ClientStories {
       try require(
         rate >= 60, .callsComplete,
         "Expected a client to complete at least 60 calls per second without faults, but it completed \(rate).",
-        advice: "Check whether replicating an entry, responding, or starting the next call waits for a timer.")
+        advice: "Check that you do not wait for a timer to replicate an entry, respond, or start the next call.")
     }
   }
 

@@ -78,7 +78,7 @@ struct DeposedLeaders {
   }
 
   @Test(
-    "A deposed leader answers the requests that its successor committed and fails the rest", .graded("§8"))
+    "A deposed leader answers requests committed by its successor and fails the rest", .graded("§8"))
   func committedByTheNext() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       // S2 has entries 2 and 3. A single message both commits them and tells S1 that S2 is the leader.
@@ -89,7 +89,7 @@ struct DeposedLeaders {
     }
   }
 
-  @Test("One message can depose a leader and commit other entries over its pending requests", .graded("§8"))
+  @Test("A single message can depose a leader, overwrite its pending entries and commit the new ones", .graded("§8"))
   func atOnce() {
     lab.inspect {
       // The replacement entries are from an older term. They have the same request numbers but are other requests.
@@ -103,7 +103,7 @@ struct DeposedLeaders {
   }
 
   @Test(
-    "Losing leadership fails all pending requests, even if their indexes stay uncommitted", .graded("§8")
+    "A deposed leader fails all pending requests, even if nothing is committed at their indexes", .graded("§8")
   )
   func failed() {
     lab.examine(servers: 3, seeds: 3) { cluster in

@@ -39,7 +39,7 @@ struct OtherServices {
   private typealias LockServer = ServiceServer<Lock, ReconfigurableServer>
 
   private let failing =
-    "Check that the server records a failure to decode a snapshot, and that every event handler respects it."
+    "Check that the server records a failure to decode a snapshot, and that every event handler checks for it."
   private let lab = Lab<LockServer>(lesson: 6)
   private let durableLab = Lab<Durable<LockServer>>(lesson: 6)
 
@@ -53,7 +53,7 @@ struct OtherServices {
       try require(
         owners.count == 1, .linearizability,
         """
-        Expected four clients that compete for the lock to see the same owner, but they saw \(owners.count) different \
+        Expected the four clients competing for the lock to see the same owner, but they saw \(owners.count) different \
         outcomes.
         """)
       try cluster.compactAll()
@@ -131,7 +131,7 @@ struct OtherServices {
       place.map { events(cluster)[$0...].contains(.followingEnded(former)) } == true
         && events(cluster).count { $0 == .followingEnded(former) } == 1, .notifications,
       """
-      Expected \(id)'s state machine to observe a saved snapshot and then exactly one \
+      Expected \(id)'s state machine to be notified of a saved snapshot and then of exactly one \
       \(ServerEvent.followingEnded(former)), but it observed \(events(cluster)). \(id) saved a snapshot before its \
       leader crashed.
       """)
@@ -140,7 +140,7 @@ struct OtherServices {
       throw Violation(
         .notifications,
         """
-        Expected \(id)'s state machine to observe a loaded snapshot first after the restart, but it observed \
+        Expected \(id)'s state machine to be notified first of a loaded snapshot after the restart, but it observed \
         \(events(cluster)).
         """)
     }
@@ -160,7 +160,7 @@ struct OtherServices {
         throw Violation(
           .notifications,
           """
-          Expected the state machine to observe a failure first when the snapshot is unreadable, but it observed \
+          The snapshot is unreadable. Expected the state machine's first event to be a failure, but it observed \
           \(server.machine.events).
           """)
       }
@@ -210,7 +210,7 @@ struct OtherServices {
       try require(
         opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1), .callsComplete,
         """
-        Expected the answer session 1 for [C7] once index 1 was committed, but got \
+        Expected the answer "session 1" for [C7] once index 1 was committed, but got \
         \(words(opened.map { $0.response.answer })) for \(opened.map { $0.client }).
         """)
       _ = server.receive(Request(number: 2, .command([5], in: 1)), from: 7)
@@ -265,7 +265,7 @@ struct OtherServices {
       advice: "`holdsStateMachine` must be true. `compactsLog` and `writesToDisk` must match the wrapped server.")
   }
 
-  @Test("A request is answered whichever event commits its entry", .graded("lesson 6"))
+  @Test("A request is answered regardless of which event commits its entry", .graded("lesson 6"))
   func anyEvent() {
     lab.inspect {
       var server = try ScriptedService.leader()

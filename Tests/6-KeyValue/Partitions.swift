@@ -61,7 +61,7 @@ struct Partitions {
   }
 
   @Test(
-    "Hints that point to an unreachable leader do not stall a client", .graded("thesis §6.2"), arguments: [5, 7])
+    "Redirects to an unreachable leader do not stall a client", .graded("thesis §6.2"), arguments: [5, 7])
   func unreachableLeader(servers: Int) {
     lab.examine(servers: servers, seeds: 4, covering: .completedCall, .redirect, .partition) { cluster in
       cluster.addClients(1)

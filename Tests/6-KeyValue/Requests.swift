@@ -183,7 +183,7 @@ struct Requests {
     }
   }
 
-  @Test("Copies of a pending request produce one entry and one response", .graded("§8"))
+  @Test("Duplicates of a pending request produce one entry and one response", .graded("§8"))
   func twice() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       let leader = try cluster.awaitLeader()
@@ -210,7 +210,7 @@ struct Requests {
       try require(
         cluster.log(leader).count == length + 3, .exactlyOnce,
         """
-        Expected 3 new log entries in total, but found \(cluster.log(leader).count - length). A copy of request 4 \
+        Expected 3 new log entries in total, but found \(cluster.log(leader).count - length). A duplicate of request 4 \
         arrived while request 4 was pending and after request 3 was answered.
         """,
         advice: "Check that answering a client's earlier request leaves its later request pending.")
@@ -218,7 +218,7 @@ struct Requests {
     }
   }
 
-  @Test("A command in an unknown session is answered \"expired\" and not executed", .graded("thesis §6.3"))
+  @Test("A command in an unknown session gets an \"expired\" response and is not executed", .graded("thesis §6.3"))
   func noSession() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
@@ -230,7 +230,7 @@ struct Requests {
     }
   }
 
-  @Test("All servers use the session limits that the leader wrote to the log", .graded("thesis §6.3"))
+  @Test("All servers use the session limits recorded in the log by the leader", .graded("thesis §6.3"))
   func limitsOfTheLeader() {
     lab.examine(servers: 2, absent: [1, 2]) { _ in
       var pair = try ServerPair(
@@ -245,7 +245,7 @@ struct Requests {
           found == expected, .sessions,
           """
           Expected \(expected) usable sessions under the limits in the log, but found \(found). S1's settings allow \
-          two sessions and S2's allow seven. \(leader) is the leader and has just opened \(count).
+          two sessions and S2's allow seven. \(leader) is the leader and has just opened \(count) new sessions.
           """)
       }
       try pair.expectEqualStates()

@@ -176,7 +176,7 @@ struct Restarts {
           try require(
             size <= 20_000, .compaction,
             """
-            Expected \(id)'s log to contain at most 20,000 bytes with a snapshot due every 1,500 bytes, but it \
+            The snapshot interval is 1,500 bytes. Expected \(id)'s log to contain at most 20,000 bytes, but it \
             contains \(size).
             """,
             advice: "Check that the service passes `.takeSnapshot` on to the host, and check `stateMachineSnapshot`.")

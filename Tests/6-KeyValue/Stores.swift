@@ -163,7 +163,7 @@ struct Stores {
         let longer = try? StoreResult(result.bytes + [0])
         try require(
           longer != result, .store,
-          "Expected an extra byte after the encoding of \(result) to be noticed, but it was ignored.")
+          "Expected an extra byte after the encoding of \(result) to be detected, but it was ignored.")
       }
     }
   }

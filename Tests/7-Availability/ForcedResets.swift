@@ -10,7 +10,7 @@ import Vocabulary
 struct ForcedResets {
   private let declaring =
     """
-    resetPeers must refuse if the voters exclude the server or if it has a leader. Otherwise it must append the \
+    resetPeers must be refused if the server has a leader or is not among the new voters. Otherwise it must append the \
     configuration in a new term and start an election.
     """
 

@@ -13,7 +13,7 @@ struct HealthyClusters {
     election: ElectionSettings(timeout: .seconds(100) ... .seconds(200), heartbeatInterval: .seconds(30)))
 
   @Test(
-    "A leader lasts ten hours with 5% clock drift and 1% message loss", .graded("Thesis §9.6, §6.2"),
+    "A leader stays in place for ten hours despite 5% clock drift and 1% message loss", .graded("Thesis §9.6, §6.2"),
     arguments: [3, 5])
   func tenHours(servers: Int) {
     lab.examine(servers: servers, settings: slow, covering: .lostMessage) { cluster in

@@ -78,7 +78,7 @@ struct Learners {
         one.
         """,
         advice:
-          "Discard what S4 acknowledged before the request. Old replies do not show that S4 is still running.")
+          "Reset S4's progress when its promotion starts. Old replies do not prove that S4 is still running.")
       _ = try cluster.run(until: { $0.simulation.world.outcomes.last == .notCaughtUp([4]) }, within: .seconds(5))
       try cluster.start(4)
       try cluster.make(.add(4), at: leader, voters([1, 2, 3, 4]))
@@ -114,7 +114,7 @@ struct Learners {
       The learner S4 was removed while it was down. Expected its configuration to become {S1, S2, S3} after it \
       restarted, but it is \(cluster.status(4)?.configuration ?? Configuration.none).
       """,
-      advice: "Keep replicating to a removed learner for a while, as to any removed server.")
+      advice: "Keep replicating to a removed learner for a while, just as you do for a removed voter.")
   }
 
   @Test("Learners remain learners across crashes and snapshots", .graded("§7, thesis §4.2.1"))

@@ -86,7 +86,7 @@ struct Limits {
     }
   }
 
-  @Test("A window filled by lost messages reopens after a heartbeat", .graded("etcd-io/raft e419ba5"))
+  @Test("A replication window that is full of lost requests reopens after a heartbeat", .graded("etcd-io/raft e419ba5"))
   func reopening() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
     lab.examine(servers: 3, seeds: 5, settings: settings, covering: .lostMessage) { cluster in
@@ -122,8 +122,8 @@ struct Limits {
       try require(
         requests == 2, .flowControl,
         """
-        S3's replies to two requests were dropped, but its reply to a later heartbeat arrived. With a window of 2, \
-        expected S1 to send S3 2 requests for the next two commands, but it sent \(requests).
+        S3's replies to two requests were dropped, but its reply to a later heartbeat arrived. The replication window \
+        is 2. Expected S1 to send 2 requests to S3 for the next two commands, but it sent \(requests).
         """)
     }
   }

@@ -57,7 +57,8 @@ struct LostQuorums {
   }
 
   @Test(
-    "Under a joint configuration, the leader needs replies from both groups", .graded("§6, thesis §6.2"),
+    "Under a joint configuration, the leader needs replies from majorities of both C_old and C_new",
+    .graded("§6, thesis §6.2"),
     arguments: [1, 2])
   func joint(side: Int) {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .quorumLoss) { cluster in
@@ -71,7 +72,7 @@ struct LostQuorums {
       try expectStepDown(
         of: 3, &cluster,
         """
-        S3's configuration is joint, with the groups {S1, S2, S3} and {S3, S4, S5}, and \(cut) are partitioned from it
+        S3 has a joint configuration of {S1, S2, S3} and {S3, S4, S5}, and is partitioned from \(cut)
         """)
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
@@ -79,7 +80,7 @@ struct LostQuorums {
     }
   }
 
-  @Test("Replies from learners do not keep a leader in place", .graded("Thesis §4.2.1, §6.2"))
+  @Test("Replies from learners do not count for CheckQuorum", .graded("Thesis §4.2.1, §6.2"))
   func learners() {
     lab.examine(servers: 5, voters: [1, 2, 3], seeds: 2, covering: .quorumLoss) { cluster in
       let leader = try cluster.awaitReadiness()

@@ -42,7 +42,8 @@ struct PreVotes {
   }
 
   @Test(
-    "A server that loses only its link from the leader cannot depose the leader", .graded("sofa-jraft aab1c618"),
+    "A server cannot depose a healthy leader just because it stops receiving that leader's messages",
+    .graded("sofa-jraft aab1c618"),
     arguments: [3, 5])
   func oneLink(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .preVote, .ignoredCandidate) { cluster in
@@ -55,7 +56,7 @@ struct PreVotes {
     }
   }
 
-  @Test("If two pre-candidates succeed, only one of them is elected", .graded("etcd-io/raft 8edd37a"))
+  @Test("If two servers win their PreVote rounds, only one of them is elected", .graded("etcd-io/raft 8edd37a"))
   func twoCandidates() {
     lab.examine(servers: 3, link: inOrder, covering: .election) { cluster in
       try cluster.fire(.election, of: 1)
@@ -137,7 +138,8 @@ struct PreVotes {
     }
   }
 
-  @Test("A server still uses PreVote after following a candidate that it refused", .graded("Thesis §9.6"))
+  @Test(
+    "A server still uses PreVote after it refuses a candidate and then follows it as leader", .graded("Thesis §9.6"))
   func refusedLeader() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .noop)]
@@ -208,7 +210,7 @@ struct PreVotes {
     }
   }
 
-  @Test("An election starts only when a majority of each group grants the PreVote", .graded("§6, thesis §9.6"))
+  @Test("An election starts only when majorities of both C_old and C_new grant the PreVote", .graded("§6, thesis §9.6"))
   func quorum() {
     lab.examine(servers: 5, absent: [1, 2, 3, 4, 5]) { cluster in
       let joint = Entry(term: 1, .configuration(Configuration(groups: [[1, 2, 3], [3, 4, 5]])))
@@ -225,8 +227,8 @@ struct PreVotes {
         try require(
           cluster.term(3) == (voter == 5 ? 2 : 1), .preVote,
           """
-          S3's configuration has the groups {S1, S2, S3} and {S3, S4, S5}. S1 and S2 grant its PreVote, S4 refuses, \
-          and then S5 grants it. Expected S3 to move from term 1 to term 2 exactly at S5's reply, but after \(voter)'s \
+          S3 has a joint configuration of {S1, S2, S3} and {S3, S4, S5}. S1 and S2 grant its PreVote, S4 refuses, and \
+          then S5 grants it. Expected S3 to move from term 1 to term 2 exactly at S5's reply, but after \(voter)'s \
           reply it is in term \(cluster.term(3)).
           """)
       }
@@ -280,7 +282,7 @@ struct PreVotes {
         S1 is in term 1 and has an entry that S2 lacks. S2 is in term 5. Expected S1 to become leader within two \
         seconds, but the state is: \(cluster.summary(of: [1, 2])).
         """,
-        advice: "Reply to a refused PreVote with your own term, so that the sender can adopt it.")
+        advice: "When you refuse a PreVote, reply with your own term so that the sender can adopt it.")
     }
   }
 

@@ -27,7 +27,7 @@ struct Priorities {
   }
 
   @Test(
-    "The server with the highest priority becomes leader, also after a restart",
+    "The server with the highest priority becomes leader, even after it restarts",
     .exercise("SOFAJRaft, NuRaft"), arguments: [3, 5])
   func highest(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .timeoutNow) { cluster in

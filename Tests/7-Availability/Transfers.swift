@@ -85,7 +85,7 @@ struct Transfers {
         answer "\(answer?.description ?? "nothing")".
         """,
         advice:
-          "Choose the voter with the highest match index among those that replied in this period or the previous one.")
+          "Choose the voter with the highest match index that replied in this CheckQuorum period or the last one.")
     }
   }
 
@@ -110,7 +110,8 @@ struct Transfers {
         """)
       _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
       try cluster.expectStays(
-        target, in: term.next, .leadershipTransfer, "A transfer to \(target) started while it was 100 entries behind")
+        target, in: term.next, .leadershipTransfer,
+        "A transfer to \(target) started while \(target) was 100 entries behind")
       try cluster.run(for: .milliseconds(200))
       try cluster.awaitApplied(accepted)
     }
@@ -127,8 +128,8 @@ struct Transfers {
       try require(
         cluster.simulation.world.transferOutcomes.isEmpty, .leadershipTransfer,
         """
-        Expected the transfer to \(target), which is down, to last for the maximum election timeout, but it ended \
-        earlier.
+        Expected the transfer to \(target), which is down, to time out after the maximum election timeout, but it \
+        ended earlier.
         """
       )
       try cluster.run(for: .milliseconds(2))
@@ -202,8 +203,8 @@ struct Transfers {
       try require(
         cluster.simulation.world.transferOutcomes.last == .steppedDown(for: 1), .leadershipTransfer,
         """
-        S1 started a transfer to S3 250 ms ago, and the timeout is 300 ms. Expected no outcome since S2's earlier \
-        transfer to S1, but the last outcome is \
+        S1 started a transfer to S3 250 ms ago, and the timeout is 300 ms. Expected that transfer to still be in \
+        progress, with no outcome reported since S2's earlier transfer to S1, but the last outcome is \
         "\(cluster.simulation.world.transferOutcomes.last?.description ?? "none")".
         """)
     }

@@ -25,8 +25,8 @@ struct LeaderReading {
         try require(
           step.responses.isEmpty || servers == 1, .readIndex,
           """
-          Expected \(leader) to confirm its leadership with the other servers (\(servers) in all) before answering a \
-          read, but it answered immediately.
+          Expected \(leader) to confirm its leadership with a quorum before answering a read, but it answered \
+          immediately. The cluster has \(servers) servers.
           """)
         try cluster.expect(
           "old", as: number, at: leader, .readIndex, within: .milliseconds(30),
@@ -108,7 +108,9 @@ struct LeaderReading {
       """)
   }
 
-  @Test("A leader that does not know it was deposed returns no stale value", .graded("Thesis §6.4"), arguments: [3, 5])
+  @Test(
+    "A leader that was deposed without knowing it does not return stale values", .graded("Thesis §6.4"),
+    arguments: [3, 5])
   func deposed(servers: Int) {
     lab.examine(
       servers: servers, seeds: 6, settings: Settings(service: impatient), covering: .partition, .quorumLoss
@@ -192,7 +194,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A reply to a ConfirmLeadership from an earlier term confirms no read", .graded("§5.1, thesis §6.4"))
+  @Test("A reply to a ConfirmLeadership from an earlier term does not confirm a read", .graded("§5.1, thesis §6.4"))
   func earlierLeadership() {
     lab.examine(servers: 3, link: inOrder, covering: .partition, .readRound) { cluster in
       let leader = try cluster.begin()
@@ -249,7 +251,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("A write goes through the log, whatever consistency the client requests", .graded("§8"))
+  @Test("A write goes through the log, regardless of the requested consistency", .graded("§8"))
   func writes() {
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.begin()
@@ -265,7 +267,7 @@ struct LeaderReading {
     }
   }
 
-  @Test("The settings can send reads through the log", .graded("§8"))
+  @Test("Reads can be configured to go through the log", .graded("§8"))
   func throughLog() {
     lab.examine(servers: 3, settings: Settings(reads: ReadSettings(way: .log))) { cluster in
       let leader = try cluster.begin()
@@ -277,8 +279,8 @@ struct LeaderReading {
         cluster.status(leader)?.last.index == last.next, .readIndex,
         """
         Expected the log to end at \(last.next), but it ends at \(cluster.status(leader)?.last.index ?? .zero). When \
-        `settings.reads.way` is `.log`, a read that specifies no consistency goes through the log, and a read that \
-        specifies one does not. The test sent one of each.
+        `settings.reads.way` is `.log`, a read goes through the log unless it specifies a consistency level. The test \
+        sent one read with a consistency level and one without.
         """,
         advice: kinds)
     }

@@ -68,7 +68,7 @@ struct Leases {
   }
 
   @Test(
-    "A lease starts when the heartbeats are sent, however late the replies arrive", .graded("Thesis §6.4.1"),
+    "A lease starts when the heartbeats are sent, not when the replies arrive", .graded("Thesis §6.4.1"),
     arguments: [50, 100])
   func lateReplies(interval: Int) {
     var settings = withLeases
@@ -180,7 +180,7 @@ struct Leases {
         : cluster.reply(.matched(through: .zero), of: .zero, number: 1000)
       try cluster.hand(reply, from: follower, to: leader)
       let step = try cluster.read(as: 1, at: leader)
-      let what = isRefusal ? "a refusal of a request" : "a reply"
+      let what = isRefusal ? "a rejection of a request" : "a reply"
       try require(
         step.responses.isEmpty, .lease,
         """
@@ -191,7 +191,7 @@ struct Leases {
     }
   }
 
-  @Test("A restarted server ignores candidates at first, but a brand-new server does not", .graded("Thesis §6.4.1"))
+  @Test("A server ignores candidates right after a restart, but not after its first start", .graded("Thesis §6.4.1"))
   func promise() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2)), of: 3) }
@@ -209,8 +209,8 @@ struct Leases {
           """,
           advice:
             """
-            Only a server that has run before can have acknowledged a heartbeat. It is sticky for the minimum election \
-            timeout.
+            A restarted server may have acknowledged a heartbeat before it stopped, so it must be sticky for the \
+            minimum election timeout. A server that starts for the first time must not be sticky.
             """)
       }
     }

@@ -58,7 +58,7 @@ struct ReadingAnywhere {
         try require(
           step.receivers(of: .readIndex).isEmpty, .followerReads,
           "Expected \(follower) not to resend ReadIndex to \(leader) when no request or reply was lost, but it did.",
-          advice: "Check that the leader replies, and that reads that already have a read index are not resent.")
+          advice: "Check that the leader replies, and do not resend ReadIndex once a read has a read index.")
         cluster.dropEntries(to: follower)
       }
       try cluster.expect(
@@ -188,7 +188,7 @@ struct ReadingAnywhere {
     }
   }
 
-  @Test("A client waits only once for a server that is down", .graded("Thesis §6.2"))
+  @Test("A client times out only once on a server that is down", .graded("Thesis §6.2"))
   func down() {
     lab.examine(servers: 5, seeds: 2, covering: .crash, .completedCall) { cluster in
       let leader = try cluster.begin()

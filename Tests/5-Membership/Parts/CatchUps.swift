@@ -35,7 +35,7 @@ struct CatchUps {
     return catchUp.verdict
   }
 
-  @Test("A round ends when every new server has reached the round's goal", .graded("Thesis §4.2.1"))
+  @Test("A catch-up round ends when every new server has reached the round's goal", .graded("Thesis §4.2.1"))
   func round() {
     lab.inspect {
       let empty = CatchUp(of: [], for: [1, 2], upTo: 10, settings: Settings())
@@ -52,7 +52,7 @@ struct CatchUps {
     }
   }
 
-  @Test("A round that takes too long is followed by another", .graded("Thesis §4.2.1"))
+  @Test("Another catch-up round starts if a round takes too long", .graded("Thesis §4.2.1"))
   func rounds() {
     lab.inspect {
       var catchUp = catchUp()
@@ -64,7 +64,8 @@ struct CatchUps {
       for _ in 1...2 { catchUp.heartbeatPassed() }
       _ = reply(&catchUp, 5, 20, last: 25)
       try expect(
-        reply(&catchUp, 4, 19, last: 25), .undecided, "The second round's goal is index 20, and S4 has reached index 19"
+        reply(&catchUp, 4, 19, last: 25), .undecided,
+        "The second round's goal is index 20, and S4 has reached index 19"
       )
       try expect(reply(&catchUp, 4, 20, last: 30), .ready, "S4 and S5 completed the second round in 100 ms")
       var quick = self.catchUp()
@@ -74,7 +75,7 @@ struct CatchUps {
     }
   }
 
-  @Test("The catch-up fails if the last round also takes too long", .graded("Thesis §4.2.1"))
+  @Test("Catch-up fails if the last round also takes too long", .graded("Thesis §4.2.1"))
   func tooSlow() {
     lab.inspect {
       var catchUp = catchUp()
@@ -84,7 +85,7 @@ struct CatchUps {
         _ = reply(&catchUp, 4, end, last: end)
         try expect(
           reply(&catchUp, 5, end, last: end.advanced(by: 10)), round < 10 ? .undecided : .failed([4, 5]),
-          "Every round through round \(round) of 10 took 150 ms, exactly the minimum election timeout")
+          "Rounds 1 to \(round), out of a maximum of 10, each took 150 ms, exactly the minimum election timeout")
       }
     }
   }
@@ -114,7 +115,7 @@ struct CatchUps {
       advice: advice)
   }
 
-  @Test("A new server that does not reply fails", .graded("Thesis §4.2.1"))
+  @Test("Catch-up fails if a new server does not reply", .graded("Thesis §4.2.1"))
   func silent() {
     lab.inspect {
       try expect(
@@ -126,14 +127,15 @@ struct CatchUps {
     }
   }
 
-  @Test("A new server that replies without making progress fails", .graded("Thesis §4.2.1"))
+  @Test("Catch-up fails if a new server replies but makes no progress", .graded("Thesis §4.2.1"))
   func stuck() {
     lab.inspect {
       try expect(
         verdict(within: 60) { catchUp, heartbeat in
           catchUp.receivedReply(from: 4, matchIndex: 10, snapshotBytes: 0, last: 10)
           catchUp.receivedReply(from: 5, matchIndex: 3, snapshotBytes: 7, last: 10)
-        }, 40, [5], "S4 has reached the goal, S5 keeps reporting index 3 and snapshot offset 7, and `patience` is 20")
+        }, 40, [5],
+        "S4 has reached the goal, S5 keeps reporting index 3 and snapshot offset 7, and `patience` is 20")
     }
   }
 
@@ -152,26 +154,26 @@ struct CatchUps {
       try require(
         found == nil, .changesComplete,
         """
-        S5 has reached the goal. S4 acknowledges snapshot bytes and then entries, once every 19 heartbeats, and \
-        `patience` is 20. Expected the catch-up to continue, but got the verdict \
+        S5 has reached the goal. S4 acknowledges snapshot bytes and then entries, once every 19 heartbeats, \
+        and `patience` is 20. Expected catch-up to continue, but got the verdict \
         "\(text(found?.verdict ?? .undecided))" at heartbeat \(found?.heartbeat ?? 0).
         """,
         advice: advice)
     }
   }
 
-  @Test("A verdict is final", .graded("Thesis §4.2.1"))
+  @Test("The result does not change once catch-up has succeeded or failed", .graded("Thesis §4.2.1"))
   func final() {
     lab.inspect {
       var failed = catchUp()
       for _ in 1...20 { failed.heartbeatPassed() }
       for _ in 1...3 { for id in noted([4, 5] as [ServerID]) { _ = reply(&failed, id, 10) } }
-      try expect(failed.verdict, .failed([4, 5]), "S4 and S5 failed, and reached the goal only afterward")
+      try expect(failed.verdict, .failed([4, 5]), "S4 and S5 reached the goal only after catch-up had failed")
       var ready = catchUp()
       _ = reply(&ready, 4, 10)
       _ = reply(&ready, 5, 10)
       for _ in 1...60 { ready.heartbeatPassed() }
-      try expect(ready.verdict, .ready, "S4 and S5 were ready, and then 60 heartbeats passed")
+      try expect(ready.verdict, .ready, "S4 and S5 caught up, and then 60 heartbeats passed")
     }
   }
 }

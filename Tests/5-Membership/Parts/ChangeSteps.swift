@@ -60,7 +60,7 @@ struct ChangeSteps {
     }
   }
 
-  @Test("No step is due until the current configuration is committed", .graded("§6"))
+  @Test("A change does not advance until the current configuration is committed", .graded("§6"))
   func uncommitted() {
     lab.inspect {
       for configuration in noted([both, new]) {
@@ -77,7 +77,8 @@ struct ChangeSteps {
   }
 
   @Test(
-    "No step is due until an entry from the leader's term is committed", .graded("Thesis §4.1, erratum of 2015"))
+    "A change does not advance until an entry from the leader's term is committed",
+    .graded("Thesis §4.1, erratum of 2015"))
   func ownTerm() {
     lab.inspect {
       for configuration in noted([both, new]) {

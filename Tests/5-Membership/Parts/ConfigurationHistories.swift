@@ -52,7 +52,9 @@ struct ConfigurationHistories {
         history.update(from: log, after: kept.next)
         try expect(history.current, both, "C_old,new was appended after a truncation")
         history.update(from: log, after: .zero)
-        try expect(history.current, both, "The history was updated from the start of a log that ends with C_old,new")
+        try expect(
+          history.current, both,
+          "The configuration history was updated from the first entry of a log that ends with C_old,new")
       }
     }
   }
@@ -85,15 +87,15 @@ struct ConfigurationHistories {
           try expect(history.configuration(at: base), first, "\(story), and the test looked up that index")
           try require(
             history == ConfigurationHistory(first, shorter), .latestConfiguration,
-            "\(story). Expected the history to equal one rebuilt from the snapshot and the log, but it differs.")
+            "\(story). Expected the history to be the same as when rebuilt from the snapshot and log, but it differs.")
           history.begin(after: SnapshotMetadata(last: at(2, 9), configuration: old), Log(after: at(2, 9)))
-          try expect(history.current, old, "An installed snapshot through 2.9 replaced the log")
+          try expect(history.current, old, "Installing a snapshot that ends at 2.9 replaced the log")
           var longer = Log(after: at(2, 9))
           longer.append(Entry(term: 3, .configuration(new)))
           history.update(from: longer, after: 9)
           try expect(
             history.current, new,
-            "An installed snapshot through 2.9 replaced the log, and C_new was appended at index 10")
+            "Installing a snapshot that ends at 2.9 replaced the log, and C_new was appended at index 10")
         }
       }
     }
@@ -105,7 +107,8 @@ struct ConfigurationHistories {
       var history = ConfigurationHistory(old, log)
       history.begin(after: SnapshotMetadata(last: at(2, 4), configuration: old), Log(after: at(2, 4)))
       try expect(
-        history.current, old, "The log had C_new at index 5. An installed snapshot through 2.4 replaced the whole log")
+        history.current, old,
+        "The log had C_new at index 5. Installing a snapshot that ends at 2.4 replaced the whole log")
     }
   }
 
@@ -133,8 +136,8 @@ struct ConfigurationHistories {
       try require(
         found == [2, 3, 4], .candidacy,
         """
-        The initial configuration is {S1, S2}. The log has {S2, S3}, committed, and then \(new), uncommitted. Expected \
-        mayStartElection to be true for {S2, S3, S4}, but it is true for \(found).
+        The initial configuration is {S1, S2}. The log has the committed configuration {S2, S3}, followed by the \
+        uncommitted \(new). Expected mayStartElection to be true for {S2, S3, S4}, but it is true for \(found).
         """)
       try require(
         !ConfigurationHistory(.none, Log()).mayStartElection(1, committed: 0), .candidacy,
@@ -148,7 +151,7 @@ struct ConfigurationHistories {
     }
   }
 
-  @Test("Members of earlier configurations that have left count as removed", .graded("§6"))
+  @Test("A server counts as removed if it is in an earlier configuration but not in the current one", .graded("§6"))
   func removed() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)

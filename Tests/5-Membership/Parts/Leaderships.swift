@@ -31,7 +31,7 @@ struct Leaderships {
     leadership.refusal(of: change, ConfigurationHistory(.none, log), log).map { .refused($0) } ?? .accepted
   }
 
-  @Test("Removed servers receive the log for a while after their removal is committed", .graded("§6"))
+  @Test("The leader keeps replicating to a server for a while after its removal is committed", .graded("§6"))
   func removed() {
     lab.inspect {
       func heartbeats(_ count: Int, committed: Index, _ leadership: inout Leadership) {
@@ -144,7 +144,8 @@ struct Leaderships {
       "\(story). Expected the next step to be \"\(text(expected))\", but got \"\(text(found))\".")
   }
 
-  @Test("A change starts with a catch-up to the end of the leader's log", .graded("§6; thesis §4.2.1"))
+  @Test(
+    "At the start of a change, new servers must catch up to the end of the leader's log", .graded("§6; thesis §4.2.1"))
   func begins() {
     lab.inspect {
       let log = self.log(old, committed: 2)
@@ -155,9 +156,10 @@ struct Leaderships {
         leadership.catchUp?.learners == [4, 5] && leadership.catchUp?.target == [2, 4, 5] && leadership.isAwaited,
         .changesComplete,
         """
-        S1, the leader of \(old), started a change to {S2, S4, S5}. Expected isAwaited to be true and a catch-up of \
-        {S4, S5} with that target, but isAwaited is \(leadership.isAwaited) and the catch-up is of \
-        \(leadership.catchUp?.learners ?? []) with target \(leadership.catchUp?.target ?? []).
+        S1, the leader of \(old), started a change to {S2, S4, S5}. Expected `isAwaited` to be true and `catchUp` to \
+        have the learners {S4, S5} and the target {S2, S4, S5}, but `isAwaited` is \(leadership.isAwaited) and \
+        `catchUp` has the learners \(leadership.catchUp?.learners ?? []) and the target \
+        \(leadership.catchUp?.target ?? []).
         """)
       for (end, expected) in noted([(2, .undecided), (3, .ready)] as [(Index, CatchUp.Verdict)]) {
         var catchUp = leadership.catchUp
@@ -175,7 +177,7 @@ struct Leaderships {
     }
   }
 
-  @Test("The leader discards its progress for a server that is added again", .graded("Thesis §11.7.2"))
+  @Test("The leader resets a server's replication progress when the server is added again", .graded("Thesis §11.7.2"))
   func addedAgain() {
     lab.inspect {
       let former = Configuration(voters: [1, 2, 3, 4])
@@ -238,7 +240,7 @@ struct Leaderships {
     }
   }
 
-  @Test("A new server's reply advances the catch-up", .graded("Thesis §4.2.1"))
+  @Test("The leader tracks catch-up progress from a new server's replies", .graded("Thesis §4.2.1"))
   func progress() {
     lab.inspect {
       let (ready, log) = catchUp()
@@ -252,7 +254,7 @@ struct Leaderships {
     }
   }
 
-  @Test("The leader announces a failed catch-up", .graded("Thesis §4.2.1"))
+  @Test("The leader announces the failure if a new server does not catch up", .graded("Thesis §4.2.1"))
   func notCaughtUp() {
     lab.inspect {
       var (leadership, log) = catchUp(fails: true)
@@ -307,7 +309,7 @@ struct Leaderships {
       advice: "Include the other members, the servers that are catching up and, for a while, the removed servers.")
   }
 
-  @Test("Members and new servers receive the log", .graded("§6; thesis §4.2.1"))
+  @Test("The leader replicates to both current members and new servers", .graded("§6; thesis §4.2.1"))
   func recipients() {
     lab.inspect {
       let log = self.log(old, committed: 3)

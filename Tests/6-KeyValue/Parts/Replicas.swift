@@ -45,7 +45,7 @@ struct Replicas {
     return (value == nil) != (wanted == nil)
   }
 
-  @Test("A command that is in the log twice is executed once and answered twice", .graded("thesis §6.3"))
+  @Test("A command that appears twice in the log is executed once and answered twice", .graded("thesis §6.3"))
   func duplicates() {
     lab.inspect {
       for isTogether in noted([true, false]) {
@@ -108,7 +108,7 @@ struct Replicas {
       try require(
         replica.sessions.limits == Self.limits, .sessions,
         """
-        Expected the limits from the entry that opened the session, \(Self.limits), but found \
+        Expected the session limits to be \(Self.limits), from the entry that opened the session, but found \
         \(replica.sessions.limits).
         """)
       let answers = replica.apply([
@@ -118,7 +118,7 @@ struct Replicas {
       try require(
         replica.sessions.limits == later, .sessions,
         """
-        Expected the limits from the latest entry that opened a session, \(later), but found \
+        Expected the session limits to be \(later), from the latest entry that opened a session, but found \
         \(replica.sessions.limits).
         """)
       try expect(answers, .resultNotKept, at: 3, .sessions)
@@ -126,7 +126,7 @@ struct Replicas {
     }
   }
 
-  @Test("Cached results take bounded space, however many clients there are", .graded("lesson 6"))
+  @Test("The space used by cached results is bounded, regardless of the number of clients", .graded("lesson 6"))
   func keptBytes() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -148,7 +148,7 @@ struct Replicas {
     }
   }
 
-  @Test("An entry that the service did not write has no effect", .graded("lesson 6"))
+  @Test("An entry that is not a valid service entry has no effect", .graded("lesson 6"))
   func foreignBytes() {
     lab.inspect {
       var replica = Replica<Store>()
@@ -157,8 +157,8 @@ struct Replicas {
       let time = eight(1), number = eight(3), lifetime = eight(5)
       let foreign: [(bytes: [UInt8], story: String)] = [
         ([], "no bytes"), (time + number, "no kind"), (time + number + [3] + eight(1), "an unknown kind"),
-        ([UInt8](repeating: 255, count: 8) + number + [2] + eight(1), "a negative time"),
-        ([0, 0, 0, 0, 0, 0, 0, 1] + number + [2] + eight(1), "a time millions of years away"),
+        ([UInt8](repeating: 255, count: 8) + number + [2] + eight(1), "a negative timestamp"),
+        ([0, 0, 0, 0, 0, 0, 0, 1] + number + [2] + eight(1), "a timestamp millions of years in the future"),
         (time + number + [1] + lifetime + eight(4), "truncated limits"),
         (time + number + [1] + lifetime + eight(4) + eight(6) + [0], "a trailing byte"),
         (time + number + [1] + lifetime + eight(0) + eight(6), "a limit of zero sessions"),
@@ -256,7 +256,7 @@ struct Replicas {
       try require(
         replica.machine.batches == [2], .stateMachineSafety,
         """
-        Expected two clients' commands that were committed together to be executed as one batch of 2, but the batch \
+        Two clients' commands were committed together. Expected them to be executed as one batch of 2, but the batch \
         sizes are \(replica.machine.batches).
         """,
         advice: "Pass consecutive new commands to the state machine in a single call where possible.")

@@ -16,11 +16,12 @@ struct Routes {
       """)
   }
 
-  @Test("The next server is the leader if one is known, and otherwise the next in order", .graded("thesis §6.2"))
+  @Test(
+    "The route table picks the leader if it is known, and otherwise the next server in order", .graded("thesis §6.2"))
   func order() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
-      try expect(routes.nextServer(after: nil), 1, "in a new table")
+      try expect(routes.nextServer(after: nil), 1, "in a new route table")
       try expect(routes.nextServer(after: 1), 2, "after S1")
       try expect(routes.nextServer(after: 3), 1, "after S3")
       routes.foundLeader(3)
@@ -49,7 +50,7 @@ struct Routes {
     }
   }
 
-  @Test("Hints are followed, but no server is tried twice in a round", .graded("thesis §6.2"))
+  @Test("Leader hints are followed, but no server is tried twice in a round", .graded("thesis §6.2"))
   func circles() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3, 4])
@@ -78,7 +79,7 @@ struct Routes {
     }
   }
 
-  @Test("A hint can point to a previously unknown server", .graded("thesis §6.2"))
+  @Test("A leader hint can point to a previously unknown server", .graded("thesis §6.2"))
   func unknownServers() {
     lab.inspect {
       var routes = RouteTable([1])
@@ -101,7 +102,7 @@ struct Routes {
     }
   }
 
-  @Test("The members come from the latest configuration", .graded("§6"))
+  @Test("The route table uses the members from the latest configuration", .graded("§6"))
   func members() {
     lab.inspect {
       var routes = RouteTable([1])
@@ -109,8 +110,8 @@ struct Routes {
       try require(
         routes.members == [1, 2, 3], .routes,
         """
-        Expected the table to adopt the members {S1, S2, S3}, but its members are \(routes.members). Servers with no \
-        configuration entry in their logs report their initial members at index 0.
+        Expected the route table to adopt the members {S1, S2, S3}, but its members are \(routes.members). Servers \
+        with no configuration entry in their logs report their initial members at index 0.
         """)
       routes.update(members: [3, 4, 5], asOf: 10)
       routes.update(members: [1, 2, 3], asOf: 4)

@@ -19,7 +19,7 @@ struct SessionTable {
       "Expected request \(number) in session \(session) to be \(expected) \(story), but `check` returned \(found).")
   }
 
-  @Test("The log time is the latest time in any entry", .graded("thesis §6.3"))
+  @Test("The log time is the latest timestamp of any entry", .graded("thesis §6.3"))
   func time() {
     lab.inspect {
       var sessions = Sessions()
@@ -28,7 +28,7 @@ struct SessionTable {
         try require(
           sessions.time == .seconds(expected), .sessions,
           """
-          Expected the log time to be \(expected) s after an entry with the time \(time) s, but it is \
+          Expected the log time to be \(expected) s after an entry with timestamp \(time) s, but it is \
           \(sessions.time).
           """)
       }
@@ -54,7 +54,7 @@ struct SessionTable {
     }
   }
 
-  @Test("In a new session, every request number except 0 is new", .graded("thesis §6.3"))
+  @Test("A new session accepts any request number except 0", .graded("thesis §6.3"))
   func firstNumbers() {
     lab.inspect {
       var sessions = Sessions()
@@ -67,7 +67,7 @@ struct SessionTable {
     }
   }
 
-  @Test("A request number is new only once", .graded("thesis §6.3"))
+  @Test("A session accepts each request number only once", .graded("thesis §6.3"))
   func numbers() {
     lab.inspect {
       var sessions = Sessions()
@@ -112,7 +112,7 @@ struct SessionTable {
       sessions.advance(to: .seconds(3))
       try require(
         sessions.time == .seconds(15), .sessions,
-        "Expected the log time to stay at 15 s after an entry with the time 3 s, but it is \(sessions.time).")
+        "Expected the log time to stay at 15 s after an entry with timestamp 3 s, but it is \(sessions.time).")
       sessions.advance(to: .seconds(16))
       try expect(sessions, .new, 2, in: 1, "one second after the session was used", .sessions)
       try expect(sessions, .expired, 1, in: 2, "after the session was idle for longer than its lifetime", .sessions)
@@ -152,7 +152,7 @@ struct SessionTable {
     }
   }
 
-  @Test("The limits come from the latest entry that opened a session", .graded("thesis §6.3"))
+  @Test("The latest entry that opened a session determines the session limits", .graded("thesis §6.3"))
   func newLimits() {
     lab.inspect {
       var sessions = Sessions()

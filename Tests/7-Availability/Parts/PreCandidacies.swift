@@ -75,7 +75,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("A round succeeds with grants from a quorum of distinct voters", .graded("Thesis §9.6"))
+  @Test("A PreVote round succeeds when a quorum of distinct voters grants it", .graded("Thesis §9.6"))
   func quorum() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5], learners: [6])
@@ -95,14 +95,14 @@ struct PreCandidacies {
       for voter in noted([2, 3] as [ServerID]) { changing.receive(reply(), from: voter, follower) }
       try expect(
         changing, follower, in: both, succeeds: false,
-        "The voter groups are {S1, S2, S3} and {S3, S4, S5}. S2 and S3 granted S1's PreVote")
+        "C_old is {S1, S2, S3} and C_new is {S3, S4, S5}. S2 and S3 granted S1's PreVote")
       try expect(
         preCandidate(follower, in: Configuration(voters: [1])), follower, in: Configuration(voters: [1]),
         succeeds: true, "S1, the only voter, started a PreVote round")
     }
   }
 
-  @Test("A reply from an earlier round does not count", .graded("Thesis §9.6"))
+  @Test("A reply from an earlier PreVote round does not count", .graded("Thesis §9.6"))
   func number() {
     lab.inspect {
       var (candidacy, effects) = (preCandidate(follower, in: three), Effects())
@@ -113,7 +113,7 @@ struct PreCandidacies {
       candidacy.receive(reply(), from: 2, follower)
       try expect(
         candidacy, follower, in: three, succeeds: false,
-        "In its second PreVote round, S1 received a grant from the first"
+        "In its second PreVote round, S1 received a grant for the first round"
       )
       candidacy.receive(reply(number: 2), from: 2, follower)
       try expect(
@@ -123,7 +123,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("A newer term, a vote or a leader ends a pre-candidacy", .graded("Thesis §9.6"))
+  @Test("A pre-candidate gives up when it adopts a newer term, votes or follows a leader", .graded("Thesis §9.6"))
   func end() {
     lab.inspect {
       var (newer, voted, led) = (follower, follower, follower)
@@ -142,7 +142,7 @@ struct PreCandidacies {
     }
   }
 
-  @Test("A candidate with an outdated log lets a server skip PreVote once", .graded("Mixed clusters"))
+  @Test("A server skips PreVote once after refusing a candidate with an outdated log", .graded("Mixed clusters"))
   func contested() {
     lab.inspect {
       let cases: [(Term, LogPosition, Bool)] = [
@@ -157,13 +157,13 @@ struct PreCandidacies {
           S1 is in term 3 with a log that ends at 3.7. It received a RequestVote for term \(term) from a candidate \
           whose log ends at \(last). Expected isContested to be \(expected), but it is \(!expected).
           """,
-          advice: "Only a RequestVote for the current term with a less up-to-date log makes the term contested.")
+          advice: "Mark the term as contested only if the RequestVote is for the current term and its log is outdated.")
         var next = follower
         next.start(in: three)
         try require(
           !candidacy.isContested(next), .preVote,
           "Expected isContested to be false after S1 started an election in the next term, but it is true.",
-          advice: "A refused candidate makes only its own term contested.")
+          advice: "Refusing a candidate marks only that candidate's term as contested.")
         var effects = Effects()
         candidacy.ask(follower, last: at(3, 7), in: three, into: &effects)
         try require(

@@ -22,7 +22,7 @@ struct QuorumChecks {
       """)
   }
 
-  @Test("The leader and its active followers must form a majority of each group", .graded("Thesis §6.2"))
+  @Test("The leader and its active followers must form a quorum", .graded("Thesis §6.2"))
   func groups() {
     lab.inspect {
       let three = Configuration(voters: [1, 2, 3], learners: [4, 5])
@@ -40,7 +40,7 @@ struct QuorumChecks {
     }
   }
 
-  @Test("Every period starts with no active followers", .graded("Thesis §6.2"))
+  @Test("Every CheckQuorum period starts with no active followers", .graded("Thesis §6.2"))
   func periods() {
     lab.inspect {
       let three = Configuration(voters: [1, 2, 3])

@@ -42,7 +42,7 @@ struct Tenures {
     }
   }
 
-  @Test("The target is sent TimeoutNow when it replies and has the whole log", .graded("Thesis §3.10"))
+  @Test("The leader sends TimeoutNow when the transfer target replies and has the whole log", .graded("Thesis §3.10"))
   func target() {
     lab.inspect {
       var log = log(three)
@@ -70,7 +70,9 @@ struct Tenures {
     }
   }
 
-  @Test("Commands are postponed during a transfer or above the uncommitted limit", .graded("Thesis §3.10, §10.2"))
+  @Test(
+    "Commands are postponed during a transfer or if they exceed the limit on uncommitted bytes",
+    .graded("Thesis §3.10, §10.2"))
   func commands() {
     lab.inspect {
       let entry = Entry(term: 2, .command(command("12345678901234567890")))
@@ -84,8 +86,9 @@ struct Tenures {
         try require(
           found == expected, target == nil ? .flowControl : .leadershipTransfer,
           """
-          The log has two entries and is committed through index \(committed). A command of 37 bytes is proposed under \
-          a limit of 40. \(target.map { "A transfer to \($0) is in progress" } ?? "There is no transfer"). Expected \
+          The log has two entries and is committed through index \(committed). A command of 37 bytes is proposed with \
+          a limit of 40 uncommitted bytes. \
+          \(target.map { "A transfer to \($0) is in progress" } ?? "There is no transfer"). Expected \
           "\(expected.map { "postponed, \($0)" } ?? "accepted")", but got \
           "\(found.map { "postponed, \($0)" } ?? "accepted")".
           """)

@@ -20,7 +20,7 @@ struct TransferParts {
     }
   }
 
-  @Test("The target is ready when it has the leader's whole log", .graded("Thesis §3.10"))
+  @Test("The transfer target is ready when it has the leader's whole log", .graded("Thesis §3.10"))
   func readiness() {
     lab.inspect {
       for (target, expected) in noted([(2, false), (3, true), (4, true), (5, false), (6, false)]) {

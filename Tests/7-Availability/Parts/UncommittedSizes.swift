@@ -19,7 +19,8 @@ struct UncommittedSizes {
   }
 
   @Test(
-    "The count stays correct as entries are appended, committed and compacted", .graded("etcd-io/raft, uncommittedSize")
+    "The uncommitted size stays correct as entries are appended, committed and compacted",
+    .graded("etcd-io/raft, uncommittedSize")
   )
   func drift() {
     lab.inspect {
@@ -43,7 +44,7 @@ struct UncommittedSizes {
   }
 
   @Test(
-    "A command is admitted if it fits the limit or nothing is uncommitted",
+    "A command is admitted if it fits within the limit or all entries are committed",
     .graded("etcd-io/raft, MaxUncommittedEntriesSize"))
   func admission() {
     lab.inspect {
@@ -56,7 +57,7 @@ struct UncommittedSizes {
           \(isOpen ? 9 : 0) bytes are uncommitted, and the limit is 100. Expected a command of \(bytes) bytes to be \
           \(expected ? "admitted" : "postponed"), but it was \(expected ? "postponed" : "admitted").
           """,
-          advice: "Count the command's own size, but admit any command if nothing is uncommitted.")
+          advice: "Count the command's own size, but admit any command if all entries are committed.")
       }
     }
   }

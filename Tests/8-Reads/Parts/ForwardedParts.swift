@@ -32,7 +32,7 @@ struct ForwardedParts {
       }
       try require(
         reads.count == 1, .followerReads,
-        "Expected 1 read to remain after two of three were taken, but found \(reads.count).")
+        "Expected 1 read to remain after `takeReady` returned two of the three, but found \(reads.count).")
       let rest = reads.removeAll().map(\.id.number)
       try require(
         rest == [3] && reads.count == 0, .followerReads,
@@ -41,7 +41,7 @@ struct ForwardedParts {
     }
   }
 
-  @Test("ReadIndex is not resent for a read that has its read index", .graded("Thesis §6.4"))
+  @Test("ReadIndex is not resent once a read has a read index", .graded("Thesis §6.4"))
   func replies() {
     lab.inspect {
       var reads = ForwardedReads()

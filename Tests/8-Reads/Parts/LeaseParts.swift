@@ -46,7 +46,7 @@ struct LeaseParts {
     }
   }
 
-  @Test("A leader that is a quorum by itself has a lease until the timer expires", .graded("Thesis §6.4.1"))
+  @Test("A leader that is the only voter has a lease until the lease timer expires", .graded("Thesis §6.4.1"))
   func alone() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
@@ -66,7 +66,7 @@ struct LeaseParts {
   }
 
   @Test(
-    "A lease is valid from a quorum's replies until its timer expires", .graded("Thesis §6.4.1"))
+    "A lease becomes valid when a quorum replies, and stays valid until its timer expires", .graded("Thesis §6.4.1"))
   func life() {
     lab.inspect {
       for drift in noted([0, 10, 50]) {

@@ -35,7 +35,8 @@ struct Rounds {
   }
 
   @Test(
-    "Only one round runs at a time, and it covers the reads that were waiting when it began", .graded("Thesis §6.4"))
+    "Only one confirmation round runs at a time, and it covers the reads queued before it began", .graded("Thesis §6.4")
+  )
   func sharing() {
     lab.inspect {
       var rounds = ReadRounds(by: 1, in: 2)
@@ -44,7 +45,7 @@ struct Rounds {
       for number in noted([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
       try require(
         rounds.count == 2, .readIndex,
-        "Expected 2 reads after adding two, one of them twice, but found \(rounds.count).")
+        "Expected 2 reads after adding two distinct reads and one duplicate, but found \(rounds.count).")
       try require(
         rounds.begin(), .readIndex, "Expected `begin` to start a round for two waiting reads, but it did not.")
       rounds.add(read(3))
@@ -96,7 +97,7 @@ struct Rounds {
     }
   }
 
-  @Test("A round ends when a quorum has replied", .graded("Thesis §6.4"))
+  @Test("A confirmation round ends when a quorum has replied", .graded("Thesis §6.4"))
   func ends() {
     lab.inspect {
       let joint = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
@@ -138,8 +139,8 @@ struct Rounds {
       try require(
         rounds.end(in: three).isEmpty, .readIndex,
         """
-        Expected the second round to start with no supporters, but it ended immediately. S2 replied only to the first \
-        round.
+        Expected the second round to start with no acknowledgments, but it ended immediately. S2 replied only to the \
+        first round.
         """)
       let second = try round(of: rounds)
       let cases: [(ConfirmLeadership.Reply, String)] = [
@@ -154,7 +155,7 @@ struct Rounds {
     }
   }
 
-  @Test("A leader knows what is committed once its own first entry is committed", .graded("etcd #7331"))
+  @Test("A leader's commit index is up-to-date once its own first entry is committed", .graded("etcd #7331"))
   func ownEntry() {
     lab.inspect {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
