@@ -53,8 +53,8 @@ struct BadNetworks {
       try require(
         hasLeader, .liveness,
         """
-        Only the link between S1 and S3 is down. Expected S2 and one of them to agree on a leader within 5 seconds, \
-        but they did not.
+        Only the link between S1 and S3 is down. Expected S2 and either S1 or S3 to agree on a leader within 5 \
+        seconds, but they did not.
         """)
       try cluster.heal()
       try cluster.awaitLeader()

@@ -134,7 +134,7 @@ struct NewerTerms {
   }
 
   @Test(
-    "A follower ignores unrelated timers, and reads only the term of messages from later lessons",
+    "A follower ignores unrelated timers, and ignores later lessons' messages except for their term",
     .graded("§5.1"))
   func laterLessons() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in

@@ -23,7 +23,7 @@ struct Timers {
           !refused.arms(.election), .electionTimer,
           """
           S1 voted for S2 in term 1, and then \(candidate) requested a vote in term \(term). Expected S1 to refuse and \
-          leave its election timer unchanged, but it \(refused.verdict) and restarts the timer.
+          leave its election timer unchanged, but the timer restarted and S1 \(refused.verdict).
           """)
       }
     }

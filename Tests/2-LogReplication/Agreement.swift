@@ -96,7 +96,7 @@ struct Agreement {
       try require(
         cluster.commitIndex(leader) == committed, .leaderCompleteness,
         """
-        \(leader) can reach only \(minority) out of \(servers) servers. Expected its commit index to stay at \
+        \(leader) can reach only \(minority) in a cluster of \(servers) servers. Expected its commit index to stay at \
         \(committed), but it is \(cluster.commitIndex(leader)).
         """
       )
@@ -206,7 +206,7 @@ struct Agreement {
   }
 
   @Test(
-    "All servers apply the last command without waiting for another one", .graded("§5.3"), arguments: [2, 3, 5])
+    "All servers apply the last command even if no further command arrives", .graded("§5.3"), arguments: [2, 3, 5])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()

@@ -27,7 +27,7 @@ struct Pipelines {
       try require(
         sent.count == width, sent.count < width ? .replication : .cost,
         """
-        After ten proposals, expected the number of requests in flight to S2 to equal the window size, \(width), but \
+        S1 accepted ten proposals with a window size of \(width). Expected \(width) request(s) in flight to S2, but \
         got \(sent.count).
         """)
       try cluster.exchange(.appendEntries, from: 1, to: 2)

@@ -34,8 +34,7 @@ struct Repair {
       try require(
         conflicts <= 2 * terms + 1, .cost,
         """
-        Expected at most \(2 * terms + 1) conflicts, but got \(conflicts). The number of divergent terms in each log \
-        is only \(terms).
+        Each log has \(terms) divergent term(s). Expected at most \(2 * terms + 1) conflicts, but got \(conflicts).
         """,
         advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
     }

@@ -41,7 +41,7 @@ struct LongRuns {
   }
 
   @Test(
-    "Leaders crash one after another before their entries are replicated", .graded("§5.4.2, Figure 8"),
+    "The cluster survives a series of leaders that crash before replicating their entries", .graded("§5.4.2, Figure 8"),
     arguments: [5])
   func figure8(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .restart) { cluster in

@@ -93,7 +93,7 @@ struct Restarts {
     }
   }
 
-  @Test("A term survives a crash even if it has no vote and no entry", .graded("Figure 2"))
+  @Test("A term survives a crash even if the server neither voted nor stored an entry in it", .graded("Figure 2"))
   func term() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
@@ -109,7 +109,7 @@ struct Restarts {
     }
   }
 
-  @Test("Acknowledged entries survive a crash, and overwritten entries do not return", .graded("Figure 2, §5.3"))
+  @Test("Acknowledged entries survive a crash, and overwritten entries do not reappear", .graded("Figure 2, §5.3"))
   func truncation() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       try cluster.hand(cluster.append(entries([1, 1, 1, 1]), after: .origin, of: 1), from: 1, to: 2)

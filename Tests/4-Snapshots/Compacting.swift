@@ -86,7 +86,7 @@ struct Compacting {
   }
 
   @Test(
-    "A snapshot is due after the interval or the latest snapshot's size, whichever is larger", .graded("§7"),
+    "The snapshot threshold is the interval or the latest snapshot's size, whichever is larger", .graded("§7"),
     arguments: [20, 30], [0, 100, 400])
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
@@ -108,7 +108,7 @@ struct Compacting {
         The snapshot interval is 160 bytes, each snapshot has \(snapshot) bytes, and each entry has \(entry) bytes. \
         Expected a snapshot request every \(expected) entries, but the gaps between requests were \(found).
         """,
-        advice: "Check which entries are counted, the threshold in bytes, and when the count restarts.")
+        advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
   }
 
@@ -156,7 +156,7 @@ struct Compacting {
         A server restarted with 8 entries of 20 bytes each and learned that they are committed. With an interval of \
         150 bytes, expected a snapshot request through index 8, but got none.
         """,
-        advice: "Check which entries are counted, the threshold in bytes, and when the count restarts.")
+        advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
   }
 
@@ -191,9 +191,9 @@ struct Compacting {
         asked.count >= 5, .compaction,
         """
         The leader committed 60 entries with a snapshot interval of 150 bytes, and the host ignored its snapshot \
-        requests. Expected at least five requests, but got them only through the indexes \(asked).
+        requests. Expected at least five requests, but got requests only at indexes \(asked).
         """,
-        advice: "Check which entries are counted, the threshold in bytes, and when the count restarts.")
+        advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
   }
 
@@ -236,7 +236,8 @@ struct Compacting {
     }
   }
 
-  @Test("AppendEntries that starts before, at or after the base matches and removes nothing", .graded("§7; braft"))
+  @Test(
+    "AppendEntries succeeds and removes nothing whether it starts before, at or after the base", .graded("§7; braft"))
   func late() {
     follow { cluster in
       for previous in Index(0)...6 {
@@ -308,7 +309,7 @@ struct Compacting {
     }
   }
 
-  @Test("A server with a fully compacted log compares candidates with its base", .graded("§5.4.1, §7"))
+  @Test("A voter with a fully compacted log compares the candidate's log with its own base", .graded("§5.4.1, §7"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)

@@ -85,7 +85,7 @@ struct Installing {
     }
   }
 
-  @Test("A follower adopts the higher term of a chunk", .graded("§5.1"))
+  @Test("A follower adopts a higher term from a snapshot chunk", .graded("§5.1"))
   func newTerm() {
     examine { cluster, _ in
       try cluster.hand(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
@@ -254,7 +254,7 @@ struct Installing {
         servers[0] == servers[1], .installation,
         """
         S2 received two of three chunks in term 1, and then a heartbeat from the leader of term 2. Expected S2 to drop \
-        the chunks, but its state still depends on their data.
+        the chunks, but they are still part of its state.
         """,
         advice: "Drop a partial snapshot as soon as it can no longer be completed or is no longer needed.")
     }

@@ -26,8 +26,8 @@ struct Restarts {
       try require(
         cluster.applied(id) >= cluster.base(id).index, .compaction,
         """
-        \(id) restarted \(story). Expected its state machine to be at least at the base of the log, \
-        \(cluster.base(id)), but it is at index \(cluster.applied(id)).
+        \(id) restarted \(story). Expected its state machine to have reached the log's base, \(cluster.base(id)), but \
+        it is at index \(cluster.applied(id)).
         """)
     }
   }

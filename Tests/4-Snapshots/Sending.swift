@@ -170,7 +170,7 @@ struct Sending {
     }
   }
 
-  @Test("A re-elected leader does not resume transfers from its earlier term", .graded("§7"))
+  @Test("A reelected leader does not resume transfers from its earlier term", .graded("§7"))
   func forgets() {
     begin { cluster in
       try cluster.elect(2, with: [3])
@@ -181,7 +181,7 @@ struct Sending {
       for _ in 1...5 { try cluster.fire(.heartbeat, of: 1) }
       try require(
         chunks(from: 1, cluster).isEmpty, .snapshotSending,
-        "S1 was re-elected and has not heard from S3 yet. Expected it to send no chunk, but it sent one.")
+        "S1 was reelected and has not heard from S3 yet. Expected it to send no chunk, but it sent one.")
     }
   }
 
@@ -330,7 +330,7 @@ struct Sending {
     }
   }
 
-  @Test("A 64 MiB snapshot crosses a slow link without causing an election", .graded("§7"))
+  @Test("A 64 MiB snapshot is sent over a slow link without causing an election", .graded("§7"))
   func slowLink() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 18))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in

@@ -88,8 +88,8 @@ extension CheckedCluster {
     try require(
       !restarts || grants || isFromLeader || stepsDown || startsElection, .electionTimer,
       """
-      \(id) received \(name) from \(sender), which is not its leader, and granted no vote. Expected it to leave its \
-      election timer alone, but it restarted the timer.
+      \(id) received \(name) from \(sender), which is not its leader. It did not grant a vote. Expected it to leave \
+      its election timer alone, but it restarted the timer.
       """)
   }
 

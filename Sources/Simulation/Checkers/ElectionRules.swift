@@ -134,7 +134,7 @@ struct ElectionRules: Sendable {
       request.last >= before.last, .voteRule,
       """
       \(candidate)'s log ends at \(request.last), so it is less up-to-date than \(step.server)'s log, which ends at \
-      \(before.last). Expected \(step.server) to refuse its vote, but it granted it.
+      \(before.last). Expected \(step.server) to refuse, but it granted the vote.
       """)
   }
 

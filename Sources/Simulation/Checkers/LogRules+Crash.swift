@@ -12,8 +12,8 @@ extension LogRules {
     try require(
       recovered.isEmpty || unknown.contains(id), .logMatching,
       """
-      \(id) restarted with \(count(recovered.count)) after index \(change.kept) that its log did not contain before \
-      the crash.
+      \(id) recovered \(count(recovered.count)) after index \(change.kept), but that part of its log was different or \
+      absent before the crash.
       """
     )
     let found = Index(UInt64(change.kept + recovered.count))

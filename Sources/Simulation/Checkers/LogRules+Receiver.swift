@@ -75,8 +75,8 @@ extension LogRules {
         try require(
           hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .progress,
           """
-          \(id) has no entry at \(request.previous). Expected its hint to be an earlier position in its own log, but \
-          the hint, \(hint), is \(hintFault(hint, of: id)).
+          \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
+          log, but \(hint) is \(hintFault(hint, of: id)).
           """)
       case .refused:
         try require(

@@ -35,7 +35,7 @@ extension LogRules {
       """)
     try require(
       after.base == base, .compaction,
-      "\(id) has a snapshot through \(base). Expected that position to be its `base`, but its `base` is \(after.base).")
+      "\(id) has a snapshot through \(base). Expected its `base` to be that position, but it is \(after.base).")
     if case .snapshot(let index, _) = step.event { try checkCompaction(through: index, in: step) }
     guard base != step.before?.base ?? .origin, let snapshot = state.snapshot else { return }
     try require(

@@ -4,8 +4,8 @@ extension Property {
   public static let preVote = Property(
     "PreVote", "Thesis §9.6", kind: .courseChoice,
     meaning: """
-      A server starts an election only if a quorum would vote for it. A PreVote request changes neither server's \
-      term, nor the receiver's vote or timers.
+      A server starts an election only if a quorum would vote for it. A PreVote request does not change the term of \
+      either server, and does not affect the receiver's vote or timers.
       """,
     advice: """
       Which servers would vote for this server right now, and in which term? Does the PreVote request change any \
@@ -17,9 +17,9 @@ extension Property {
     "CheckQuorum", "Thesis §6.2", kind: .courseChoice,
     meaning: """
       A leader that receives no replies from a quorum for a whole period becomes a follower in the same term. Only \
-      replies from the current period count, and they must cover a majority of every voter group.
+      replies from the current period count, and a joint configuration requires majorities of both C_old and C_new.
       """,
-    advice: "Which replies count, from which servers, and since when?")
+    advice: "Which servers have replied since the current period began, and which of those replies count?")
 
   /// A leader hands over to another server.
   public static let leadershipTransfer = Property(
@@ -40,14 +40,14 @@ extension Property {
       A learner receives the log but never counts toward a majority. A membership change can promote it to a voter.
       """,
     advice: "In which configuration is the server a learner, and which servers must agree to the change?",
-    remark: "Having learners at all is a choice of this course.")
+    remark: "Raft does not require learners; this course chooses to support them.")
 
   /// A leader limits uncommitted and unacknowledged data.
   public static let flowControl = Property(
     "Flow control", "Thesis §10.2", kind: .courseChoice,
     meaning: """
-      A leader defers commands while its uncommitted entries exceed a size limit, and accepts them again as entries \
-      are committed. It also limits how much it sends to a follower before the follower replies.
+      A leader defers commands while its uncommitted entries exceed a size limit, and resumes accepting commands as \
+      entries are committed. It also limits how much it sends to a follower before the follower replies.
       """,
     advice: "When does the byte count increase, and when does it decrease? Which reply frees space in the window?")
 }

@@ -5,15 +5,15 @@ extension Property {
     "Log Matching", "§5.3, Figure 3", kind: .safety,
     meaning: """
       If two logs contain an entry with the same index and term, they are identical up to and including that entry. \
-      This holds because a leader creates at most one entry per index in its term, and a follower appends entries \
-      only after one that it shares with the leader.
+      This holds because a leader creates at most one entry per index in its term, and a follower appends entries only \
+      if the preceding entry matches the leader's.
       """,
     advice: """
       Compare the logs by index and term. Where do they first differ, and which code added or removed that entry?
       """,
     remark: """
-      This course also requires Figure 2's exact messages. etcd's heartbeats have no previous position, and its \
-      followers answer a request that starts below their commit index without storing it.
+      This course also requires messages to follow Figure 2 exactly. By contrast, etcd's heartbeats have no previous \
+      position, and its followers answer a request that starts below their commit index without storing it.
       """)
 
   /// A leader only appends to its log.
@@ -40,7 +40,8 @@ extension Property {
       server applies committed entries in order, once each.
       """,
     advice: """
-      Which entries does the server consider committed, do they match the leader's, and which has it already applied?
+      Which entries does the server consider committed, and do they match the leader's? Which entries has it already \
+      applied?
       """)
 
   /// The commit index is monotonic and within the log.
@@ -58,14 +59,14 @@ extension Property {
   public static let progress = Property(
     "matchIndex and nextIndex", "§5.3, Figure 2 (volatile state on leaders)", kind: .safety,
     meaning: """
-      A follower's log matches the leader's at least up to matchIndex. A new leader starts matchIndex at zero, and \
-      lowers it only if the follower has lost acknowledged entries. nextIndex is greater than matchIndex, and at most \
-      one past the leader's last index.
+      A follower's log matches the leader's at least up to matchIndex. A new leader initializes matchIndex to zero, \
+      and lowers it only if the follower has lost acknowledged entries. nextIndex is greater than matchIndex, and at \
+      most one past the leader's last index.
       """,
     advice: """
-      Which reply told the leader this about the follower's log? Could that reply be stale, or from an earlier term?
+      Which reply caused the leader to set this value? Could that reply be stale, or from an earlier term?
       """,
-    remark: "Only matchIndex affects safety; a wrong nextIndex costs time.")
+    remark: "Only matchIndex affects safety; a wrong nextIndex only slows replication.")
 
   /// Replies can be matched to requests.
   public static let requestNumbers = Property(
@@ -101,7 +102,8 @@ extension Property {
       machine. Which step is missing?
       """,
     remark: """
-      It concerns progress. etcd also differs in one detail: its heartbeats cap the commit index for each follower.
+      This rule is about liveness. etcd differs in one detail: it caps the commit index in a heartbeat separately for \
+      each follower.
       """)
 
   /// How servers respond to commands.

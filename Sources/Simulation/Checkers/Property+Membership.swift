@@ -5,15 +5,16 @@ extension Property {
     "The latest configuration in the log", "§6", kind: .safety,
     meaning: """
       A server uses the latest configuration in its log, whether or not it is committed. If that entry is truncated, \
-      the previous configuration applies again. If the log has none, the server uses the snapshot's, or else the one \
-      that it was started with.
+      the previous configuration applies again. If the log contains no configuration, the server uses the one in its \
+      snapshot, or its initial configuration if it has no snapshot.
       """,
     advice: """
       When does a configuration entry take effect, and when is it undone? Which configuration applies after a \
       snapshot or a restart?
       """,
     remark: """
-      This is the paper's design. etcd switches when the entry is applied, and needs further rules to stay safe.
+      This is the paper's design. etcd switches configurations when the entry is applied, and needs further rules to \
+      stay safe.
       """)
 
   /// Membership changes do not overlap.
@@ -24,14 +25,18 @@ extension Property {
       from its own term.
       """,
     advice: "Which entries does the leader know to be committed at this point, and which terms are they from?",
-    remark: "Joint consensus would be safe without the second condition; this course requires it for both methods.")
+    remark: """
+      Joint consensus is safe even before the leader commits an entry from its own term, but this course requires that \
+      for both joint consensus and single-server changes.
+      """)
 
   /// The order of configurations in a change.
   public static let succession = Property(
     "C_old, C_old,new, C_new", "§6, Figure 11", kind: .safety,
     meaning: """
-      C_old is followed by C_old,new, which needs a majority of both groups, and then by C_new, exactly once. C_new \
-      may directly follow C_old only if a single server is added or removed (thesis §4.1).
+      C_old is followed by C_old,new, which requires majorities of both the old and the new configuration. The leader \
+      then appends C_new exactly once. C_new may directly follow C_old only if a single server is added or removed \
+      (thesis §4.1).
       """,
     advice: "Which configuration is in effect, and which may follow it?")
 
@@ -39,8 +44,8 @@ extension Property {
   public static let candidacy = Property(
     "Which servers start elections", "§6, thesis §4.2.2", kind: .courseChoice,
     meaning: """
-      A server starts an election only if it is a voter in the last configuration that it knows to be committed, or \
-      in a later one in its log.
+      A server starts an election only if it is a voter in a configuration that may still be in effect: the last one \
+      known to be committed, or a later one in its log.
       """,
     advice: "Is the server still waiting to be added? If it was removed, is the removal committed?")
 
@@ -52,15 +57,16 @@ extension Property {
       It then becomes a follower in the same term.
       """,
     advice: "When does the leader step down, and which servers can be elected at that point?",
-    remark: "Not counting itself is required for safety; the time of stepping down is not.")
+    remark: "Safety requires that the leader not count itself, but does not depend on when it steps down.")
 
   /// Servers with a live leader ignore candidates.
   public static let stickiness = Property(
     "Leader stickiness", "§6, thesis §4.2.3", kind: .courseChoice,
     meaning: """
-      A leader ignores RequestVote: it neither votes nor adopts the term. So does a server that has heard from its \
-      leader within the minimum election timeout, and a server with no configuration and no entries. From lesson 7 \
-      on, this also applies to PreVote, but not to the target of a leadership transfer.
+      A leader ignores RequestVote: it neither votes nor adopts the term. Any other server ignores RequestVote if it \
+      has heard from its leader within the minimum election timeout, or if it has no configuration and no entries. \
+      From lesson 7 on, the rule also covers PreVote, but does not apply to requests from the target of a leadership \
+      transfer.
       """,
     advice: """
       When does stickiness start, and when does it end? Which messages may change the server's state in between?
@@ -71,8 +77,8 @@ extension Property {
   public static let changesComplete = Property(
     "Every membership change completes", "§6, thesis §4.2", kind: .courseChoice,
     meaning: """
-      A leader either completes a change that it has accepted, or aborts it and reports that. New servers catch up \
-      before they vote, and the cluster keeps committing commands meanwhile.
+      Once a leader accepts a change, it either completes the change or reports that the change was aborted. New \
+      servers catch up before they vote, and the cluster keeps committing commands meanwhile.
       """,
     advice: "What is the next step of the change, what is it waiting for, and what if that never happens?")
 }

@@ -11,18 +11,18 @@ extension Property {
       Does the leader know the latest commit index? Did the round start before or after the read arrived, and which \
       replies belong to that round?
       """,
-    remark: "Bypassing the log is a choice of this course.")
+    remark: "This course chooses to serve reads without going through the log.")
 
   /// A lease ends before another leader can be elected.
   public static let lease = Property(
     "Leader lease", "Thesis §6.4.1", kind: .safety,
     meaning: """
       A lease lasts for the minimum election timeout minus the allowed clock drift, measured from just before the \
-      leader sent the heartbeats that a quorum acknowledged. A leadership transfer cancels leases for the rest of the \
-      term. A server that restarts still honors its promise not to vote.
+      leader sent a round of heartbeats. The lease is valid once a quorum acknowledges that round. A leadership \
+      transfer cancels leases for the rest of the term. A server that restarts still honors its promise not to vote.
       """,
     advice: "From which moment is the lease measured, and could another server be elected before it ends?",
-    remark: "It applies only if reads use leases.")
+    remark: "This rule applies only if reads use leases.")
 
   /// Followers and learners serve reads.
   public static let followerReads = Property(
@@ -31,6 +31,6 @@ extension Property {
       A follower or learner asks the leader for a read index, waits until it has applied the log up to that index, \
       and then answers from its own state.
       """,
-    advice: "What does the server wait for before it responds? What if that never arrives, or is not needed?",
-    remark: "Serving reads at followers is a choice of this course.")
+    advice: "What does the server wait for before it responds? Could it wait forever, or wait unnecessarily?",
+    remark: "Raft does not require follower reads; this course chooses to support them.")
 }

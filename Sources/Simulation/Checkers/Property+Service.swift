@@ -22,14 +22,15 @@ extension Property {
   public static let sessions = Property(
     "Sessions", "thesis §6.3", kind: .safety,
     meaning: """
-      A log entry opens a session. The session expires based on the time recorded in the log, or when there are too \
-      many sessions, identically on every server. A command for an unknown session is refused.
+      A log entry opens a session. The session expires based on timestamps in the log, or when there are too many \
+      sessions. Every server expires the same sessions at the same point in the log. A command for an unknown session \
+      is refused.
       """,
     advice: """
-      Only log entries may determine which sessions exist, through their timestamps, limits and order. Does your code \
-      use anything else?
+      The set of sessions may depend only on the log entries: their timestamps, their limits and their order. Does \
+      your code use anything else?
       """,
-    remark: "The expiry policy is a choice of this course.")
+    remark: "The expiry policy is specific to this course.")
 
   /// A retry repeats the original request.
   public static let clientRequests = Property(
@@ -47,8 +48,8 @@ extension Property {
   public static let exponentialBackoff = Property(
     "Exponential backoff", "lesson 6", kind: .courseChoice,
     meaning: """
-      A client doubles its timeout with each attempt, up to a limit. The timeout is always a range, so that clients \
-      do not retry in lockstep.
+      A client doubles its timeout with each attempt, up to a limit. The timeout is always picked at random from a \
+      range, so that clients do not retry in lockstep.
       """,
     advice: "Check both ends of the range: after each attempt, at the limit, and at the start of the next call.")
 
@@ -65,8 +66,8 @@ extension Property {
   public static let routes = Property(
     "Clients find the leader", "§8, thesis §6.2", kind: .courseChoice,
     meaning: """
-      A client sends its requests to the leader, or else to the members of the newest configuration that it knows. A \
-      wrong leader hint delays it only temporarily.
+      A client sends its requests to the leader. If it does not know the leader, it tries the members of the newest \
+      configuration that it has seen. A wrong leader hint causes only a temporary delay.
       """,
     advice: "What does the response say about the leader and the members, and how does the client use that?")
 
@@ -86,8 +87,8 @@ extension Property {
   public static let serviceSnapshot = Property(
     "Snapshots include the sessions", "§7, §8", kind: .safety,
     meaning: """
-      A server that restores a snapshot behaves as if it had applied every entry, which includes detecting duplicate \
-      requests.
+      A server that restores a snapshot behaves as if it had applied every entry in the snapshot. In particular, it \
+      still detects duplicate requests.
       """,
     advice: "Does the snapshot contain all of the state machine's state, and all of the sessions' state?")
 

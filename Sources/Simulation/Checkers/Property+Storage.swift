@@ -20,7 +20,7 @@ extension Property {
       Notes/reference/journal-format.md defines the bytes, the valid order of records, and what counts as an \
       incomplete write.
       """,
-    remark: "The journal format is a choice of this course.")
+    remark: "The journal format is specific to this course.")
 }
 
 /// Snapshots.
@@ -37,7 +37,7 @@ extension Property {
       How far had the state machine applied the log, which entries does the snapshot replace, and how much has the \
       log grown since?
       """,
-    remark: "When to take a snapshot is a choice of this course.")
+    remark: "The policy for when to take a snapshot is specific to this course.")
 
   /// A snapshot is installed exactly as it was sent.
   public static let installation = Property(
@@ -51,15 +51,15 @@ extension Property {
       Which chunk is this, and from which snapshot? Figure 13 lists the fields of a chunk and the receiver's eight \
       steps.
       """,
-    remark: "Sending chunks is a choice of this course: etcd's raft sends a snapshot as one message.")
+    remark: "This course sends snapshots in chunks, whereas etcd's raft sends a snapshot as one message.")
 
   /// When a leader sends its snapshot.
   public static let snapshotSending = Property(
     "When a snapshot is sent", "§7", kind: .courseChoice,
     meaning: """
-      A leader sends its snapshot to a follower if and only if it has compacted the next entry that the follower \
-      needs. Heartbeats and other transfers continue meanwhile. The leader temporarily keeps the entries that follow \
-      the snapshot, and sends them afterward.
+      A leader sends its snapshot to a follower if and only if the follower's next entry has been compacted. \
+      Heartbeats and other transfers continue meanwhile. The leader temporarily keeps the entries that follow the \
+      snapshot, and sends them afterward.
       """,
     advice: """
       Compare each follower's nextIndex with the base of the leader's log. Which followers are receiving a snapshot, \

@@ -54,10 +54,10 @@ extension Property {
   public static let majority = Property(
     "Majorities", "§5.2, §6", kind: .safety,
     meaning: """
-      A decision needs more than half of the servers in each voter group, so that any two decisions have a server in \
-      common.
+      A quorum is more than half of the voters, so any two quorums overlap. A joint configuration requires majorities \
+      of both C_old and C_new.
       """,
-    advice: "Count only the members of each group. What is more than half of four?")
+    advice: "Count only voters, and count C_old and C_new separately. How many servers are a majority of four?")
 
   /// At most one leader per term.
   public static let electionSafety = Property(
@@ -84,8 +84,8 @@ extension Property {
     "Terms increase monotonically", "§5.1", kind: .safety,
     meaning: "A server's term never decreases, even across crashes.",
     advice: """
-      Check every assignment to the term. It can only become a higher term from a message, the next term in an \
-      election, or the saved term at startup.
+      Check every assignment to the term. A server may only adopt a higher term from a message, increment its term for \
+      an election, or restore its saved term at startup.
       """)
 
   /// A higher term makes any server a follower.
@@ -99,12 +99,15 @@ extension Property {
     "Older terms are refused", "§5.1, Figure 2 (Receiver implementation, 1)", kind: .safety,
     meaning: "A server refuses a request from an older term, and replies with its own term.",
     advice: "Is the request's term compared with the server's term before the request has any other effect?",
-    remark: "Replying is a choice of this course: etcd ignores a vote request from an older term.")
+    remark: "This course requires a reply, whereas etcd ignores a vote request from an older term.")
 
   /// Messages carry the sender's current term.
   public static let currentTerm = Property(
     "Messages carry the current term", "§5.1, Figure 2", kind: .safety,
-    meaning: "Every message carries its sender's term as it is after handling the event that caused the message.",
+    meaning: """
+      Every message carries its sender's current term. If an event changes the term, messages sent for that event \
+      carry the new term.
+      """,
     advice: "Is the message created before or after the server adopts a higher term?")
 
   /// The conditions for granting a vote.
@@ -129,8 +132,8 @@ extension Property {
       """,
     advice: "What was the server's role before this event, what is it now, and which events may change it?",
     remark: """
-      This course is stricter about stepping down: in etcd and raft-rs, a candidate that a majority has rejected \
-      becomes a follower in the same term.
+      This course is stricter about stepping down: in etcd and raft-rs, a candidate becomes a follower in the same \
+      term when a majority rejects it.
       """)
 
   /// A leader is elected in bounded time.
@@ -138,7 +141,7 @@ extension Property {
     "Liveness", "§5.2, §5.6", kind: .courseChoice,
     meaning: "When a majority of the servers can communicate, they elect a leader within a few election timeouts.",
     advice: "Which timer should have expired, or which vote should have been granted or counted?",
-    remark: "Any useful implementation must make progress; the time limit is this course's.")
+    remark: "Any useful implementation must make progress; the time limit is specific to this course.")
 
   /// A healthy leader is not replaced.
   public static let stability = Property(
@@ -154,7 +157,7 @@ extension Property {
       an election. Each restart picks a new random timeout.
       """,
     advice: "Check every place that arms or cancels the election timer.",
-    remark: "These are the paper's rules, and they serve liveness. etcd counts ticks instead of using timers.")
+    remark: "These rules come from the paper and are needed for liveness. etcd counts ticks instead of using timers.")
 
   /// Servers avoid unnecessary messages and writes.
   public static let cost = Property(
@@ -173,11 +176,11 @@ extension Property {
     "Determinism", "§2, Figure 1", kind: .courseChoice,
     meaning: "Given the same state and the same event, a server returns the same effects.",
     advice: "Look for clocks, random numbers, and iteration over a Set or Dictionary.",
-    remark: "Replay, search and grading depend on it.")
+    remark: "Replay, search and grading depend on determinism.")
 
   /// A test does not pass vacuously.
   public static let coverage = Property(
     "Coverage", "no vacuous pass", kind: .courseChoice,
-    meaning: "A test passes only if the events that it is meant to exercise have occurred.",
-    advice: "Which rule of this lesson should cause such an event, and what prevents it in your servers?")
+    meaning: "A test passes only if it actually exercises the events that it targets.",
+    advice: "Which rule in this lesson should cause the missing event, and what in your code prevents it?")
 }

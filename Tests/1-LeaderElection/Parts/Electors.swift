@@ -132,7 +132,7 @@ struct Electors {
     lab.inspect {
       var elector = leader()
       let effects = effects { elector.startElection(in: cluster, last: .origin, into: &$0) }
-      let story = "startElection was called on the leader of term 1"
+      let story = "`startElection` was called on the leader of term 1"
       try require(
         elector.isLeader && elector.term == 1, .stability,
         "\(story). Expected no change, but it is \(elector.election.role) in term \(elector.term).",
@@ -144,7 +144,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.1: a leader that steps down switches to the election timer", .graded("§5.1"))
+  @Test("§5.1: a leader that steps down cancels its heartbeat timer and arms its election timer", .graded("§5.1"))
   func stepsDown() {
     lab.inspect {
       var elector = leader()
@@ -250,7 +250,7 @@ struct Electors {
     }
   }
 
-  @Test("§5.2: only the vote that completes a quorum switches the timers", .graded("§5.2"))
+  @Test("§5.2: a candidate switches to the heartbeat timer only when a vote completes a quorum", .graded("§5.2"))
   func wins() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5])
@@ -285,7 +285,7 @@ struct Electors {
         try require(
           follows == isFollowed, isFollowed ? .roles : .staleTerm,
           """
-          S1 is in term 3. Expected follow to return \(isFollowed) for a leader from term \(term), but it returned \
+          S1 is in term 3. Expected `follow` to return \(isFollowed) for a leader from term \(term), but it returned \
           \(follows).
           """)
         try expect(

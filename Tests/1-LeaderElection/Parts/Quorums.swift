@@ -58,7 +58,7 @@ struct Quorums {
     ([], [], false),
   ]
 
-  @Test("§6: a quorum requires at least one voter group and a majority of each", .graded("§6"))
+  @Test("§6: a quorum is a majority of every set in `groups`, which must not be empty", .graded("§6"))
   func groups() {
     lab.inspect {
       for (groups, servers, isQuorum) in noted(Self.groupCases) {
@@ -66,7 +66,7 @@ struct Quorums {
         try require(
           configuration.hasQuorum(servers) == isQuorum, .majority,
           """
-          Expected hasQuorum(\(servers)) with voter groups \(groups) to return \(isQuorum), but it returned \
+          Expected hasQuorum(\(servers)) with `groups` set to \(groups) to return \(isQuorum), but it returned \
           \(!isQuorum).
           """)
       }

@@ -267,7 +267,9 @@ struct Rules {
       election.start(in: cluster)
       try require(
         !election.follow(4, in: 2), .staleTerm,
-        "S1 is a candidate in term 3. Expected follow to return false for a leader from term 2, but it returned true.")
+        """
+        S1 is a candidate in term 3. Expected `follow` to return false for a leader from term 2, but it returned true.
+        """)
       try require(
         election.role == .candidate(votes: [1]), .staleTerm,
         """
@@ -276,7 +278,9 @@ struct Rules {
         """)
       try require(
         election.follow(4, in: 3), .roles,
-        "S1 is a candidate in term 3. Expected follow to return true for the leader of term 3, but it returned false.")
+        """
+        S1 is a candidate in term 3. Expected `follow` to return true for the leader of term 3, but it returned false.
+        """)
       try require(
         election.role == .follower(of: 4), .roles, "Expected S1 to be a follower of S4, but it is \(election.role).")
       try require(
@@ -297,7 +301,7 @@ struct Rules {
       election.start(in: Configuration(voters: [1]))
       try require(
         !election.follow(2, in: 1), .roles,
-        "S1 is the leader of term 1. Expected follow to return false for S2 in the same term, but it returned true.")
+        "S1 is the leader of term 1. Expected `follow` to return false for S2 in the same term, but it returned true.")
       try require(
         election.isLeader, .roles,
         "Expected S1 to remain the leader after refusing to follow S2, but it is \(election.role).")

@@ -77,7 +77,7 @@ struct Commitment {
     }
   }
 
-  @Test("A match past the end of the leader's log commits nothing", .graded("§5.3"))
+  @Test("A matchIndex past the end of the leader's log commits nothing", .graded("§5.3"))
   func impossible() {
     lab.inspect {
       let beyond = commitIndex([1, 1], of: 1, matching: [7, 9])

@@ -93,7 +93,7 @@ struct Followers {
   }
 
   @Test(
-    "Figure 2, AppendEntries: a request carries the term, a number and the commit index", .graded("Figure 2"))
+    "Figure 2, AppendEntries: a request carries the term, request number and commit index", .graded("Figure 2"))
   func fields() {
     lab.inspect {
       var committed = log
@@ -233,7 +233,7 @@ struct Followers {
           leader.receive(reply, to: number)
           try expect(
             leader, match: 0, next: 6,
-            "\"\(reply)\" arrived in reply to request \(number), which predates this follower's first request"
+            "\"\(reply)\" arrived in reply to request \(number), which predates the first request to this follower"
           )
         }
       }
@@ -294,7 +294,7 @@ struct Followers {
 
   // MARK: A follower that lost its disk
 
-  @Test("The leader resets its progress for a follower that lost acknowledged entries", .graded("§5.3"))
+  @Test("The leader resets a follower's progress if the follower has lost acknowledged entries", .graded("§5.3"))
   func startsOver() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)
@@ -312,7 +312,8 @@ struct Followers {
         leader.receive(.matched(through: 5), to: number)
         leader.receive(.conflict(at: at(1, 2), hint: .origin), to: number)
         try expect(
-          leader, match: 0, next: 1, "A reply to request \(number) arrived from before the follower lost its disk")
+          leader, match: 0, next: 1,
+          "The follower replied to request \(number) before it lost its disk, and that reply arrived late")
       }
       leader.receive(.matched(through: 0), to: 3)
       try expect(leader.send(), carries: [1, 2], after: .origin, "The follower's empty log matched at the origin")

@@ -52,7 +52,7 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &again)
       try require(
         again.list.isEmpty, .cost,
-        "Expected no effects from calling replicate again after all entries were sent, but got \(again.list.count).")
+        "Expected no effects from calling `replicate` again after all entries were sent, but got \(again.list.count).")
       try require(
         log.commitIndex == 0, .leaderCompleteness,
         "Expected commit index 0 before any follower has replied, but got \(log.commitIndex).")
@@ -175,7 +175,8 @@ struct Leaderships {
       let before = replication
       for (follower, term) in noted([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
         let ignored = match(4, by: follower, to: 0, term: term, &replication, &log)
-        let story = "S1, the leader of S2 to S5 in term 2, received a reply from \(follower) with term \(term)"
+        let story =
+          "S1 is the leader of term 2, with followers S2 to S5, and received a reply from \(follower) with term \(term)"
         try require(
           replication == before, .progress,
           "\(story). Expected it to ignore the reply, but its replication state changed.")
@@ -201,7 +202,7 @@ struct Leaderships {
       try require(
         log.commitIndex == 0, .leaderCompleteness,
         """
-        S2 lost its disk, so only S1 and S3 out of five servers have the entries. Expected commit index 0, but got \
+        S2 lost its disk, so only two of five servers (S1 and S3) have the entries. Expected commit index 0, but got \
         \(log.commitIndex).
         """)
     }

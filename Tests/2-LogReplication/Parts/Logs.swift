@@ -111,8 +111,8 @@ struct Logs {
         try require(
           log.entries == entries(result), isLoss ? .durability : .logMatching,
           """
-          \(why.prefix(1).uppercased() + why.dropFirst()). Expected storing terms \(new) after index \(index) in a log \
-          with terms \(terms) to produce \(result), but got \(log.entries.map(\.term)).
+          \(why.prefix(1).uppercased() + why.dropFirst()). A log with terms \(terms) stored entries with terms \(new) \
+          after index \(index). Expected terms \(result), but got \(log.entries.map(\.term)).
           """)
       }
       var log = Log([Entry(term: 1, .command(command("x")))])
@@ -154,7 +154,7 @@ struct Logs {
           limit is \(limit.bytes). Expected a batch of length \(count) starting after index \(index), but got \
           \(batch.count == count ? "different entries" : "length \(batch.count)").
           """,
-          advice: "Take entries while both limits are respected, and always take the first entry.")
+          advice: "Always include the first entry, then add entries as long as the batch stays within both limits.")
       }
     }
   }
@@ -263,7 +263,9 @@ struct Logs {
         try require(
           received == outcome, .progress,
           "\(story). Expected the outcome \"\(outcome)\", but got \"\(received)\".",
-          advice: "A match ends at the request's last index. A conflict reports the previous position and a hint.")
+          advice: """
+            A match reports the request's last index. A conflict reports the request's previous position and a hint.
+            """)
         let applied = commitIndex > 1 ? Array(Index(2)...commitIndex) : []
         try require(
           effects.applied == applied, .stateMachineSafety,

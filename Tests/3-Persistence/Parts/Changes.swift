@@ -36,7 +36,7 @@ struct Changes {
     ([2, 2, 3, 3], [2, 2, 4, 4, 4], 5),
   ]
 
-  @Test("The match index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"))
+  @Test("The last matching index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"))
   func agreementAfterSnapshot() {
     lab.inspect {
       for (saved, now, same) in noted(Self.compactedLogs) {
@@ -50,7 +50,7 @@ struct Changes {
     }
   }
 
-  @Test("Term runs return the term at every index after appends and truncations", .graded("§5.3"))
+  @Test("`TermRuns` returns the correct term for every index after appends and truncations", .graded("§5.3"))
   func termRuns() {
     lab.inspect {
       var runs = TermRuns(of: entries([1, 1, 3, 3, 4], after: 3), after: at(1, 3))

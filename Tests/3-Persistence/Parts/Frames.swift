@@ -36,7 +36,9 @@ struct Frames {
     }
   }
 
-  @Test("Every complete frame is read, and there is no frame at the end", .graded("Notes/reference/journal-format.md"))
+  @Test(
+    "Every complete frame is read, and reading at the end of the file returns nil",
+    .graded("Notes/reference/journal-format.md"))
   func reads() {
     lab.inspect {
       let bytes = try journal(sample)
@@ -60,7 +62,7 @@ struct Frames {
     }
   }
 
-  @Test("A frame that is cut short or ends in zeros is torn", .graded("braft, etcd: torn tails"))
+  @Test("A frame that is truncated or ends in zeros counts as torn", .graded("braft, etcd: torn tails"))
   func tornFrame() {
     lab.inspect {
       let whole = try journal([.term(1, vote: 2)])

@@ -72,7 +72,7 @@ struct Replays {
     }
   }
 
-  @Test("A vote can be recorded later than its term", .graded("Figure 2, Persistent state"))
+  @Test("A vote can be recorded after its term has been saved", .graded("Figure 2, Persistent state"))
   func votes() {
     lab.inspect {
       var state = PersistentState(term: 5)

@@ -69,7 +69,7 @@ struct Rewriting {
     }
   }
 
-  @Test("A durable server rewrites its journal when the base of its log changes", .graded("§7"))
+  @Test("`Durable` rewrites the journal when the base of the log changes", .graded("§7"))
   func rewrites() {
     lab.inspect {
       var (disk, _) = try disk(holding: state(after: sample.count))

@@ -10,7 +10,7 @@ import Vocabulary
 
 extension Writes {
   @Test(
-    "No bytes of a long torn record remain after a shorter record replaces it", .graded("braft: recovery"))
+    "Replacing a long torn record with a shorter record leaves no stale bytes", .graded("braft: recovery"))
   func leftovers() {
     lab.examine(servers: 3, absent: [1, 2, 3], covering: .crash) { cluster in
       let long = Record.append([Entry(term: 3, .command(Array(repeating: 7, count: 500)))], after: 4)
@@ -87,7 +87,7 @@ extension Writes {
   ]
 
   @Test(
-    "Every kind of event is saved before its effects, and returns the inner server's result",
+    "For every kind of event, `Durable` saves changes first and returns the inner server's result",
     .graded("Figure 2"))
   func events() {
     lab.inspect {

@@ -75,7 +75,7 @@ struct IncomingSnapshots {
     }
   }
 
-  @Test("A chunk from another snapshot or leader discards the buffered bytes", .graded("Figure 13 (2)"))
+  @Test("Buffered bytes are discarded when a chunk from another snapshot or leader arrives", .graded("Figure 13 (2)"))
   func others() {
     lab.inspect {
       let original = snapshot(data)

@@ -58,7 +58,7 @@ struct OutgoingSnapshots {
       let covered = (0...9).filter { transfer.covers(RequestNumber(UInt64($0))) }
       try require(
         covered == [5, 6, 7, 8, 9], .chunkPacing,
-        "Expected a transfer that starts with request 5 to cover requests [5, 6, 7, 8, 9], but it covers \(covered)."
+        "A transfer started with request 5. Expected requests [5, 6, 7, 8, 9] to belong to it, but got \(covered)."
       )
       for (bytes, size) in noted(Self.sizes) {
         let original = snapshot(Array(data.prefix(bytes)))
@@ -69,7 +69,7 @@ struct OutgoingSnapshots {
   }
 
   @Test(
-    "The chunks contain all bytes in order, and only the last is marked as such",
+    "The chunks contain all bytes in order, and only the final chunk has `isLast` set",
     .graded("Figure 13: offset, data, done"))
   func chunks() {
     lab.inspect {
@@ -131,7 +131,8 @@ struct OutgoingSnapshots {
   }
 
   @Test(
-    "The retransmission timeout is twice the previous chunk's round trip", .graded("RFC 6298: retransmission timeouts"))
+    "The retransmission timeout is twice the previous chunk's round-trip time",
+    .graded("RFC 6298: retransmission timeouts"))
   func patience() {
     lab.inspect {
       var transfer = transfer

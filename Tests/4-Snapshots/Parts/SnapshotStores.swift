@@ -159,7 +159,7 @@ struct SnapshotStores {
     }
   }
 
-  @Test("Buffered chunks are dropped once the log is committed through their snapshot", .graded("Figure 13"))
+  @Test("Buffered chunks are dropped once the commit index reaches their snapshot's last index", .graded("Figure 13"))
   func fulfilled() {
     lab.inspect {
       var store = SnapshotStore(nil)

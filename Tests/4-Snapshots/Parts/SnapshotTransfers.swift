@@ -109,7 +109,7 @@ struct SnapshotTransfers {
     }
   }
 
-  @Test("A transfer keeps its snapshot when the leader takes a newer one", .graded("§7"))
+  @Test("A transfer continues with the same snapshot when the leader takes a newer one", .graded("§7"))
   func newer() {
     lab.inspect {
       var leader = leader([2: 3], base: 5)
@@ -123,7 +123,7 @@ struct SnapshotTransfers {
         found, ["S2: 1.5", "S3: 1.9"],
         """
         While S2 was receiving the snapshot through 1.5, the leader took a snapshot through 1.9 and added S3, which \
-        needs it
+        needs a snapshot
         """)
     }
   }
@@ -264,7 +264,7 @@ struct SnapshotTransfers {
       \(story). Expected compaction to be postponed for \(count(delay, "heartbeat")), but it was postponed for \
       \(found).
       """,
-      advice: "Check which replies postpone compaction, and where heartbeats count the delay down.")
+      advice: "Check which replies postpone compaction, and that the remaining delay is decremented on each heartbeat.")
   }
 
   @Test("A log that reaches the size limit is compacted even during a transfer", .graded("§7"))
@@ -284,7 +284,7 @@ struct SnapshotTransfers {
           S2 is receiving a snapshot, `largestLog` is 200 bytes, and the log has \(size) bytes. Expected \
           `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
           """,
-          advice: "At what log size does compaction stop waiting for followers?")
+          advice: "At what log size should the leader stop postponing compaction?")
       }
     }
   }

@@ -8,7 +8,7 @@ import Vocabulary
 /// Component tests for `SnapshotTrigger`, which decides when a snapshot is due (§7).
 @Suite("Snapshot trigger")
 struct SnapshotTriggers {
-  private let counting = "Check which entries are counted, the threshold in bytes, and when the count restarts."
+  private let counting = "Check which entries are counted, the threshold in bytes, and when the byte count is reset."
 
   /// Commits entries of `size` bytes one at a time, and returns the numbers of those that made a snapshot due.
   private func due(
@@ -41,13 +41,15 @@ struct SnapshotTriggers {
     }
   }
 
-  @Test("Bytes beyond the interval do not carry over to the next count", .graded("§7"))
+  @Test("Bytes in excess of the interval do not count toward the next snapshot", .graded("§7"))
   func excess() {
     lab.inspect {
       var (trigger, log) = (SnapshotTrigger(interval: 100, after: .zero), Log())
       try expect(
         due(&trigger, &log, entries: 12, ofSize: 33), [4, 8, 12],
-        "The interval is 100 bytes, each entry has 33 bytes, and each count must restart at zero")
+        """
+        The interval is 100 bytes, each entry has 33 bytes, and the byte count must reset to zero when a snapshot is due
+        """)
     }
   }
 
@@ -80,7 +82,7 @@ struct SnapshotTriggers {
       try require(
         !answers.contains(true), .compaction,
         """
-        The interval is 100 bytes, and 75 bytes are committed. Expected five repeated calls of `becomesDue` to return \
+        The interval is 100 bytes, and 75 bytes are committed. Expected five more calls to `becomesDue` to return \
         false, but one returned true.
         """,
         advice: counting)
@@ -98,8 +100,8 @@ struct SnapshotTriggers {
       try require(
         trigger.becomesDue(with: log, latestSize: 0), .compaction,
         """
-        The interval is 100 bytes. The trigger counted 75 bytes, a snapshot replaced the log, and 75 more bytes were \
-        committed. Expected a snapshot to be due, but `becomesDue` returned false.
+        The interval is 100 bytes. `SnapshotTrigger` counted 75 bytes, a snapshot replaced the log, and 75 more bytes \
+        were committed. Expected a snapshot to be due, but `becomesDue` returned false.
         """,
         advice: counting)
       log = Log([entry], after: at(1, 1000))
