@@ -89,8 +89,8 @@ public struct ElectingServer: RaftServer {
 
   /// Handles a heartbeat and always replies to it (Figure 2, AppendEntries RPC, step 1).
   ///
-  /// If the elector accepts the sender as the current leader, the outcome is `.matched(through: .zero)`. Otherwise it
-  /// is `.refused`. The reply carries this server's term, so a deposed leader learns of the newer term. Build the reply
+  /// If `Elector` accepts the sender as the current leader, the outcome is `.matched(through: .zero)`. Otherwise it is
+  /// `.refused`. The reply carries this server's term, so a deposed leader learns of the newer term. Build the reply
   /// with `request.reply(_:in:)`, which copies the request number.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects

@@ -14,7 +14,7 @@ public struct Elector: Hashable, Sendable {
   public private(set) var election: Election
   private let settings: ElectionSettings
 
-  /// Creates an elector with the term and vote recovered from disk.
+  /// Creates an `Elector` with the term and vote recovered from disk.
   public init(_ id: ServerID, recovering state: PersistentState, settings: ElectionSettings) {
     election = Election(id, recovering: state)
     self.settings = settings

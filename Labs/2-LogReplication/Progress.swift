@@ -9,7 +9,8 @@ import Vocabulary
 /// requests, one at a time, until it finds a position that both logs contain. Then it resumes streaming. etcd calls
 /// these modes `StateReplicate` and `StateProbe`.
 ///
-/// Heartbeats detect lost requests, because they also check the position just before `nextIndex`.
+/// The leader detects lost requests from heartbeat replies, because a heartbeat also carries the position just before
+/// `nextIndex`.
 ///
 /// Replies can be delayed, duplicated or reordered, so the leader uses request numbers to recognize stale replies. If a
 /// follower no longer has an entry that it acknowledged, it has lost its disk, and the leader resets its progress.
@@ -55,7 +56,8 @@ public struct Progress: Hashable, Sendable {
   /// Returns the next request to send, or nil if nothing can be sent yet. The caller repeats until it gets nil.
   ///
   /// In probing mode, the first call returns a heartbeat as the probe, and records that the probe was sent. Later calls
-  /// return nil until a reply changes the mode. If the probe is lost, the next regular heartbeat serves as the retry.
+  /// return nil until the mode is updated in response to a reply. If the probe is lost, the next regular heartbeat
+  /// serves as the retry.
   ///
   /// In streaming mode, the request carries a batch of entries that starts at `nextIndex` and is limited by
   /// `settings.batch`. The request's last index is recorded in `unacknowledged`, and `nextIndex` moves past its entries
@@ -105,8 +107,8 @@ public struct Progress: Hashable, Sendable {
   /// Records that the follower's log matches the leader's through `index`.
   ///
   /// Neither `matchIndex` nor `nextIndex` decreases, and `nextIndex` stays above `matchIndex`. If `matchIndex`
-  /// increases, `confirmedNumber` becomes `next`. Every request that ends at or before `matchIndex` leaves the window.
-  /// Probing ends once `nextIndex` immediately follows `matchIndex`.
+  /// increases, `confirmedNumber` becomes `next`. Requests that end at or before `matchIndex` no longer count as in
+  /// flight. Probing ends once `nextIndex` immediately follows `matchIndex`.
   private mutating func matched(through index: Index, next: RequestNumber) {
     hole("2.8")
   }
@@ -117,7 +119,8 @@ public struct Progress: Hashable, Sendable {
   ///
   /// Otherwise `nextIndex` moves back to just after the highest position that `log` could share with a log containing
   /// `hint`. The new value is clamped so that it is above `matchIndex` and no higher than the rejected index. The
-  /// leader then empties the window and enters probing mode. A new probe is due even if the leader was already probing.
+  /// leader then clears `unacknowledged` and enters probing mode. A new probe is due even if the leader was already
+  /// probing.
   private mutating func conflicted(at rejected: LogPosition, hint: LogPosition, _ log: Log) {
     hole("2.9")
   }

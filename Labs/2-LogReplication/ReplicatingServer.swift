@@ -80,8 +80,8 @@ public struct ReplicatingServer: ReplicatedLog {
 
   /// Appends a command to the log and starts replicating it immediately, if this server is the leader.
   ///
-  /// The leader returns `.accepted` with the new entry's position. Any other server returns `.refused` with the leader
-  /// that it follows, if it knows one, and no effects.
+  /// The leader returns `.accepted` with the new entry's position. Any other server returns `.refused` with the current
+  /// leader, if known, and no effects.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     return hole("2.13", (.refused(leader: nil), []))
   }
@@ -109,7 +109,7 @@ public struct ReplicatingServer: ReplicatedLog {
 
   /// Handles an AppendEntries request and always replies with this server's term (Figure 2, AppendEntries RPC).
   ///
-  /// If the elector accepts the sender as the current leader, the log processes the request and determines the outcome.
+  /// If `Elector` accepts the sender as the current leader, the log processes the request and determines the outcome.
   /// Otherwise the outcome is `.refused`. Build the reply with `request.reply(_:in:)`, which copies the request number.
   private mutating func receiveAppendEntries(
     _ request: AppendEntries, from leader: ServerID, into effects: inout Effects

@@ -74,8 +74,8 @@ public struct Replication: Hashable, Sendable {
 
   /// Handles a follower's reply to an AppendEntries request.
   ///
-  /// The leader updates the follower's progress, advances the commit index, and then sends that follower any requests
-  /// that are due, whether entries or a probe. This order ensures that the new requests carry the new commit index.
+  /// The leader updates the follower's progress, advances the commit index, and then sends that follower more entries
+  /// or a probe, if either is due. This order ensures that the new requests carry the new commit index.
   ///
   /// Replies from any other term are ignored, even if this server was also the leader in that term. So are replies from
   /// servers that are not in `followers`.

@@ -84,9 +84,9 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
 
   /// Returns `effects`, preceded by the effects that make the inner server's persistent state durable.
   ///
-  /// All new records take one write and one sync. If there are no new records, nothing is added. If the base of the log
-  /// differs from the saved base, the whole journal is rewritten from `SavedState.allRecords` instead, and `saved` is
-  /// reset to match it.
+  /// All new records share one write and one sync. If there are no new records, nothing is added. If the base of the
+  /// log differs from the saved base, the whole journal is rewritten from `SavedState.allRecords` instead, and `saved`
+  /// is reset to match it.
   private mutating func saving(before effects: consuming [Effect]) -> [Effect] {
     return hole("3.7", effects)
   }

@@ -73,7 +73,7 @@ struct Format1Journal {
 
   // MARK: Records
 
-  /// The record and entry kinds that the conversion has to distinguish in order to find the configurations.
+  /// The record and entry kinds needed to locate configurations during conversion.
   private enum Kind {
     static let append: UInt8 = 2, snapshot: UInt8 = 4
     static let command: UInt8 = 1, configuration: UInt8 = 2

@@ -9,10 +9,10 @@ import Vocabulary
 /// an acknowledged entry, and a server that started without it could vote twice or lose a committed entry. A server
 /// with a corrupt journal must not start.
 ///
-/// The end of the file distinguishes the two cases. After a torn write, the file either ends too early or, if the file
-/// system extended it first, ends in zeros. A frame that was written to its last byte but is invalid counts as corrupt.
-/// In one rare case such a frame is really a torn write; `Notes/reference/journal-format.md` explains why the server
-/// still rejects it.
+/// The two cases can be distinguished by how the file ends. After a torn write, the file either ends too early or, if
+/// the file system extended it first, ends in zeros. A frame that was written to its last byte but is invalid counts as
+/// corrupt. In one rare case such a frame is really a torn write; `Notes/reference/journal-format.md` explains why the
+/// server still rejects it.
 public struct Recovery: Hashable, Sendable {
   /// The recovered state.
   public private(set) var state = PersistentState()
@@ -51,7 +51,7 @@ public struct Recovery: Hashable, Sendable {
 package struct Scan {
   private let bytes: [UInt8]
 
-  /// Creates a scan over a whole journal file.
+  /// Creates a `Scan` for the contents of a whole journal file.
   package init(_ bytes: [UInt8]) {
     self.bytes = bytes
   }

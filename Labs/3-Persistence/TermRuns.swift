@@ -18,7 +18,7 @@ public struct TermRuns: Hashable, Sendable {
   /// The last index of the log.
   public private(set) var last: Index
 
-  /// Creates the term runs for a log that contains `entries` after `base`.
+  /// Encodes the terms of a log that contains `entries` after `base`.
   public init(of entries: [Entry] = [], after base: LogPosition = .origin) {
     self.base = base
     last = base.index

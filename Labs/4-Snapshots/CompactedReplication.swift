@@ -15,7 +15,7 @@ public struct CompactedReplication: Hashable, Sendable {
   private var compactionDelay = 0
   private let settings: SnapshotSettings
 
-  /// The number of heartbeats for which an InstallSnapshot reply postpones compaction.
+  /// How long compaction is postponed after an InstallSnapshot reply, in heartbeats.
   private static let maxDelay = 10
 
   /// Adds snapshot transfers to `replication`.
@@ -44,7 +44,7 @@ public struct CompactedReplication: Hashable, Sendable {
 
   // MARK: Sending
 
-  /// Sends each follower the entries that it is ready for, and advances the commit index if possible.
+  /// Sends each follower as many new entries as its window allows, and advances the commit index if possible.
   public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
     replication.replicate(&log, in: configuration, into: &effects)
   }
@@ -59,8 +59,8 @@ public struct CompactedReplication: Hashable, Sendable {
   /// Starts a transfer to each follower that needs a snapshot, and cancels the transfers to all other followers. A
   /// follower needs a snapshot if its `nextIndex` is at or before `base`. If `snapshot` is nil, no transfer starts.
   ///
-  /// A new transfer takes a request number and immediately sends its first chunk with that number. A transfer in
-  /// progress keeps the snapshot that it started with, even if `snapshot` is newer.
+  /// For a new transfer, the leader allocates a request number and immediately sends the first chunk with that number.
+  /// A transfer in progress continues with its original snapshot, even if `snapshot` is newer.
   public mutating func sendSnapshots(_ snapshot: Snapshot?, after base: LogPosition, into effects: inout Effects) {
     guard base > .origin || !outgoing.isEmpty else { return }
     hole("4.11")
@@ -90,15 +90,15 @@ public struct CompactedReplication: Hashable, Sendable {
 
   /// Handles an InstallSnapshot reply.
   ///
-  /// A reply from another term is ignored. Every other reply postpones compaction for the next `maxDelay` heartbeats
-  /// (see `delaysCompaction`), and is then handled according to its outcome:
+  /// A reply from another term is ignored. After any other reply, the leader postpones compaction for the next
+  /// `maxDelay` heartbeats (see `delaysCompaction`), and then acts on the outcome:
   ///
-  /// - `.received`: Sends another chunk if `OutgoingSnapshot.acknowledged` calls for one. The reply is ignored as stale
+  /// - `.received`: Sends another chunk if `OutgoingSnapshot.acknowledged` returns true. The reply is ignored as stale
   ///   unless it names the snapshot that this follower is receiving and the transfer `covers` the reply's request
   ///   number.
   /// - `.installed`: Ends the transfer to this follower, provided that the transfer `covers` the request number and its
   ///   snapshot ends at or before the reported index. Whether or not the transfer ends, the reply is then handled like
-  ///   an AppendEntries reply, with the same term and number, that matched through the reported index.
+  ///   a successful AppendEntries reply with the same term and number, and a match through the reported index.
   /// - `.refused`: Requires no further action.
   public mutating func receive(
     _ reply: InstallSnapshot.Reply, from follower: ServerID, _ log: inout Log, in configuration: Configuration,
@@ -114,10 +114,10 @@ public struct CompactedReplication: Hashable, Sendable {
   /// After the snapshot, the follower needs the entries that follow it. If the leader had discarded them in the
   /// meantime, the follower would immediately need another snapshot, and the cycle would repeat for as long as clients
   /// send commands. Compaction therefore waits until `maxDelay` heartbeats have passed without an InstallSnapshot
-  /// reply, as counted down by `compactionDelay`.
+  /// reply. `compactionDelay` is the number of heartbeats that remain.
   ///
-  /// The delay is bounded in two ways. A follower that stops replying stops delaying compaction, and a log whose
-  /// entries total at least `settings.largestLog` bytes is always compacted.
+  /// The delay is bounded in two ways. It expires if the follower stops replying, and a log whose entries total at
+  /// least `settings.largestLog` bytes is always compacted.
   public func delaysCompaction(of log: Log) -> Bool {
     return hole("4.13", false)
   }

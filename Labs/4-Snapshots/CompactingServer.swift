@@ -151,8 +151,8 @@ public struct CompactingServer: CompactedLog {
 
   /// Handles a snapshot chunk (Figure 13), and always replies with the server's current term.
   ///
-  /// If the elector accepts the sender as the current leader, the election timer restarts, and the snapshot store
-  /// processes the chunk and determines the outcome. Otherwise the outcome is `.refused`.
+  /// If `Elector` accepts the sender as the current leader, the election timer restarts, and `SnapshotStore` processes
+  /// the chunk and determines the outcome. Otherwise the outcome is `.refused`.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

@@ -3,7 +3,7 @@ import Vocabulary
 
 /// Reassembles a snapshot from the chunks that a leader sends (Figure 13, receiver implementation, steps 2 to 4).
 ///
-/// Chunks belong together if they have the same snapshot metadata and the same term, which implies the same leader.
+/// Chunks belong to the same snapshot if they have the same metadata and the same term, which implies the same leader.
 /// Each chunk is accepted once, in order. Duplicate and out-of-order chunks are ignored, so an unreliable network
 /// cannot corrupt the snapshot.
 public struct IncomingSnapshot: Hashable, Sendable {

@@ -4,8 +4,8 @@ import Vocabulary
 /// The transfer of a snapshot from the leader to one follower, in chunks (Figure 13).
 ///
 /// One chunk is in flight at a time. The leader sends the next chunk when the follower reports progress, and
-/// retransmits the current chunk if no reply arrives. A transfer keeps its snapshot even if the leader takes a newer
-/// one, because a slow follower would otherwise never finish.
+/// retransmits the current chunk if no reply arrives. A transfer continues with its original snapshot even if the
+/// leader takes a newer one, because a slow follower would otherwise never finish.
 public struct OutgoingSnapshot: Hashable, Sendable {
   /// The follower that receives the snapshot.
   public let follower: ServerID
@@ -85,11 +85,12 @@ public struct OutgoingSnapshot: Hashable, Sendable {
     return hole("4.9", false)
   }
 
-  /// Ages the current chunk by one heartbeat, and returns whether it has reached `patience` and must be retransmitted.
+  /// Increments the current chunk's age, and returns whether the age has reached `patience`, in which case the chunk
+  /// must be retransmitted.
   ///
-  /// Each retransmission doubles `patience`, but adds at most 16 heartbeats, so that a follower that returns after an
-  /// hour does not wait another hour. The age is not reset, because it counts from the first transmission. Without a
-  /// reply, the first chunk is retransmitted at ages 2, 4, 8, 16, 32, 48, 64, and so on.
+  /// On each retransmission, `patience` doubles but grows by no more than 16 heartbeats, so that a follower that
+  /// returns after an hour does not wait another hour. The age is not reset, because it counts from the first
+  /// transmission. Without a reply, the first chunk is retransmitted at ages 2, 4, 8, 16, 32, 48, 64, and so on.
   public mutating func heartbeatPassed() -> Bool {
     return hole("4.10", false)
   }

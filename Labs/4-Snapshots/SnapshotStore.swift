@@ -4,7 +4,7 @@ import Vocabulary
 
 /// A server's latest snapshot, and the partial snapshot that it is receiving from the leader (§7).
 ///
-/// The store updates the snapshot and the log together, to maintain the invariant that the log starts where the latest
+/// This type updates the snapshot and the log together, to maintain the invariant that the log starts where the latest
 /// snapshot ends.
 public struct SnapshotStore: Hashable, Sendable {
   /// The snapshot that covers the entries through the base of the log, or nil if the log has never been compacted.

@@ -5,15 +5,15 @@ import Vocabulary
 /// Decides when to take a snapshot, based on the number of bytes in newly committed entries (§7).
 ///
 /// Leaders and followers all compact their own logs. This keeps every log small, and saves the leader from sending
-/// snapshots that followers can produce locally. The trigger counts from its last *request* rather than from the last
-/// snapshot, so if the host never delivers a snapshot, the trigger requests another.
+/// snapshots that followers can produce locally. Bytes are counted from the last snapshot *request* rather than from
+/// the last snapshot. If the host never delivers a snapshot, the server therefore requests another.
 public struct SnapshotTrigger: Hashable, Sendable {
   private let interval: Int?
   /// The last index that has been counted.
   private var counted: Index
   private var bytes = 0
 
-  /// Creates a trigger that starts counting after `base`. If `interval` is nil, a snapshot is never due.
+  /// Creates a `SnapshotTrigger` that starts counting after `base`. If `interval` is nil, a snapshot is never due.
   public init(interval: Int?, after base: Index) {
     self.interval = interval
     counted = base

@@ -7,12 +7,12 @@ import Vocabulary
 /// A voter with an empty log cannot help to commit entries until it has received the whole log, so adding one reduces
 /// availability. The leader therefore replicates to new servers first, in rounds. A round ends when they have every
 /// entry that the leader had at the start of the round. If a round takes less than an election timeout, the remaining
-/// gap is small and the servers can become voters. The leader aborts the change if it runs out of rounds or if a new
-/// server stops making progress.
+/// gap is small and the servers can become voters. The leader aborts the change if it reaches the maximum number of
+/// rounds or if a new server stops making progress.
 public struct CatchUp: Hashable, Sendable {
-  /// The result of a catch-up so far.
+  /// Whether the new servers have caught up.
   public enum Verdict: Hashable, Sendable {
-    /// The catch-up is still in progress.
+    /// The new servers are still catching up.
     case undecided
     /// All new servers have caught up and can become voters.
     case ready
@@ -66,7 +66,7 @@ public struct CatchUp: Hashable, Sendable {
   /// A round is complete when every new server has reached `goal`. Its duration is the number of heartbeats in the
   /// round times the heartbeat interval. If that is less than the minimum election timeout, the verdict is `.ready`.
   /// Otherwise a new round starts with `last` as its goal and an `age` of zero, unless all `settings.rounds` rounds
-  /// have been used, in which case all new servers fail.
+  /// have been used, in which case the verdict is `.failed` for all new servers.
   public mutating func receivedReply(from server: ServerID, matchIndex: Index, snapshotBytes: Int, last: Index) {
     note(server, matchIndex, snapshotBytes)
     hole("5.6")
@@ -84,8 +84,9 @@ public struct CatchUp: Hashable, Sendable {
   /// Counts one heartbeat toward the current round and the current progress window.
   ///
   /// Heartbeats are grouped into consecutive windows of `settings.patience` heartbeats. If the verdict is still
-  /// undecided at the end of a window, the servers that are not marked active fail. A reply marks a server active only
-  /// if the server has advanced or has reached the goal (`note`). Each window starts with no server marked active.
+  /// undecided at the end of a window and some servers are not marked active, it becomes `.failed` for those servers.
+  /// `note` marks a server active only if its reply shows that it has advanced or has reached the goal. Each window
+  /// starts with no server marked active.
   public mutating func heartbeatPassed() {
     hole("5.7")
   }

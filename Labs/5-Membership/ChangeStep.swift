@@ -13,8 +13,8 @@ public enum ChangeStep: Hashable, Sendable {
 }
 
 extension ConfigurationHistory {
-  /// Returns the step that the log requires of the leader of `term`, or nil if no step is due. Because the step depends
-  /// only on the log, any leader can finish a change that an earlier leader started.
+  /// Returns the next step for the leader of `term`, or nil if no step is due. Because the step depends only on the
+  /// log, any leader can finish a change that an earlier leader started.
   ///
   /// No step is due until both the current configuration and an entry from `term` are committed. After that, a joint
   /// configuration is followed by C_new, which keeps the learners, and a leader that is not a voter in C_new steps

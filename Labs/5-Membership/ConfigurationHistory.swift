@@ -30,7 +30,7 @@ public struct ConfigurationHistory: Hashable, Sendable {
   public var index: Index { items.last?.index ?? .zero }
 
   /// Updates the history after the entries following `index` have changed. It discards the configurations recorded
-  /// after `index` and records those that the log now contains there.
+  /// after `index`, and then rereads that part of the log.
   public mutating func update(from log: Log, after index: Index) {
     hole("5.1")
   }

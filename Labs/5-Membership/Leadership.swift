@@ -12,7 +12,7 @@ public struct Leadership: Hashable, Sendable {
   public let term: Term
   /// The state of replicating entries and snapshots to the followers.
   public private(set) var replication: CompactedReplication
-  /// The catch-up phase of the current change, or nil if no change is in that phase.
+  /// The progress of the new servers, or nil if no change is in its catch-up phase.
   public private(set) var catchUp: CatchUp?
   /// Whether an administrator is waiting for the outcome of a change.
   public private(set) var isAwaited = false
@@ -38,8 +38,8 @@ public struct Leadership: Hashable, Sendable {
   /// are catching up, and, while `removalPatience` is positive, the removed servers. The result never includes the
   /// leader itself.
   ///
-  /// Removed servers learn of their removal from the log. If they were cut off at once, they would start elections
-  /// (§6).
+  /// Removed servers learn of their removal from the log. If replication to them stopped immediately, they would start
+  /// elections (§6).
   public func recipients(_ history: ConfigurationHistory) -> ServerSet {
     return hole("5.9", history.current.members.subtracting([leader]))
   }
@@ -49,7 +49,7 @@ public struct Leadership: Hashable, Sendable {
   /// Returns the reason to refuse `change`, or nil if the leader can start it. The checks are made in this order:
   ///
   /// - `.tooEarly`: the leader has not yet committed an entry from its own term.
-  /// - `.anotherChange`: a catch-up is in progress, or the current configuration is joint or uncommitted.
+  /// - `.anotherChange`: new servers are catching up, or the current configuration is joint or uncommitted.
   /// - The request is invalid: `.alreadyMember`, `.notMember`, `.noVoterLeft`, `.unchanged` or, with the single-server
   ///   method, `.moreThanOne`.
   ///
@@ -60,9 +60,9 @@ public struct Leadership: Hashable, Sendable {
     return hole("5.10", .tooEarly)
   }
 
-  /// Starts an accepted change. The leader creates a `CatchUp` for the servers that the change adds to the voters, even
-  /// if there are none, with its own last log index as the goal. It adds those servers to its followers, and records
-  /// that an administrator is waiting for the outcome.
+  /// Starts an accepted change. The leader creates a `CatchUp` for the servers being added as voters, even if there are
+  /// none, and uses its own last log index as the goal. It adds those servers to its followers, and records that an
+  /// administrator is waiting for the outcome.
   ///
   /// The leader first discards any replication progress that it has for these servers. A server that was removed and is
   /// being added again may have lost its disk in the meantime.
@@ -72,8 +72,8 @@ public struct Leadership: Hashable, Sendable {
 
   /// Returns the next step of the membership change, or nil if no step is due.
   ///
-  /// When the catch-up succeeds, the leader appends C_old,new, or C_new with the single-server method. When it fails,
-  /// the leader announces which servers did not catch up. The other steps follow from the log
+  /// Once the new servers have caught up, the leader appends C_old,new, or C_new with the single-server method. If
+  /// catch-up fails, the leader announces which servers did not catch up. The other steps follow from the log
   /// (`ConfigurationHistory.nextStep`). Once the change's C_new is committed, the leader announces `.done` with that
   /// configuration if an administrator is waiting. A removed leader makes that announcement before it steps down.
   public func nextStep(_ history: ConfigurationHistory, _ log: Log) -> ChangeStep? {
@@ -88,7 +88,7 @@ public struct Leadership: Hashable, Sendable {
     }
   }
 
-  /// Records that the leader appended a configuration. This ends the catch-up and resets `removalPatience`.
+  /// Records that the leader appended a configuration. This ends the catch-up phase and resets `removalPatience`.
   public mutating func appendedConfiguration() {
     catchUp = nil
     removalPatience = settings.membership.patience
@@ -112,8 +112,8 @@ public struct Leadership: Hashable, Sendable {
     replication.replicate(&log, in: history.current, into: &effects)
   }
 
-  /// Sends a heartbeat to every follower. Heartbeats also serve as the clock for the catch-up and, once the current
-  /// configuration is committed, for `removalPatience`.
+  /// Sends a heartbeat to every follower and notifies `catchUp`, which measures time in heartbeats. If the current
+  /// configuration is committed, this also decrements `removalPatience`.
   public mutating func sendHeartbeats(_ history: ConfigurationHistory, _ log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     catchUp?.heartbeatPassed()

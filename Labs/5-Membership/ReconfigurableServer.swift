@@ -9,10 +9,10 @@ import Vocabulary
 /// Elections, replication and compaction work as in lesson 4, but use the latest configuration in the log. This server
 /// adds membership changes, and leader stickiness to keep removed servers from disrupting the cluster.
 ///
-/// A change starts with the new servers catching up (`CatchUp`). The leader then appends C_old,new, under which
-/// elections and commits require a majority of the old voters *and* a majority of the new voters. Once that entry is
-/// committed, the leader appends C_new, which requires only a majority of the new voters. Once C_new is committed, the
-/// removed servers can be shut down, and the leader steps down if it is one of them.
+/// In a membership change, the new servers first catch up on the log (`CatchUp`). The leader then appends C_old,new,
+/// under which elections and commits require a majority of the old voters *and* a majority of the new voters. Once that
+/// entry is committed, the leader appends C_new, which requires only a majority of the new voters. Once C_new is
+/// committed, the removed servers can be shut down, and the leader steps down if it is one of them.
 public struct ReconfigurableServer: Reconfigurable {
   private var elector: Elector
   private var log: Log
@@ -112,9 +112,10 @@ public struct ReconfigurableServer: Reconfigurable {
     return hole("5.15", true)
   }
 
-  /// Handles an expired timer. The election timer starts an election if `ConfigurationHistory.mayStartElection` allows
-  /// it; otherwise the server does not even rearm the timer. On a leader, the heartbeat timer is restarted and
-  /// heartbeats are sent. The stickiness timer ends stickiness.
+  /// Handles an expired timer. On an election timeout, the server starts an election if
+  /// `ConfigurationHistory.mayStartElection` allows it; otherwise it does not even rearm the timer. When the heartbeat
+  /// timer expires, a leader restarts it and sends heartbeats. When the stickiness timer expires, the server stops
+  /// being sticky.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     var effects = Effects()
     hole("5.16")
@@ -224,8 +225,8 @@ public struct ReconfigurableServer: Reconfigurable {
   }
 
   /// Handles a snapshot chunk as in lesson 4 (Figure 13), with two additions. A chunk from the current leader makes the
-  /// server sticky. If the chunk completes a snapshot and so moves the log's base, `history` restarts from that
-  /// snapshot.
+  /// server sticky. If the chunk completes a snapshot and the log's base changes as a result, the server updates
+  /// `history` to start from that snapshot.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

@@ -70,9 +70,9 @@ public struct Client: ServiceClient {
 
   /// Handles the expiry of the retry timer by resending the request with exponential backoff.
   ///
-  /// If the last server contacted has not responded to the latest attempt, the route table records it as timed out.
-  /// Both bounds of `timeout` double: the upper bound is capped at `settings.longestRetry`, and the lower bound at half
-  /// of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
+  /// If the last server contacted has not responded to the latest attempt, the client records a timeout in the route
+  /// table. Both bounds of `timeout` double: the upper bound is capped at `settings.longestRetry`, and the lower bound
+  /// at half of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
   public mutating func retryTimerFired() -> [ClientEffect] {
     return hole("6.15", [])
   }
@@ -137,11 +137,10 @@ public struct Client: ServiceClient {
     hole("6.17")
   }
 
-  /// Handles a "not leader" response. Only a response from the server that was contacted last counts; any other is
-  /// ignored.
+  /// Handles a "not leader" response. The response is ignored unless it comes from the most recently contacted server.
   ///
   /// The client records the redirect in the route table. If a server remains untried in this round, it resends the
-  /// request immediately. Otherwise it waits for the retry timer, which starts the next round.
+  /// request immediately. Otherwise it starts the next round when the retry timer expires.
   private mutating func redirected(
     by server: ServerID, to hint: ServerID?, into effects: inout [ClientEffect]
   ) {

@@ -55,9 +55,9 @@ public struct Replica<Machine: StateMachine>: Hashable, Sendable {
 
   /// Returns whether a command can be added to the batch without changing any result.
   ///
-  /// A command from a session that is already in the batch cannot join: it may be a duplicate, which can only be
-  /// detected after the batch has been executed. An entry that opens a session or advances the time cannot join either:
-  /// it may end sessions, and which sessions it ends depends on the earlier commands.
+  /// A command cannot be added if the batch already contains one from the same session: it may be a duplicate, which
+  /// can only be detected after the batch has been executed. Nor can an entry that opens a session or advances the
+  /// time: it may end sessions, and which sessions it ends depends on the earlier commands.
   private func canJoin(_ batch: [BatchedCommand], _ command: LogCommand) -> Bool {
     guard case .command(_, let session) = command.call, command.time <= sessions.time else { return false }
     return !batch.contains { $0.session == session }

@@ -7,8 +7,8 @@ extension ServiceServer {
   /// Upgrades the entries and the snapshot of a format 1 journal by adding session limits.
   ///
   /// Format 1 does not record the limits: each server took them from its settings and cached results of any size. The
-  /// limits determine which commands in the log are executed, so `settings` must specify the session lifetime and the
-  /// maximum number of sessions that the cluster ran with.
+  /// limits determine which commands in the log are executed, so the session lifetime and the maximum number of
+  /// sessions in `settings` must match the values that the cluster used.
   ///
   /// - Throws: `BootFailure` if the snapshot does not begin with sessions in format 1.
   public static func upgradeFormat1(

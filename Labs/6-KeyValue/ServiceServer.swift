@@ -51,8 +51,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     return performing(requested)
   }
 
-  /// Handles an expired timer. Each heartbeat advances the leader's clock. A failed server ignores its election timer,
-  /// because it could not serve clients if it were elected.
+  /// Handles an expired timer. The leader's clock advances on each heartbeat. A failed server ignores its election
+  /// timer, because it could not serve clients if it were elected.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     if timer == .election, failure != nil { return [] }
     if timer == .heartbeat { clock = now + settings.election.heartbeatInterval }
@@ -88,7 +88,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// Proposes a client's request as a `LogCommand` and records it as pending, unless one of these cases applies. They
   /// are checked in order:
   /// - A copy of a request that is already pending here is ignored.
-  /// - A server that is not the leader, or that has failed, redirects the client to the leader that it follows, if any.
+  /// - A server that is not the leader, or that has failed, redirects the client to its known leader, if any.
   /// - A command with a validation error is `.refused` with that error.
   /// - If `settings.service.pendingRequests` requests are already pending, the answer is `.busy`.
   ///
@@ -178,8 +178,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     }
   }
 
-  /// Removes all pending requests and redirects their clients, in log order, to the leader that this server follows, if
-  /// any.
+  /// Removes all pending requests and, in log order, redirects their clients to the known leader, if any.
   ///
   /// The next leader may either commit or overwrite the entries. A redirect is correct in both cases, because it makes
   /// no claim about whether the command is executed.
@@ -200,8 +199,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     followed = leader
   }
 
-  /// Detects whether the server has gained or lost leadership since the previous event. Losing it fails the pending
-  /// requests.
+  /// Detects whether the server has gained or lost leadership since the previous event. If it has lost leadership, it
+  /// fails the pending requests.
   private mutating func observeLeadership(_ status: Status, into effects: inout Effects) {
     let former = ledTerm
     ledTerm = status.isLeader ? status.term : nil

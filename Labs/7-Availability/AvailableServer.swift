@@ -214,7 +214,7 @@ public struct AvailableServer: LeadershipTransferring {
   /// Starts a PreVote round after the election timer expires.
   ///
   /// The server becomes a follower with no known leader, and restarts the election timer so that a failed round is
-  /// retried. It sends its requests after that, because a role change ends a pre-candidacy. If its own support is
+  /// retried. It sends its requests after that, because a role change would invalidate the round. If its own support is
   /// already a quorum, it starts the election immediately. In a contested term (`PreCandidacy.isContested`), it skips
   /// PreVote and starts the election directly.
   private mutating func becomePreCandidate(into effects: inout Effects) {
@@ -240,8 +240,8 @@ public struct AvailableServer: LeadershipTransferring {
     elector.startElection(in: configuration, last: log.last, into: &effects)
   }
 
-  /// Handles TimeoutNow by starting a transfer election (`Effects.append(transferElection:)`). The server skips
-  /// PreVote, which sticky servers would ignore.
+  /// Handles TimeoutNow by starting an election and marking its vote requests as part of a leadership transfer
+  /// (`Effects.append(transferElection:)`). The server skips PreVote, which sticky servers would ignore.
   ///
   /// The request is ignored unless it is from the current term, its sender is the leader that this server follows, and
   /// this server may start elections (`ConfigurationHistory.mayStartElection`).
@@ -329,8 +329,8 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Handles a snapshot chunk as in lesson 4 (Figure 13), with two additions. A chunk from the current leader makes the
-  /// server sticky. If the chunk completes a snapshot and so moves the log's base, `history` restarts from that
-  /// snapshot.
+  /// server sticky. If the chunk completes a snapshot and the log's base changes as a result, the server updates
+  /// `history` to start from that snapshot.
   private mutating func receiveInstallSnapshot(
     _ chunk: InstallSnapshot, from leader: ServerID, into effects: inout Effects
   ) {

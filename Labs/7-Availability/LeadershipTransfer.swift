@@ -3,7 +3,7 @@ import LogReplication
 import Vocabulary
 
 extension Timer {
-  /// The timer that aborts a leadership transfer when it expires.
+  /// When this timer expires, the leader aborts its leadership transfer.
   public static let transfer = Timer("transfer")
 }
 
@@ -36,7 +36,7 @@ public struct LeadershipTransfer: Hashable, Sendable {
 }
 
 extension Effects {
-  /// Appends the effects of an election that TimeoutNow triggered, replacing each RequestVote with
+  /// Appends the effects of an election triggered by TimeoutNow, replacing each RequestVote with
   /// `.requestVoteInTransfer`. All other effects, and their order, are preserved.
   ///
   /// Sticky followers would ignore an ordinary RequestVote (thesis §4.2.3; `campaignTransfer` in etcd).

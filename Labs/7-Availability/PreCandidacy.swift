@@ -9,8 +9,8 @@ import Vocabulary
 /// not change.
 ///
 /// A server becomes a pre-candidate when it sends its PreVote requests, and remains one *only while its term, vote and
-/// role are unchanged*. Following a leader, granting a vote or adopting a newer term therefore ends the pre-candidacy
-/// implicitly, and no event handler has to reset it.
+/// role are unchanged*. If it follows a leader, grants a vote or adopts a newer term, its PreVote round therefore ends
+/// implicitly, and no event handler has to reset this state.
 public struct PreCandidacy: Hashable, Sendable {
   /// The servers that would vote for this server, including the server itself.
   public private(set) var supporters: ServerSet = []
@@ -61,8 +61,8 @@ public struct PreCandidacy: Hashable, Sendable {
 
   // MARK: Servers without PreVote
 
-  /// Marks the term as contested, by recording `election`, if `request` is for the current term and the candidate's log
-  /// is less up-to-date than this server's log, which ends at `last`.
+  /// Saves `election` in `contested` if `request` is for the current term and the candidate's log is less up-to-date
+  /// than this server's log, which ends at `last`. The server may then skip PreVote (`isContested`).
   ///
   /// This server refuses such a candidate, and the others may too. The candidate has already forced a new term, so
   /// there is no leader left for PreVote to protect.

@@ -32,7 +32,7 @@ public struct QuorumCheck: Hashable, Sendable {
   /// Ends the current period, which becomes the previous one, and starts an empty period.
   ///
   /// Returns whether the leader and the servers that replied in the period just ended form a quorum. If not, the leader
-  /// must step down. A joint configuration requires a majority of each group, and learners do not count.
+  /// must step down. A joint configuration requires majorities of both C_old and C_new, and learners do not count.
   public mutating func endPeriod(of leader: ServerID, in configuration: Configuration) -> Bool {
     return hole("7.5", true)
   }

@@ -34,10 +34,10 @@ public struct Tenure: Hashable, Sendable {
   /// Returns the reason to refuse a transfer to `target`, or nil if it can start. The checks are made in this order:
   ///
   /// - `.anotherTransfer`: a transfer is already in progress.
-  /// - `.membershipChange`: a catch-up is in progress, or the current configuration is joint or uncommitted.
+  /// - `.membershipChange`: new servers are catching up, or the current configuration is joint or uncommitted.
   /// - `.leadsAlready` or `.notVoter`: the target is the leader itself, or is not a voter.
   ///
-  /// Transfers and membership changes exclude each other, because the next leader would not know which servers were
+  /// Transfers and membership changes are mutually exclusive, because the next leader would not know which servers were
   /// catching up.
   public func refusal(
     ofTransferTo target: ServerID, _ history: ConfigurationHistory, _ log: Log
@@ -85,8 +85,8 @@ extension Configuration {
   /// Returns the first configuration of a change that replaces the set of learners with `learners`.
   ///
   /// Learners do not count toward a quorum, so adding or removing them takes a single step. Demoting a voter to a
-  /// learner changes the voters, so the result is then a joint configuration (§6). Its first group is the current
-  /// voters, and its second is the voters that remain.
+  /// learner changes the voters, so the result is then a joint configuration (§6). C_old consists of the current
+  /// voters, and C_new of the voters that remain.
   public func changingLearners(to learners: ServerSet) -> Configuration {
     return hole("7.15", self)
   }

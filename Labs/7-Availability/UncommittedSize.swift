@@ -21,8 +21,8 @@ public struct UncommittedSize: Hashable, Sendable {
     update(from: log)
   }
 
-  /// Adds the entries appended, and subtracts the entries committed, since the last update. They are all still in
-  /// `log`, because a leader never truncates its log and compacts only committed entries.
+  /// Adds the sizes of newly appended entries and subtracts the sizes of newly committed ones. These entries are all
+  /// still in `log`, because a leader never truncates its log and compacts only committed entries.
   public mutating func update(from log: Log) {
     hole("7.6")
   }

@@ -7,7 +7,7 @@ public struct LeaderReads: Hashable, Sendable {
   public let term: Term
   /// The index of the first entry from the leader's term.
   private let first: Index
-  /// The rounds of messages that confirm that the server is still the leader.
+  /// The confirmation rounds, which check that the server is still the leader.
   public var rounds: ReadRounds
   /// The lease, during which reads need no confirmation.
   public var lease: LeaderLease

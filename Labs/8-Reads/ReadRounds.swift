@@ -8,8 +8,8 @@ import Vocabulary
 /// voters whether they know of a newer term. If a quorum does not, no newer leader existed when the round began, and
 /// this leader's log contains everything that had been committed by then.
 ///
-/// One round confirms a whole batch of reads. Reads that arrive during a round wait for the next one, because a reply
-/// to a request that was sent before a read arrived proves nothing about that read.
+/// One round confirms a whole batch of reads. Reads that arrive during a round wait for the next one, because the
+/// current round's requests were sent before those reads arrived, so the replies cannot confirm them.
 public struct ReadRounds: Hashable, Sendable {
   private let leader: ServerID
   private let term: Term

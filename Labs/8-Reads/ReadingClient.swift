@@ -3,12 +3,12 @@ import Vocabulary
 
 /// A client that distributes reads round-robin across all members and sends every other request to the leader.
 ///
-/// It wraps lesson 6's `Client`, which decides when to retry and chooses a server for each attempt. The wrapper diverts
-/// the first attempt of each read to the next member, called the reader. If the reader redirects the client or does not
-/// respond, the read goes to the server that the wrapped client chose. A failed attempt at the reader thus never makes
-/// the wrapped client forget the leader.
+/// It wraps lesson 6's `Client`, which decides when to retry and chooses a server for each attempt. The wrapper
+/// overrides that choice for the first attempt of each read, which it sends to the next member in round-robin order. If
+/// that member redirects the client or does not respond, the wrapper resends the read to the server originally chosen.
+/// The wrapped client never sees the failed attempt, so it does not forget the leader.
 public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
-  /// A read that was sent to `reader` instead of the server that the wrapped client chose.
+  /// A read that the wrapped client addressed to `chosen`, but that was sent to `reader` for load balancing.
   private struct Detour: Hashable, Sendable {
     let read: Request
     let reader: ServerID
@@ -18,9 +18,10 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   private var client: Client
   /// The request number of the latest read.
   private var number: UInt64 = 0
-  /// The latest diverted read, or nil once a request has been sent to the chosen server instead.
+  /// The latest read that was rerouted for load balancing. It is reset to nil when the read falls back to the server
+  /// originally chosen, or when the wrapped client sends another request.
   private var detour: Detour?
-  /// The readers that have not responded since they were last sent a read.
+  /// The servers that have not responded since a read was last rerouted to them.
   private var silent: ServerSet = []
   private let consistency: ReadConsistency
   private let retry: ClosedRange<Duration>
@@ -41,8 +42,8 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     return directed(effects)
   }
 
-  /// Handles a server's response. A response from the reader is passed to the wrapped client as if it came from the
-  /// chosen server.
+  /// Handles a server's response. The wrapped client receives the response to a rerouted read as if it came from the
+  /// server originally chosen.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] {
     silent.remove(server)
     guard let detour, detour.read.number == response.number, detour.reader == server else {
@@ -58,14 +59,14 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     return directed(client.retryTimerFired())
   }
 
-  /// Sends the read to the chosen server, after the reader has redirected the client or timed out.
+  /// Resends a rerouted read to the server originally chosen, after the first attempt was redirected or timed out.
   private mutating func end(_ detour: Detour) -> [ClientEffect] {
     self.detour = nil
     return [.armRetry(retry), .send(detour.read, to: detour.chosen)]
   }
 
-  /// Rewrites the wrapped client's effects: sets the consistency of every read, and diverts each read's first attempt
-  /// to the next member.
+  /// Rewrites the wrapped client's effects: sets the consistency of every read, and reroutes each read's first attempt
+  /// to the next member in round-robin order.
   private mutating func directed(_ effects: [ClientEffect]) -> [ClientEffect] {
     effects.flatMap { effect -> [ClientEffect] in
       guard case .send(let request, let server) = effect else { return [effect] }
@@ -78,10 +79,11 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     }
   }
 
-  /// Sends a read to the next member in the rotation.
+  /// Sends a read to the next member in round-robin order.
   ///
-  /// If that member never responded to its previous read, this read also goes to the chosen server. The client then
-  /// does not wait for a server that is down, but still notices when that server recovers.
+  /// If that member never responded to its previous read, this read also goes to `chosen`, the server that the wrapped
+  /// client selected. The client then does not wait for a server that is down, but still notices when that server
+  /// recovers.
   private mutating func begin(_ read: Request, chosen: ServerID) -> [ClientEffect] {
     let members = Array(client.members)
     let reader = members.isEmpty ? chosen : members[Int(read.number % UInt64(members.count))]

@@ -20,8 +20,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   private var leading: LeaderReads?
   /// The reads that this server will answer after getting a read index from the leader.
   private var forwarded = ForwardedReads()
-  /// Whether the server restarted so recently that a leader's lease may still depend on a heartbeat that it
-  /// acknowledged before the crash.
+  /// Whether the server has just restarted. It may have acknowledged a heartbeat before the crash, and a leader's lease
+  /// may still depend on that acknowledgment.
   private var mayHavePromised = false
   private let id: ServerID
   private let settings: Settings
@@ -153,7 +153,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     return hole("8.14", false)
   }
 
-  /// Handles a client's read. The first case that applies decides:
+  /// Handles a client's read. The first matching case applies:
   /// - A stale read is answered immediately.
   /// - If `settings.service.pendingRequests` reads are already waiting here, counting both forwarded and unconfirmed
   ///   reads, the answer is `.busy`.
@@ -206,14 +206,14 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     }
   }
 
-  /// Completes a read immediately if the leader knows what is committed and has a valid lease. Otherwise queues the
-  /// read for the next confirmation round.
+  /// Completes a read immediately if the leader has committed an entry from its own term and has a valid lease.
+  /// Otherwise queues the read for the next confirmation round.
   private mutating func confirm(_ read: PendingRead, into effects: inout Effects) {
     hole("8.16")
   }
 
   /// Completes the reads that a quorum has confirmed. Then, if reads are waiting and no round is in progress, starts a
-  /// round and sends its requests. Does nothing until the leader knows what is committed.
+  /// round and sends its requests. Does nothing until the leader has committed an entry from its own term.
   ///
   /// A leader that is a quorum by itself will receive no replies, so it completes the new round in the same call.
   private mutating func advanceRounds(into effects: inout Effects) {
@@ -232,7 +232,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   private mutating func receiveReadIndex(
     _ question: ReadIndex, from server: ServerID, into effects: inout Effects
   ) {
-    // The request may be from an earlier term. That is harmless, because only the current leadership is confirmed.
+    // The request may be from an earlier term. That is harmless: the leader confirms the read in its current term.
     if leading != nil { confirm(PendingRead(question.read, at: server), into: &effects) }
   }
 
