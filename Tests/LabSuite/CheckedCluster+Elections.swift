@@ -53,7 +53,7 @@ extension Step {
   }
 
   /// A description of the server's response to a RequestVote.
-  public var verdict: String { vote.map { $0.granted ? "grants its vote" : "refuses its vote" } ?? "does not reply" }
+  public var verdict: String { vote.map { $0.granted ? "granted its vote" : "refused" } ?? "did not reply" }
 
   /// The reply to an AppendEntries, if the server sent one.
   public var answer: AppendEntries.Reply? {

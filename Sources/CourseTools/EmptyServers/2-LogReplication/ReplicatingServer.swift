@@ -3,7 +3,7 @@ import Vocabulary
 /// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,
 /// §5.4). The design is up to you.
 ///
-/// Leader election works as in lesson 1. If you wrote your own lesson 1 server in the open form, copy the code you need
+/// Leader election works as in lesson 1. If you designed your own lesson 1 server, copy the code you need
 /// from it.
 public struct ReplicatingServer: ReplicatedLog {
   /// Starts or restarts a server. After a crash, `disk.kept` contains the last value of `persistent`.

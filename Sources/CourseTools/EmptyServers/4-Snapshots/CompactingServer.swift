@@ -3,7 +3,7 @@ import Vocabulary
 /// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
 /// (§7). The design is up to you.
 ///
-/// Election and replication work as in lesson 2. If you wrote that server in the open form, copy what you need from it.
+/// Election and replication work as in lesson 2. If you designed that server yourself, copy what you need from it.
 /// Lesson 3's `Durable` saves the state that `persistent` returns, including the snapshot.
 public struct CompactingServer: CompactedLog {
   /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.

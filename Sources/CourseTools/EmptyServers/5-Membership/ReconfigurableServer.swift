@@ -2,7 +2,7 @@ import Vocabulary
 
 /// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///
-/// Elections, replication and compaction work as in lesson 4. If you wrote that server in the open form, copy what you
+/// Elections, replication and compaction work as in lesson 4. If you designed that server yourself, copy what you
 /// need from it.
 ///
 /// A server always uses the latest configuration in its log: a configuration takes effect when its entry is appended,

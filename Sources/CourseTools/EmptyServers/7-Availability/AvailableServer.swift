@@ -3,7 +3,7 @@ import Vocabulary
 /// Lesson 7's server, which adds PreVote (thesis §9.6), CheckQuorum (thesis §6.2), leadership transfer (thesis §3.10)
 /// and learners (thesis §4.2.1). The design is up to you.
 ///
-/// Everything else works as in lesson 5. If you wrote that server in the open form, copy what you need from it.
+/// Everything else works as in lesson 5. If you designed that server yourself, copy what you need from it.
 public struct AvailableServer: LeadershipTransferring {
   /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.
   public static func boot(

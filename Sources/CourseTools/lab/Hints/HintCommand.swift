@@ -57,7 +57,7 @@ struct HintCommand: Command {
     }
     if standing.form == .open, standing.open.isEmpty {
       throw CommandError.failed(
-        "you are solving lesson \(standing.lesson.number) in open form, which has no holes. The hints for the"
+        "you are solving lesson \(standing.lesson.number) with your own design (--open), which has no holes. The hints for the"
           + " guided form explain the same rules; list them with `swift run lab hint \(standing.lesson.number)`")
     }
     guard let hole = standing.open.first else {
@@ -164,7 +164,7 @@ extension HintCommand.Subject {
     let numbers = word.split(separator: ".", omittingEmptySubsequences: false)
     guard numbers.count == 2, let hole = Int(numbers[1]), hole > 0 else {
       guard numbers.count == 1, Int(word) != nil else {
-        throw CommandError.usage("expected a hole such as 1.3 or a lesson such as 1, not \"\(word)\"")
+        throw CommandError.usage("expected a hole number such as 1.3 or a lesson number such as 1, not \"\(word)\"")
       }
       self = .lesson(try .named(word))
       return
