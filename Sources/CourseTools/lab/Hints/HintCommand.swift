@@ -57,8 +57,9 @@ struct HintCommand: Command {
     }
     if standing.form == .open, standing.open.isEmpty {
       throw CommandError.failed(
-        "you are solving lesson \(standing.lesson.number) with your own design (--open), which has no holes. The hints for the"
-          + " guided form explain the same rules; list them with `swift run lab hint \(standing.lesson.number)`")
+        "you are solving lesson \(standing.lesson.number) with your own design (--open), which has no holes."
+          + " The hints for the guided form explain the same rules; list them with"
+          + " `swift run lab hint \(standing.lesson.number)`")
     }
     guard let hole = standing.open.first else {
       throw CommandError.failed(
