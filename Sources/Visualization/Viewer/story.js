@@ -2,7 +2,7 @@
 
 class Story {
   constructor(text) {
-    const [, lesson, servers, seed] = text.match(/Lesson (\d+), (\d+) servers, seed (\d+)/).map(Number);
+    const [, lesson, servers, seed] = text.match(/Lesson (\d+), (\d+) servers?, seed (\d+)/).map(Number);
     Object.assign(this, { lesson, servers, seed, title: text.match(/^# (.*)/)[1], parts: [], orders: [] });
     const [first, ...rest] = text.slice(text.indexOf("\n\n") + 1).split(/^```$/m);
     const words = [first.slice(first.indexOf("\n\n", 1)), ...rest.filter((_, place) => place % 2 === 1)];

@@ -24,7 +24,7 @@ struct PlayCommand: Command {
     }
     let lessons = lesson.map { [$0] } ?? Lesson.all
     for lesson in lessons { try context.require(lesson, from: source) }
-    var scenes = Scenes(count: servers, seed: "\(seed)", stories: try stories(in: context.checkout))
+    var scenes = Scenes(count: servers, seed: "\(seed)", stories: try Self.stories(in: context))
     for lesson in lessons {
       context.terminal.note("Building lesson \(lesson.number) for the browser …")
       let module = try ServersModule(of: lesson, from: source, in: context.checkout)
@@ -45,9 +45,15 @@ struct PlayCommand: Command {
 
   private var subject: String { lesson.map { "lesson \($0.number)" } ?? "all lessons" }
 
-  /// The annotated runs in `Notes/stories`, which the page can play.
-  private func stories(in checkout: Checkout) throws -> [String] {
-    try checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().map { try checkout.text(of: $0) }
+  /// The annotated runs in `Notes/stories` that the page can play. Any other file there is skipped with a note.
+  static func stories(in context: Context) throws -> [String] {
+    try context.checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().compactMap { path in
+      let text = try context.checkout.text(of: path)
+      if text.hasPrefix("# "), text.contains(/Lesson \d+, \d+ servers?, seed \d+/) { return text }
+      context.terminal.note(
+        "Skipping \(path): a story needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
+      return nil
+    }
   }
 
   /// The data that is embedded in the page.

@@ -8,13 +8,13 @@ extension LabGrade {
   /// The suffix for points that are not part of the total.
   var aside: String { counts ? "" : " (not in the total)" }
 
-  /// The lab's grading status.
+  /// The lab's grading status. Scripts read these values from `grades.csv` and `junit.xml`, so they must not change.
   var outcome: String {
     switch state {
     case .graded: "graded"
-    case .missing: "no files submitted"
+    case .missing: "no files of this lab"
     case .notCompiled: "does not compile"
-    case .stopped(let why): "grading incomplete: \(why)"
+    case .stopped(let why): "not graded to its end: \(why)"
     case .withheld(let why): "not graded: \(why)"
     }
   }

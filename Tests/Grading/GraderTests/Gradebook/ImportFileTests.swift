@@ -51,7 +51,7 @@ struct ImportFileTests {
     #expect(result.marks() == ["", "", "0.00", "40.00", "", ""])
     #expect(
       result.report.contains("  eve: eve is not graded yet\n")
-        && result.report.contains("ann: lab 1: grading incomplete"))
+        && result.report.contains("ann: lab 1: not graded to its end"))
   }
 
   @Test("a grade from an earlier release still produces a mark if hanging tests stopped the grading")

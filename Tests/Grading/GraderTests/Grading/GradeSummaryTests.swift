@@ -14,7 +14,7 @@ struct GradeSummaryTests {
       SampleGrades.all.prefix(3).enumerated().map { summary.line($1, number: $0 + 7, of: 100) } == [
         "  7/100  alice             3 of 9 points      lab 2: does not compile; 1 test failed: Votes/late",
         "  8/100  bob               9 of 9 points",
-        "  9/100  carol             0 of 9 points      lab 1: grading incomplete: it took more than 300 s; lab 2: "
+        "  9/100  carol             0 of 9 points      lab 1: not graded to its end: it took more than 300 s; lab 2: "
           + "no files submi…",
       ])
   }
@@ -41,7 +41,7 @@ struct GradeSummaryTests {
         Needs review:
           alice  Labs/1-LeaderElection/notes.txt was left out: it is not Swift
           alice  lab 1: the run took 4000 MiB of memory
-          carol  lab 1: grading incomplete: it took more than 300 s
+          carol  lab 1: not graded to its end: it took more than 300 s
         """)
     #expect(summary.text(of: [SampleGrades.bob]) == "1 submission: mean 9.00, median 9.00, out of 9 points.")
     #expect(summary.text(of: []) == "0 submissions.")
