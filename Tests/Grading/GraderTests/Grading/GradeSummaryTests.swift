@@ -15,7 +15,7 @@ struct GradeSummaryTests {
         "  7/100  alice             3 of 9 points      lab 2: does not compile; 1 test failed: Votes/late",
         "  8/100  bob               9 of 9 points",
         "  9/100  carol             0 of 9 points      lab 1: not graded to its end: it took more than 300 s; lab 2: "
-          + "no files o…",
+          + "no files of…",
       ])
   }
 
