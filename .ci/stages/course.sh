@@ -20,7 +20,7 @@ for lesson in $(seq "$last_lesson"); do
   step "Lesson $lesson: the handout's first command shows the problem"
   read -ra command < <(grep -m 1 '^swift run lab ' Labs/"$lesson"-*/README.md)
   if [ "${command[3]}" = replay ]; then
-    expect 1 "Raft's safety" "${command[@]}"
+    expect 1 '^The run with .* failed: ' "${command[@]}"
   else
     expect 0 '^  S1 ' "${command[@]}"
   fi
