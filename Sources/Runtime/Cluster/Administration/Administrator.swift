@@ -96,7 +96,7 @@ public struct Administrator {
   @available(*, deprecated, renamed: "execute(_:in:atOneOf:)")
   public static func carryOut(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
-  ) throws(ClusterFailure) -> AdminResult {
+  ) throws(ClusterFailure) -> OrderOutcome {
     try execute(words, in: group, atOneOf: addresses)
   }
 
@@ -104,13 +104,13 @@ public struct Administrator {
   @available(*, deprecated, renamed: "execute(_:in:atOneOf:password:)")
   public static func carryOut(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
-  ) throws(ClusterFailure) -> AdminResult {
+  ) throws(ClusterFailure) -> OrderOutcome {
     try execute(words, in: group, atOneOf: addresses, password: password)
   }
 
   /// The former name of `execute(_:in:)`.
   @available(*, deprecated, renamed: "execute(_:in:)")
-  public func carryOut(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> AdminResult {
+  public func carryOut(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> OrderOutcome {
     try execute(words, in: group)
   }
 
