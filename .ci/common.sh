@@ -50,7 +50,7 @@ swift_test() {
   swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'
   grep -q 'Test run with [1-9]' "$log" || fail "no test ran: swift test $*"
   { grep -oE '(Suite|Test) ".*" skipped.*' "$log" || true; } |
-    { grep -vE 'an exercise|RAFTLABS_(HOSTILE|PLAY_PAGE)' || true; } >>"$CI_SKIPPED"
+    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE)' || true; } >>"$CI_SKIPPED"
 }
 
 # test_targets TARGETS OPTION...: builds and runs only these comma-separated test targets.
