@@ -11,7 +11,12 @@ public struct Client: ServiceClient {
     let command: [UInt8]
     /// The number of times that this call's current request has been sent.
     var attempts = 0
+    /// The number of "busy" responses since the client last left a busy server.
+    var busyResponses = 0
   }
+
+  /// The number of "busy" responses after which the client tries another server.
+  private static let maxBusyResponses = 3
 
   /// The client's view of the cluster's members and leader.
   public private(set) var routes: RouteTable
@@ -62,8 +67,7 @@ public struct Client: ServiceClient {
     case .refused(let reason): end(.refused(reason), by: server, into: &effects)
     case .expired: expired(by: server, into: &effects)
     case .redirected(let hint): redirected(by: server, to: hint, into: &effects)
-    // The retry timer is already armed. The client resends the request when it expires.
-    case .busy: break
+    case .busy: busy(server)
     }
     return effects
   }
@@ -135,6 +139,18 @@ public struct Client: ServiceClient {
   /// The command may have been executed before the session expired, so it must not be resent in a new session.
   private mutating func expired(by server: ServerID, into effects: inout [ClientEffect]) {
     hole("6.17")
+  }
+
+  /// Handles a "busy" response. The retry timer is already armed, and the client resends the request when it expires.
+  ///
+  /// An overloaded leader soon has room again, so the client first retries at the same server. A leader that is cut off
+  /// from its followers stays busy for as long as the partition lasts, so the client eventually counts it as timed out.
+  private mutating func busy(_ server: ServerID) {
+    guard server == asked else { return }
+    calls[0].busyResponses += 1
+    guard calls[0].busyResponses == Self.maxBusyResponses else { return }
+    calls[0].busyResponses = 0
+    routes.timedOut(server)
   }
 
   /// Handles a "not leader" response. The response is ignored unless it comes from the most recently contacted server.

@@ -20,6 +20,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   private var leading: LeaderReads?
   /// The reads that this server will answer after getting a read index from the leader.
   private var forwarded = ForwardedReads()
+  /// How long forwarded reads have been waiting without any of them being answered, in whole `.readRetry` intervals.
+  private var stalled = Duration.zero
   /// Whether the server has just restarted. It may have acknowledged a heartbeat before the crash, and a leader's lease
   /// may still depend on that acknowledgment.
   private var mayHavePromised = false
@@ -103,7 +105,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     case .heartbeat: leading?.rounds.ask(service.configuration, into: &effects)
     case .firstLease, .secondLease: leading?.lease.timerFired(timer)
     case .stickiness: mayHavePromised = false
-    case .readRetry: askLeader(into: &effects)
+    case .readRetry:
+      expireForwardedReads(into: &effects)
+      askLeader(into: &effects)
     default: break
     }
     advance(into: &effects)
@@ -138,9 +142,11 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   private mutating func advance(into effects: inout Effects) {
     if leading?.term != service.ledTerm { updateLeadership(into: &effects) }
     if leading?.rounds.count ?? 0 > 0 { advanceRounds(into: &effects) }
-    if forwarded.count > 0 {
+    let waiting = forwarded.count
+    if waiting > 0 {
       for read in forwarded.takeReady(applied: service.replica.applied) { answer(read, into: &effects) }
     }
+    if waiting == 0 || forwarded.count < waiting { stalled = .zero }
   }
 
   // MARK: Reads
@@ -155,10 +161,10 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Handles a client's read. The first matching case applies:
   /// - A stale read is answered immediately.
+  /// - A server that is not the leader and has no `liveLeader` redirects the client, without naming a leader.
   /// - If `settings.service.pendingRequests` reads are already waiting here, counting both forwarded and unconfirmed
   ///   reads, the answer is `.busy`.
   /// - The leader passes the read to `confirm`.
-  /// - A server that knows no leader redirects the client.
   /// - Any other server adds the read to `forwarded` and sends ReadIndex to the leader. If no other read was waiting,
   ///   it also arms `.readRetry` for one heartbeat interval.
   private mutating func receiveRead(
@@ -229,14 +235,31 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   }
 
   /// Handles a ReadIndex request. A leader confirms the read like one from its own client; other servers ignore it.
+  ///
+  /// A leader that cannot confirm reads keeps receiving new ones, so it also ignores the request once it has as many
+  /// reads as all members together may have waiting.
   private mutating func receiveReadIndex(
     _ question: ReadIndex, from server: ServerID, into effects: inout Effects
   ) {
+    guard (leading?.rounds.count ?? 0) / max(1, service.configuration.members.count) < settings.service.pendingRequests
+    else { return }
     // The request may be from an earlier term. That is harmless: the leader confirms the read in its current term.
     if leading != nil { confirm(PendingRead(question.read, at: server), into: &effects) }
   }
 
   // MARK: Follower
+
+  /// The leader that this server follows and has heard from within the minimum election timeout, or nil. The role alone
+  /// is not enough: a learner starts no elections, so it keeps following a leader that it can no longer reach.
+  private var liveLeader: ServerID? { service.membership?.isSticky == false ? nil : service.status.role.followed }
+
+  /// Redirects the clients of all forwarded reads if none has been answered for four maximum election timeouts. That is
+  /// enough time to replace a failed leader, so this server is probably cut off or far behind.
+  private mutating func expireForwardedReads(into effects: inout Effects) {
+    stalled += settings.election.heartbeatInterval
+    guard stalled >= settings.election.timeout.upperBound * 4 else { return }
+    for read in forwarded.removeAll() { respond(.redirected(to: liveLeader), to: read, into: &effects) }
+  }
 
   /// Resends ReadIndex for every read that has no read index yet, in case a message was lost or the leader has changed.
   ///

@@ -5,8 +5,8 @@ import Vocabulary
 ///
 /// It wraps lesson 6's `Client`, which decides when to retry and chooses a server for each attempt. The wrapper
 /// overrides that choice for the first attempt of each read, which it sends to the next member in round-robin order. If
-/// that member redirects the client or does not respond, the wrapper resends the read to the server originally chosen.
-/// The wrapped client never sees the failed attempt, so it does not forget the leader.
+/// that member redirects the client, is busy or does not respond, the wrapper resends the read to the server originally
+/// chosen. The wrapped client never sees the failed attempt, so it does not forget the leader.
 public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   /// A read that the wrapped client addressed to `chosen`, but that was sent to `reader` for load balancing.
   private struct Detour: Hashable, Sendable {
@@ -50,6 +50,7 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
       return directed(client.receive(response, from: server))
     }
     if case .redirected = response.answer { return end(detour) }
+    if response.answer == .busy { return end(detour) }
     return directed(client.receive(response, from: detour.chosen))
   }
 
@@ -59,7 +60,7 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
     return directed(client.retryTimerFired())
   }
 
-  /// Resends a rerouted read to the server originally chosen, after the first attempt was redirected or timed out.
+  /// Resends a rerouted read to the server originally chosen, after the first attempt has failed.
   private mutating func end(_ detour: Detour) -> [ClientEffect] {
     self.detour = nil
     return [.armRetry(retry), .send(detour.read, to: detour.chosen)]
