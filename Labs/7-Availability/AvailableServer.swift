@@ -157,10 +157,12 @@ public struct AvailableServer: LeadershipTransferring {
     return (answer, [])
   }
 
-  /// Handles an administrator's request to change the membership.
+  /// Handles an administrator's request to change the membership. Besides the reasons in `Tenure.refusal`, the leader
+  /// refuses a change that would leave too few active voters for a quorum.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     guard elector.isLeader else { return (.refused(.notLeader(elector.election.role.followed)), []) }
     if let refusal = tenure?.refusal(of: change, history, log) { return (.refused(refusal), []) }
+    if tenure?.hasActiveQuorum(after: change, in: configuration) == false { return (.refused(.noVoterLeft), []) }
     var effects = Effects()
     tenure?.leadership.begin(change, history, log)
     if case .setLearners(let learners) = change {

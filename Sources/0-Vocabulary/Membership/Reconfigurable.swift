@@ -57,7 +57,8 @@ public enum ChangeAnswer: Hashable, Sendable {
     case notMember(ServerID)
     /// The request would not change the configuration.
     case unchanged
-    /// The change would leave the cluster without voters.
+    /// The change would leave the cluster without voters or, from lesson 7 on, without a quorum of voters that have
+    /// replied to the leader recently. In the second case, try again when more servers are reachable.
     case noVoterLeft
     /// The change adds or removes several servers, but the configured method is `singleServer`.
     case moreThanOne
@@ -112,7 +113,7 @@ extension ChangeAnswer.Refusal: CustomStringConvertible {
     case .alreadyMember(let id): "\(id) is already a voter"
     case .notMember(let id): "\(id) is not a voter"
     case .unchanged: "nothing would change"
-    case .noVoterLeft: "no voter would be left"
+    case .noVoterLeft: "too few active voters would be left for a quorum"
     case .moreThanOne: "more than one server would be added or removed"
     case .leadershipTransfer: "a leadership transfer is in progress"
     case .leaderIsAlive: "the cluster has a leader"
