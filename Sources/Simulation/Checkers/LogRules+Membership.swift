@@ -28,6 +28,8 @@ extension LogRules {
       uses \(found).
       """)
     if case .reset = step.event { return }
+    // One message can depose a leader and give it the next leader's configurations.
+    if case .message(let message, _) = step.event, message.isFromLeader, !after.isLeader { return }
     if step.before?.isLeader == true || after.isLeader, step.event != .boot { try checkSuccession(change, in: step) }
   }
 
