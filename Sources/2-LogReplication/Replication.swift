@@ -93,7 +93,8 @@ public struct Replication: Hashable, Sendable {
   // MARK: Commitment
 
   /// Returns the highest index whose entry is stored on a quorum *and is from the leader's term* (§5.4.2). The result
-  /// is never lower than the log's current commit index.
+  /// is never lower than the log's current commit index. `configuration` decides what a quorum is: in later lessons,
+  /// some followers and even the leader may not be voters.
   ///
   /// An entry from an earlier term is not committed just because a quorum stores it: a server without the entry may
   /// have a more up-to-date log and can still be elected (Figure 8). Once a quorum stores an entry from the leader's

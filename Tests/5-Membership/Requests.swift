@@ -133,6 +133,13 @@ struct Requests {
         try cluster.run(for: .milliseconds(600))
       }
       guard try cluster.awaitReadiness() == leader else { return }
+      let outcomes = cluster.simulation.world.outcomes
+      try require(
+        outcomes.count == 1, .changesComplete,
+        """
+        \(leader) accepted one change, was deposed, and was elected again. Expected it to announce one outcome, but it \
+        announced \(outcomes.map(\.description)).
+        """, advice: "A new term starts without a waiting administrator.")
       try expect(try cluster.change(.add(4), at: leader), .accepted, .add(4), leader)
     }
   }

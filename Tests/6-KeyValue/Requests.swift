@@ -180,7 +180,29 @@ struct Requests {
       try require(
         answers.count == 1 && answers != [.busy], .limits,
         "Expected a new request to be accepted once none were pending, but got \(words(answers)).")
+      try expectRetrySucceeds(at: leader, in: &cluster)
     }
+  }
+
+  /// Checks that a command that was turned away leaves no trace, so that its retry is executed as a new command.
+  private func expectRetrySucceeds(at leader: ServerID, in cluster: inout CheckedCluster<Submitted<StoreServer>>) throws
+  {
+    let session = try cluster.openSession(at: leader, by: 6)
+    let put = StoreCommand.put("a", bytes("x"))
+    for client: ClientID in [1, 2, 3] { try cluster.send(.open, number: 3, to: leader, by: client) }
+    // The leader is busy, and a follower redirects the client.
+    for server in [leader, ServerID(leader.number % 3 + 1)] {
+      try cluster.send(put, number: 2, in: session, to: server, by: 6)
+    }
+    try cluster.run(for: .milliseconds(100))
+    _ = try cluster.answer(to: put, number: 2, in: session, of: leader, by: 6)
+    let answer = try cluster.answer(to: .get("a"), number: 3, in: session, of: leader, by: 6)
+    try require(
+      answer == done(.value(bytes("x"))), .exactlyOnce,
+      """
+      C6's put was answered with "busy", and C6 retried it with the same number. Expected the retry to store "x", but \
+      a get then returned \(words(answer)).
+      """, advice: "Only applying a committed entry may change the sessions.")
   }
 
   @Test("Duplicates of a pending request produce one entry and one response", .graded("§8"))

@@ -207,6 +207,39 @@ struct PreVotes {
           \(replies.first.map { $0 ? "a grant" : "a refusal" } ?? "no reply").
           """)
       }
+      try expectIgnoresConfiguration()
+    }
+  }
+
+  /// Checks that a server supports a candidate whatever its own configuration says, which may be out of date.
+  private func expectIgnoresConfiguration() throws {
+    let last = at(1, 3)
+    let requests: [Message] = [
+      .preVote(PreVote(term: 2, number: 1, last: last)), .requestVote(RequestVote(term: 2, last: last)),
+      .requestVoteInTransfer(RequestVote(term: 2, last: last)),
+    ]
+    // The candidate, S1, is unknown or a learner. Then the voter, S3, is a learner or has been removed.
+    let configurations = [
+      voters([2, 3, 4]), voters([2, 3, 4], learners: [1]), voters([1, 2, 4], learners: [3]), voters([1, 2, 4]),
+    ]
+    for configuration in configurations {
+      let disk = DiskImage(kept: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))]))
+      for request in requests {
+        var server = try lab.start(3, in: .none, from: disk).server
+        let isGranted = server.receive(request, from: 1).contains { effect in
+          switch effect {
+          case .send(.preVoteReply(let reply), _): reply.granted
+          case .send(.requestVoteReply(let reply), _): reply.granted
+          default: false
+          }
+        }
+        try require(
+          isGranted, request.kind == .preVote ? .preVote : .voteRule,
+          """
+          S3 has the configuration \(configuration). S1, whose longer log may contain a newer configuration, sent it \
+          \(request.kind.withArticle). Expected S3 to grant it, but it did not.
+          """, advice: "A vote or PreVote depends on terms and logs, not on the voter's configuration.")
+      }
     }
   }
 

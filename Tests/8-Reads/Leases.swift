@@ -62,6 +62,7 @@ struct Leases {
             \(isValid ? "did not" : "did"). The lease lasts \(lease). The last acknowledged heartbeat was sent \(age) \
             ago, and \(follower) acknowledged it.
             """)
+          if !isValid { try cluster.expectNoLeaseForFollowers(at: leader, "The lease of \(leader) has expired") }
         }
       }
     }
@@ -120,6 +121,7 @@ struct Leases {
         }
         try cluster.run(for: .milliseconds(100))
       }
+      try cluster.expectNoLeaseForFollowers(at: leader, "\(leader) has accepted a leadership transfer in this term")
       cluster.isolate(leader)
       cluster.world { $0.cutOff(1, from: [leader]) }
       try cluster.deliver(request)
@@ -154,6 +156,7 @@ struct Leases {
       try cluster.fire(.heartbeat, of: next)
       _ = try cluster.run(until: { !$0.inFlight(.appendEntriesReply).isEmpty }, within: .milliseconds(20))
       try cluster.deliverAll(.appendEntriesReply)
+      try cluster.expectNoLeaseForFollowers(at: next, "\(next) has not committed an entry from its own term yet")
       try cluster.read(as: 1, at: next)
       try cluster.expect(
         "new", as: 1, at: next, .lease, within: .milliseconds(200),
@@ -256,6 +259,7 @@ struct Leases {
       cluster.world { $0.cutOff(1, from: [leader]) }
       try cluster.restart(successor)
       try cluster.write("new")
+      try cluster.expectNoLeaseForFollowers(at: leader, "\(leader) has removed itself, and \(successor) is the leader")
       try cluster.read(as: 1, at: leader)
       try cluster.run(for: .milliseconds(10))
       try cluster.expectNothingOld(
@@ -265,6 +269,20 @@ struct Leases {
         leader as the only voter and stored \"new\"
         """)
     }
+  }
+}
+
+extension Cluster {
+  /// Checks that a leader without a usable lease does not answer a follower's ReadIndex immediately either. The check
+  /// uses a copy of the leader, so it does not affect the run.
+  fileprivate func expectNoLeaseForFollowers(at leader: ServerID, _ story: String) throws {
+    guard var server = simulation.server(leader), let status = status(leader) else { return }
+    let question = ReadIndex(term: status.term, read: ReadID(client: reader, number: 99))
+    let effects = server.receive(.readIndex(question), from: ServerID(leader.number % servers.count + 1))
+    try require(
+      !effects.contains { if case .send(.readIndexReply, _) = $0 { true } else { false } }, .lease,
+      "\(story). Expected it not to answer a follower's ReadIndex immediately, but it did.",
+      advice: "A follower's read needs the same checks as a read from the leader's own client.")
   }
 }
 

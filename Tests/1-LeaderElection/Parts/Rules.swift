@@ -229,6 +229,8 @@ struct Rules {
       try require(
         election.isLeader, .roles, "Expected S1 to remain the leader when a late refusal arrived, but it did not.")
 
+      try expectUsesConfiguration()
+
       var refused = server(1)
       refused.start(in: cluster)
       vote(&refused, of: [2, 3, 4], term: 1, granted: false)
@@ -238,6 +240,34 @@ struct Rules {
         A majority refused to vote for S1. Expected it to remain a candidate until it hears from a leader or times \
         out, but it is \(refused.role).
         """)
+    }
+  }
+
+  /// Checks that a candidate leaves the definition of a quorum to its configuration. Lessons 5 and 7 rely on this.
+  private func expectUsesConfiguration() throws {
+    // In each case, S1 wins with the last vote and no earlier.
+    let cases: [(Configuration, voters: [ServerID])] = [
+      (Configuration(groups: [[1, 2, 3], [3, 4, 5]]), [2, 4, 5]),
+      (Configuration(voters: [1, 2, 3], learners: [4, 5]), [4, 5, 2]),
+      (Configuration(voters: [2, 3, 4]), [2, 3]),
+      (Configuration(voters: [2]), [2]),
+    ]
+    for (configuration, voters) in noted(cases) {
+      var election = server(1)
+      election.start(in: configuration)
+      for count in 0...voters.count {
+        if count > 0 {
+          election.receiveRequestVoteReply(.init(term: 1, granted: true), from: voters[count - 1], in: configuration)
+        }
+        try require(
+          election.isLeader == (count == voters.count), election.isLeader ? .electionSafety : .liveness,
+          """
+          S1 is a candidate in the configuration \(configuration), with its own vote and those of \
+          \(ServerSet(voters.prefix(count))). Expected it \(election.isLeader ? "not " : "")to be the leader, but it is \
+          \(election.role).
+          """,
+          advice: "Ask the configuration whether the votes are a quorum, instead of counting them.")
+      }
     }
   }
 

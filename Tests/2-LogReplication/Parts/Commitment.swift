@@ -8,12 +8,15 @@ import Vocabulary
 @Suite("Commitment")
 struct Commitment {
   /// Returns the commit index that leader S1 computes from the terms in its log and each follower's `matchIndex`.
-  private func commitIndex(_ terms: [Term], of term: Term, matching: [Index], committed: Index = 0) -> Index {
+  /// By default, all servers are voters.
+  private func commitIndex(
+    _ terms: [Term], of term: Term, matching: [Index], committed: Index = 0, in given: Configuration? = nil
+  ) -> Index {
     var log = Log(entries(terms))
     var effects = Effects()
     log.commit(through: committed, into: &effects)
     let voters = ServerSet(first: matching.count + 1)
-    let configuration = Configuration(voters: voters)
+    let configuration = given ?? Configuration(voters: voters)
     var replication = Replication(
       by: 1, in: term, to: voters.subtracting([1]), after: log.last, settings: ReplicationSettings())
     replication.sendHeartbeats(from: log, into: &effects)
@@ -48,6 +51,18 @@ struct Commitment {
     ([1, 2, 2, 4], 4, [3, 3, 4, 0], 0, "only two of five servers have the entry from the current term"),
   ]
 
+  /// Lessons 5 and 7 replicate to servers that do not vote, and use joint configurations. In each case the leader's log
+  /// ends at index 3.
+  private static let configurations: [(Configuration, matching: [Index], committed: Index)] = [
+    (Configuration(voters: [1, 2, 3], learners: [4, 5]), [0, 0, 3, 3], 0),
+    (Configuration(voters: [1, 2, 3], learners: [4, 5]), [2, 0, 0, 0], 2),
+    (Configuration(voters: [1]), [0, 0], 3),
+    (Configuration(voters: [2, 3, 4]), [3, 1, 0], 1),
+    (Configuration(groups: [[1, 2, 3], [3, 4, 5]]), [3, 0, 3, 0], 0),
+    (Configuration(groups: [[1, 2, 3], [3, 4, 5]]), [0, 0, 3, 3], 0),
+    (Configuration(groups: [[1, 2, 3], [3, 4, 5]]), [3, 0, 3, 2], 2),
+  ]
+
   @Test(
     "§5.4.2: a leader commits an entry from its own term once a majority stores it", .graded("§5.3, §5.4.2"))
   func majority() {
@@ -60,6 +75,16 @@ struct Commitment {
           \(why.prefix(1).uppercased() + why.dropFirst()). The leader of term \(term) has log terms \(terms), and its \
           followers have matchIndex \(matching). Expected commit index \(committed), but got \(index).
           """)
+      }
+      for (configuration, matching, committed) in noted(Self.configurations) {
+        let index = commitIndex([1, 1, 1], of: 1, matching: matching, in: configuration)
+        try require(
+          index == committed, index > committed ? .leaderCompleteness : .replication,
+          """
+          The configuration is \(configuration). The log of the leader, S1, ends at index 3, and its followers have \
+          matchIndex \(matching), starting with S2. Expected commit index \(committed), but got \(index).
+          """,
+          advice: "Ask the configuration whether a set of servers is a quorum. Not every follower is a voter.")
       }
     }
   }

@@ -47,6 +47,8 @@ struct ForwardedParts {
       var reads = ForwardedReads()
       for number in noted([1, 2, 2] as [UInt64]) { reads.add(read(number)) }
       reads.receive(reply(1, 5))
+      // This reply is for another client's read with the same number.
+      reads.receive(ReadIndex.Reply(term: 3, read: ReadID(client: 2, number: 2), index: 5))
       var effects = Effects()
       reads.ask(3, in: 4, into: &effects)
       let question = Message.readIndex(ReadIndex(term: 4, read: ReadID(client: 1, number: 2)))
