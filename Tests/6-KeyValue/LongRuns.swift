@@ -5,19 +5,20 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests the service together with the features of the earlier lessons in long randomized simulations.
 @Suite("Long runs")
 struct LongRuns {
-  @Test("Calls are linearizable under random faults", .graded("§8"), arguments: [1, 3, 5])
-  func faults(servers: Int) {
-    durableLab.examine(
-      servers: servers, seeds: 8, settings: compacting, covering: .crash, .restart, .completedCall, .retry
-    ) { cluster in
-      cluster.addClients(3)
-      let faults = cluster.simulation.world.drawFaults()
-      cluster.setPlan(anything(keys: 3))
-      try cluster.run(for: .seconds(2), under: faults)
-      try cluster.heal()
-      cluster.setPlan(nil)
+  @Test("Calls are linearizable under random changes, snapshots and faults", .graded("§8"))
+  func faults() {
+    durableLab.examineMix(servers: 5, seeds: 30) { cluster in
+      cluster.addClients(3, knowing: cluster.servers)
+      try cluster.run(for: .seconds(4), mixing: [.calls(anything(keys: 3)), .compact, .change])
+      try cluster.settle()
+      try cluster.finishCalls()
+      try cluster.finishCallsWithoutOneMember { cluster, _ in
+        for client in cluster.clients { cluster.call(.append("k0", bytes("\(client) ")), by: client) }
+      }
+      for key in ["k0", "k1", "k2"] { cluster.call(.get(key), by: 1) }
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
     }

@@ -1,52 +1,61 @@
 import Checkers
+import KeyValue
 import LabSuite
+import Persistence
 import Reads
 import Simulator
 import Testing
 import Vocabulary
 
-/// Long simulations with random faults.
+/// Tests reads together with the features of all earlier lessons in long randomized simulations.
 @Suite("Long runs")
 struct LongRuns {
-  /// The read methods, with names for the test report.
-  enum Way: String, CaseIterable, CustomTestStringConvertible {
-    case log, readIndex, lease
-    var testDescription: String { rawValue }
-    var settings: ReadSettings {
-      switch self {
-      case .log: ReadSettings(way: .log)
-      case .readIndex: ReadSettings(way: .readIndex)
-      case .lease: ReadSettings(way: .lease)
+  @Test("Reads and writes are linearizable under random changes, transfers and faults", .graded("Thesis §6.4"))
+  func faults() {
+    durableLab.examineMix(servers: 5, seeds: 40) { cluster in
+      cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
+      var probes = Probes()
+      let read = Action<Submitted<Durable<StoreServer>>>(weight: 10) { cluster, id in
+        try probes.read(at: cluster.chance(0.5) ? id : cluster.anyServer(), in: &cluster)
       }
+      try cluster.run(
+        for: .seconds(4), mixing: [.calls(mostlyReads(keys: 2)), read, .compact, .change, .setLearners, .transfer])
+      try cluster.settle()
+      try cluster.finishCalls()
+      try cluster.finishCallsWithoutOneMember { cluster, id in
+        for _ in 1...3 { try probes.read(at: id, in: &cluster) }
+        for client in cluster.clients {
+          for command in [get, put("\(client)"), get] { cluster.call(command, by: client) }
+        }
+      }
+      try cluster.expectLinearizable()
     }
   }
+}
 
-  @Test("Reads and writes are linearizable under random faults", .graded("Thesis §6.4"), arguments: Way.allCases)
-  func faults(way: Way) {
-    let settings = Settings(snapshots: SnapshotSettings(interval: 1500, chunkSize: 128), reads: way.settings)
-    for servers in [3, 5] {
-      durableLab.examine(
-        servers: servers, seeds: 8, settings: settings, covering: .crash, .restart, .completedCall, .retry
-      ) { cluster in
-        cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, settings.service) })
-        var faults = cluster.simulation.world.drawFaults()
-        // Leases require bounded clock drift, so keep the clock rates within the 10 % that the settings allow.
-        faults.disturbances.removeAll { $0 == .wrongClock }
-        for id in cluster.servers {
-          let rate = Double(cluster.simulation.world.random.number(in: 95...104)) / 100
-          cluster.world { $0.setClockRate(rate, of: id) }
-        }
-        cluster.setPlan(mostlyReads(keys: 2))
-        var number = 0
-        try cluster.run(for: .seconds(3), under: faults) { cluster throws(Violation) in
-          number += 1
-          if number % 7 == 0, let leader = cluster.leader { try cluster.transferLeadership(to: nil, at: leader) }
-        }
-        try cluster.heal()
-        cluster.setPlan(nil)
-        try cluster.awaitEnd()
-        try cluster.expectLinearizable()
-      }
+/// Sends every kind of read straight to a chosen server, which the lesson's client cannot do. The cluster's audit checks
+/// the answers.
+private struct Probes {
+  private var count: UInt64 = 0
+  /// The client whose reads leave the choice of method to the leader. They may go through the log, so it needs a session.
+  private let undecided: ClientID = 6
+
+  mutating func read<Server: Service>(at id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
+    guard cluster.isResponsive(id) else { return }
+    count += 1
+    guard let consistency = cluster.chance(0.25) ? nil : cluster.chance(0.2) ? ReadConsistency.stale : .linearizable
+    else { return try readInSession(at: id, in: &cluster) }
+    // Two clients take turns, so that different reads have the same number.
+    let client: ClientID = count.isMultiple(of: 2) ? 4 : 5
+    try cluster.send(
+      Request(number: count / 2, .command(get, in: .zero), consistency: consistency), from: client, to: id)
+  }
+
+  private func readInSession<Server: Service>(at id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
+    var call = Request.Call.open
+    for (response, _) in cluster.responses(to: undecided) {
+      if case .opened(let session) = response.answer { call = .command(get, in: session) }
     }
+    try cluster.send(Request(number: count, call), from: undecided, to: id)
   }
 }

@@ -2,21 +2,34 @@ import Foundation
 import SuiteProtocol
 import Synchronization
 
-/// Reports whose code `swift test` is testing, so that students do not mistake the reference solution's results for
-/// their own.
+/// Whose code the suites are testing. It is reported, so that students do not mistake the reference solution's results
+/// for their own.
 enum CodeOrigin {
   private static let announced = Mutex<Set<Int>>([])
   private static let root = URL(filePath: #filePath).appending(path: "../../..").standardized
+
+  /// Whether the code under test is the reference solution, which must pass some checks that earn no points.
+  static let isReference =
+    SuiteOptions.current.isReference
+    ?? (SuiteOptions.current.ledger == nil && mine.isEmpty && labs.allSatisfy { exists("Sources/\($0)") })
+
+  private static var labs: [String] {
+    let names = try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: "Labs").path)
+    return names?.filter { $0.first?.isNumber == true } ?? []
+  }
+
+  private static func exists(_ path: String) -> Bool {
+    FileManager.default.fileExists(atPath: root.appending(path: path).path)
+  }
 
   /// Prints a line before a lesson's first test. Prints nothing when the suite is run by `lab`, which reports this
   /// itself.
   static func announce(_ lesson: Int) {
     guard SuiteOptions.current.ledger == nil, announced.withLock({ $0.insert(lesson).inserted }),
-      let labs = try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: "Labs").path),
       let lab = labs.first(where: { $0.hasPrefix("\(lesson)-") })
     else { return }
     let solution = "Sources/\(lab)"
-    if mine.contains(lesson) || !FileManager.default.fileExists(atPath: root.appending(path: solution).path) {
+    if mine.contains(lesson) || !exists(solution) {
       print("Lesson \(lesson): testing your files in Labs/\(lab).")
     } else {
       print("Lesson \(lesson): testing the solution in \(solution). `swift run lab test \(lesson)` tests your files.")

@@ -61,6 +61,15 @@ extension Trait where Self == ConditionTrait {
   public static var onlyByName: Self {
     .enabled(if: SuiteOptions.current.runsExercises, "this is an optional exercise; run it with `lab test --only`")
   }
+
+  /// Enables tests that have 0 points because they cover code that students do not write. They run when `swift test`
+  /// tests the reference solution, and when `lab test --only` selects them.
+  package static var ungraded: Self {
+    let options = SuiteOptions.current
+    return .enabled(
+      if: options.runsExercises || options.ledger == nil && CodeOrigin.isReference,
+      "this test is not graded; run it with `lab test --only`")
+  }
 }
 
 extension Test {

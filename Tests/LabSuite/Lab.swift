@@ -52,10 +52,42 @@ public struct Lab<Server: RaftServer>: Sendable {
     covering counters: Coverage.Counter..., at location: SourceLocation = #_sourceLocation,
     _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
-    CodeOrigin.announce(lesson)
     let scenario = Scenario(
-      test: Test.current?.shortName ?? "?", voters: voters, absent: absent, settings: settings, link: link, story: story
-    )
+      test: Test.current?.shortName ?? "?", absent: absent,
+      makeCluster: {
+        CheckedCluster(of: $0.servers, voters: voters, settings: settings, link: link, seed: $0.seed, trace: $1)
+      },
+      story: story)
+    examine(scenario, servers: servers, seeds: seeds, covering: counters, at: location)
+  }
+
+  /// Runs a mixed scenario (see Mix.swift) once for each seed. The seed also determines the voters and the settings,
+  /// and the cluster performs the additional checks of an `Audit`.
+  ///
+  /// The reference solution fails the test unless each of the lesson's `RequiredPairs` occurs in some run. Other
+  /// solutions may correctly avoid some of those pairs.
+  package func examineMix(
+    servers: Int, seeds: Int, at location: SourceLocation = #_sourceLocation,
+    _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
+  ) {
+    let scenario = Scenario(
+      test: Test.current?.shortName ?? "?", absent: [],
+      makeCluster: { [lesson] run, trace in
+        let setup = MixSetup(servers: run.servers, lesson: lesson, seed: run.seed)
+        var cluster = CheckedCluster<Server>(
+          of: run.servers, voters: setup.voters, settings: setup.settings, seed: run.seed, trace: trace)
+        cluster.audit = Audit(lesson: lesson, servers: run.servers, settings: setup.settings)
+        return cluster
+      }, story: story)
+    let pairs = CodeOrigin.isReference ? RequiredPairs(lesson: lesson) : nil
+    examine(scenario, servers: servers, seeds: seeds, covering: [.crash, .committedConfiguration], pairs, at: location)
+  }
+
+  private func examine(
+    _ scenario: Scenario<Server>, servers: Int, seeds: Int, covering counters: [Coverage.Counter],
+    _ pairs: RequiredPairs? = nil, at location: SourceLocation
+  ) {
+    CodeOrigin.announce(lesson)
     // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
     let runs = options.runs(servers: servers, seeds: seeds)
@@ -63,7 +95,10 @@ public struct Lab<Server: RaftServer>: Sendable {
     if let refusal = TestedCode.refusal, let run = runs.first {
       return fail(scenario.test, run, refusal, [], of: 0, at: location)
     }
-    var coverage = Coverage()
+    var (coverage, combinations) = (Coverage(), Combinations())
+    var gap: Violation? {
+      options.playsWholeTests ? unseen(counters, in: coverage) ?? pairs?.gap(in: combinations) : nil
+    }
     var played = 0
     var digest = Digest()
     var (outline, printed) = ("", "")
@@ -71,6 +106,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     func play(_ run: Run) {
       let ((cluster, violation), output) = scenario.play(run, trace: streamedTrace(of: run))
       coverage += cluster.coverage
+      if let audit = cluster.audit { combinations.formUnion(audit.combinations) }
       played += 1
       if run == runs.first { (outline, printed) = (cluster.outline, output) }
       digest.add(cluster.outline)
@@ -79,15 +115,14 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in runs where failed.count < Self.enoughFailures && !failed.contains(where: \.violation.endsTest) {
       play(run)
     }
-    for run in options.furtherRuns(after: runs)
-    where failed.isEmpty && openHole == nil && unseen(counters, in: coverage) != nil { play(run) }
+    for run in options.furtherRuns(after: runs) where failed.isEmpty && openHole == nil && gap != nil { play(run) }
     EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
     if let (run, found, _) = failed.min(by: { $0.events < $1.events }) {
       let recording = recordingFile(about: scenario.test, run)
       let (violation, evidence) = scenario.replay(run, found, recordedIn: recording)
       fail(scenario.test, run, violation, failed.map(\.run.seed), of: played, leaving: evidence, at: location)
-    } else if let run = runs.first, let violation = openHole ?? unseen(counters, in: coverage) {
+    } else if let run = runs.first, let violation = openHole ?? gap {
       fail(scenario.test, run, violation, [], of: played, leaving: Evidence(printed: printed), at: location)
     } else if TestedCode.isRemote, let run = runs.first, let violation = scenario.repetition(of: run, as: outline) {
       fail(scenario.test, run, violation, [run.seed], of: runs.count, at: location)
@@ -153,7 +188,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   private func unseen(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
-    guard options.playsWholeTests, let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
+    guard let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
     return Violation(.coverage, "Expected \(missing) in at least one run of this test, but none occurred.")
   }
 

@@ -6,10 +6,9 @@ import Vocabulary
 /// A test's scenario and the setup of the cluster that it runs on.
 struct Scenario<Server: RaftServer> {
   let test: String
-  let voters: ServerSet?
   let absent: ServerSet
-  let settings: Settings
-  let link: Link
+  /// Creates the cluster for a run, with all servers down.
+  let makeCluster: (Run, Trace?) -> CheckedCluster<Server>
   let story: (inout CheckedCluster<Server>) throws -> Void
 
   /// The result of a run.
@@ -28,8 +27,7 @@ struct Scenario<Server: RaftServer> {
 
   private func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> Played {
     Watchdog.shared.watch(test) {
-      var cluster = CheckedCluster<Server>(
-        of: run.servers, voters: voters, settings: settings, link: link, seed: run.seed, trace: trace)
+      var cluster = makeCluster(run, trace)
       cluster.end = end
       var violation: Violation?
       let failure = TestedCode.play(isRepetition: isRepetition) {

@@ -24,7 +24,7 @@ extension CheckedCluster where Server: Reconfigurable {
   @discardableResult
   public mutating func change(_ change: MembershipChange, at id: ServerID) throws(Violation) -> ChangeAnswer? {
     guard let (answer, step) = simulation.change(change, at: id) else { return nil }
-    try check(step)
+    try check(step, .change(answer))
     return answer
   }
 
@@ -59,7 +59,7 @@ extension CheckedCluster where Server: LeadershipTransferring {
   @discardableResult
   public mutating func transferLeadership(to target: ServerID?, at id: ServerID) throws(Violation) -> TransferAnswer? {
     guard let (answer, step) = simulation.transferLeadership(to: target, at: id) else { return nil }
-    try check(step)
+    try check(step, .transfer(answer))
     return answer
   }
 }
@@ -70,7 +70,7 @@ extension CheckedCluster where Server: ReplicatedLog {
   @discardableResult
   public mutating func propose(_ command: [UInt8], to id: ServerID) throws(Violation) -> Proposal? {
     guard let (answer, step) = simulation.propose(command, to: id) else { return nil }
-    try check(step)
+    try check(step, .proposal(answer))
     do throws(Violation) {
       try checkAnswer(answer, to: command, in: step)
     } catch {

@@ -19,6 +19,8 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   var electionRules: ElectionRules
   var logRules: LogRules
   private var availabilityRules = AvailabilityRules()
+  /// The additional checks of a mixed run, or nil if they are disabled.
+  package var audit: Audit?
   /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
   /// runs to completion.
   public var end: Int?
@@ -71,6 +73,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Returns a server's observable state, or nil if it is down.
   public func status(_ id: ServerID) -> ServerView? { simulation.status(id) }
 
+  /// Returns whether a server is running and not paused.
+  package func isResponsive(_ id: ServerID) -> Bool { simulation.world.handlesEvents(id) }
+
   // MARK: Time
 
   /// Runs the cluster for the given amount of simulated time.
@@ -113,9 +118,10 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   // MARK: Checks
 
   @discardableResult
-  mutating func check(_ step: Step) throws(Violation) -> Step {
+  mutating func check(_ step: Step, _ reply: Audit.Reply? = nil) throws(Violation) -> Step {
     do throws(Violation) {
       try checkRules(for: step)
+      try audit?.check(step, reply, logs: logRules, in: simulation.world)
     } catch {
       throw error.caused(by: step)
     }
@@ -179,6 +185,14 @@ extension Coverage {
 }
 
 extension Step {
+  /// Whether the server gained or lost leadership, changed its configuration or snapshot, or received TimeoutNow.
+  package var isTurningPoint: Bool {
+    if case .message(.timeoutNow, _) = event { return true }
+    guard isChange, let before, let after else { return false }
+    return before.isLeader != after.isLeader || before.configurationIndex != after.configurationIndex
+      || before.base != after.base
+  }
+
   /// Whether the server executed a client's command in the same event in which it arrived.
   fileprivate var answersAtOnce: Bool {
     guard case .request = event else { return false }

@@ -18,7 +18,7 @@ extension World {
 
   /// Returns whether a server is running and not paused.
   @usableFromInline
-  func handlesEvents(_ id: ServerID) -> Bool { isUp(id) && machines[id.position].stalledUntil == nil }
+  package func handlesEvents(_ id: ServerID) -> Bool { isUp(id) && machines[id.position].stalledUntil == nil }
 
   /// Returns whether a server has effects that are waiting for its disk.
   public func isWaiting(_ id: ServerID) -> Bool {

@@ -42,6 +42,8 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
   package var mine: [Int]?
   /// Whether the reference solution is available for comparison. A student repository usually omits it.
   package var hasSolution = false
+  /// Whether the code under test is the unchanged reference solution, if that is known.
+  package var isReference: Bool?
   /// For the grader's judge: the command that starts a process with the submission's servers.
   package var serverCommand: [String]?
 

@@ -27,6 +27,8 @@ package struct SuiteBuild: Sendable {
   package let program: GradingProgram?
   /// The lessons whose suites are linked into the test program.
   package var suites: [Lesson]
+  /// Whether all lessons are the checkout's own solutions. A copy contains a submission or a known bug instead.
+  package private(set) var isReference = false
 
   /// A build of the checkout itself. It shares `.build` with `swift run` and `swift test`, so each module is compiled
   /// once.
@@ -34,6 +36,7 @@ package struct SuiteBuild: Sendable {
     let folder = BuildFolder(
       checkout.url(".build"), configuration: release ? .release : .debug, system: try .selected())
     try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
+    isReference = own.isEmpty
   }
 
   /// A build of a copy of the package, or of one grader executable in that copy. The grader and the zoo read object

@@ -192,6 +192,7 @@ package struct SuiteRunner {
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns
     (options.mine, options.hasSolution) = (build.own.map(\.number), build.canBeCompared)
+    options.isReference = build.isReference
     if let sandbox {
       (options.memoryLimit, options.serverCommand) = (sandbox.limits.mebibytes, try sandbox.serverCommand())
       return options

@@ -1,0 +1,109 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Tests situations in which other Raft implementations stopped making progress. The last two tests demonstrate limits
+/// that Notes/7-availability.md explains.
+@Suite("Stalls", .ungraded)
+struct Stalls {
+  @Test("A change is refused if the new voters have no active quorum", .graded("etcd #6156"), arguments: [false, true])
+  func lostQuorum(isLeaderDown: Bool) {
+    lab.examine(servers: 4, voters: [1, 2, 3], seeds: 5, covering: .crash) { cluster in
+      let first = try cluster.awaitReadiness()
+      let down = isLeaderDown ? first : ServerID(first.number % 3 + 1)
+      try cluster.crash(down)
+      // A new leader has never heard from the crashed server. The old leader needs two periods to forget it.
+      if !isLeaderDown { try cluster.run(for: electionTimeout * 2) }
+      let leader = try cluster.awaitReadiness()
+      let healthy = ServerID(6 - leader.number - down.number)
+      let unsafe: [MembershipChange] = [
+        .remove(healthy), .remove(leader), .replace(with: [leader, down]), .replace(with: [down, 4]),
+        .setLearners([healthy]),
+      ]
+      for change in unsafe {
+        let answer = try cluster.change(change, at: leader)
+        try require(
+          answer == .refused(.noVoterLeft), .changesComplete,
+          """
+          \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, but got \
+          "\(answer?.description ?? "nothing")".
+          """)
+      }
+      let safe: [(MembershipChange, Configuration)] = [
+        (.remove(down), voters([leader, healthy])), (.add(4), voters([1, 2, 3, 4])),
+        (.replace(with: [leader, down, 4]), voters([leader, down, 4])),
+        (.setLearners([down]), voters([leader, healthy], learners: [down])),
+      ]
+      for (change, result) in safe {
+        var copy = cluster
+        try copy.make(change, at: leader, result)
+      }
+      try cluster.start(down)
+      try cluster.run(for: .milliseconds(100))
+      try cluster.make(.remove(healthy), at: leader, voters([leader, down]))
+    }
+  }
+
+  @Test("A server that alone reaches a majority is elected if its log is up-to-date", .graded("Omni-Paxos"))
+  func star() {
+    lab.examine(servers: 5, seeds: 5, covering: .quorumLoss) { cluster in
+      let hub = ServerID(try cluster.awaitReadiness().number % 5 + 1)
+      try cluster.run(for: .milliseconds(100))
+      cluster.keepOnlyLinks(of: hub)
+      _ = try cluster.run(until: { $0.leads(hub) }, within: .seconds(5))
+      try cluster.commit(command("x"), by: [hub])
+    }
+  }
+
+  @Test("No leader is elected if the only server that reaches a majority is behind", .graded("Omni-Paxos"))
+  func constrainedElection() {
+    lab.examine(servers: 5, seeds: 3, covering: .preVote) { cluster in
+      let leader = try cluster.awaitReadiness()
+      let hub = ServerID(leader.number % 5 + 1)
+      let others = cluster.servers.subtracting([leader, hub])
+      cluster.isolate(hub)
+      try cluster.commit(command("missed"), by: others.union([leader]))
+      try cluster.crash(leader)
+      cluster.keepOnlyLinks(of: hub)
+      try cluster.expectNoLeader(among: cluster.running, for: .seconds(5))
+      // One more link is enough.
+      let pair = ServerSet(others.prefix(2))
+      cluster.world { $0.mend(from: pair, to: pair) }
+      try cluster.commit(command("x"), by: pair.union([hub]))
+    }
+  }
+
+  @Test("No leader is elected while only a learner has the newest log", .graded("etcd #12359"))
+  func learnerAhead() {
+    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder, covering: .preVote) { cluster in
+      let first = try cluster.awaitReadiness()
+      try cluster.make(.setLearners([4]), at: first, voters([1, 2, 3], learners: [4]))
+      try cluster.run(for: .milliseconds(100))
+      // The leader starts to promote S4, but only S4 receives the new configuration.
+      let others = ServerSet([1, 2, 3]).subtracting([first])
+      cluster.partition([first], from: others)
+      try cluster.change(.add(4), at: first)
+      _ = try cluster.run(until: { cluster in others.contains(where: cluster.leads) }, within: .seconds(3))
+      let second = cluster.leader ?? first
+      // The next leader overwrites that configuration on S4, and crashes before any voter has its entry.
+      cluster.drop(.appendEntries, of: others.subtracting([second]).union([first]))
+      try cluster.run(for: .milliseconds(3))
+      try cluster.crash(second)
+      cluster.reconnect()
+      try cluster.run(for: electionTimeout * 2)
+      try cluster.expectNoLeader(among: cluster.running, for: .seconds(5))
+      try cluster.start(second)
+      try cluster.commit(command("x"))
+    }
+  }
+}
+
+extension Cluster {
+  /// Cuts every link except those between `hub` and the other servers.
+  fileprivate mutating func keepOnlyLinks(of hub: ServerID) {
+    for id in servers { isolate(id) }
+    world { $0.reconnect(hub) }
+  }
+}

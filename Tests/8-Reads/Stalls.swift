@@ -1,0 +1,92 @@
+import Checkers
+import LabSuite
+import Reads
+import Simulator
+import Testing
+import Vocabulary
+
+/// Tests that the given code does not leave a read waiting forever while a majority is healthy.
+@Suite("Stalls", .ungraded)
+struct Stalls {
+  private let few = Settings(service: ServiceSettings(pendingRequests: 2))
+
+  @Test(
+    "A follower or learner that is cut off redirects its reads", .graded("Thesis §6.4"), arguments: [false, true])
+  func cutOff(isLearner: Bool) {
+    lab.examine(servers: 4, voters: [1, 2, 3], settings: few, covering: .partition) { cluster in
+      let leader = try cluster.begin()
+      try cluster.change(.setLearners([4]), at: leader)
+      try cluster.run(for: .milliseconds(300))
+      let server = isLearner ? 4 : ServerID(leader.number % 3 + 1)
+      cluster.isolate(server)
+      for number: UInt64 in [1, 2] { try cluster.read(as: number, at: server) }
+      // The server's table is full when it notices that its leader is silent.
+      try cluster.run(for: .milliseconds(200))
+      try cluster.read(as: 3, at: server)
+      try cluster.run(for: .milliseconds(20))
+      try cluster.expectRedirected(3, "\(server) has not heard from a leader for 200 ms")
+      try cluster.run(for: .milliseconds(1100))
+      for number: UInt64 in [1, 2] { try cluster.expectRedirected(number, "\(server) has been cut off for over 1.2 s") }
+      cluster.reconnect()
+      try cluster.run(for: .milliseconds(100))
+      try cluster.read(as: 4, at: server)
+      try cluster.expect(
+        "old", as: 4, at: server, .followerReads, within: .milliseconds(100), "The partition has healed")
+    }
+  }
+
+  @Test("Reads do not expire at a follower that keeps answering them", .graded("Thesis §6.4"))
+  func steadyLoad() {
+    lab.examine(servers: 3, link: inOrder) { cluster in
+      let follower = ServerID(try cluster.begin().number % 3 + 1)
+      // A read takes 8 ms, so some read is always waiting.
+      for number in 1...400 as ClosedRange<UInt64> {
+        try cluster.read(as: number, at: follower)
+        try cluster.run(for: .milliseconds(5))
+      }
+      let other = cluster.responses(to: reader).first { if case .done = $0.response.answer { false } else { true } }
+      try require(
+        other == nil, .followerReads,
+        "Expected every read at \(follower) to return a value, but one got \(words(other?.response.answer)).")
+    }
+  }
+
+  @Test("A client does not wait for a busy follower", .graded("Thesis §6.4"))
+  func busyFollower() {
+    lab.examine(servers: 3, settings: few, link: inOrder, covering: .partition) { cluster in
+      let leader = try cluster.begin()
+      let follower = ServerID(leader.number % 3 + 1)
+      cluster.world { $0.cut(from: [follower], to: [leader]) }
+      for number: UInt64 in [1, 2] { try cluster.read(as: number, at: follower) }
+      for _ in 1...3 { try cluster.awaitEnd(of: [cluster.call(get, by: 1)], within: .milliseconds(90)) }
+    }
+  }
+
+  @Test("A leader that cannot confirm reads keeps a bounded number of them", .graded("Thesis §6.4"))
+  func boundedLeader() {
+    lab.examine(servers: 3, settings: few, link: inOrder) { cluster in
+      let leader = try cluster.begin()
+      let follower = ServerID(leader.number % 3 + 1)
+      for number in 1...20 as ClosedRange<UInt64> {
+        let question = ReadIndex(term: cluster.term(leader), read: ReadID(client: reader, number: number))
+        try cluster.hand(.readIndex(question), from: follower, to: leader)
+      }
+      var replies = 0
+      let end = cluster.now + .milliseconds(100)
+      while let step = try cluster.step(until: end) {
+        replies += step.sent.count { $0.message.kind == .readIndexReply }
+      }
+      try require(
+        replies == 6, .limits,
+        "Expected \(leader) to keep 6 of 20 ReadIndex requests, two for each member, but it answered \(replies).")
+    }
+  }
+}
+
+extension Cluster {
+  fileprivate func expectRedirected(_ number: UInt64, _ story: String) throws {
+    try require(
+      answers(to: number) == [.redirected(to: nil)], .callsComplete,
+      "\(story). Expected it to redirect read \(number), but got \(words(answers(to: number).first)).")
+  }
+}

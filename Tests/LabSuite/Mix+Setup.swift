@@ -1,0 +1,34 @@
+import Checkers
+import Simulator
+import Vocabulary
+
+/// The initial voters and the settings of a mixed run, which depend on its seed.
+///
+/// Each limit is either tiny or at its default. Tiny limits make rare paths common, and default limits let queues grow.
+struct MixSetup {
+  let voters: ServerSet
+  let settings: Settings
+
+  init(servers: Int, lesson: Int, seed: UInt64) {
+    // The simulation's generator starts from the same seed, so use a different sequence.
+    var random = Random(seed: ~seed)
+    func pick<Value>(_ values: Value...) -> Value { values[Int(random.below(UInt64(values.count)))] }
+    voters = ServerSet(first: min(servers, pick(1, 2, 3, 3, 4, 5)))
+    // Entries and snapshots are larger when they contain requests and sessions.
+    let scale = lesson == 6 || lesson == 8 ? 4 : 1
+    var settings = Settings()
+    settings.replication = ReplicationSettings(batch: .init(entries: pick(1, 3, 512)), window: pick(1, 2, 4))
+    settings.snapshots = SnapshotSettings(
+      interval: pick(150, 600, 1 << 20) * scale, chunkSize: pick(16, 64) * scale, largestLog: pick(500 * scale, 1 << 28)
+    )
+    settings.membership = MembershipSettings(
+      method: pick(.jointConsensus, .jointConsensus, .singleServer), rounds: pick(2, 10), patience: pick(5, 20))
+    settings.service = ServiceSettings(
+      sessions: pick(SessionLimits(), SessionLimits(resultSize: 8), SessionLimits(lifetime: .milliseconds(400))),
+      pendingRequests: pick(1, 2, 1000),
+      retry: pick(.milliseconds(20) ... .milliseconds(40), ServiceSettings().retry), longestRetry: .milliseconds(400))
+    settings.availability.uncommittedBytes = pick(60 * scale, 200 * scale, 1 << 26)
+    if lesson == 8 { settings.reads.way = pick(.log, .readIndex, .lease, .lease) }
+    self.settings = settings
+  }
+}

@@ -1,0 +1,184 @@
+import Checkers
+import Simulator
+import Vocabulary
+
+/// A fault or a request that a mixed run directs at one server.
+package struct Action<Server: RaftServer> {
+  /// How often the action is chosen, relative to the others.
+  let weight: Int
+  let perform: (inout CheckedCluster<Server>, ServerID) throws -> Void
+
+  package init(weight: Int, _ perform: @escaping (inout CheckedCluster<Server>, ServerID) throws -> Void) {
+    self.weight = weight
+    self.perform = perform
+  }
+}
+
+/// Mixed runs, in which all features of a lesson meet each other and the faults. `Lab.examineMix` sets them up.
+extension CheckedCluster where Server: Reconfigurable {
+  /// Runs the cluster while random faults and `actions` hit it.
+  ///
+  /// Most bugs that involve two features need the second to strike during the few milliseconds in which the first is
+  /// under way. Actions at random times rarely do, so many actions instead follow a turning point immediately, and are
+  /// aimed at the server where it happened.
+  package mutating func run(for duration: Duration, mixing actions: [Action<Server>]) throws {
+    let end = now + duration
+    var faults = simulation.world.drawFaults()
+    // A mostly healthy network lets more requests get far enough to meet each other.
+    (faults.loss, faults.delay) = (faults.loss / 2, faults.delay / 2)
+    // Leases require the clock drift to stay within the 10 % that the settings allow.
+    let hasLeases = simulation.settings.reads.way == .lease
+    if hasLeases { faults.disturbances.removeAll { $0 == .wrongClock } }
+    for id in servers { drawMachine(of: id) }
+    world { $0.setLinks(faults) }
+    let all = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
+    let choices = all.flatMap { Array(repeating: $0, count: $0.weight) }
+    while now < end {
+      let quiet = Duration.milliseconds(number(in: 1...120))
+      let turningPoint = try runToTurningPoint(until: min(end, now + quiet))
+      for _ in 1...number(in: 1...3) {
+        let obvious = chance(0.7) ? turningPoint ?? leader : nil
+        let action = choices[number(in: 0...choices.count - 1)]
+        try action.perform(&self, obvious ?? anyServer())
+      }
+    }
+  }
+
+  /// Runs until a server's role, configuration or snapshot changes, and returns that server. Skips half of these turning
+  /// points. Returns nil at `end`.
+  private mutating func runToTurningPoint(until end: Instant) throws -> ServerID? {
+    while let step = try step(until: end) {
+      if step.isTurningPoint, chance(0.5) { return step.server }
+    }
+    return nil
+  }
+
+  /// Gives a server's machine a random disk, clock and state machine speed.
+  private mutating func drawMachine(of id: ServerID) {
+    var disk = MemoryDisk.Faults()
+    disk.tearsWrites = chance(0.5)
+    disk.forgetsAnyWrite = chance(0.5)
+    let rate = Double(number(in: 95...104)) / 100
+    let isSlow = !Server.holdsStateMachine && chance(0.3)
+    world { world in
+      world.setDiskFaults(disk, of: id)
+      world.setClockRate(rate, of: id)
+      if isSlow { world.setApplyTime(.zero ... .milliseconds(10), of: id) }
+    }
+  }
+
+  package mutating func chance(_ probability: Double) -> Bool { simulation.world.random.chance(probability) }
+
+  package mutating func number(in range: ClosedRange<Int>) -> Int {
+    Int(simulation.world.random.number(in: Int64(range.lowerBound)...Int64(range.upperBound)))
+  }
+
+  package mutating func anyServer() -> ServerID { ServerID(number(in: 1...servers.count)) }
+
+  /// Returns a random subset of the servers, which includes each one with the given probability.
+  package mutating func someServers(_ probability: Double) -> ServerSet {
+    ServerSet(servers.filter { _ in chance(probability) })
+  }
+}
+
+// MARK: Faults
+
+extension Action where Server: Reconfigurable {
+  /// Returns the faults of a mixed run: those of `mix`, and others that are aimed at a particular server.
+  fileprivate static func faults(_ mix: FaultMix) -> [Action] {
+    [
+      Action(weight: 2) { cluster, _ in
+        switch cluster.simulation.world.disturb(mix) {
+        case .crash(let id): try cluster.crash(id)
+        case .start(let id): try cluster.start(id)
+        case nil: break
+        }
+      },
+      Action(weight: 1) { cluster, id in cluster.isolate(id) },
+      Action(weight: 1) { cluster, id in try cluster.restart(id) },
+      Action(weight: 1) { cluster, id in
+        let effects = cluster.number(in: 0...8)
+        cluster.world { $0.crash(id, afterEffects: effects) }
+      },
+      // An election that the server has no reason to expect. Firing only this timer is safe even with leases.
+      Action(weight: 1) { cluster, id in
+        guard cluster.isResponsive(id), cluster.simulation.world.deadline(of: .election, at: id) != nil,
+          cluster.status(id)?.isSticky == false
+        else { return }
+        try cluster.fire(.election, of: id)
+      },
+      // Losing the messages that a server has just sent leaves a new entry, or a new leader, unknown to the others.
+      Action(weight: 2) { cluster, id in
+        let spared = cluster.someServers(0.2)
+        for envelope in cluster.simulation.world.inFlight
+        where envelope.sender == id && !spared.contains(envelope.receiver) {
+          cluster.world { $0.drop(envelope) }
+        }
+      },
+    ]
+  }
+
+  /// Restores all links between servers, and starts most of the servers that are down.
+  fileprivate static var repair: Action {
+    Action(weight: 3) { cluster, _ in
+      cluster.reconnect()
+      for id in cluster.servers.subtracting(cluster.running) where cluster.chance(0.7) { try cluster.start(id) }
+    }
+  }
+}
+
+// MARK: Requests
+
+extension Action where Server: Reconfigurable {
+  /// Proposes a few commands of different sizes.
+  package static var propose: Action {
+    Action(weight: 8) { cluster, id in
+      for _ in 1...cluster.number(in: 1...3) {
+        try cluster.propose(
+          command(cluster.coverage.events) + Array(repeating: 46, count: cluster.number(in: 0...20)), to: id)
+      }
+    }
+  }
+
+  /// Takes a snapshot, whether or not the server has asked for one.
+  package static var compact: Action {
+    Action(weight: 1) { cluster, id in if cluster.isResponsive(id) { try cluster.compact(id) } }
+  }
+
+  /// Requests a random change of the voters, which may be invalid.
+  package static var change: Action {
+    Action(weight: 6) { cluster, id in
+      let change: MembershipChange =
+        switch cluster.number(in: 1...6) {
+        case 1, 2: .add(cluster.anyServer())
+        case 3: .remove(cluster.anyServer())
+        case 4: .remove(id)
+        default: .replace(with: cluster.someServers(0.6))
+        }
+      try cluster.change(change, at: id)
+    }
+  }
+}
+
+extension Action where Server: LeadershipTransferring {
+  /// Requests a random set of learners.
+  package static var setLearners: Action {
+    Action(weight: 2) { cluster, id in try cluster.change(.setLearners(cluster.someServers(0.35)), at: id) }
+  }
+
+  /// Requests a leadership transfer, with or without a target.
+  package static var transfer: Action {
+    Action(weight: 3) { cluster, id in
+      try cluster.transferLeadership(to: cluster.chance(0.5) ? cluster.anyServer() : nil, at: id)
+    }
+  }
+}
+
+extension Action where Server: Service {
+  /// Makes every idle client call the service a few times in a row, with commands from `plan`.
+  package static func calls(_ plan: @escaping CallPlan) -> Action {
+    Action(weight: 6) { cluster, _ in
+      cluster.setPlan { client, count, random in random.chance(0.6) ? plan(client, count, &random) : nil }
+    }
+  }
+}

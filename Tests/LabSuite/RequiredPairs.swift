@@ -1,0 +1,59 @@
+import Checkers
+
+/// The pairs of feature and situation that a lesson's mixed runs must produce with the reference solution.
+///
+/// A pair is listed unless it is impossible, such as accepting a change in a joint configuration, or occurs in less than
+/// about one run in twenty, such as granting a vote as a learner. Scripted tests cover those that matter.
+struct RequiredPairs {
+  let lesson: Int
+
+  /// Returns a violation that names a missing pair, or nil if all have occurred.
+  func gap(in combinations: Combinations) -> Violation? {
+    for feature in Feature.allCases where feature.isAvailable(in: lesson) {
+      let required = feature.situations.filter { lesson >= 7 || ![.learner, .hasLearners, .transfer].contains($0) }
+      guard let missing = required.first(where: { !combinations.contains(feature, in: $0) }) else { continue }
+      return Violation(
+        .coverage, "Expected a run in which a server \(feature.rawValue) while \(missing.rawValue), but none occurred.",
+        advice: "Check the actions and the settings of the mixed runs, in Tests/LabSuite/Mix.swift.")
+    }
+    return nil
+  }
+}
+
+extension Feature {
+  fileprivate func isAvailable(in lesson: Int) -> Bool {
+    switch self {
+    case .vote, .victory, .commit, .restart, .compaction, .installation, .changeRequest, .change: true
+    case .result, .redirect, .busy, .retryAfterBusy, .duplicate, .expiry: lesson == 6 || lesson == 8
+    case .preVote, .quorumLoss, .transferRequest, .timeoutNow: lesson >= 7
+    // In lesson 8, the service turns a postponement into "busy".
+    case .postponement: lesson == 7
+    case .read, .confirmedRead, .leaseRead, .forwardedRead, .staleRead, .readIndexRequest, .leaseReadIndex: lesson == 8
+    }
+  }
+
+  fileprivate var situations: [Situation] {
+    let usual: [Situation] = [.joint, .uncommitted, .compacted, .voterDown, .hasLearners]
+    let anyServer = usual + [.singleVoter, .outside, .learner]
+    return switch self {
+    case .changeRequest, .transferRequest, .postponement, .commit, .compaction, .redirect, .read, .readIndexRequest,
+      .staleRead:
+      anyServer + [.newLeader, .transfer]
+    case .restart, .retryAfterBusy, .duplicate: anyServer
+    case .forwardedRead: anyServer + [.unknownSender]
+    case .installation:
+      [.joint, .uncommitted, .compacted, .hasLearners, .singleVoter, .outside, .learner, .unknownSender]
+    case .vote: usual + [.unknownSender, .transfer]
+    case .preVote: usual + [.unknownSender]
+    case .victory: usual + [.singleVoter, .outside]
+    case .change: [.singleVoter, .compacted, .voterDown, .hasLearners]
+    case .result: usual + [.singleVoter, .outside, .newLeader, .transfer]
+    case .busy: usual + [.outside, .learner, .newLeader, .transfer]
+    case .expiry: [.uncommitted, .singleVoter, .compacted, .hasLearners]
+    case .quorumLoss: usual + [.newLeader]
+    case .timeoutNow: [.uncommitted, .singleVoter, .unknownSender, .compacted, .voterDown, .hasLearners]
+    case .confirmedRead: anyServer + [.transfer]
+    case .leaseRead, .leaseReadIndex: usual
+    }
+  }
+}
