@@ -18,6 +18,7 @@ struct LongRuns {
       try cluster.finishCallsWithoutOneMember { cluster, _ in
         for client in cluster.clients { cluster.call(.append("k0", bytes("\(client) ")), by: client) }
       }
+      try cluster.recoverFromLostMajority()
       for key in ["k0", "k1", "k2"] { cluster.call(.get(key), by: 1) }
       try cluster.awaitEnd()
       try cluster.expectLinearizable()

@@ -18,6 +18,7 @@ struct LongRuns {
       let term = cluster.term(leader)
       try cluster.run(for: .seconds(1))
       try cluster.expectStays(leader, in: term, .stability, "All faults healed more than a second ago")
+      try cluster.recoverFromLostMajority()
     }
   }
 }

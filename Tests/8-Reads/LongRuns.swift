@@ -28,6 +28,8 @@ struct LongRuns {
           for command in [get, put("\(client)"), get] { cluster.call(command, by: client) }
         }
       }
+      try cluster.recoverFromLostMajority()
+      for id in cluster.leaderConfiguration?.members ?? [] { try probes.expectAnswer(from: id, in: &cluster) }
       try cluster.expectLinearizable()
     }
   }
@@ -49,6 +51,18 @@ private struct Probes {
     let client: ClientID = count.isMultiple(of: 2) ? 4 : 5
     try cluster.send(
       Request(number: count / 2, .command(get, in: .zero), consistency: consistency), from: client, to: id)
+  }
+
+  /// Checks that a member of a healthy cluster serves a read itself.
+  mutating func expectAnswer<Server: Service>(from id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
+    count += 1
+    try cluster.read(as: count, at: id)
+    _ = try cluster.run(until: { [count] in !$0.answers(to: count).isEmpty }, within: .milliseconds(200))
+    let answer = cluster.answers(to: count).first
+    guard case .done = answer else {
+      throw Violation(
+        .followerReads, "Expected \(id), a member of a healthy cluster, to serve a read, but got \(words(answer)).")
+    }
   }
 
   private func readInSession<Server: Service>(at id: ServerID, in cluster: inout CheckedCluster<Server>) throws {

@@ -107,12 +107,27 @@ struct ReadingAnywhere {
       }
       try cluster.expect(
         "old", as: 1, at: follower, .followerReads, within: .zero, "The first ReadIndex request was dropped 100 ms ago")
+      try expectRetryWhileBehind(cluster, follower)
       try cluster.read(as: 2, at: follower)
       try cluster.crash(leader)
       try cluster.expect(
         "old", as: 2, at: follower, .followerReads, within: .seconds(3),
         "The leader crashed before replying to ReadIndex")
     }
+  }
+
+  /// Checks that ReadIndex is also resent if an earlier read has its index and is still waiting for entries.
+  private func expectRetryWhileBehind(_ original: Cluster, _ follower: ServerID) throws {
+    var cluster = original
+    try cluster.writeNew(unnoticedBy: follower)
+    try cluster.read(as: 3, at: follower)
+    let end = cluster.now + .milliseconds(120)
+    while try cluster.step(until: end) != nil { cluster.starve([follower]) }
+    try cluster.read(as: 4, at: follower)
+    cluster.drop(.readIndex)
+    try cluster.expect(
+      "new", as: 4, at: follower, .followerReads, within: .milliseconds(300),
+      "Its first ReadIndex request was dropped while an earlier read was waiting for entries")
   }
 
   @Test("A deposed leader does not confirm a follower's read", .graded("Thesis §6.4"))

@@ -10,27 +10,49 @@ extension CheckedCluster where Server: Reconfigurable {
     simulation.setPlan(nil)
     try heal()
     try awaitStability()
-    let voters = leader.flatMap { status($0)?.configuration?.voters } ?? []
-    let absent = servers.subtracting(voters).min()
-    guard let change = absent.map(MembershipChange.add) ?? voters.max().map(MembershipChange.remove) else { return }
     // Catching up can take more rounds than the settings allow, so retry. "Undecided" is a valid outcome: without
     // PreVote, a server that never learned of its removal has a higher term, and deposes any leader that adds it.
     for _ in 1...10 {
-      let answer = try self.change(change, at: leader ?? 1)
+      let voters = leaderConfiguration?.voters ?? []
+      let change = servers.subtracting(voters).min().map(MembershipChange.add) ?? .remove(ServerID(servers.count))
+      let known = simulation.world.outcomes.count
+      let isAccepted = try self.change(change, at: leader ?? 1) == .accepted
+      _ = try run(until: { $0.simulation.world.outcomes.count > known }, within: isAccepted ? patience : .seconds(1))
       try awaitStability()
-      let isAborted = if case .notCaughtUp = simulation.world.outcomes.last { true } else { false }
-      if answer == .accepted, !isAborted { return }
-      try run(for: .milliseconds(100))
+      if case .notCaughtUp = simulation.world.outcomes.last { continue }
+      if isAccepted { return }
     }
     throw Violation(
-      .changesComplete,
-      "Expected the request to \(change) to succeed after all faults had healed, but it failed ten times.")
+      .changesComplete, "Expected a membership change to succeed after all faults had healed, but ten attempts failed.")
+  }
+
+  /// Loses a majority of the voters, and requires that `resetPeers` recovers the cluster in a new term.
+  package mutating func recoverFromLostMajority() throws {
+    try awaitStability()
+    guard let configuration = leaderConfiguration else { return }
+    let survivors = configuration.members.intersection(someServers(0.4))
+    guard let id = survivors.min(), 2 * configuration.voters.intersection(survivors).count <= configuration.voters.count
+    else { return }
+    for lost in servers.subtracting(survivors) { try crash(lost) }
+    dropAll()
+    try run(for: simulation.settings.election.timeout.upperBound * 3)
+    let term = term(id)
+    let answer = try resetPeers(to: survivors, at: id)
+    let entry = log(id).last { $0.content == .configuration(Configuration(voters: survivors)) }
+    try require(
+      answer == .accepted && entry?.term == term.next, .latestConfiguration,
+      """
+      Only \(survivors) survived, and resetPeers was called on \(id) in term \(term). Expected it to accept and to append \
+      the configuration in term \(term.next), but it answered "\(answer?.description ?? "nothing")" and its log ends at \
+      \(status(id)?.last ?? .origin).
+      """)
+    try awaitStability()
   }
 
   private mutating func awaitStability() throws {
     let end = now + patience
     while !isStable, now < end { try run(for: .milliseconds(50)) }
-    let owing = audit?.owingOutcome ?? []
+    let owing = owingOutcome
     try require(
       owing.isEmpty, .changesComplete,
       """
@@ -46,10 +68,15 @@ extension CheckedCluster where Server: Reconfigurable {
       """)
   }
 
+  /// The current leader's configuration, or nil if there is no leader.
+  package var leaderConfiguration: Configuration? { leader.flatMap { status($0)?.configuration } }
+
+  private var owingOutcome: ServerSet { ServerSet(servers.filter { audit?.owesOutcome($0) == true }) }
+
   /// Whether no request is in progress, and all members follow the leader and have committed its whole log.
   private var isStable: Bool {
     guard let leader, let status = status(leader), let configuration = status.configuration else { return false }
-    return !configuration.isJoint && status.last.term == status.term && audit?.owingOutcome.isEmpty != false
+    return !configuration.isJoint && status.last.term == status.term && owingOutcome.isEmpty
       && agree(configuration.members) && configuration.members.allSatisfy { commitIndex($0) == status.last.index }
   }
 }
@@ -60,7 +87,7 @@ extension CheckedCluster where Server: Service {
   ///
   /// As an operator would, this first shuts down the servers that were removed. The reference solution must do without.
   package mutating func finishCalls() throws {
-    let members = leader.flatMap { status($0)?.configuration?.members } ?? []
+    let members = leaderConfiguration?.members ?? []
     if !CodeOrigin.isReference { for id in servers.subtracting(members) { try crash(id) } }
     try awaitAnswers()
   }
@@ -70,12 +97,13 @@ extension CheckedCluster where Server: Service {
   ///
   /// Only the reference solution is tested this way. The code that makes it pass is not part of any exercise.
   package mutating func finishCallsWithoutOneMember(_ act: (inout CheckedCluster, ServerID) throws -> Void) throws {
-    guard CodeOrigin.isReference, let configuration = leader.flatMap({ status($0)?.configuration }) else { return }
+    guard CodeOrigin.isReference, let configuration = leaderConfiguration else { return }
     let dispensable = configuration.voters.count >= 3 ? configuration.members : configuration.learners
     guard let id = simulation.world.random.element(of: Array(dispensable)) else { return }
     isolate(id)
     try act(&self, id)
     try awaitAnswers()
+    reconnect()
   }
 
   private mutating func awaitAnswers() throws {

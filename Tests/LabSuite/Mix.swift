@@ -26,16 +26,20 @@ extension CheckedCluster where Server: Reconfigurable {
     var faults = simulation.world.drawFaults()
     // A mostly healthy network lets more requests get far enough to meet each other.
     (faults.loss, faults.delay) = (faults.loss / 2, faults.delay / 2)
-    // Leases require the clock drift to stay within the 10 % that the settings allow.
-    let hasLeases = simulation.settings.reads.way == .lease
-    if hasLeases { faults.disturbances.removeAll { $0 == .wrongClock } }
+    // Leases require the clock drift to stay within the 10 % that the settings allow. A paused leader may correctly use
+    // its lease for a read that arrived during the pause, but the audit cannot tell when that was.
+    if simulation.settings.reads.way == .lease { faults.disturbances.removeAll { $0 == .wrongClock || $0 == .pause } }
     for id in servers { drawMachine(of: id) }
     world { $0.setLinks(faults) }
     let all = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
     let choices = all.flatMap { Array(repeating: $0, count: $0.weight) }
+    // These servers receive heartbeats but no entries, as over a link that loses large packets.
+    var starved = ServerSet()
+    let starves = chance(0.6)
     while now < end {
+      if starves, chance(0.25) { starved = starved.isEmpty ? someServers(chance(0.3) ? 1 : 0.3) : [] }
       let quiet = Duration.milliseconds(number(in: 1...120))
-      let turningPoint = try runToTurningPoint(until: min(end, now + quiet))
+      let turningPoint = try runToTurningPoint(until: min(end, now + quiet), starving: starved)
       for _ in 1...number(in: 1...3) {
         let obvious = chance(0.7) ? turningPoint ?? leader : nil
         let action = choices[number(in: 0...choices.count - 1)]
@@ -46,11 +50,19 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// Runs until a server's role, configuration or snapshot changes, and returns that server. Skips half of these turning
   /// points. Returns nil at `end`.
-  private mutating func runToTurningPoint(until end: Instant) throws -> ServerID? {
+  private mutating func runToTurningPoint(until end: Instant, starving starved: ServerSet) throws -> ServerID? {
     while let step = try step(until: end) {
+      if !starved.isEmpty, step.after?.isLeader == true { starve(starved) }
       if step.isTurningPoint, chance(0.5) { return step.server }
     }
     return nil
+  }
+
+  /// Drops the entries that are in flight to these servers, but not the heartbeats.
+  package mutating func starve(_ servers: ServerSet) {
+    for envelope in simulation.world.inFlight where servers.contains(envelope.receiver) {
+      if case .appendEntries(let request) = envelope.message, !request.entries.isEmpty { world { $0.drop(envelope) } }
+    }
   }
 
   /// Gives a server's machine a random disk, clock and state machine speed.

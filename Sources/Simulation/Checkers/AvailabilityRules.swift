@@ -59,8 +59,7 @@ struct AvailabilityRules: Sendable {
     let place = step.server.number - 1
     let (id, others) = (step.server, active[place])
     active[place] = []
-    let groups = leader.configuration?.groups ?? []
-    let hasQuorum = groups.allSatisfy { 2 * $0.intersection(others.union([id])).count > $0.count }
+    let hasQuorum = leader.configuration?.isQuorum(others.union([id])) ?? true
     try require(
       step.after?.isLeader == hasQuorum, .quorumCheck,
       """

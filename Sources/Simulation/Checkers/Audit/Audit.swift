@@ -5,7 +5,7 @@ import Vocabulary
 /// outcome and record which features met in the run.
 ///
 /// These checks are optional (`CheckedCluster.audit`), because they assume that servers exchange only their own
-/// messages, keep their disks, and have clocks that are good enough for leases. Many scripted tests break those
+/// messages, sync instantly, and have clocks that are good enough for leases. Many scripted tests break those
 /// assumptions on purpose.
 package struct Audit: Sendable {
   /// A server's immediate reply to a request, which a `Step` does not contain.
@@ -17,30 +17,110 @@ package struct Audit: Sendable {
 
   /// The combinations of feature and situation that have occurred.
   package private(set) var combinations = Combinations()
-  private var admin: AdminRules
+  private let lesson: Int
+  private let settings: Settings
+  private var changes: ChangeRules
+  private var transfers: TransferRules
+  private var candidacies: CandidacyRules
   private var clients: ClientRules
+  /// The contacts of each server in the last term in which it was the leader, indexed by server number minus one.
+  private var contacts: [Contacts]
+  /// The number of steps so far.
+  private var count = 0
 
   /// Creates the checks for a cluster of `lesson`'s servers.
   package init(lesson: Int, servers: Int, settings: Settings) {
-    admin = AdminRules(servers: servers, settings: settings, hasAvailability: lesson >= 7)
+    self.lesson = lesson
+    self.settings = settings
+    changes = ChangeRules(servers: servers, method: settings.membership.method)
+    transfers = TransferRules(servers: servers)
+    candidacies = CandidacyRules(servers: servers)
     clients = ClientRules(servers: servers)
+    contacts = Array(repeating: Contacts(term: .zero), count: servers)
   }
 
-  /// The servers that have accepted a membership change or a transfer, and have not reported its outcome.
-  package var owingOutcome: ServerSet { admin.owingOutcome }
+  /// Returns whether a server has accepted a membership change or a transfer, and has not reported its outcome.
+  package func owesOutcome(_ id: ServerID) -> Bool { changes.isAwaited(id) || transfers.target(of: id) != nil }
 
   /// Returns the linearizable reads that a server has received since it started, and has not responded to.
   package func unansweredReads(at id: ServerID) -> [ReadID] { clients.unansweredReads[id.number - 1] }
 
   /// Checks a step that `logs` has already seen.
   mutating func check(_ step: Step, _ reply: Reply?, logs: LogRules, in world: World) throws(Violation) {
-    let isTransferring = admin.isTransferring(step.server)
-    let features = Feature.all(in: step, reply) + (try clients.check(step, committed: logs.committed.count))
-    try admin.check(step, reply, logs: logs, isWaiting: world.isWaiting(step.server))
+    let (id, place) = (step.server, step.server.number - 1)
+    count += 1
+    let target = transfers.target(of: id)
+    if lesson >= 7 {
+      if let after = step.after, after.isLeader, contacts[place].term != after.term {
+        contacts[place] = Contacts(term: after.term)
+      }
+      if step.before?.isLeader == true || step.after?.isLeader == true {
+        contacts[place].record(step, number: count, reply)
+      }
+      try checkAvailability(step, reply, transferringTo: target, logs: logs, in: world)
+    }
+    let active = lesson >= 7 ? contacts[place].recentlyActive : nil
+    try changes.check(step, reply, logs: logs, active: active, isTransferring: target != nil)
+    let served = try clients.check(step, number: count, committed: logs.committed.count)
+    if lesson >= 8 { try checkReads(step, served.leaderReads) }
+
+    let features = Feature.all(in: step, reply) + served.features
     guard !features.isEmpty else { return }
-    let situations = Situation.all(at: step, logs: logs, running: world.running, isTransferring: isTransferring)
-    combinations.record(features, in: situations)
+    combinations.record(
+      features, in: Situation.all(at: step, logs: logs, running: world.running, isTransferring: target != nil))
   }
+
+  // MARK: Lesson 7
+
+  private mutating func checkAvailability(
+    _ step: Step, _ reply: Reply?, transferringTo target: ServerID?, logs: LogRules, in world: World
+  ) throws(Violation) {
+    let id = step.server
+    try candidacies.check(step)
+    let isChanging = step.before.map { changes.isChanging(id, $0) } ?? false
+    try transfers.check(step, reply, active: contacts[id.number - 1].recentlyActive, isChanging: isChanging)
+    try require(
+      step.after?.isLeader != true || world.deadline(of: .quorumCheck, at: id) != nil, .quorumCheck,
+      "Expected leader \(id) to have its quorum check timer armed, but it does not, so it will never step down.")
+    guard case .proposal(let command) = step.event, case .proposal(let answer) = reply, let leader = step.before,
+      leader.isLeader
+    else { return }
+    let log = logs.logs[id.number - 1].prefix(leader.last.index.place)
+    let bytes = log.dropFirst(leader.commitIndex.place).reduce(0) { $0 + $1.size }
+    let (size, limit) = (Entry(term: leader.term, .command(command)).size, settings.availability.uncommittedBytes)
+    let isFull = bytes > 0 && bytes + size > limit
+    let expected = target.map { Postponement.leadershipTransfer(to: $0) } ?? (isFull ? .tooMuchUncommitted : nil)
+    let found: Postponement? = if case .postponed(let reason) = answer { reason } else { nil }
+    let isAboutSize = [found, expected].allSatisfy { $0 == nil || $0 == .tooMuchUncommitted }
+    try require(
+      found == expected, isAboutSize ? .flowControl : .leadershipTransfer,
+      """
+      \(id) has \(bytes) uncommitted bytes and a limit of \(limit), and received a command of \(size) bytes. Expected it \
+      to \(expected.map { "postpone the command because \($0)" } ?? "accept the command"), but got the answer \
+      "\(answer)".
+      """)
+  }
+
+  // MARK: Lesson 8
+
+  private func checkReads(_ step: Step, _ served: [(read: ReadID, arrival: Int)]) throws(Violation) {
+    let id = step.server
+    for (read, arrival) in served {
+      try ReadRules(settings: settings).check(read, since: arrival, in: step, contacts[id.number - 1])
+    }
+    guard let after = step.after else { return }
+    try require(
+      step.event != .boot || after.term == .zero || after.isSticky, .lease,
+      "\(id) restarted, and a lease may depend on its last acknowledgment. Expected it to be sticky, but it is not.")
+    guard case .message(.confirmLeadership(let question), let sender) = step.event else { return }
+    try require(
+      step.effects.contains(.send(.confirmLeadershipReply(question.reply(in: after.term)), to: sender)), .readIndex,
+      "Expected \(id) to reply to the ConfirmLeadership from \(sender) with its current term, but it did not.")
+  }
+}
+
+extension ServerView {
+  func leads(in term: Term) -> Bool { isLeader && self.term == term }
 }
 
 extension LogRules {

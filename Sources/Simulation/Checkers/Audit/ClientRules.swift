@@ -3,20 +3,32 @@ import Vocabulary
 
 /// Checks how servers respond to clients.
 ///
-/// 1. A server responds only to requests that it has received since it started, and lists its current voters.
+/// 1. A server responds at most once each time that it receives a request. It lists its current voters, and redirects
+///    only to the leader that it follows.
 /// 2. A result, unless the client accepts a stale one, covers every entry that was committed when the request first
 ///    reached a server. So does a read index. This detects a stale read even if the entries that it missed did not
 ///    change its key, which the linearizability check cannot.
 /// 3. A stale read is answered immediately.
 struct ClientRules: Sendable {
+  /// What a step did for clients.
+  struct Served {
+    var features: [Feature] = []
+    /// The linearizable reads that the server answered as the leader or sent a read index for, each with the number of
+    /// the step in which it first reached a server.
+    var leaderReads: [(read: ReadID, arrival: Int)] = []
+  }
+
   /// What is known about a request, across all of its copies and retries.
   private struct Record {
-    /// The number of entries that were committed when the request first reached a server.
+    /// The number of the step in which the request first reached a server, and the number of committed entries then.
+    let arrival: Int
     let committed: Int
     let consistency: ReadConsistency?
-    /// The running servers that have received the request.
-    var receivers: ServerSet = []
+    /// One element for each copy that a server has received and not responded to.
+    var receivers: [ServerID] = []
     var latestAnswer: Response.Answer?
+    /// Whether a leader has sent a read index for the request.
+    var hasIndex = false
   }
 
   private var records: [ReadID: Record] = [:]
@@ -27,63 +39,72 @@ struct ClientRules: Sendable {
     unansweredReads = Array(repeating: [], count: servers)
   }
 
-  /// Checks a step, given the number of entries committed by its end. Returns the client features that the step shows.
-  mutating func check(_ step: Step, committed: Int) throws(Violation) -> [Feature] {
+  /// Checks the `number`th step, given the number of entries committed by its end.
+  mutating func check(_ step: Step, number: Int, committed: Int) throws(Violation) -> Served {
+    var served = Served()
     guard let after = step.after else {
       unansweredReads[step.server.number - 1] = []
-      for key in records.keys { records[key]?.receivers.remove(step.server) }
-      return []
+      return served
     }
-    var features: [Feature] = []
     var arrived: ReadID?
     if case .request(let request, let client) = step.event {
       let key = ReadID(client: client, number: request.number)
-      features += receive(request, key, at: step.server, committed: committed)
+      let first = Record(arrival: number, committed: committed, consistency: request.consistency)
+      served.features += receive(key, at: step.server, records[key] ?? first)
       arrived = key
+      try require(
+        request.consistency != .stale || step.responses.contains { $0.response.number == key.number }, .followerReads,
+        "Expected \(step.server) to answer the stale read \(key) immediately, but it did not.")
     }
     for effect in step.effects {
       switch effect {
       case .respond(let response, let client):
         let key = ReadID(client: client, number: response.number)
-        let consistency = try check(response, to: key, in: step, after)
-        features += Feature.all(answering: response.answer, consistency, by: after, atOnce: key == arrived)
+        let record = try check(response, to: key, in: step, after)
+        served.features += Feature.all(
+          answering: response.answer, record.consistency, by: after, atOnce: key == arrived)
+        // A new leader may still use a read index that it received as a follower.
+        if case .done = response.answer, record.consistency == .linearizable, after.isLeader, !record.hasIndex {
+          served.leaderReads.append((key, record.arrival))
+        }
       case .send(.readIndexReply(let reply), let receiver):
-        try check(reply, from: step.server, to: receiver)
-        if case .message(.readIndex, _) = step.event, !after.isOnlyVoter { features.append(.leaseReadIndex) }
+        guard let record = records[reply.read] else { continue }
+        try check(reply, from: step.server, to: receiver, record)
+        served.leaderReads.append((reply.read, record.arrival))
+        if case .message(.readIndex, _) = step.event, !after.isOnlyVoter { served.features.append(.leaseReadIndex) }
       default: break
       }
     }
-    if let arrived, records[arrived]?.consistency == .stale {
-      try require(
-        step.responses.contains { $0.client == arrived.client && $0.response.number == arrived.number }, .followerReads,
-        "Expected \(step.server) to answer the stale read \(arrived) immediately, but it did not.")
-    }
-    return features
+    return served
   }
 
-  private mutating func receive(_ request: Request, _ key: ReadID, at id: ServerID, committed: Int) -> [Feature] {
-    var record = records[key] ?? Record(committed: committed, consistency: request.consistency)
-    record.receivers.insert(id)
+  private mutating func receive(_ key: ReadID, at id: ServerID, _ record: Record) -> [Feature] {
     records[key] = record
-    if request.consistency == .linearizable, !unansweredReads[id.number - 1].contains(key) {
+    records[key]?.receivers.append(id)
+    if record.consistency == .linearizable, !unansweredReads[id.number - 1].contains(key) {
       unansweredReads[id.number - 1].append(key)
     }
     switch record.latestAnswer {
     case .busy: return [.retryAfterBusy]
-    case .done where request.consistency == nil: return [.duplicate]
-    default: return request.consistency == .linearizable ? [.read] : []
+    case .done where record.consistency == nil: return [.duplicate]
+    default: return record.consistency == .linearizable ? [.read] : []
     }
   }
 
-  /// Checks a response, and returns the consistency that its request asked for.
+  /// Checks a response, and returns the record of its request.
   private mutating func check(
     _ response: Response, to key: ReadID, in step: Step, _ after: ServerView
-  ) throws(Violation) -> ReadConsistency? {
+  ) throws(Violation) -> Record {
     let id = step.server
-    guard let record = records[key], record.receivers.contains(id) else {
+    guard let record = records[key], let copy = record.receivers.firstIndex(of: id) else {
       throw Violation(
-        .ownEntry, "Expected no response from \(id) to \(key), a request that it has not received, but it sent one.")
+        .ownEntry,
+        """
+        Expected \(id) to respond to \(key) at most once each time that it receives that request, but it sent an extra \
+        response: \(response).
+        """)
     }
+    records[key]?.receivers.remove(at: copy)
     records[key]?.latestAnswer = response.answer
     unansweredReads[id.number - 1].removeAll { $0 == key }
     try require(
@@ -93,7 +114,12 @@ struct ClientRules: Sendable {
       Expected \(id)'s response to list its voters, \(after.configuration?.voters ?? []), but it lists \
       \(response.members).
       """)
-    guard case .done = response.answer, record.consistency != .stale else { return record.consistency }
+    if case .redirected(let hint?) = response.answer {
+      try require(
+        hint == after.role.followed, .routes,
+        "\(id) is \(after.role). Expected it to name no other server as the leader, but it redirected to \(hint).")
+    }
+    guard case .done = response.answer, record.consistency != .stale else { return record }
     try require(
       after.commitIndex.place >= record.committed,
       record.consistency == nil ? .linearizability : after.isLeader ? .readIndex : .followerReads,
@@ -101,16 +127,18 @@ struct ClientRules: Sendable {
       Index \(record.committed) was committed before \(key) reached any server. Expected the result to include that \
       entry, but \(id) answered with a commit index of \(after.commitIndex), so the result may be stale.
       """)
-    return record.consistency
+    return record
   }
 
-  private func check(_ reply: ReadIndex.Reply, from leader: ServerID, to receiver: ServerID) throws(Violation) {
-    let committed = records[reply.read]?.committed ?? 0
+  private mutating func check(
+    _ reply: ReadIndex.Reply, from leader: ServerID, to receiver: ServerID, _ record: Record
+  ) throws(Violation) {
+    records[reply.read]?.hasIndex = true
     try require(
-      reply.index.place >= committed, .readIndex,
+      reply.index.place >= record.committed, .readIndex,
       """
-      Index \(committed) was committed before the read \(reply.read) reached any server. Expected the read index to \
-      include that entry, but \(leader) sent \(receiver) the read index \(reply.index).
+      Index \(record.committed) was committed before the read \(reply.read) reached any server. Expected the read index \
+      to include that entry, but \(leader) sent \(receiver) the read index \(reply.index).
       """)
   }
 }

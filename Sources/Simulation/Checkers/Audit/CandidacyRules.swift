@@ -1,0 +1,101 @@
+import Simulator
+import Vocabulary
+
+/// Checks when lesson 7's servers start elections.
+///
+/// 1. A server that is not sticky replies to every PreVote.
+/// 2. When a voter's election timer expires, it sends a PreVote to all other voters. It starts an election instead only
+///    if it is a quorum by itself, or if it refused a candidate with an outdated log in this term.
+/// 3. A pre-candidate starts its election exactly when a quorum has granted its latest round.
+/// 4. A voter starts an election on its leader's TimeoutNow, and marks the vote requests as part of a transfer.
+struct CandidacyRules: Sendable {
+  /// A PreVote round. It lasts while the server's term, vote and role are those in `asked`.
+  private struct Round {
+    let number: RequestNumber
+    let asked: ServerView
+    var supporters: ServerSet
+  }
+
+  /// Each server's round, and the last term in which it refused an outdated log, indexed by server number minus one.
+  private var rounds: [Round?]
+  private var contestedTerms: [Term?]
+
+  init(servers: Int) {
+    rounds = Array(repeating: nil, count: servers)
+    contestedTerms = Array(repeating: nil, count: servers)
+  }
+
+  mutating func check(_ step: Step) throws(Violation) {
+    let place = step.server.number - 1
+    guard let before = step.before, let after = step.after, let configuration = before.configuration else {
+      (rounds[place], contestedTerms[place]) = (nil, nil)
+      return
+    }
+    let startsElection = after.term > before.term && after.vote == step.server
+    switch step.event {
+    case .message(.preVote, let sender) where !step.isIgnoredCandidate:
+      try require(
+        !step.effects.isEmpty, .preVote,
+        "\(step.server) is not sticky. Expected it to reply to the PreVote from \(sender), but it sent nothing.")
+    case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _):
+      if request.term == after.term, request.last < after.last { contestedTerms[place] = after.term }
+    case .timer(.election): try checkTimeout(step, startsElection: startsElection, before, after, configuration)
+    case .message(.preVoteReply(let reply), let sender):
+      try check(reply, from: sender, to: step.server, startsElection: startsElection, before, configuration)
+    case .message(.timeoutNow(let request), let sender)
+    where request.term == before.term && before.role == .follower(of: sender)
+      && configuration.voters.contains(step.server):
+      try require(
+        startsElection && !step.sent.contains { $0.message.kind == .requestVote }, .leadershipTransfer,
+        """
+        Expected \(step.server) to react to the TimeoutNow from its leader, \(sender), by starting an election with \
+        `requestVoteInTransfer`, but it \(startsElection ? "sent an ordinary RequestVote" : "started no election").
+        """)
+    default: break
+    }
+    if step.isChange, let asked = rounds[place]?.asked,
+      (asked.term, asked.vote, asked.role) != (after.term, after.vote, after.role)
+    {
+      rounds[place] = nil
+    }
+  }
+
+  private mutating func checkTimeout(
+    _ step: Step, startsElection: Bool, _ before: ServerView, _ after: ServerView, _ configuration: Configuration
+  ) throws(Violation) {
+    let (id, place) = (step.server, step.server.number - 1)
+    guard !startsElection else {
+      return try require(
+        configuration.isQuorum([id]) || contestedTerms[place] == before.term, .preVote,
+        "Expected \(id) to send PreVote requests when its election timer expired, but it started an election.")
+    }
+    var asked = ServerSet()
+    for case (.preVote(let question), let voter) in step.sent where question.term == after.term.next {
+      if question.last == after.last { asked.insert(voter) }
+      rounds[place] = Round(number: question.number, asked: after, supporters: [id])
+    }
+    let others = configuration.voters.subtracting([id])
+    try require(
+      !configuration.voters.contains(id) || !others.isEmpty && others.isSubset(of: asked), .preVote,
+      """
+      \(id) is a voter in \(configuration), and its election timer expired. Expected it to \
+      \(others.isEmpty ? "start an election" : "ask \(others) for a PreVote in term \(after.term.next)"), with a log \
+      that ends at \(after.last), but it asked \(asked).
+      """)
+  }
+
+  private mutating func check(
+    _ reply: PreVote.Reply, from voter: ServerID, to id: ServerID, startsElection: Bool, _ before: ServerView,
+    _ configuration: Configuration
+  ) throws(Violation) {
+    let place = id.number - 1
+    if reply.granted, reply.number == rounds[place]?.number { rounds[place]?.supporters.insert(voter) }
+    let supporters = reply.term > before.term ? [] : rounds[place]?.supporters ?? []
+    try require(
+      startsElection == configuration.isQuorum(supporters), .preVote,
+      """
+      \(id) has the configuration \(configuration), and \(supporters) support its current PreVote round. Expected it \
+      \(startsElection ? "not " : "")to start an election, but it \(startsElection ? "did" : "did not").
+      """)
+  }
+}

@@ -1,0 +1,41 @@
+import Simulator
+import Vocabulary
+
+/// Checks that a leader has the evidence to serve a linearizable read, whether it answers a client or a ReadIndex.
+///
+/// A read without that evidence is stale only if another leader happens to commit a write at that moment, which a
+/// random run rarely arranges. These rules fail without waiting for that.
+///
+/// 1. A quorum has replied to a request that the leader sent after the read first reached a server, or the leader has a
+///    lease.
+/// 2. A lease requires that leases are enabled, that the leader is a voter and has accepted no transfer in its term,
+///    and that a quorum is certain to be sticky.
+struct ReadRules: Sendable {
+  let settings: Settings
+
+  /// Checks a read that `step.server` served as the leader. The read first reached a server in step `arrival`.
+  func check(_ read: ReadID, since arrival: Int, in step: Step, _ contacts: Contacts) throws(Violation) {
+    let id = step.server
+    let configurations = [step.before, step.after].compactMap { $0?.configuration }
+    let confirming = contacts.confirming(sinceStep: arrival)
+    guard !configurations.contains(where: { $0.isQuorum(confirming.union([id])) }) else { return }
+    let story = """
+      \(id) served the read \(read) in the configuration \(configurations.last ?? .none), although only \(confirming) \
+      had confirmed its leadership since the read arrived.
+      """
+    try require(settings.reads.way == .lease, .readIndex, "\(story) Expected it to wait for a quorum.")
+    try require(
+      !contacts.hasTransferred, .lease,
+      "\(story) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
+    try require(
+      configurations.contains { $0.voters.contains(id) }, .lease,
+      "\(story) Expected it to have no lease, because it is not a voter.")
+    let sticky = contacts.sticky(at: step.time, for: settings.election.minimumTimeout)
+    try require(
+      configurations.contains { $0.isQuorum(sticky.union([id])) }, .lease,
+      """
+      \(story) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent within \
+      the minimum election timeout.
+      """)
+  }
+}
