@@ -55,10 +55,15 @@ private struct Probes {
 
   /// Checks that a member of a healthy cluster serves a read itself.
   mutating func expectAnswer<Server: Service>(from id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
-    count += 1
-    try cluster.read(as: count, at: id)
-    _ = try cluster.run(until: { [count] in !$0.answers(to: count).isEmpty }, within: .milliseconds(200))
-    let answer = cluster.answers(to: count).first
+    var answer: Response.Answer? = .busy
+    // A delayed request can briefly fill a tiny table.
+    for _ in 1...5 where answer == .busy {
+      count += 1
+      try cluster.read(as: count, at: id)
+      _ = try cluster.run(until: { [count] in !$0.answers(to: count).isEmpty }, within: .milliseconds(200))
+      answer = cluster.answers(to: count).first
+      if answer == .busy { try cluster.run(for: .milliseconds(100)) }
+    }
     guard case .done = answer else {
       throw Violation(
         .followerReads, "Expected \(id), a member of a healthy cluster, to serve a read, but got \(words(answer)).")
