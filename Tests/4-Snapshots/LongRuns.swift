@@ -58,6 +58,7 @@ struct LongRuns {
         try cluster.run(for: .milliseconds(Int64(round % 3) * 60))
       }
       try cluster.recover()
+      try cluster.expectCompaction(by: cluster.servers)
     }
   }
 }

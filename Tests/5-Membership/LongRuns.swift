@@ -12,6 +12,7 @@ struct LongRuns {
     durableLab.examineMix(servers: 5, seeds: 60) { cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
       try cluster.settle()
+      try cluster.expectCompaction(by: cluster.leaderConfiguration?.members ?? [])
       try cluster.recoverFromLostMajority()
     }
   }

@@ -79,20 +79,25 @@ struct RemovedServers {
   @Test("A removed server learns of its removal even if the commit is slow", .graded("§6"), arguments: [1, 2])
   func toldLate(method: Int) {
     lab.examine(
-      servers: 4, settings: method == 1 ? Settings() : oneAtATime, link: inOrder, covering: .committedConfiguration
+      servers: 5, settings: method == 1 ? Settings() : oneAtATime, link: inOrder, covering: .committedConfiguration
     ) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(100))
-      let victim = ServerID(leader.number % 4 + 1)
-      // The voters' replies are dropped for 40 heartbeats, which is twice `patience`.
-      cluster.world { $0.cut(from: $0.servers.subtracting([leader]), to: [leader]) }
-      try cluster.begin(.remove(victim), at: leader)
-      try cluster.run(for: .seconds(2))
-      cluster.reconnect()
-      _ = try cluster.run(
-        until: { $0.committedConfiguration == voters($0.servers.subtracting([victim])) }, within: .seconds(2))
-      try cluster.run(for: .milliseconds(500))
-      try expectKnowledge(of: victim, cluster)
+      // The second time, the delay begins only with C_new, and the removed server's own replies still arrive.
+      for isHeard in [false, true] {
+        let old = cluster.committedConfiguration.voters
+        let victim = old.subtracting([leader]).min() ?? leader
+        let rest = old.subtracting([victim])
+        try cluster.begin(.remove(victim), at: leader)
+        if isHeard { _ = try cluster.run(until: { $0.configuration(leader) == voters(rest) }, within: .seconds(1)) }
+        // The voters' replies are dropped for 40 heartbeats, which is twice `patience`.
+        cluster.world { $0.cut(from: isHeard ? rest : old, to: [leader]) }
+        try cluster.run(for: .seconds(2))
+        cluster.reconnect()
+        _ = try cluster.run(until: { $0.committedConfiguration == voters(rest) }, within: .seconds(2))
+        try cluster.run(for: .milliseconds(500))
+        try expectKnowledge(of: victim, cluster)
+      }
     }
   }
 

@@ -29,6 +29,9 @@ struct Stickiness {
         \(cluster.term(2)) and \(heartbeat.sent.isEmpty ? "did not reply" : "replied").
         """,
         advice: "A server with no configuration ignores only RequestVote. It must handle messages from a leader.")
+      // A term and a leader do not bring back a lost log. The simulator's rules check that S2 still ignores candidates.
+      try cluster.run(for: .milliseconds(200))
+      try cluster.hand(cluster.request(of: 5, last: at(3, 9)), from: 1, to: 2)
     }
   }
 

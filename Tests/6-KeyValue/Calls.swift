@@ -288,6 +288,16 @@ struct Calls {
         Expected the client to ignore a late response to an abandoned call, but it reported \
         \(words(outcome(in: late))).
         """)
+      var (patient, only) = try openCall(ServiceSettings(attempts: 2))
+      _ = patient.retryTimerFired()
+      _ = patient.receive(response(only.number, .busy), from: 2)
+      let last = outcome(in: patient.retryTimerFired())
+      try require(
+        last == .unknown, .clientRequests,
+        """
+        The first attempt got no response, and the last one got "busy". Expected the outcome to be unknown, because the \
+        first attempt may have been executed, but the client reported \(words(last)).
+        """)
 
       let (opened, request) = try openCall()
       var other = opened

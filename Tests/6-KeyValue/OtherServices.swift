@@ -173,7 +173,21 @@ struct OtherServices {
         "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
         advice: failing)
       try expectNoService(of: server)
+      try expectVote(after: chunk)
     }
+  }
+
+  /// Checks that a failed server still takes part in Raft, so that the other servers can elect a leader.
+  private func expectVote(after chunk: InstallSnapshot) throws {
+    var (server, _) = try ServiceServer<Register, ReconfigurableServer>.boot(
+      1, in: chunk.snapshot.configuration, settings: Settings(), from: DiskImage())
+    _ = server.receive(.installSnapshot(chunk), from: 2)
+    _ = server.timerFired(Timer("stickiness"))
+    _ = server.receive(.requestVote(RequestVote(term: 3, last: chunk.snapshot.last)), from: 2)
+    try require(
+      server.status.vote == 2, .liveness,
+      "Expected the failed server to grant a vote after its stickiness timer had expired, but it did not.",
+      advice: "A failed server ignores only its election timer.")
   }
 
   /// Checks that a failed server starts no election, and that it redirects clients if it is elected anyway.

@@ -90,6 +90,13 @@ struct Stores {
       try require(
         error == nil, .limits,
         "Expected a value of the maximum size to be accepted, but it was refused: \(error ?? "").")
+      // A refusal promises that the command was never executed, but a retry is validated after its first execution.
+      for command in noted([StoreCommand.append("a", [1]), .compareAndSwap("a", nil, [1]), .delete("b")]) {
+        let error = store.validationError(for: command.bytes)
+        try require(
+          error == nil, .limits,
+          "Expected validation not to depend on the stored values, but \(command) was refused: \(error ?? "").")
+      }
     }
   }
 

@@ -12,8 +12,7 @@ struct LongRuns {
     durableLab.examineMix(servers: 5, seeds: 60) { cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change, .setLearners, .transfer])
       try cluster.settle()
-      // Let delayed messages arrive.
-      try cluster.run(for: .seconds(1))
+      try cluster.expectCompaction(by: cluster.leaderConfiguration?.members ?? [])
       let leader = try cluster.awaitReadiness()
       let term = cluster.term(leader)
       try cluster.run(for: .seconds(1))

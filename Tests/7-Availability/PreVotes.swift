@@ -135,6 +135,12 @@ struct PreVotes {
         step.vote?.granted == true, .leadershipTransfer,
         "Expected S3, a follower of S1, to grant its vote to S2 in a transfer election, but it did not.",
         advice: "Leader stickiness does not apply to `.requestVoteInTransfer`.")
+      // S4 learns a term but receives no entries, so it must keep ignoring all candidates.
+      try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 4)
+      try cluster.fire(Timer("stickiness"), of: 4)
+      for message in [question, .requestVote(request), .requestVoteInTransfer(request)] {
+        try cluster.hand(message, from: 2, to: 4)
+      }
     }
   }
 

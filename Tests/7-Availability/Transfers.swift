@@ -161,6 +161,12 @@ struct Transfers {
       cluster.drop(.timeoutNow)
       _ = try cluster.run(until: { $0.leads(2) }, within: .milliseconds(100))
       try cluster.expectStays(2, in: 2, .leadershipTransfer, "S1's first TimeoutNow to S2 was dropped")
+      // If every TimeoutNow is lost, the transfer ends on time, although the target keeps replying.
+      try cluster.run(for: .milliseconds(100))
+      try begin(to: 3, at: 2, &cluster)
+      let end = cluster.now + electionTimeout + .milliseconds(1)
+      repeat { cluster.drop(.timeoutNow) } while try cluster.step(until: end) != nil
+      try expectOutcome(.givenUp(3), cluster)
     }
   }
 

@@ -122,7 +122,7 @@ struct ReadingAnywhere {
     try cluster.writeNew(unnoticedBy: follower)
     try cluster.read(as: 3, at: follower)
     let end = cluster.now + .milliseconds(120)
-    while try cluster.step(until: end) != nil { cluster.starve([follower]) }
+    while try cluster.step(until: end) != nil { cluster.drop(MessageFilter(.appendEntries, to: [follower])) }
     try cluster.read(as: 4, at: follower)
     cluster.drop(.readIndex)
     try cluster.expect(

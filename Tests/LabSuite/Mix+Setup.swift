@@ -24,9 +24,12 @@ struct MixSetup {
     settings.membership = MembershipSettings(
       method: pick(.jointConsensus, .jointConsensus, .singleServer), rounds: pick(2, 10), patience: pick(5, 20))
     settings.service = ServiceSettings(
-      sessions: pick(SessionLimits(), SessionLimits(resultSize: 8), SessionLimits(lifetime: .milliseconds(400))),
+      sessions: pick(
+        SessionLimits(), SessionLimits(resultSize: 8), SessionLimits(lifetime: .milliseconds(400)),
+        SessionLimits(count: 3)),
       pendingRequests: pick(1, 2, 1000),
-      retry: pick(.milliseconds(20) ... .milliseconds(40), ServiceSettings().retry), longestRetry: .milliseconds(400))
+      retry: pick(.milliseconds(20) ... .milliseconds(40), ServiceSettings().retry), longestRetry: .milliseconds(400),
+      attempts: pick(nil, nil, nil, 6))
     settings.availability.uncommittedBytes = pick(60 * scale, 200 * scale, 1 << 26)
     if lesson == 8 { settings.reads.way = pick(.log, .readIndex, .lease, .lease) }
     self.settings = settings

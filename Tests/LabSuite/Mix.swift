@@ -33,13 +33,12 @@ extension CheckedCluster where Server: Reconfigurable {
     world { $0.setLinks(faults) }
     let all = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
     let choices = all.flatMap { Array(repeating: $0, count: $0.weight) }
-    // These servers receive heartbeats but no entries, as over a link that loses large packets.
-    var starved = ServerSet()
-    let starves = chance(0.6)
+    let filters = chance(0.7)
+    var filter: MessageFilter?
     while now < end {
-      if starves, chance(0.25) { starved = starved.isEmpty ? someServers(chance(0.3) ? 1 : 0.3) : [] }
+      if filters, chance(0.3) { filter = filter == nil ? drawFilter() : nil }
       let quiet = Duration.milliseconds(number(in: 1...120))
-      let turningPoint = try runToTurningPoint(until: min(end, now + quiet), starving: starved)
+      let turningPoint = try runToTurningPoint(until: min(end, now + quiet), through: filter)
       for _ in 1...number(in: 1...3) {
         let obvious = chance(0.7) ? turningPoint ?? leader : nil
         let action = choices[number(in: 0...choices.count - 1)]
@@ -48,21 +47,20 @@ extension CheckedCluster where Server: Reconfigurable {
     }
   }
 
-  /// Runs until a server's role, configuration or snapshot changes, and returns that server. Skips half of these turning
-  /// points. Returns nil at `end`.
-  private mutating func runToTurningPoint(until end: Instant, starving starved: ServerSet) throws -> ServerID? {
+  /// Runs until a server's role, configuration or snapshot changes, and returns that server. Skips half of these
+  /// turning points. Returns nil at `end`.
+  private mutating func runToTurningPoint(until end: Instant, through filter: MessageFilter?) throws -> ServerID? {
+    if let filter { drop(filter) }
     while let step = try step(until: end) {
-      if !starved.isEmpty, step.after?.isLeader == true { starve(starved) }
+      if let filter, step.sent.contains(where: filter.matches) { drop(filter) }
       if step.isTurningPoint, chance(0.5) { return step.server }
     }
     return nil
   }
 
-  /// Drops the entries that are in flight to these servers, but not the heartbeats.
-  package mutating func starve(_ servers: ServerSet) {
-    for envelope in simulation.world.inFlight where servers.contains(envelope.receiver) {
-      if case .appendEntries(let request) = envelope.message, !request.entries.isEmpty { world { $0.drop(envelope) } }
-    }
+  private mutating func drawFilter() -> MessageFilter {
+    let kind = chance(0.5) ? .appendEntries : Message.Kind.allCases[number(in: 0...Message.Kind.allCases.count - 1)]
+    return MessageFilter(kind, to: someServers(chance(0.4) ? 1 : 0.3))
   }
 
   /// Gives a server's machine a random disk, clock and state machine speed.
@@ -107,7 +105,9 @@ extension Action where Server: Reconfigurable {
         }
       },
       Action(weight: 1) { cluster, id in cluster.isolate(id) },
-      Action(weight: 1) { cluster, id in try cluster.restart(id) },
+      Action(weight: 1) { cluster, id in
+        for victim in cluster.chance(0.2) ? cluster.servers : [id] { try cluster.restart(victim) }
+      },
       Action(weight: 1) { cluster, id in
         let effects = cluster.number(in: 0...8)
         cluster.world { $0.crash(id, afterEffects: effects) }

@@ -300,7 +300,8 @@ struct Followers {
       var leader = Leader(log, after: at(1, 2), settings)
       for _ in 1...2 { _ = leader.send() }
       leader.receive(.matched(through: 5), to: 1)
-      _ = leader.heartbeat()
+      // Request 3 overtakes request 2, and the follower answers it before it loses its disk.
+      for _ in 2...3 { _ = leader.heartbeat() }
       // The duplicate match must not advance `confirmedNumber`: request 2 was sent after index 5 was acknowledged.
       leader.receive(.matched(through: 5), to: 1)
       leader.receive(.conflict(at: at(2, 5), hint: .origin), to: 2)
@@ -308,16 +309,16 @@ struct Followers {
         leader, match: 0, next: 1,
         "The follower acknowledged index 5, then reported it missing in reply to a later request")
       try expect(leader.send(), carries: [], after: .origin, "A probe is due after the follower lost its disk")
-      for number in noted([0, 1, 2] as [RequestNumber]) {
+      for number in noted([0, 1, 2, 3] as [RequestNumber]) {
         leader.receive(.matched(through: 5), to: number)
         leader.receive(.conflict(at: at(1, 2), hint: .origin), to: number)
         try expect(
           leader, match: 0, next: 1,
           "The follower replied to request \(number) before it lost its disk, and that reply arrived late")
       }
-      leader.receive(.matched(through: 0), to: 3)
+      leader.receive(.matched(through: 0), to: 4)
       try expect(leader.send(), carries: [1, 2], after: .origin, "The follower's empty log matched at the origin")
-      leader.receive(.matched(through: 2), to: 4)
+      leader.receive(.matched(through: 2), to: 5)
       try expect(leader, match: 2, next: 3, "The follower acknowledged the resent entries 1 and 2")
     }
   }

@@ -159,6 +159,19 @@ struct CatchUps {
         "\(text(found?.verdict ?? .undecided))" at heartbeat \(found?.heartbeat ?? 0).
         """,
         advice: advice)
+      // A restart sets a snapshot transfer back, and a lost disk sets the match index back.
+      for isSnapshot in noted([true, false]) {
+        let restarted = verdict(within: 100) { catchUp, heartbeat in
+          let amount = heartbeat == 1 ? 9 : heartbeat / 15
+          catchUp.receivedReply(
+            from: 4, matchIndex: isSnapshot ? 0 : Index(UInt64(amount)), snapshotBytes: isSnapshot ? amount : 0,
+            last: 10)
+          catchUp.receivedReply(from: 5, matchIndex: 10, snapshotBytes: 0, last: 10)
+        }
+        try expect(
+          restarted?.verdict ?? .undecided, .undecided,
+          "S4 had to start over, and has advanced every 15 heartbeats since. `patience` is 20")
+      }
     }
   }
 

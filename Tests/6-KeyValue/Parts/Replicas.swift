@@ -1,6 +1,7 @@
 import Checkers
 import KeyValue
 import LabSuite
+import Simulator
 import Testing
 import Vocabulary
 
@@ -244,7 +245,36 @@ struct Replicas {
       try require(
         whole.machine["a"] == [1, 2, 4, 5, 7, 8], .sessions,
         "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(whole.machine["a"] ?? []).")
+      for seed in noted(1...200 as ClosedRange<UInt64>) { try expectSameInOneCall(randomLog(seed: seed)) }
     }
+  }
+
+  /// Returns a log of sessions and appends, with many duplicates, and with few advances of the log time.
+  private func randomLog(seed: UInt64) -> [CommittedEntry] {
+    var (random, time, sessions) = (Random(seed: seed), Duration.zero, [Index]())
+    return (1...12 as ClosedRange<UInt64>).map { number in
+      let index = Index(number)
+      if random.chance(0.15) { time += .seconds(6) }
+      guard random.chance(0.8), let session = random.element(of: Array(sessions.suffix(3))) else {
+        sessions.append(index)
+        return open(index, at: time)
+      }
+      return command(.append("a", [UInt8(number)]), 1 + random.below(3), in: session, index, at: time)
+    }
+  }
+
+  private func expectSameInOneCall(_ log: [CommittedEntry]) throws {
+    var (whole, single) = (Replica<Store>(), Replica<Store>())
+    let (found, expected) = (whole.apply(log), log.flatMap { single.apply([$0]) })
+    let requests = log.compactMap { if case .command(let bytes) = $0.content { LogCommand(bytes) } else { nil } }.map {
+      if case .command(_, let session) = $0.call { "#\($0.number) of session \(session)" } else { "open" }
+    }
+    try require(
+      whole == single && found == expected, whole.machine == single.machine ? .sessions : .exactlyOnce,
+      """
+      Expected the same state and answers whether these entries are applied in one call or one by one, but they differ: \
+      \(requests.joined(separator: ", ")).
+      """)
   }
 
   @Test("Commands that are committed together are executed as one batch", .graded("lesson 6"))

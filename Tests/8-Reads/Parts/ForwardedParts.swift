@@ -55,6 +55,17 @@ struct ForwardedParts {
       try require(
         effects.list == [.send(question, to: 3)], .followerReads,
         "Expected one ReadIndex to S3, for the only read without a read index, but the effects were \(effects.list).")
+      // Replies can arrive in any order, and one may be older than the reads on either side of its own.
+      for number in noted([3, 4] as [UInt64]) { reads.add(read(number)) }
+      reads.receive(reply(3, 5))
+      effects = Effects()
+      reads.ask(3, in: 4, into: &effects)
+      let waiting = effects.list.compactMap {
+        if case .send(.readIndex(let asked), _) = $0 { asked.read.number } else { nil }
+      }
+      try require(
+        waiting == [2, 4], .followerReads,
+        "The leader replied for reads 1 and 3. Expected ReadIndex requests for reads [2, 4], but got \(waiting).")
     }
   }
 }
