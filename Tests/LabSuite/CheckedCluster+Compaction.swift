@@ -2,18 +2,20 @@ import Checkers
 import Vocabulary
 
 extension CheckedCluster where Server: CompactedLog {
-  /// Checks that nothing keeps these servers from compacting their logs once the cluster has been idle for a second.
+  /// Checks that nothing keeps these servers from compacting their logs once the cluster is idle.
   package mutating func expectCompaction(by group: ServerSet) throws {
-    try run(for: .seconds(1))
-    for id in group where isResponsive(id) {
-      try compact(id)
-      let (base, applied) = (status(id)?.base.index ?? .zero, simulation.world.applied(by: id))
-      try require(
-        base >= applied, .compaction,
-        """
-        The cluster has been idle for a second. Expected \(id) to compact its log through index \(applied), given a \
-        snapshot at that index, but its log still begins after index \(base).
-        """, advice: "A leader postpones compaction only for a few heartbeats after an InstallSnapshot reply.")
+    var pending = group
+    // Each delayed InstallSnapshot reply postpones compaction again.
+    for _ in 1...10 where !pending.isEmpty {
+      try run(for: .seconds(1))
+      for id in pending {
+        try compact(id)
+        if status(id)?.base.index ?? .zero >= simulation.world.applied(by: id) { pending.remove(id) }
+      }
     }
+    try require(
+      pending.isEmpty, .compaction,
+      "Expected \(pending) to compact the log within ten seconds without commands, but every snapshot was turned down.",
+      advice: "A leader postpones compaction only for a few heartbeats after an InstallSnapshot reply.")
   }
 }
