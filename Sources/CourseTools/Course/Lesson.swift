@@ -106,7 +106,7 @@ package struct Lesson: Hashable, Sendable {
       reading: "all of §8",
       chapters: [
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
-        "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "LongRuns",
+        "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "LongRuns", "Stalls",
       ],
       shared: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
@@ -119,8 +119,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
-        "EarlierLessons",
-        "LongRuns", "Priorities",
+        "EarlierLessons", "LongRuns", "Stalls", "Priorities",
       ], shared: ["Durable+Transfer.swift"], skipped: [6]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
@@ -128,7 +127,7 @@ package struct Lesson: Hashable, Sendable {
       text: .thesis, reading: "§6.4 and §6.4.1",
       chapters: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
-        "StaleReads", "LongRuns",
+        "StaleReads", "LongRuns", "Detours", "Stalls",
       ], shared: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"]),
   ]
 }

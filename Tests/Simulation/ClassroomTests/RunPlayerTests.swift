@@ -15,7 +15,7 @@ struct RunPlayerTests {
   /// The player of a run that fails after a leader has committed a command.
   private func player() -> RunPlayer<ReplicatingServer> {
     let scenario = Scenario<ReplicatingServer>(
-      test: "Tests/example", voters: nil, absent: [], settings: Settings(), link: Link()
+      test: "Tests/example", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
     ) { cluster in
       try cluster.awaitLeader()
       try cluster.commit(command("x"))

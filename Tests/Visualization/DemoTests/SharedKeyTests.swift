@@ -40,7 +40,7 @@ struct SharedKeyTests {
     }
 
     let scenario = Scenario<Lesson2Server>(
-      test: "Tests/example", voters: nil, absent: [], settings: Settings(), link: Link()
+      test: "Tests/example", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
     ) { try $0.awaitLeader() }
     var replay = RunPlayer(scenario, Run(servers: 5, seed: 1), abilities: [.propose])
     replay.press(.nextScene)
