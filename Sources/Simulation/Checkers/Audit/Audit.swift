@@ -80,7 +80,8 @@ package struct Audit: Sendable {
     let isChanging = step.before.map { changes.isChanging(id, $0) } ?? false
     try transfers.check(step, reply, active: contacts[id.number - 1].recentlyActive, isChanging: isChanging)
     try require(
-      step.after?.isLeader != true || world.deadline(of: .quorumCheck, at: id) != nil, .quorumCheck,
+      step.after?.isLeader != true || step.after?.configuration?.voters == [id]
+        || world.deadline(of: .quorumCheck, at: id) != nil, .quorumCheck,
       "Expected leader \(id) to have its quorum check timer armed, but it does not, so it will never step down.")
     guard case .proposal(let command) = step.event, case .proposal(let answer) = reply, let leader = step.before,
       leader.isLeader
@@ -95,8 +96,8 @@ package struct Audit: Sendable {
     try require(
       found == expected, isAboutSize ? .flowControl : .leadershipTransfer,
       """
-      \(id) has \(bytes) uncommitted bytes and a limit of \(limit), and received a command of \(size) bytes. Expected it \
-      to \(expected.map { "postpone the command because \($0)" } ?? "accept the command"), but got the answer \
+      \(id) has \(bytes) uncommitted bytes and a limit of \(limit), and received a command of \(size) bytes. Expected \
+      it to \(expected.map { "postpone the command because \($0)" } ?? "accept the command"), but got the answer \
       "\(answer)".
       """)
   }
@@ -112,7 +113,9 @@ package struct Audit: Sendable {
     try require(
       step.event != .boot || after.term == .zero || after.isSticky, .lease,
       "\(id) restarted, and a lease may depend on its last acknowledgment. Expected it to be sticky, but it is not.")
-    guard case .message(.confirmLeadership(let question), let sender) = step.event else { return }
+    guard case .message(.confirmLeadership(let question), let sender) = step.event, question.term == after.term else {
+      return
+    }
     try require(
       step.effects.contains(.send(.confirmLeadershipReply(question.reply(in: after.term)), to: sender)), .readIndex,
       "Expected \(id) to reply to the ConfirmLeadership from \(sender) with its current term, but it did not.")

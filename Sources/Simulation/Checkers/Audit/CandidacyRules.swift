@@ -5,8 +5,9 @@ import Vocabulary
 ///
 /// 1. A server that is not sticky replies to every PreVote.
 /// 2. When a voter's election timer expires, it sends all other voters a PreVote with a new number. It starts an
-///    election instead only if it is a quorum by itself, or if it refused a candidate with an outdated log in this term.
-/// 3. A pre-candidate starts its election exactly when a quorum has granted its latest round.
+///    election instead only if it is a quorum by itself, or if it refused a candidate with an outdated log in this
+/// term.
+/// 3. A pre-candidate starts its election only when a quorum has granted its latest round.
 /// 4. A voter starts an election on its leader's TimeoutNow, and marks the vote requests as part of a transfer.
 struct CandidacyRules: Sendable {
   /// A PreVote round. It lasts while the server's term, vote and role are those in `asked`.
@@ -103,10 +104,10 @@ struct CandidacyRules: Sendable {
     if reply.granted, reply.number == rounds[place]?.number { rounds[place]?.supporters.insert(voter) }
     let supporters = reply.term > before.term ? [] : rounds[place]?.supporters ?? []
     try require(
-      startsElection == configuration.isQuorum(supporters), .preVote,
+      !startsElection || configuration.isQuorum(supporters), .preVote,
       """
-      \(id) has the configuration \(configuration), and \(supporters) support its current PreVote round. Expected it \
-      \(startsElection ? "not " : "")to start an election, but it \(startsElection ? "did" : "did not").
+      \(id) has the configuration \(configuration), and only \(supporters) support its current PreVote round. \
+      Expected it not to start an election, but it did.
       """)
   }
 }

@@ -75,6 +75,9 @@ struct ChangeRules: Sendable {
     switch answer {
     case .accepted where reasons.isEmpty: changes[id.number - 1] = change
     case .refused(let reason) where reasons.contains(reason): break
+    // A demotion goes through a joint configuration, but the single-server method may also refuse several at once.
+    case .refused(.moreThanOne)
+    where method == .singleServer && current.voters.subtracting(change.new.voters).count > 1: break
     case .refused(.noVoterLeft) where server.isLeader && isRisky: break
     default:
       let isOverlap = answer == .accepted && (reasons.contains(.tooEarly) || reasons.contains(.anotherChange))

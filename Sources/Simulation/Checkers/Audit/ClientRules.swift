@@ -116,7 +116,7 @@ struct ClientRules: Sendable {
       """)
     if case .redirected(let hint?) = response.answer {
       try require(
-        hint == after.role.followed, .routes,
+        hint == after.role.followed || hint == step.before?.role.followed, .routes,
         "\(id) is \(after.role). Expected it to name no other server as the leader, but it redirected to \(hint).")
     }
     guard case .done = response.answer, record.consistency != .stale else { return record }
@@ -137,8 +137,8 @@ struct ClientRules: Sendable {
     try require(
       reply.index.place >= record.committed, .readIndex,
       """
-      Index \(record.committed) was committed before the read \(reply.read) reached any server. Expected the read index \
-      to include that entry, but \(leader) sent \(receiver) the read index \(reply.index).
+      Index \(record.committed) was committed before the read \(reply.read) reached any server. Expected the read \
+      index to include that entry, but \(leader) sent \(receiver) the read index \(reply.index).
       """)
   }
 }

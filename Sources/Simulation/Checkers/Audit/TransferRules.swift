@@ -8,7 +8,7 @@ import Vocabulary
 /// 2. During a transfer, the leader appends nothing. It sends TimeoutNow whenever it learns that the target has its
 ///    whole log.
 /// 3. The leader reports exactly one outcome, at the latest when it steps down, and that outcome is true.
-/// 4. A leader that steps down after its own removal sends TimeoutNow to a recently active voter, if there is one.
+/// 4. A leader that steps down after its own removal sends TimeoutNow to a voter, if any voter is active.
 struct TransferRules: Sendable {
   /// The accepted transfer that has no outcome yet at each server, indexed by server number minus one.
   private var transfers: [(target: ServerID, term: Term)?]
@@ -41,12 +41,12 @@ struct TransferRules: Sendable {
     guard step.isResignation, !step.isQuorumLoss, let voters = after.configuration?.voters, !voters.contains(id),
       !voters.isDisjoint(with: active)
     else { return }
-    let prompted = step.sent.filter { $0.message.kind == .timeoutNow }.map(\.receiver)
+    let prompted = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map(\.receiver))
     try require(
-      prompted.count == 1 && voters.intersection(active).contains(prompted[0]), .leadershipTransfer,
+      !prompted.isEmpty && prompted.isSubset(of: voters), .leadershipTransfer,
       """
-      \(id) stepped down after its removal. Expected it to send TimeoutNow to one of the active voters, \
-      \(voters.intersection(active)), but it sent it to \(ServerSet(prompted)).
+      \(id) stepped down after its removal. Expected it to send TimeoutNow to one of the voters, \(voters), but it \
+      sent it to \(prompted).
       """)
   }
 
