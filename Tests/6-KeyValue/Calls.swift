@@ -262,6 +262,18 @@ struct Calls {
         Expected the client to wait for its retry timer after trying every server, but it sent \
         \(words(request(in: circle)?.request)). S1 and S2 timed out, and S3 redirected the client to S2.
         """)
+      let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
+      for answer in noted(answers) {
+        var (client, current) = try openCall()
+        let effects = client.receive(response(current.number - 1, answer), from: 1)
+        let retry = request(in: client.retryTimerFired())?.request
+        try require(
+          outcome(in: effects) == nil && retry == current, .clientRequests,
+          """
+          A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
+          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
+          """)
+      }
     }
   }
 
@@ -295,8 +307,8 @@ struct Calls {
       try require(
         last == .unknown, .clientRequests,
         """
-        The first attempt got no response, and the last one got "busy". Expected the outcome to be unknown, because the \
-        first attempt may have been executed, but the client reported \(words(last)).
+        The first attempt got no response, and the last one got "busy". Expected the outcome to be unknown, because \
+        the first attempt may have been executed, but the client reported \(words(last)).
         """)
 
       let (opened, request) = try openCall()

@@ -68,11 +68,16 @@ struct ForcedResets {
     }
   }
 
-  /// Checks that the forced configuration gets a new term even if the log has no entry from the current one. Another
-  /// survivor may have such an entry at the same index.
+  /// Checks that the forced configuration replaces any other, and gets a new term even if the log has no entry from the
+  /// current one. Another survivor may have such an entry at the same index.
   private func expectUnusedTerm() throws {
-    let log = [Entry(term: 1, .configuration(voters([1, 2, 3, 4, 5])))]
-    for vote: ServerID? in [nil, 1, 4] {
+    let cases: [(ServerID?, Configuration)] = [
+      (nil, voters([1, 2, 3, 4, 5])), (1, Configuration(groups: [[1, 2, 3], [4, 5]])),
+      (4, voters([4, 5], learners: [1])),
+      (nil, voters([1, 2, 3], learners: [4, 5])),
+    ]
+    for (vote, configuration) in cases {
+      let log = [Entry(term: 1, .configuration(configuration))]
       let disk = DiskImage(kept: PersistentState(term: 4, vote: vote, entries: log))
       var server = try lab.start(4, in: .none, from: disk).server
       _ = server.resetPeers(to: [4, 5])
@@ -80,7 +85,8 @@ struct ForcedResets {
       try require(
         entry == Entry(term: 5, .configuration(voters([4, 5]))), .latestConfiguration,
         """
-        S4 is in term 4, and its log ends in term 1. Expected resetPeers to append {S4, S5} in term 5, but it appended \
+        S4 is in term 4, and its log ends with the configuration \(configuration) from term 1. Expected resetPeers to \
+        append {S4, S5} in term 5, but it appended \
         \(entry.map { "\($0.content) in term \($0.term)" } ?? "nothing").
         """, advice: declaring)
     }

@@ -27,8 +27,8 @@ struct Stalls {
         try require(
           answer == .refused(.noVoterLeft), .changesComplete,
           """
-          \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, but got \
-          "\(answer?.description ?? "nothing")".
+          \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, but \
+          got "\(answer?.description ?? "nothing")".
           """)
       }
       let safe: [(MembershipChange, Configuration)] = [
@@ -94,6 +94,9 @@ struct Stalls {
       cluster.reconnect()
       try cluster.run(for: electionTimeout * 2)
       try cluster.expectNoLeader(among: cluster.running, for: .seconds(5))
+      var forced = cluster
+      try forced.resetPeers(to: forced.running, at: 4)
+      try forced.commit(command("x"))
       try cluster.start(second)
       try cluster.commit(command("x"))
     }

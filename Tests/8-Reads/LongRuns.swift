@@ -35,11 +35,12 @@ struct LongRuns {
   }
 }
 
-/// Sends every kind of read straight to a chosen server, which the lesson's client cannot do. The cluster's audit checks
-/// the answers.
+/// Sends every kind of read straight to a chosen server, which the lesson's client cannot do. The cluster's audit
+/// checks the answers.
 private struct Probes {
   private var count: UInt64 = 0
-  /// The client whose reads leave the choice of method to the leader. They may go through the log, so it needs a session.
+  /// The client whose reads leave the choice of method to the leader. They may go through the log, so it needs a
+  /// session.
   private let undecided: ClientID = 6
 
   mutating func read<Server: Service>(at id: ServerID, in cluster: inout CheckedCluster<Server>) throws {

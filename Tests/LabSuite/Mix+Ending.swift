@@ -42,9 +42,9 @@ extension CheckedCluster where Server: Reconfigurable {
     try require(
       answer == .accepted && entry?.term == term.next, .latestConfiguration,
       """
-      Only \(survivors) survived, and resetPeers was called on \(id) in term \(term). Expected it to accept and to append \
-      the configuration in term \(term.next), but it answered "\(answer?.description ?? "nothing")" and its log ends at \
-      \(status(id)?.last ?? .origin).
+      Only \(survivors) survived, and resetPeers was called on \(id) in term \(term). Expected it to accept and to \
+      append the configuration in term \(term.next), but it answered "\(answer?.description ?? "nothing")" and its \
+      log ends at \(status(id)?.last ?? .origin).
       """)
     try awaitStability()
   }

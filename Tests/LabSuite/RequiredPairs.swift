@@ -2,8 +2,8 @@ import Checkers
 
 /// The pairs of feature and situation that a lesson's mixed runs must produce with the reference solution.
 ///
-/// A pair is listed unless it is impossible, such as accepting a change in a joint configuration, or occurs in less than
-/// about one run in twenty, such as granting a vote as a learner. Scripted tests cover those that matter.
+/// A pair is listed unless it is impossible, such as accepting a change in a joint configuration, or occurs in less
+/// than about one run in twenty, such as granting a vote as a learner. Scripted tests cover those that matter.
 struct RequiredPairs {
   let lesson: Int
 

@@ -263,8 +263,8 @@ struct Rules {
           election.isLeader == (count == voters.count), election.isLeader ? .electionSafety : .liveness,
           """
           S1 is a candidate in the configuration \(configuration), with its own vote and those of \
-          \(ServerSet(voters.prefix(count))). Expected it \(election.isLeader ? "not " : "")to be the leader, but it is \
-          \(election.role).
+          \(ServerSet(voters.prefix(count))). Expected it \(election.isLeader ? "not " : "")to be the leader, but it \
+          is \(election.role).
           """,
           advice: "Ask the configuration whether the votes are a quorum, instead of counting them.")
       }

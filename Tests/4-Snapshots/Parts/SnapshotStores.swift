@@ -156,6 +156,19 @@ struct SnapshotStores {
           \(count(effects.list.count, effects.list.count == applied.count ? "different effect" : "effect")).
           """)
       }
+      // A delayed AppendEntries can fill the log in the middle of a transfer.
+      for received in noted(1..<chunks.count) {
+        var (store, effects) = (SnapshotStore(nil), Effects())
+        var (empty, log) = (Log(), Log(entries([1, 1, 1, 1, 1, 1, 1])))
+        for chunk in chunks.prefix(received) { _ = store.receive(chunk, &empty, into: &effects) }
+        for chunk in chunks.dropFirst(received) { _ = store.receive(chunk, &log, into: &effects) }
+        try require(
+          log.last == at(1, 7), .installation,
+          """
+          A server received \(count(received, "chunk")) of a snapshot through 1.5, then the entries through 1.7, and \
+          then the other chunks. Expected it to keep those entries, but its log ends at \(log.last).
+          """)
+      }
     }
   }
 

@@ -86,6 +86,12 @@ struct CatchUps {
         try expect(
           reply(&catchUp, 5, end, last: end.advanced(by: 10)), round < 10 ? .undecided : .failed([4, 5]),
           "Rounds 1 to \(round), out of a maximum of 10, each took 150 ms, exactly the minimum election timeout")
+        guard round < 10 else { break }
+        var faster = catchUp
+        _ = reply(&faster, 4, end.advanced(by: 10))
+        try expect(
+          reply(&faster, 5, end.advanced(by: 10)), .ready,
+          "Round \(round + 1), out of a maximum of 10, ended before its first heartbeat")
       }
     }
   }

@@ -53,6 +53,10 @@ struct Leaderships {
       leadership.appendedConfiguration()
       try expect(
         leadership, history, all, "The leader appended another configuration after `removalPatience` reached zero")
+      let sets: [ServerSet] = [[1, 2, 3, 4], [1, 2, 3], [1, 2]]
+      let twice = Log(sets.map { Entry(term: 2, .configuration(voters($0))) }, commitIndex: 3)
+      try expect(
+        leadership, ConfigurationHistory(.none, twice), [2, 3, 4], "S4 was removed, and S3 immediately after it")
     }
   }
 

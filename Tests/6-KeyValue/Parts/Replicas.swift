@@ -249,7 +249,7 @@ struct Replicas {
     }
   }
 
-  /// Returns a log of sessions and appends, with many duplicates, and with few advances of the log time.
+  /// Returns a log of sessions and appends, with many duplicates, changing limits, and few advances of the log time.
   private func randomLog(seed: UInt64) -> [CommittedEntry] {
     var (random, time, sessions) = (Random(seed: seed), Duration.zero, [Index]())
     return (1...12 as ClosedRange<UInt64>).map { number in
@@ -257,7 +257,9 @@ struct Replicas {
       if random.chance(0.15) { time += .seconds(6) }
       guard random.chance(0.8), let session = random.element(of: Array(sessions.suffix(3))) else {
         sessions.append(index)
-        return open(index, at: time)
+        let limits = SessionLimits(
+          lifetime: .seconds(10), count: 2 + Int(random.below(2)), resultSize: Int(random.below(3)))
+        return open(index, at: time, limits)
       }
       return command(.append("a", [UInt8(number)]), 1 + random.below(3), in: session, index, at: time)
     }
@@ -272,8 +274,8 @@ struct Replicas {
     try require(
       whole == single && found == expected, whole.machine == single.machine ? .sessions : .exactlyOnce,
       """
-      Expected the same state and answers whether these entries are applied in one call or one by one, but they differ: \
-      \(requests.joined(separator: ", ")).
+      Expected the same state and answers whether these entries are applied in one call or one by one, but they \
+      differ: \(requests.joined(separator: ", ")).
       """)
   }
 
@@ -322,6 +324,13 @@ struct Replicas {
         advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
       try expect(found, done(.value([1])), at: 4, .exactlyOnce)
       _ = try replica(restoredFrom: whole)
+      for seed in noted(1...30 as ClosedRange<UInt64>) {
+        var original = Replica<Store>()
+        for entry in randomLog(seed: seed) {
+          _ = original.apply([entry])
+          _ = try replica(restoredFrom: original)
+        }
+      }
     }
   }
 
