@@ -28,7 +28,7 @@ public struct Client: ServiceClient {
   /// The outcome is `.unknown` if the command may have been executed but its result is unavailable, because the session
   /// has expired or the result was not cached. If the last server contacted redirects the client, the client tries the
   /// next server immediately. After `.busy` it waits for the retry timer and then, if it knows the leader, sends the
-  /// request to the leader again.
+  /// request to the leader again. It should try another server if the leader stays busy, but that is not graded.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] { [] }
 
   /// Handles the expiry of the retry timer. The timer is armed with `settings.retry` when a request is first sent, and

@@ -72,6 +72,9 @@ public struct AvailableServer: LeadershipTransferring {
   /// In addition to lesson 5's changes, the administrator can set the learners. A learner that is promoted to voter
   /// catches up like a new server, and the leader discards what it knew about that learner's log. A leader that has
   /// been removed sends TimeoutNow to the most up-to-date voter, so that a successor is elected immediately.
+  ///
+  /// The leader should refuse with `.noVoterLeft` if the new voters would have no quorum among itself, the servers
+  /// being added, and the servers that replied in the current or previous quorum check period. That is not graded.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     (.refused(.notLeader(nil)), [])
   }

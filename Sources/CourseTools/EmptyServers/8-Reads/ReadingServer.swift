@@ -58,7 +58,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   ///
   /// If `settings.service.pendingRequests` reads are already waiting, the answer is `.busy`. A server that knows no
   /// leader redirects the client. A deposed leader redirects the clients of its waiting reads. A follower or learner
-  /// that loses its leader keeps its waiting reads until the next leader is elected.
+  /// that loses its leader keeps its waiting reads until the next leader is elected. It should redirect their clients
+  /// if that takes more than four maximum election timeouts, but that is not graded.
   ///
   /// - A `.linearizable` read bypasses the log and is confirmed by a round even if `settings.reads.way` is `.log`.
   /// - A read that bypasses the log is not validated. It gets the result of `machine.read` even if the command has a
