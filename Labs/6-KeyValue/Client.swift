@@ -11,8 +11,6 @@ public struct Client: ServiceClient {
     let command: [UInt8]
     /// The number of times that this call's current request has been sent.
     var attempts = 0
-    /// The number of "busy" responses since the client last left a busy server.
-    var busyResponses = 0
   }
 
   /// The number of "busy" responses after which the client tries another server.
@@ -30,6 +28,9 @@ public struct Client: ServiceClient {
   private var asked: ServerID?
   /// Whether `asked` has sent any response to the latest attempt.
   private var hasResponded = false
+  /// The number of "busy" responses since the client last got a result or left a busy server. It spans calls, because a
+  /// call may run out of attempts first.
+  private var busyResponses = 0
   private var timeout: ClosedRange<Duration>
   private let settings: ServiceSettings
 
@@ -127,7 +128,10 @@ public struct Client: ServiceClient {
   /// Reports the current call's outcome to the user and starts the next call. `server` is the leader that responded, or
   /// nil if the client gave up.
   private mutating func end(_ outcome: CallOutcome, by server: ServerID?, into effects: inout [ClientEffect]) {
-    if let server { routes.foundLeader(server) }
+    if let server {
+      routes.foundLeader(server)
+      busyResponses = 0
+    }
     calls.removeFirst()
     effects.append(.report(outcome))
     begin(into: &effects)
@@ -147,9 +151,9 @@ public struct Client: ServiceClient {
   /// from its followers stays busy for as long as the partition lasts, so the client eventually counts it as timed out.
   private mutating func busy(_ server: ServerID) {
     guard server == asked else { return }
-    calls[0].busyResponses += 1
-    guard calls[0].busyResponses == Self.maxBusyResponses else { return }
-    calls[0].busyResponses = 0
+    busyResponses += 1
+    guard busyResponses == Self.maxBusyResponses else { return }
+    busyResponses = 0
     routes.timedOut(server)
   }
 

@@ -19,7 +19,7 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   /// The request number of the latest read.
   private var number: UInt64 = 0
   /// The latest read that was rerouted for load balancing. It is reset to nil when the read falls back to the server
-  /// originally chosen, or when the wrapped client sends another request.
+  /// originally chosen, or when the wrapped client ends the call or sends another request.
   private var detour: Detour?
   /// The servers that have not responded since a read was last rerouted to them.
   private var silent: ServerSet = []
@@ -70,6 +70,7 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   /// to the next member in round-robin order.
   private mutating func directed(_ effects: [ClientEffect]) -> [ClientEffect] {
     effects.flatMap { effect -> [ClientEffect] in
+      if case .report = effect { detour = nil }
       guard case .send(let request, let server) = effect else { return [effect] }
       detour = nil
       guard case .command(let command, _) = request.call, Machine().read(command) != nil else { return [effect] }

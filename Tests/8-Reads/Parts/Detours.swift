@@ -82,6 +82,13 @@ struct Detours {
       try require(
         caller.outcomes == [.done([3]), .done([4]), .done([5])], .clientRequests,
         "Expected one outcome for each of the three reads, but got \(caller.outcomes).")
+      var idle = Caller()
+      for number in [3, 4] as [UInt64] {
+        idle.call(get)
+        idle.respond(.done([]), to: number, from: ServerID(Int(number) - 2))
+      }
+      idle.respond(.redirected(to: nil), to: 4, from: 2)
+      try idle.expect(["#3 to S1", "#4 to S2"], "S2 answered the last read, and then redirected a duplicate of it")
     }
   }
 
