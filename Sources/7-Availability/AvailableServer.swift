@@ -168,7 +168,8 @@ public struct AvailableServer: LeadershipTransferring {
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     guard elector.isLeader else { return (.refused(.notLeader(elector.election.role.followed)), []) }
     if let refusal = tenure?.refusal(of: change, history, log) { return (.refused(refusal), []) }
-    if tenure?.hasActiveQuorum(after: change, in: configuration) == false { return (.refused(.noVoterLeft), []) }
+    let active = tenure?.quorumCheck.recentlyActive.union([elector.id]) ?? []
+    guard configuration.hasActiveQuorum(after: change, active: active) else { return (.refused(.noVoterLeft), []) }
     var effects = Effects()
     tenure?.leadership.begin(change, history, log)
     if case .setLearners(let learners) = change {

@@ -113,7 +113,7 @@ extension ChangeAnswer.Refusal: CustomStringConvertible {
     case .alreadyMember(let id): "\(id) is already a voter"
     case .notMember(let id): "\(id) is not a voter"
     case .unchanged: "nothing would change"
-    case .noVoterLeft: "too few active voters would be left for a quorum"
+    case .noVoterLeft: "no voter or no active quorum would be left"
     case .moreThanOne: "more than one server would be added or removed"
     case .leadershipTransfer: "a leadership transfer is in progress"
     case .leaderIsAlive: "the cluster has a leader"

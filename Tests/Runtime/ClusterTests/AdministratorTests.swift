@@ -28,6 +28,24 @@ struct AdministratorTests {
     #expect(try run("snapshot") == .problem(.environment("no response from \(places[0])")))
   }
 
+  @Test("a change without an active quorum is refused, and is worth retrying only if a follower has never replied")
+  func activeQuorum() throws {
+    let cluster = try TestCluster(of: 3)
+    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    let first = try #require(cluster.leader)
+    cluster.kill(first)
+    let survivor = try #require(cluster.servers.first { $0 != first })
+    #expect(try cluster.ask(survivor, "SET a 2") == "+OK")
+    let reason = "no voter or no active quorum would be left"
+    #expect(try cluster.ask(survivor, "RAFT REMOVE \(survivor.number)") == "-TRYAGAIN \(reason)")
+    #expect(try cluster.order(survivor, "REMOVE \(first.number)").contains("done"))
+    #expect(try cluster.ask(survivor, "SET a 3") == "+OK")
+
+    let follower = Status.Follower(id: 2, matchIndex: 1, nextIndex: 2)
+    let known = Status(term: 1, vote: 1, role: .leader, last: .origin, commitIndex: 1, followers: [follower])
+    #expect(!ChangeAnswer.Refusal.noVoterLeft.isTemporary(at: known))
+  }
+
   @Test("each kind of outcome has its own exit code")
   func outcomes() throws {
     let terminal = Terminal { _, _ in }

@@ -82,7 +82,8 @@ extension Node {
     switch answer {
     case .accepted: servers[group].waiting.change = client
     case .refused(let reason):
-      report(reason == .tooEarly ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
+      let isTemporary = reason.isTemporary(at: servers[group].server.status)
+      report(isTemporary ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
     }
   }
 
@@ -134,5 +135,13 @@ extension MembershipChange {
     case .remove: []
     case .replace(let servers), .setLearners(let servers): servers
     }
+  }
+}
+
+extension ChangeAnswer.Refusal {
+  /// Returns whether the refusal may be due only to a recent election, so that the administrator should retry. A new
+  /// leader does not count a follower as active before its first reply.
+  func isTemporary(at leader: Status) -> Bool {
+    self == .tooEarly || self == .noVoterLeft && leader.followers.contains { $0.matchIndex == .zero }
   }
 }
