@@ -117,6 +117,16 @@ struct PreVotes {
         reply and stay in term 1, but it is in term \(cluster.term(3)).
         """,
         advice: "Count a PreVote reply only if it is from the latest round and the term, vote and role are unchanged.")
+      try cluster.hand(cluster.append([], after: .origin, of: 2), from: 2, to: 3)
+      try cluster.fire(Timer("stickiness"), of: 3)
+      try cluster.fire(.election, of: 3)
+      try cluster.deliver(reply)
+      try require(
+        cluster.term(3) == 2, .preVote,
+        """
+        S3 started its first PreVote round of term 2, and then received S2's grant for its first round of term 1. \
+        Expected S3 to ignore the reply and stay in term 2, but it is in term \(cluster.term(3)).
+        """, advice: "Rounds from different terms must not be confused.")
     }
   }
 

@@ -26,7 +26,8 @@ extension CheckedCluster where Server: Reconfigurable {
       .changesComplete, "Expected a membership change to succeed after all faults had healed, but ten attempts failed.")
   }
 
-  /// Loses a majority of the voters, and requires that `resetPeers` recovers the cluster in a new term.
+  /// Picks random survivors. Unless they are none or a majority, shuts down all other servers and requires that
+  /// `resetPeers` recovers the cluster in a new term.
   package mutating func recoverFromLostMajority() throws {
     try awaitStability()
     guard let configuration = leaderConfiguration else { return }
@@ -85,7 +86,8 @@ extension CheckedCluster where Server: Service {
   /// Requires that every call completes, and that every member answers the reads that it has received. Call this after
   /// `settle`.
   ///
-  /// As an operator would, this first shuts down the servers that were removed. The reference solution must do without.
+  /// As an operator would, this first shuts down the servers that were removed. For the reference solution, they keep
+  /// running.
   package mutating func finishCalls() throws {
     let members = leaderConfiguration?.members ?? []
     if !CodeOrigin.isReference { for id in servers.subtracting(members) { try crash(id) } }

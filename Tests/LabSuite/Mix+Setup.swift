@@ -4,7 +4,8 @@ import Vocabulary
 
 /// The initial voters and the settings of a mixed run, which depend on its seed.
 ///
-/// Each limit is either tiny or at its default. Tiny limits make rare paths common, and default limits let queues grow.
+/// Most limits are tiny in some runs, which makes rare paths common, and at their defaults in others, so queues can
+/// grow.
 struct MixSetup {
   let voters: ServerSet
   let settings: Settings

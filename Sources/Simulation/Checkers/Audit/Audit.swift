@@ -90,14 +90,15 @@ package struct Audit: Sendable {
     let bytes = log.dropFirst(leader.commitIndex.place).reduce(0) { $0 + $1.size }
     let (size, limit) = (Entry(term: leader.term, .command(command)).size, settings.availability.uncommittedBytes)
     let isFull = bytes > 0 && bytes + size > limit
-    let expected = target.map { Postponement.leadershipTransfer(to: $0) } ?? (isFull ? .tooMuchUncommitted : nil)
+    let reasons =
+      (target.map { [Postponement.leadershipTransfer(to: $0)] } ?? []) + (isFull ? [.tooMuchUncommitted] : [])
     let found: Postponement? = if case .postponed(let reason) = answer { reason } else { nil }
-    let isAboutSize = [found, expected].allSatisfy { $0 == nil || $0 == .tooMuchUncommitted }
+    let isAboutSize = (found ?? reasons.first) == .tooMuchUncommitted
     try require(
-      found == expected, isAboutSize ? .flowControl : .leadershipTransfer,
+      found.map(reasons.contains) ?? reasons.isEmpty, isAboutSize ? .flowControl : .leadershipTransfer,
       """
       \(id) has \(bytes) uncommitted bytes and a limit of \(limit), and received a command of \(size) bytes. Expected \
-      it to \(expected.map { "postpone the command because \($0)" } ?? "accept the command"), but got the answer \
+      it to \(reasons.first.map { "postpone the command because \($0)" } ?? "accept the command"), but got the answer \
       "\(answer)".
       """)
   }

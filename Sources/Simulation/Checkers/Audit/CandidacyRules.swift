@@ -4,7 +4,7 @@ import Vocabulary
 /// Checks when lesson 7's servers start elections.
 ///
 /// 1. A server that is not sticky replies to every PreVote.
-/// 2. When a voter's election timer expires, it sends all other voters a PreVote with a new number. It starts an
+/// 2. When a voter's election timer expires, it sends all other voters a PreVote. It starts an
 ///    election instead only if it is a quorum by itself, or if it refused a candidate with an outdated log in this
 /// term.
 /// 3. A pre-candidate starts its election only when a quorum has granted its latest round.
@@ -20,19 +20,16 @@ struct CandidacyRules: Sendable {
   /// Each server's round, and the last term in which it refused an outdated log, indexed by server number minus one.
   private var rounds: [Round?]
   private var contestedTerms: [Term?]
-  /// The round numbers that each server has used since it started.
-  private var numbers: [Set<RequestNumber>]
 
   init(servers: Int) {
     rounds = Array(repeating: nil, count: servers)
     contestedTerms = Array(repeating: nil, count: servers)
-    numbers = Array(repeating: [], count: servers)
   }
 
   mutating func check(_ step: Step) throws(Violation) {
     let place = step.server.number - 1
     guard let before = step.before, let after = step.after, let configuration = before.configuration else {
-      (rounds[place], contestedTerms[place], numbers[place]) = (nil, nil, [])
+      (rounds[place], contestedTerms[place]) = (nil, nil)
       return
     }
     let startsElection = after.term > before.term && after.vote == step.server
@@ -77,14 +74,6 @@ struct CandidacyRules: Sendable {
     for case (.preVote(let question), let voter) in step.sent where question.term == after.term.next {
       if question.last == after.last { asked.insert(voter) }
       rounds[place] = Round(number: question.number, asked: after, supporters: [id])
-    }
-    if !asked.isEmpty, let number = rounds[place]?.number, !numbers[place].insert(number).inserted {
-      throw Violation(
-        .preVote,
-        """
-        Expected \(id) to start a PreVote round with a new number, but it reused \(number). A delayed reply to the \
-        earlier round would count again.
-        """)
     }
     let others = configuration.voters.subtracting([id])
     try require(

@@ -21,6 +21,8 @@ struct Contacts: Sendable {
   private var confirmed: [ServerID: Int] = [:]
   /// For each server, when the latest request was sent that made it sticky and that it has replied to.
   private var promised: [ServerID: Instant] = [:]
+  /// The leader's earlier configurations in this term, each with the step that replaced it.
+  private var replaced: [(configuration: Configuration, step: Int, time: Instant)] = []
 
   init(term: Term) { self.term = term }
 
@@ -35,9 +37,22 @@ struct Contacts: Sendable {
     ServerSet(promised.filter { $0.value + duration > now }.keys)
   }
 
+  /// Returns the configurations that the leader has replaced in step `number` or later.
+  func configurations(sinceStep number: Int) -> [Configuration] {
+    replaced.filter { $0.step >= number }.map(\.configuration)
+  }
+
+  /// Returns the configurations that the leader has replaced less than `duration` before `now`.
+  func configurations(at now: Instant, within duration: Duration) -> [Configuration] {
+    replaced.filter { $0.time + duration > now }.map(\.configuration)
+  }
+
   /// Records the leader's step, which is the `number`th of the run.
   mutating func record(_ step: Step, number: Int, _ reply: Audit.Reply?) {
     if case .transfer(.accepted) = reply { hasTransferred = true }
+    if step.isChange, let old = step.before?.configuration, old != step.after?.configuration {
+      replaced.append((old, number, step.time))
+    }
     switch step.event {
     case .timer(.quorumCheck): periods = ([], periods.current)
     case .message(.appendEntriesReply(let reply), let sender) where reply.term == term:

@@ -10,17 +10,20 @@ import Vocabulary
 ///    lease.
 /// 2. A lease requires that leases are enabled, that the leader is a voter and has accepted no transfer in its term,
 ///    and that a quorum is certain to be sticky.
+///
+/// A quorum of any configuration that the leader had during the period in question is enough.
 struct ReadRules: Sendable {
   let settings: Settings
 
   /// Checks a read that `step.server` served as the leader. The read first reached a server in step `arrival`.
   func check(_ read: ReadID, since arrival: Int, in step: Step, _ contacts: Contacts) throws(Violation) {
     let id = step.server
-    let configurations = [step.before, step.after].compactMap { $0?.configuration }
+    let current = step.after?.configuration ?? .none
+    let configurations = [current] + contacts.configurations(sinceStep: arrival)
     let confirming = contacts.confirming(sinceStep: arrival)
     guard !configurations.contains(where: { $0.isQuorum(confirming.union([id])) }) else { return }
     let story = """
-      \(id) served the read \(read) in the configuration \(configurations.last ?? .none), although only \(confirming) \
+      \(id) served the read \(read) in the configuration \(current), although only \(confirming) \
       had confirmed its leadership since the read arrived.
       """
     try require(settings.reads.way == .lease, .readIndex, "\(story) Expected it to wait for a quorum.")
@@ -28,11 +31,14 @@ struct ReadRules: Sendable {
       !contacts.hasTransferred, .lease,
       "\(story) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
     try require(
-      configurations.contains { $0.voters.contains(id) }, .lease,
+      current.voters.contains(id), .lease,
       "\(story) Expected it to have no lease, because it is not a voter.")
-    let sticky = contacts.sticky(at: step.time, for: settings.election.minimumTimeout)
+    let duration = settings.election.minimumTimeout
+    let sticky = contacts.sticky(at: step.time, for: duration)
     try require(
-      configurations.contains { $0.isQuorum(sticky.union([id])) }, .lease,
+      ([current] + contacts.configurations(at: step.time, within: duration)).contains {
+        $0.isQuorum(sticky.union([id]))
+      }, .lease,
       """
       \(story) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent within \
       the minimum election timeout.
