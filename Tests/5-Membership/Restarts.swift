@@ -90,6 +90,22 @@ struct Restarts {
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster(target)
     }
+    guard method == 1 else { return }
+    durableLab.examine(servers: 4, link: inOrder, covering: .compaction) { cluster in
+      let leader = try cluster.awaitReadiness()
+      let rest = cluster.servers.subtracting([leader])
+      try cluster.run(for: .milliseconds(100))
+      try cluster.begin(.remove(leader), at: leader)
+      _ = try cluster.run(until: { $0.committedConfiguration.isJoint }, within: .seconds(1))
+      // The followers learn that C_old,new is committed, and compact it into snapshots. They never receive C_new.
+      let end = cluster.now + .milliseconds(120)
+      repeat { cluster.drop(MessageFilter(.appendEntries, to: rest)) } while try cluster.step(until: end) != nil
+      try cluster.crash(leader)
+      try cluster.compactAll()
+      for id in rest { try cluster.restart(id) }
+      try cluster.run(for: .seconds(3))
+      try cluster.expectCluster(rest)
+    }
   }
 
   @Test(

@@ -24,6 +24,12 @@ struct EarlierLessons {
       var server = try lab.start(3, in: .none, from: disk).server
       let heartbeat = AppendEntries(term: 1, previous: at(1, 2), commitIndex: .zero)
       _ = server.receive(.appendEntries(heartbeat), from: 2)
+      let stale = AppendEntries(term: 0, previous: .origin, commitIndex: .zero)
+      try require(
+        server.receive(.appendEntries(stale), from: 1).contains(
+          .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .staleTerm,
+        "Expected S3 to refuse a heartbeat from an earlier term, but it sent no refusal."
+      )
       var asked = server
       for case .send(.preVote, _) in asked.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2) {
         throw Violation(.leadershipTransfer, "Expected S3 to start an election on TimeoutNow, but it sent a PreVote.")

@@ -80,6 +80,9 @@ struct ForcedResets {
       let log = [Entry(term: 1, .configuration(configuration))]
       let disk = DiskImage(kept: PersistentState(term: 4, vote: vote, entries: log))
       var server = try lab.start(4, in: .none, from: disk).server
+      // S4 last heard from its leader too long ago to be sticky.
+      _ = server.receive(.appendEntries(AppendEntries(term: 4, previous: at(1, 1), commitIndex: .zero)), from: 1)
+      _ = server.timerFired(Timer("stickiness"))
       _ = server.resetPeers(to: [4, 5])
       let entry = server.persistent.entries.dropFirst().first
       try require(

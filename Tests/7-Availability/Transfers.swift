@@ -143,6 +143,14 @@ struct Transfers {
       try cluster.start(target)
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"))
+      // A leader that loses its quorum during a transfer steps down in its own term, and must report that too.
+      let last = try cluster.awaitReadiness()
+      let next = ServerID(last.number % 3 + 1)
+      cluster.isolate(last)
+      cluster.dropAll()
+      try begin(to: next, at: last, &cluster)
+      for _ in 1...2 where cluster.leads(last) { try cluster.fire(Timer("quorum check"), of: last) }
+      try expectOutcome(.steppedDown(for: next), cluster)
     }
   }
 

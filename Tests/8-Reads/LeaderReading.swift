@@ -35,6 +35,12 @@ struct LeaderReading {
       try require(
         cluster.status(leader)?.last == last, .readIndex,
         "Expected \(leader)'s log to be unchanged after two reads, but it grew.")
+      guard servers == 1 else { return }
+      try cluster.restart(leader)
+      try cluster.read(as: 3, at: leader)
+      try cluster.expect(
+        "old", as: 3, at: leader, .readIndex, within: .milliseconds(30), "\(leader), the only voter, has just restarted"
+      )
     }
   }
 
@@ -92,6 +98,8 @@ struct LeaderReading {
         let count = cluster.answers(to: number).count
         try require(count == 1, .readIndex, "Expected one answer to read \(number), but got \(count).")
       }
+      let third = try cluster.read(as: 3, at: leader)
+      try expect(third, answering: [], asking: voters, "when a read arrives after all replies to the last round")
     }
   }
 
@@ -231,6 +239,20 @@ struct LeaderReading {
         throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
       }
       cluster.drop(.appendEntries)
+      let question = ReadIndex(term: cluster.term(next), read: ReadID(client: reader, number: 2))
+      var copy = cluster
+      var step: Step? = try copy.hand(.readIndex(question), from: ServerID(6 - leader.number - next.number), to: next)
+      while let current = step {
+        for case (.readIndexReply(let reply), _) in current.sent {
+          try require(
+            reply.index.place >= cluster.committed.count, .readIndex,
+            """
+            \(leader) committed index \(cluster.committed.count) and crashed. Expected its successor, \(next), to \
+            send a read index that covers that entry, but it sent \(reply.index).
+            """)
+        }
+        step = try copy.step(until: cluster.now + .milliseconds(200))
+      }
       try cluster.read(as: 1, at: next)
       try cluster.expect(
         "new", as: 1, at: next, .readIndex, within: .milliseconds(200),
@@ -240,14 +262,24 @@ struct LeaderReading {
 
   @Test("Lost ConfirmLeadership requests are resent with the next heartbeat", .graded("Thesis §6.4"))
   func lostQuestions() {
-    lab.examine(servers: 3, seeds: 3, covering: .lostMessage) { cluster in
-      let leader = try cluster.begin()
-      try cluster.run(for: .milliseconds(100))
-      try cluster.read(as: 1, at: leader)
-      cluster.drop(.confirmLeadership)
-      try cluster.expect(
-        "old", as: 1, at: leader, .readIndex, within: .milliseconds(80),
-        "The first ConfirmLeadership requests were dropped")
+    // With this much drift, a lease expires before it can be acknowledged.
+    for reads in [ReadSettings(way: .readIndex), ReadSettings(way: .lease, clockDrift: 99)] {
+      lab.examine(servers: 3, seeds: 3, settings: Settings(reads: reads), covering: .lostMessage) { cluster in
+        let leader = try cluster.begin()
+        try cluster.run(for: .milliseconds(100))
+        try cluster.read(as: 1, at: leader)
+        cluster.drop(.confirmLeadership)
+        try cluster.expect(
+          "old", as: 1, at: leader, .readIndex, within: .milliseconds(80),
+          "The first ConfirmLeadership requests were dropped")
+        try cluster.read(as: 2, at: leader)
+        try cluster.change(.replace(with: [leader]), at: leader)
+        let end = cluster.now + .milliseconds(100)
+        repeat { cluster.drop(.confirmLeadership) } while try cluster.step(until: end) != nil
+        try cluster.expect(
+          "old", as: 2, at: leader, .readIndex, within: .milliseconds(20),
+          "Its ConfirmLeadership requests were dropped, but it has since become the only voter")
+      }
     }
   }
 

@@ -62,10 +62,24 @@ struct Leases {
             \(isValid ? "did not" : "did"). The lease lasts \(lease). The last acknowledged heartbeat was sent \(age) \
             ago, and \(follower) acknowledged it.
             """)
-          if !isValid { try cluster.expectNoLeaseForFollowers(at: leader, "The lease of \(leader) has expired") }
+          if !isValid { try expectNoRenewal(by: follower, of: leader, cluster) }
         }
       }
     }
+  }
+
+  /// Checks that an expired lease serves no follower, and that a confirmation round does not renew it.
+  /// ConfirmLeadership does not make its receiver sticky.
+  private func expectNoRenewal(by follower: ServerID, of leader: ServerID, _ original: Cluster) throws {
+    try original.expectNoLeaseForFollowers(at: leader, "The lease of \(leader) has expired")
+    var cluster = original
+    try cluster.fire(.heartbeat, of: leader)
+    cluster.drop(.appendEntries)
+    for case .confirmLeadership(let question) in cluster.inFlight(.confirmLeadership).map(\.message) {
+      try cluster.hand(.confirmLeadershipReply(question.reply(in: question.term)), from: follower, to: leader)
+    }
+    try cluster.expectNoLeaseForFollowers(
+      at: leader, "The lease of \(leader) has expired, and \(follower) has answered only a ConfirmLeadership since")
   }
 
   @Test(
@@ -111,6 +125,14 @@ struct Leases {
       try cluster.run(for: .milliseconds(200))
       try cluster.fire(.heartbeat, of: leader)
       try cluster.run(for: .milliseconds(10))
+      for named in [target, nil] {
+        // The target lacks an entry, so the leader cannot send TimeoutNow yet.
+        var copy = cluster
+        try copy.propose([], to: leader)
+        try copy.transferLeadership(to: named, at: leader)
+        try copy.expectNoLeaseForFollowers(
+          at: leader, "\(leader) has accepted a transfer to \(named?.description ?? "the best voter"), which is behind")
+      }
       try cluster.transferLeadership(to: target, at: leader)
       let request = try cluster.intercept(.timeoutNow, from: leader, to: target)
       if isGivenUp {
@@ -199,6 +221,8 @@ struct Leases {
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2)), of: 3) }
       for server: ServerID in [2, 3] { try cluster.start(server) }
+      // A request from a former leader changes nothing.
+      try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
       let cases: [(ServerID, Int, Bool)] = [(2, 0, true), (3, 0, false), (3, 149, false), (3, 150, true)]
       for (server, moment, expected) in cases {
         try cluster.run(for: .milliseconds(moment) - cluster.now.duration(since: .start))

@@ -108,6 +108,13 @@ struct ReadingAnywhere {
       try cluster.expect(
         "old", as: 1, at: follower, .followerReads, within: .zero, "The first ReadIndex request was dropped 100 ms ago")
       try expectRetryWhileBehind(cluster, follower)
+      cluster.isolate(follower)
+      try cluster.read(as: 5, at: follower)
+      try cluster.run(for: .milliseconds(400))
+      cluster.reconnect()
+      try cluster.expect(
+        "old", as: 5, at: follower, .followerReads, within: .milliseconds(200),
+        "It was cut off for 400 ms, lost track of its leader, and has been reconnected")
       try cluster.read(as: 2, at: follower)
       try cluster.crash(leader)
       try cluster.expect(

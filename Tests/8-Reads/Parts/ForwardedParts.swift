@@ -33,6 +33,12 @@ struct ForwardedParts {
       try require(
         reads.count == 1, .followerReads,
         "Expected 1 read to remain after `takeReady` returned two of the three, but found \(reads.count).")
+      reads.add(read(4))
+      reads.receive(reply(4, 9))
+      let overtaking = reads.takeReady(applied: 9).map(\.id.number)
+      try require(
+        overtaking == [4], .followerReads,
+        "Read 4 is ready, and the earlier read 3 is not. Expected `takeReady` to return [4], but got \(overtaking).")
       let rest = reads.removeAll().map(\.id.number)
       try require(
         rest == [3] && reads.count == 0, .followerReads,
