@@ -98,8 +98,13 @@ struct LeaderReading {
         let count = cluster.answers(to: number).count
         try require(count == 1, .readIndex, "Expected one answer to read \(number), but got \(count).")
       }
-      let third = try cluster.read(as: 3, at: leader)
-      try expect(third, answering: [], asking: voters, "when a read arrives after all replies to the last round")
+      try cluster.read(as: 3, at: leader)
+      for voter in voters[1...] {
+        try cluster.deliver(.confirmLeadership, from: leader, to: voter)
+        try cluster.deliver(.confirmLeadershipReply, from: voter, to: leader)
+      }
+      let next = try cluster.read(as: 4, at: leader)
+      try expect(next, answering: [], asking: voters, "when a read arrives after a surplus reply to the last round")
     }
   }
 
