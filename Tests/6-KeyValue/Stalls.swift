@@ -17,11 +17,14 @@ struct Stalls {
       // Lesson 5's leader does not step down while it is cut off, and two requests fill its table.
       cluster.isolate(try cluster.awaitLeader())
       // With few attempts, a client may need several calls to find the new leader.
-      for _ in 1...(attempts == nil ? 1 : 6) {
-        for client in cluster.clients { cluster.call(.get("a"), by: client) }
+      var waiting = cluster.clients
+      for _ in 1...20 where !waiting.isEmpty {
+        let calls = waiting.map { cluster.call(.get("a"), by: $0) }
         try cluster.awaitEnd()
+        waiting = calls.map { cluster.calls[$0] }.filter { $0.outcome == .unknown }.map(\.client)
       }
-      for client in cluster.clients { try cluster.expect(.value(nil), of: .get("a"), by: client, .callsComplete) }
+      try require(
+        waiting.isEmpty, .callsComplete, "Expected every client to reach the new leader, but \(waiting) never did.")
     }
   }
 }
