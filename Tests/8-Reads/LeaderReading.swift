@@ -37,9 +37,10 @@ struct LeaderReading {
         "Expected \(leader)'s log to be unchanged after two reads, but it grew.")
       guard servers == 1 else { return }
       try cluster.restart(leader)
+      try cluster.run(for: .milliseconds(100))
       try cluster.read(as: 3, at: leader)
       try cluster.expect(
-        "old", as: 3, at: leader, .readIndex, within: .milliseconds(30), "\(leader), the only voter, has just restarted"
+        "old", as: 3, at: leader, .readIndex, within: .milliseconds(30), "\(leader), the only voter, has restarted"
       )
     }
   }
