@@ -14,17 +14,17 @@ package struct Action<Server: RaftServer> {
   }
 }
 
-/// Mixed runs, in which all features of a lesson meet each other and the faults. `Lab.examineMix` sets them up.
+/// Mixed runs, which combine all features of a lesson with random faults. `Lab.examineMix` sets them up.
 extension CheckedCluster where Server: Reconfigurable {
-  /// Runs the cluster while random faults and `actions` hit it.
+  /// Runs the cluster under random faults and `actions`.
   ///
-  /// Most bugs that involve two features need the second to strike during the few milliseconds in which the first is
+  /// Most bugs that involve two features need the second to occur during the few milliseconds in which the first is
   /// under way. Actions at random times rarely do, so many actions instead follow a turning point immediately, and are
   /// aimed at the server where it happened.
   package mutating func run(for duration: Duration, mixing actions: [Action<Server>]) throws {
     let end = now + duration
     var faults = simulation.world.drawFaults()
-    // A mostly healthy network lets more requests get far enough to meet each other.
+    // A mostly healthy network lets more requests get far enough to overlap.
     (faults.loss, faults.delay) = (faults.loss / 2, faults.delay / 2)
     // Leases require the clock drift to stay within the 10 % that the settings allow. A paused leader may correctly use
     // its lease for a read that arrived during the pause, but the audit cannot tell when that was.

@@ -2,7 +2,7 @@ import Simulator
 import Vocabulary
 
 /// Additional checks for the randomized runs of lessons 5 to 8, which follow every request from its arrival to its
-/// outcome and record which features met in the run.
+/// outcome and record which features occurred together.
 ///
 /// These checks are optional (`CheckedCluster.audit`), because they assume that servers exchange only their own
 /// messages, sync instantly, and have clocks that are good enough for leases. Many scripted tests break those
