@@ -40,6 +40,12 @@ let playedLessons = played.map { course[$0 - 1].name }.joined(separator: " ")
 let playedStore = played.contains(6) ? "KeyValue StoreHistory" : ""
 let unplayed = (1...course.count).filter { !played.contains($0) }.map { "Lesson\($0).swift" }
 
+/// The lessons that `lab search` supports, and those whose presets are compiled.
+let searchable = [1, 2, 3, 4, 5, 7].filter { $0 <= handout?.labs ?? course.count }
+let searched = searchable.filter { numbers(in: "RAFTLABS_SUITES")?.contains($0) ?? true }
+let searchedLessons = Set(searched.flatMap { "\(course[$0 - 1].name) \(course[$0 - 1].uses)".split(separator: " ") })
+  .sorted().joined(separator: " ")
+
 let folders: [String: [Target]] = [
   "Sources": [
     library("Vocabulary", "", path: "0-Vocabulary", Build.optimized)
@@ -56,6 +62,8 @@ let folders: [String: [Target]] = [
     library("Simulator", "Vocabulary", Build.optimized),
     library("Linearizability", "", Build.optimized),
     library("Checkers", "Linearizability Simulator Vocabulary", Build.optimized),
+    library("Schedules", simulation, Build.optimized),
+    library("ScheduleSearch", "\(simulation) Schedules", Build.optimized),
     library("StoreHistory", "KeyValue Linearizability"),
     library("Playground", "\(simulation) Holes"),
     library(
@@ -102,8 +110,12 @@ let folders: [String: [Target]] = [
   "Tests": [
     library(
       "LabSuite",
-      "\(simulation) SuiteProtocol Playground TerminalPlayer ServerTable Holes \(Build.isJudge ? "RemoteServer" : "")",
-      Build.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard)
+      "\(simulation) Schedules SuiteProtocol Playground TerminalPlayer ServerTable Holes"
+        + (Build.isJudge ? " RemoteServer" : ""),
+      Build.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard),
+    tests(
+      "Search", "\(searchedLessons) \(simulation) LabSuite Schedules ScheduleSearch SuiteProtocol",
+      exclude: searchable.filter { !searched.contains($0) }.map { "Search\($0).swift" }),
   ],
   "Tests/Support": [
     library("CourseTestSupport", tooling),
@@ -113,7 +125,8 @@ let folders: [String: [Target]] = [
   "Tests/Simulation": [
     tests(
       "ClassroomTests",
-      "\(lessons) \(simulation) LabSuite HostConformance Topologies LessonPlaygrounds Playground Holes"),
+      "\(lessons) \(simulation) LabSuite HostConformance Topologies LessonPlaygrounds Playground Holes"
+        + " Schedules ScheduleSearch StoreHistory Linearizability SuiteProtocol"),
     tests("LinearizabilityTests", "Linearizability Checkers Simulator"),
   ],
   "Tests/Runtime": [
@@ -158,11 +171,12 @@ func targets(ofLesson number: Int) -> [Target] {
   let folder = "\(number)-\(name)"
   let isMine = numbers(in: "RAFTLABS_MINE")?.contains(number) ?? mine.contains(number)
   let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
+  let coverage = Build.variant.contains("coverage-\(number)") ? [Build.coverage] : []
   return [
-    // Student code is compiled without extra flags, so warnings are allowed and a debugger can show its variables.
+    // Student code is compiled without the standard flags, so warnings are allowed and a debugger can show its variables.
     isMine || (handout != nil && !exists("Sources/\(folder)"))
-      ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], [])
-      : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(folder)", Build.optimized),
+      ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], coverage)
+      : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(folder)", Build.optimized + coverage),
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
       "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) LabSuite", path: "Tests/\(folder)",
@@ -180,6 +194,16 @@ for (folder, targets) in folders.sorted(by: { $0.key < $1.key }) {
   all += targets
 }
 
+// Instrumented lessons need the profiling runtime, and the tests find its hook by name.
+if Build.variant.contains(where: { $0.hasPrefix("coverage-") }) {
+  let hook = library("CoverageHook", "", path: "Tests/CoverageHook")
+  hook.linkerSettings = [
+    .unsafeFlags(["-profile-generate"]), .unsafeFlags(["-Xlinker", "--export-dynamic"], .when(platforms: [.linux])),
+  ]
+  for target in all where target.isTest { target.dependencies.append("CoverageHook") }
+  all.append(hook)
+}
+
 // A student repository omits some folders, so drop the targets that need them. In the full repository, a missing folder
 // is an error.
 if handout != nil {
@@ -190,7 +214,7 @@ if handout != nil {
 // `RAFTLABS_SUITES=3` builds only the tests of lesson 3, and `RAFTLABS_ALSO=fuzz` adds the `fuzz` target.
 if let suites = numbers(in: "RAFTLABS_SUITES") {
   let roots = suites.map { Build.variant.contains("submission") ? "submission-\($0)" : "\(course[$0 - 1].name)Lab" }
-  let names = needed(by: roots + words(in: "RAFTLABS_ALSO"), in: all)
+  let names = needed(by: (Build.variant.contains("search") ? ["Search"] : roots) + words(in: "RAFTLABS_ALSO"), in: all)
   all = all.filter { names.contains($0.name) }
 }
 
@@ -237,6 +261,9 @@ enum Build {
     let flags = ["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"]
     return standard + [.unsafeFlags(flags, .when(configuration: .debug))]
   }
+
+  /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.
+  static var coverage: SwiftSetting { .unsafeFlags(["-profile-generate", "-profile-coverage-mapping"]) }
 
   static func playing(_ lessons: [Int]) -> [SwiftSetting] { standard + lessons.map { .define("LESSON_\($0)") } }
 }

@@ -12,10 +12,10 @@ import Vocabulary
 typealias StoreServer = ServiceServer<Store, ReconfigurableServer>
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<StoreServer>>(lesson: 6)
+let lab = Lab<Submitted<StoreServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable() }
 
 /// The test harness for servers that write their persistent state to disk.
-let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6)
+let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable() }
 
 /// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client

@@ -13,10 +13,10 @@ import Vocabulary
 typealias StoreServer = ReadingServer<Store, AvailableServer>
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<StoreServer>>(lesson: 8)
+let lab = Lab<Submitted<StoreServer>>(lesson: 8).checkingHistory { try $0.expectLinearizable() }
 
 /// The test harness for servers that write their persistent state to disk.
-let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8)
+let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).checkingHistory { try $0.expectLinearizable() }
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<StoreServer>>

@@ -13,6 +13,13 @@ struct Evidence {
   var recording: String?
   /// The number of events in the run.
   var events = 0
+  /// The last events, and those that caused the violation.
+  var timeline: [Diagnosis.Event] = []
+  var canShrink = false
+  var shrinking: Shrinking?
+  /// The coverage counters that the run incremented, and those that its last event incremented.
+  var executed: [Int] = []
+  var executedLast: [Int] = []
 }
 
 /// The report of a failed test: the violated rule, what happened, and how to replay it.
@@ -33,14 +40,29 @@ struct FailureReport {
 
   /// The failure as it is written to the event stream.
   var failure: Failure {
-    Failure(
+    var failure = Failure(
       run: run.isSimulated ? run : nil, failing: seedsFailing, played: seedsPlayed, property: violation.property.name,
       section: violation.property.section, holes: holes, headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)
+    if !TestedCode.isRemote { failure.diagnosis = diagnosis }
+    return failure
+  }
+
+  private var diagnosis: Diagnosis {
+    var parts = Diagnosis()
+    (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, violation.advice, violation.drawing)
+    parts.isSafety = violation.property.kind.map { $0 == .safety }
+    (parts.events, parts.logs) = (evidence.timeline, evidence.logs)
+    parts.printed = evidence.timeline.isEmpty ? evidence.printed : ""
+    (parts.canShrink, parts.shrinking) = (evidence.canShrink, evidence.shrinking)
+    (parts.executed, parts.executedLast) = (evidence.executed, evidence.executedLast)
+    return parts
   }
 
   private var text: String {
-    let printed = evidence.printed.isEmpty ? [] : ["Your code printed:\n\(evidence.printed.indented)"]
+    // A chart shows the output next to the event that printed it.
+    let printed =
+      evidence.printed.isEmpty || evidence.chart != nil ? [] : ["Your code printed:\n\(evidence.printed.indented)"]
     if violation.property == .unjudged {
       return (["\(violation.explanation.wrapped)\n\(violation.property.meaning.wrapped)"] + printed)
         .joined(separator: "\n\n")
@@ -70,6 +92,9 @@ struct FailureReport {
 
   private var circumstances: String {
     let servers = run.servers == 1 ? "1 server" : "\(run.servers) servers"
+    if let shrinking = evidence.shrinking {
+      return "\(servers), shrunk from \(shrinking.from) events to \(shrinking.to)"
+    }
     guard seedsPlayed > 1 else { return servers }
     return "\(servers) and seed \(run.seed) (\(seedsFailing) of \(seedsPlayed) seeds fail)"
   }

@@ -23,7 +23,9 @@ public struct Graded: TestTrait, TestScoping {
     }
     EventStream.write(
       .began(title: test.title, points: points ?? 0, section: section, place: place), of: test.shortName)
+    let counts = ExecutionCounts()
     try await body()
+    if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
     let time = ContinuousClock.now - began
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
     EventStream.write(.ended(seconds: seconds), of: test.shortName)
@@ -74,7 +76,7 @@ extension Trait where Self == ConditionTrait {
 
 extension Test {
   /// The suite and function name, such as `FirstLeader/isElected`, as accepted by `--only` and `lab replay`.
-  var shortName: String {
+  package var shortName: String {
     let path = String(describing: id).split(separator: "/").prefix(2).joined(separator: "/")
     let withoutModule = path.drop { $0 != "." }.dropFirst()
     return String((withoutModule.isEmpty ? path[...] : withoutModule).prefix { $0 != "(" })

@@ -12,6 +12,7 @@ import Checkers
 import Foundation
 import Holes
 import Playground
+import Schedules
 import Simulator
 import SuiteProtocol
 import Testing
@@ -22,6 +23,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   private let lesson: Int
   /// The additional commands that the servers support in an interactive replay.
   private let abilities: [Ability<Server>]
+  package private(set) var schedules: ScheduleSupport<Server>
 
   private var options: SuiteOptions { .current }
 
@@ -29,11 +31,19 @@ public struct Lab<Server: RaftServer>: Sendable {
   private static var enoughFailures: Int { TestedCode.isRemote ? 1 : 3 }
 
   /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, []) }
+  public init(lesson: Int) { self.init(lesson, [], RequestHandlers()) }
 
-  private init(_ lesson: Int, _ abilities: [Ability<Server>]) {
+  private init(_ lesson: Int, _ abilities: [Ability<Server>], _ requests: RequestHandlers<Server>) {
     self.lesson = lesson
     self.abilities = abilities
+    schedules = ScheduleSupport(requests: requests)
+  }
+
+  /// Returns a harness that can also shrink runs that are not linearizable. `check` must detect that.
+  package func checkingHistory(with check: @escaping Shrinker<Server>.FinalCheck) -> Lab {
+    var lab = self
+    lab.schedules.checkHistory = check
+    return lab
   }
 
   /// Runs a scenario once for each seed.
@@ -91,7 +101,9 @@ public struct Lab<Server: RaftServer>: Sendable {
     // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
     let runs = options.runs(servers: servers, seeds: seeds)
-    if let player = options.player { return runs.prefix(1).forEach { open(scenario, $0, for: player) } }
+    if let player = options.player {
+      return runs.prefix(1).forEach { open(scenario, $0, isRandom: seeds > 1, for: player) }
+    }
     if let refusal = TestedCode.refusal, let run = runs.first {
       return fail(scenario.test, run, refusal, [], of: 0, at: location)
     }
@@ -119,8 +131,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
     if let (run, found, _) = failed.min(by: { $0.events < $1.events }) {
-      let recording = recordingFile(about: scenario.test, run)
-      let (violation, evidence) = scenario.replay(run, found, recordedIn: recording)
+      let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)
       fail(scenario.test, run, violation, failed.map(\.run.seed), of: played, leaving: evidence, at: location)
     } else if let run = runs.first, let violation = openHole ?? gap {
       fail(scenario.test, run, violation, [], of: played, leaving: Evidence(printed: printed), at: location)
@@ -129,10 +140,42 @@ public struct Lab<Server: RaftServer>: Sendable {
     }
   }
 
+  /// Reports a schedule that a search has found, like the failing run of a randomized test.
+  package func report(
+    _ found: Violation, in schedule: Schedule, from start: CheckedCluster<Server>, at location: SourceLocation
+  ) {
+    let run = Run(servers: start.servers.count, seed: 1)
+    let blank = Scenario<Server>(
+      test: Test.current?.shortName ?? "?", absent: [], makeCluster: { start.tracing($1) }, story: { _ in })
+    let scenario = blank.following(schedule, setup: start.simulation, schedules)
+    if let player = options.player { return open(scenario, run, isRandom: true, for: player) }
+    if options.trace != nil { _ = scenario.play(run, trace: streamedTrace(of: run)) }
+    let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: true)
+    fail(scenario.test, run, violation, [run.seed], of: 1, leaving: evidence, at: location)
+  }
+
+  /// Repeats a failing run to collect evidence. The run is shrunk first if that was requested and is possible.
+  private func explain(
+    _ found: Violation, in run: Run, of scenario: Scenario<Server>, isRandom: Bool
+  ) -> (Violation, Evidence) {
+    let short = isRandom && options.shrinks == true ? scenario.shrunk(run, found, schedules) : nil
+    if let (short, _) = short, options.trace != nil { _ = short.play(run, trace: streamedTrace(of: run)) }
+    let (shown, expected) = short ?? (scenario, found)
+    let recording = recordingFile(about: scenario.test + (short == nil ? "" : "-short"), run)
+    var (violation, evidence) = shown.replay(run, expected, recordedIn: recording)
+    evidence.canShrink = isRandom && violation.moment != nil
+    return (violation, evidence)
+  }
+
   /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `wanted` is `.any`.
-  private func open(_ scenario: Scenario<Server>, _ run: Run, for wanted: SuiteOptions.Player) {
+  private func open(_ scenario: Scenario<Server>, _ run: Run, isRandom: Bool, for wanted: SuiteOptions.Player) {
     var player = RunPlayer(scenario, run, abilities: abilities)
     guard wanted == .any || player.violation != nil else { return }
+    if isRandom, options.shrinks == true,
+      let (short, _) = player.violation.flatMap({ scenario.shrunk(run, $0, schedules) })
+    {
+      player = RunPlayer(short, run, abilities: abilities)
+    }
     player.play()
     _exit(0)
   }
@@ -152,6 +195,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     EventStream.write(.run(run), of: test)
     // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
+    let counts = ExecutionCounts()
     let (violation, printed) = Printout.collect { () -> Violation? in
       do {
         try Watchdog.shared.watch(test, story)
@@ -161,7 +205,8 @@ public struct Lab<Server: RaftServer>: Sendable {
       }
     }
     keep(printed, of: test)
-    if let violation { fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed), at: location) }
+    guard let violation else { return }
+    fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed, executed: counts.increased), at: location)
   }
 
   /// Reports the output of the code under test, so that it can be shown even if the test passes.
@@ -169,7 +214,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
 
-  private func streamedTrace(of run: Run) -> Trace? {
+  /// Returns a trace that writes each event to the requested file as it happens, or nil if none was requested.
+  package func streamedTrace(of run: Run) -> Trace? {
     guard let path = options.trace else { return nil }
     _ = FileManager.default.createFile(atPath: path, contents: nil)
     guard let file = FileHandle(forWritingAtPath: path) else { return nil }
@@ -220,20 +266,20 @@ public struct Lab<Server: RaftServer>: Sendable {
 
 extension Lab where Server: ReplicatedLog {
   /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose]) }
+  public init(lesson: Int) { self.init(lesson, [.propose], .replicating) }
 }
 
 extension Lab where Server: CompactedLog {
   /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose, .compact]) }
+  public init(lesson: Int) { self.init(lesson, [.propose, .compact], .compacting) }
 }
 
 extension Lab where Server: Reconfigurable {
   /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove]) }
+  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove], .reconfiguring) }
 }
 
 extension Lab where Server: LeadershipTransferring {
   /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove, .lead]) }
+  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove, .lead], .transferring) }
 }

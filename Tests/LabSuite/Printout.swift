@@ -1,11 +1,12 @@
 // The C library's `stdout` has no concurrency annotations.
 @preconcurrency import Foundation
 import SuiteProtocol
+import Synchronization
 
 /// Captures the output of the code under test for the report of the current run.
 ///
 /// During a run, standard output is redirected to a file. This requires tests to run serially, as they do under `lab`.
-enum Printout {
+package enum Printout {
   /// The number of trailing lines to show.
   private static let lines = 12
   /// The number of trailing bytes to keep.
@@ -14,10 +15,30 @@ enum Printout {
   /// Whether standard output is line-buffered. It must be, or a line could be lost when the next statement traps.
   private static let isWrittenAtOnce = setvbuf(stdout, nil, _IOLBF, 0) == 0
 
+  /// The capture file of the current run, and the number of bytes that `takeLines` has returned.
+  private static let current = Mutex<(file: Int32, taken: off_t)?>(nil)
+
+  /// Returns the complete lines that the current run has printed since the last call.
+  static func takeLines() -> [String] {
+    current.withLock { current in
+      guard let (file, taken) = current, case let size = lseek(file, 0, SEEK_END), size > taken else { return [] }
+      var bytes = [UInt8](repeating: 0, count: Int(size - taken))
+      guard pread(file, &bytes, bytes.count, taken) == bytes.count, let end = bytes.lastIndex(of: 0x0A) else {
+        return []
+      }
+      current?.taken += off_t(end + 1)
+      return String(decoding: bytes[..<end], as: UTF8.self).split(whereSeparator: \.isNewline).map(String.init)
+    }
+  }
+
   /// Runs `body` and returns its result and the last lines that it printed.
   static func collect<Result>(_ body: () throws -> Result) rethrows -> (result: Result, printed: String) {
     guard SuiteOptions.current.ledger != nil, isWrittenAtOnce, let file = makeFile() else { return (try body(), "") }
-    defer { close(file) }
+    current.withLock { $0 = (file, 0) }
+    defer {
+      current.withLock { $0 = nil }
+      close(file)
+    }
     fflush(nil)
     let former = dup(1)
     dup2(file, 1)
@@ -37,7 +58,7 @@ enum Printout {
   }
 
   /// Runs `body` and discards its output.
-  static func discard<Result>(_ body: () -> Result) -> Result {
+  package static func discard<Result>(_ body: () throws -> Result) rethrows -> Result {
     fflush(nil)
     let (former, nowhere) = (dup(1), open("/dev/null", O_WRONLY))
     dup2(nowhere, 1)
@@ -47,7 +68,7 @@ enum Printout {
       close(former)
       close(nowhere)
     }
-    return body()
+    return try body()
   }
 
   /// Opens the capture file. With tracing, `lab` reads the file if the process crashes. Otherwise the file is unlinked.

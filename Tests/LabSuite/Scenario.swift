@@ -1,6 +1,7 @@
 import Checkers
 import Simulator
 import SuiteProtocol
+import Synchronization
 import Vocabulary
 
 /// A test's scenario and the setup of the cluster that it runs on.
@@ -10,6 +11,8 @@ struct Scenario<Server: RaftServer> {
   /// Creates the cluster for a run, with all servers down.
   let makeCluster: (Run, Trace?) -> CheckedCluster<Server>
   let story: (inout CheckedCluster<Server>) throws -> Void
+  /// Set if the scenario is the shrunk version of another one.
+  var shrinking: Shrinking?
 
   /// The result of a run.
   typealias Played = (cluster: CheckedCluster<Server>, violation: Violation?)
@@ -17,6 +20,8 @@ struct Scenario<Server: RaftServer> {
   /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
   func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: Played, printed: String) {
     EventStream.write(.run(run), of: test)
+    var trace = trace
+    if trace?.observer == nil { trace?.observer = { _ in Printout.takeLines() } }
     return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
   }
 
@@ -25,7 +30,7 @@ struct Scenario<Server: RaftServer> {
     Printout.discard { watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end) }
   }
 
-  private func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> Played {
+  func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> Played {
     Watchdog.shared.watch(test) {
       var cluster = makeCluster(run, trace)
       cluster.end = end
@@ -39,6 +44,7 @@ struct Scenario<Server: RaftServer> {
         }
       }
       let found = failure ?? violation
+      cluster.world { $0.trace?.addOutput(before: nil) }
       if let found { cluster.trace?.recording?.fail(with: found) }
       return (cluster, found)
     }
@@ -50,11 +56,20 @@ struct Scenario<Server: RaftServer> {
     guard !violation.isCostly, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
     trace.recording = file.flatMap { Recording(of: run, to: $0) }
+    let atStart = ExecutionCounts()
+    let atLastEvent = Mutex(atStart)
+    trace.observer = { happening in
+      if happening?.isEvent == true { atLastEvent.withLock { $0 = ExecutionCounts() } }
+      return Printout.takeLines()
+    }
     let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)
     // A test that creates its own servers leaves the cluster's trace empty.
     let seen = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
     let chart = seen?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
+    (evidence.executed, evidence.executedLast) = (atStart.increased, atLastEvent.withLock { $0.increased })
+    evidence.timeline = seen.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
+    evidence.shrinking = shrinking
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
     guard second != violation else { return (violation, evidence) }
     let difference = second.map { "it failed differently: \($0.explanation)" } ?? "it passed."
@@ -116,7 +131,7 @@ extension CheckedCluster {
 
 extension Violation {
   /// Converts any error to a violation.
-  init(_ error: any Error) {
+  package init(_ error: any Error) {
     let what = error is BootFailure ? "A server failed to start" : "Unexpected error"
     self = error as? Violation ?? Violation(.recovery, "\(what): \(error)")
   }

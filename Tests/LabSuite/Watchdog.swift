@@ -7,8 +7,8 @@ import Synchronization
 ///
 /// An infinite loop cannot be interrupted from within the process, so the watchdog reports the current test to the
 /// event stream and exits.
-final class Watchdog: Sendable {
-  static let shared = Watchdog()
+package final class Watchdog: Sendable {
+  package static let shared = Watchdog()
 
   /// It is `Sendable` because `thread`, which is a pointer on macOS, is only passed to `pthread_kill`.
   private struct Watch: @unchecked Sendable {
@@ -28,11 +28,11 @@ final class Watchdog: Sendable {
     atexit { Watchdog.shared.exitIsCalled() }
   }
 
-  /// Runs `body`, and terminates the process if it exceeds the time limit.
-  func watch<Result>(_ test: String, _ body: () throws -> Result) rethrows -> Result {
+  /// Runs `body`, and terminates the process if it exceeds the time limit, or the given multiple of it.
+  package func watch<Result>(_ test: String, times: Int = 1, _ body: () throws -> Result) rethrows -> Result {
     let ticket = number.add(1, ordering: .relaxed).newValue
     // Remote code has its own, shorter limit and can be stopped without terminating this process.
-    let end = ContinuousClock.now + .seconds(SuiteOptions.current.timeLimit * (TestedCode.isRemote ? 3 : 1))
+    let end = ContinuousClock.now + .seconds(SuiteOptions.current.timeLimit * times * (TestedCode.isRemote ? 3 : 1))
     watches.withLock { $0[ticket] = Watch(test: test, end: end) }
     defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }
     return try body()
@@ -60,6 +60,11 @@ final class Watchdog: Sendable {
   }
 
   private func stop(_ watch: Watch, _ kind: Termination.Kind, _ why: String) -> Never {
+    if ExecutionCounts.areAvailable, kind != .exited {
+      let counts = ExecutionCounts()
+      usleep(100_000)
+      EventStream.write(.spinning(counts.increased), of: watch.test)
+    }
     EventStream.write(.stopped(Termination(kind: kind, words: why)), of: watch.test)
     if SuiteOptions.current.trace != nil, kind != .exited {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.

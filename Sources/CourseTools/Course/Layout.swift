@@ -16,7 +16,10 @@ package enum Layout {
     "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers", "Generated"],
     "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
     "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
-    "Simulation": ["Simulator", "Checkers", "Linearizability", "StoreHistory", "Playground", "LessonPlaygrounds"],
+    "Simulation": [
+      "Simulator", "Checkers", "Linearizability", "Schedules", "ScheduleSearch", "StoreHistory", "Playground",
+      "LessonPlaygrounds",
+    ],
     "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol"],
     "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],
   ]

@@ -54,6 +54,8 @@ package struct Lesson: Hashable, Sendable {
   package var testFolder: String { "Tests/\(number)-\(name)" }
   /// The test target that grades it.
   var testTarget: String { "\(name)Lab" }
+  /// The presets of `lab search`. Not every lesson has this file.
+  package var searchPresets: String { "Tests/Search/Search\(number).swift" }
   /// The executable that runs a submission's servers during grading.
   var submissionTarget: String { "submission-\(number)" }
   package var submissionFolder: String { "\(Layout.folder(of: "submissions"))/\(number)" }

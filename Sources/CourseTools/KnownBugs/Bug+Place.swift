@@ -2,26 +2,24 @@ import Console
 import Course
 
 extension Zoo {
-  /// The lesson functions that a bug changes, in the order of its edits. Empty if it changes only constants or code
+  /// The first lesson function that a bug changes, as `File.swift: name`. Nil if it changes only constants or code
   /// outside the lessons, such as the simulated disk.
-  package func places(of bug: Bug) throws -> [KnownMistakes.Place] {
-    var places: [KnownMistakes.Place] = []
+  package func place(of bug: Bug) throws -> String? {
     for edit in bug.edits {
       let path = path(of: edit.file)
       guard Lesson.all.contains(where: { path.hasPrefix($0.sourceFolder + "/") }),
         let function = edit.function(in: try checkout.text(of: path))
       else { continue }
-      let place = KnownMistakes.Place(function: function, file: String(path.split(separator: "/").last ?? ""))
-      if !places.contains(place) { places.append(place) }
+      return "\(path.split(separator: "/").last ?? ""): \(function)"
     }
-    return places
+    return nil
   }
 }
 
 extension Bug.Edit {
   /// The name of the function or property that contains the edit's first change.
   package func function(in text: String) -> String? {
-    line(in: text).flatMap { KnownMistakes.Place.function(at: $0, in: text) }
+    line(in: text).flatMap { FunctionName.at(line: $0, in: text) }
   }
 
   /// The 1-based line of the edit's first change.

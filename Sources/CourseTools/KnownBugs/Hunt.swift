@@ -46,6 +46,6 @@ package struct Hunt: Equatable {
     guard parts[0] == file || parts[0] + ".swift" == file || parts[0].hasSuffix("/\(file)") else { return .elsewhere }
     // If lines are missing, accept either side of the gap.
     if (lines.lowerBound - 1...lines.upperBound + 1).contains(line) { return .found }
-    return function != nil && KnownMistakes.Place.function(at: line, in: text) == function ? .rightFunction : .rightFile
+    return function != nil && FunctionName.at(line: line, in: text) == function ? .rightFunction : .rightFile
   }
 }

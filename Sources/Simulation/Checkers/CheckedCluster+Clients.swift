@@ -71,11 +71,6 @@ extension CheckedCluster where Server: ReplicatedLog {
   public mutating func propose(_ command: [UInt8], to id: ServerID) throws(Violation) -> Proposal? {
     guard let (answer, step) = simulation.propose(command, to: id) else { return nil }
     try check(step, .proposal(answer))
-    do throws(Violation) {
-      try checkAnswer(answer, to: command, in: step)
-    } catch {
-      throw error.caused(by: step)
-    }
     return answer
   }
 
@@ -152,8 +147,11 @@ extension CheckedCluster where Server: ReplicatedLog {
     let place = Int(position.index.number) - 1
     return place < committed.count && committed[place].term != position.term
   }
+}
 
-  private func checkAnswer(_ answer: Proposal, to command: [UInt8], in step: Step) throws(Violation) {
+extension CheckedCluster {
+  /// Checks a server's reply to a proposal.
+  func checkAnswer(_ answer: Proposal, to command: [UInt8], in step: Step) throws(Violation) {
     guard let before = step.before, let after = step.after else { return }
     switch answer {
     case .accepted(let position):

@@ -117,11 +117,19 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   // MARK: Checks
 
+  /// Stops checking that a leader commits only entries from its own term (§5.4.2). A run with that mistake then
+  /// continues until a committed entry is actually lost, as in Figure 8.
+  package mutating func tolerateOldTermCommits() { logRules.toleratesOldTermCommits = true }
+
+  /// Checks a step that `simulation` has just returned, and the server's reply if the event was a request.
   @discardableResult
-  mutating func check(_ step: Step, _ reply: Audit.Reply? = nil) throws(Violation) -> Step {
+  package mutating func check(_ step: Step, _ reply: Audit.Reply? = nil) throws(Violation) -> Step {
     do throws(Violation) {
       try checkRules(for: step)
       try audit?.check(step, reply, logs: logRules, in: simulation.world)
+      if case .proposal(let command) = step.event, case .proposal(let answer) = reply {
+        try checkAnswer(answer, to: command, in: step)
+      }
     } catch {
       throw error.caused(by: step)
     }

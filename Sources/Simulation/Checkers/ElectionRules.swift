@@ -79,7 +79,7 @@ struct ElectionRules: Sendable {
   private mutating func cast(_ ballot: Ballot, for candidate: ServerID) throws(Violation) {
     let earlier = votes.updateValue(candidate, forKey: ballot) ?? candidate
     try require(
-      earlier == candidate, .oneVote,
+      earlier == candidate, .oneVote, after: .vote(by: ballot.server, in: ballot.term),
       """
       \(ballot.server) voted for \(candidate) in term \(ballot.term), but it had already voted for \(earlier) in that \
       term.
@@ -194,13 +194,13 @@ struct ElectionRules: Sendable {
     if let before = step.before, before.term == after.term, let vote = before.vote {
       let now = after.vote.map { "changed its vote to \($0)" } ?? "cleared its vote"
       try require(
-        after.vote == vote, .oneVote,
+        after.vote == vote, .oneVote, after: .vote(by: id, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but then \(now) in the same term.")
     }
     if step.event == .boot, let vote = votes[Ballot(term: after.term, server: id)] {
       let now = after.vote.map { "a vote for \($0)" } ?? "no vote"
       try require(
-        after.vote == vote, .oneVote,
+        after.vote == vote, .oneVote, after: .vote(by: id, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but after a crash it restarted in that term with \(now).")
     }
     if case .follower(let leader) = after.role { return try checkFollowed(leader, of: id, in: after.term) }
@@ -250,9 +250,9 @@ struct ElectionRules: Sendable {
     of id: ServerID, in term: Term, by configuration: Configuration, _ knownTerm: Term
   ) throws(Violation) {
     // A leader that crashed before it sent or applied anything may be elected again in the same term.
-    if let other = leaders.updateValue(id, forKey: term), other != id || knownTerm >= term {
-      throw Violation(
-        .electionSafety,
+    if let other = leaders.updateValue(id, forKey: term) {
+      try require(
+        other == id && knownTerm < term, .electionSafety, after: .election(term),
         other == id
           ? "\(id) became the leader of term \(term) a second time."
           : "\(id) became the leader of term \(term), but \(other) was already elected in that term.")

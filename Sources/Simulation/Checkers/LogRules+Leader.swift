@@ -112,7 +112,7 @@ extension LogRules {
     if view.commitIndex > before?.commitIndex ?? .zero {
       let position = LogPosition(term: log[Int(view.commitIndex.number) - 1].term, index: view.commitIndex)
       try require(
-        position.term == view.term, .leaderCompleteness,
+        position.term == view.term || toleratesOldTermCommits, .leaderCompleteness,
         """
         \(id), the leader of term \(view.term), advanced its commit index to \(position), an entry from an earlier \
         term. Even if a majority stores such an entry, a server without it can still be elected and overwrite it.

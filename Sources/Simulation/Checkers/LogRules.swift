@@ -65,6 +65,8 @@ struct LogRules: Sendable {
   var acknowledged: [Index]
   /// The servers whose durable logs are unknown, because they are mid-step, crashed mid-step, or have not started yet.
   var unknown: ServerSet
+  /// See `CheckedCluster.tolerateOldTermCommits()`.
+  var toleratesOldTermCommits = false
 
   /// Creates the checker for `count` servers. `compact` is true if the servers support log compaction.
   init(_ configuration: Configuration, servers count: Int, compact: Bool = false) {
@@ -206,7 +208,7 @@ struct LogRules: Sendable {
     guard let place = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
     let last = LogPosition(term: committed[place].term, index: Index(UInt64(place + 1)))
     try require(
-      log.holds(last), .leaderCompleteness,
+      log.holds(last), .leaderCompleteness, after: .commit(last.index),
       "\(step.server) became the leader of term \(after.term), but its log lacks the committed entry \(last).")
   }
 
@@ -240,7 +242,7 @@ struct LogRules: Sendable {
         continue
       }
       try require(
-        committed[place] == log[place], .stateMachineSafety,
+        committed[place] == log[place], .stateMachineSafety, after: .commit(index),
         """
         \(id) committed \(log[place].content) from term \(log[place].term) at index \(index), but \
         \(committed[place].content) from term \(committed[place].term) was already committed at that index.

@@ -13,6 +13,8 @@ public struct Violation: Error, Hashable {
   public let drawing: String?
   /// The time of the offending event, or nil if no single event caused the violation.
   public let moment: Instant?
+  /// The earlier event that the offending one conflicts with, if the rule is about two events.
+  var precedent: Precedent?
 
   /// Creates a violation. If `advice` is nil, the property's advice is used.
   public init(
@@ -28,7 +30,9 @@ public struct Violation: Error, Hashable {
 
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
-    Violation(property, explanation, advice: "\(step.deed). \(advice)", drawing: drawing, at: step.time)
+    var copy = Violation(property, explanation, advice: "\(step.deed). \(advice)", drawing: drawing, at: step.time)
+    copy.precedent = precedent
+    return copy
   }
 }
 

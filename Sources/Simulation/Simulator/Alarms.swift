@@ -62,6 +62,11 @@ struct Alarms: Sendable {
   /// Returns the timer in a slot.
   func timer(in slot: Int) -> Timer { timers[slot] }
 
+  /// The armed timers, sorted by name.
+  var armed: [Timer] {
+    timers.indices.filter { alarms[$0].deadline != .never }.map { timers[$0] }.sorted { $0.name < $1.name }
+  }
+
   subscript(slot: Int) -> Alarm {
     get { alarms[slot] }
     _modify { yield &alarms[slot] }

@@ -8,6 +8,8 @@ public struct Clients<Client: ServiceClient>: Sendable {
   private struct Slot: Sendable {
     /// The client, or nil for a scripted client.
     var client: Client?
+    /// The client as it was added.
+    var initial: Client?
     /// The client's pending calls as indices into `calls`, oldest first.
     var open: [Int] = []
     /// The number of calls that the client has made.
@@ -43,7 +45,14 @@ public struct Clients<Client: ServiceClient>: Sendable {
   }
 
   /// Adds a client under the next free identifier.
-  mutating func add(_ client: Client) { slots.append(Slot(client: client)) }
+  mutating func add(_ client: Client) { slots.append(Slot(client: client, initial: client)) }
+
+  /// The same clients, as they were before their first calls.
+  var restarted: Clients {
+    var clients = Clients()
+    clients.slots = slots.map { Slot(client: $0.initial, initial: $0.initial) }
+    return clients
+  }
 
   /// Ensures that the identifier exists, adding scripted clients as needed.
   mutating func make(_ id: ClientID) {

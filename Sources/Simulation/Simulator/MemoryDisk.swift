@@ -96,6 +96,17 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     refusal = nil
   }
 
+  /// Loses all writes since the last sync.
+  mutating func discardUnsynced() { unsynced.removeAll() }
+
+  /// Returns a copy without the statistics. If the server is running, its next crash replaces `kept`, so that is
+  /// omitted too.
+  func contents(isRunning: Bool) -> MemoryDisk {
+    var disk = self
+    (disk.writes, disk.syncs, disk.kept) = (0, 0, isRunning ? PersistentState() : kept)
+    return disk
+  }
+
   private mutating func operate(_ what: @autoclosure () -> String) throws(DiskFailure) {
     if let refusal { throw refusal }
     guard let left = faults.operationsBeforeFailure else { return }

@@ -112,7 +112,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
     case .went(let count): performed = count
     case .crashed(let count):
       performed = count
-      goDown(id)
+      goDown(id, unperformed: asked.count - count)
     }
     if world.groupSchedule != nil { world.recordDurable(servers[id.position]?.status, of: id) }
     let effects = performed == asked.count ? asked : Array(asked.prefix(performed))
@@ -153,14 +153,14 @@ public struct Simulation<Server: RaftServer>: Sendable {
   public mutating func crash(_ id: ServerID) -> Step? {
     guard servers[id.position] != nil else { return nil }
     let before = views[id.position]
-    goDown(id)
+    goDown(id, unperformed: 0)
     return Step(time: world.now, server: id, event: .crash, before: before, after: nil, effects: [])
   }
 
   @inlinable
-  mutating func goDown(_ id: ServerID) {
+  mutating func goDown(_ id: ServerID, unperformed: Int) {
     if let server = servers[id.position] {
-      world.crash(id, keeping: Server.writesToDisk ? PersistentState() : server.persistent)
+      world.crash(id, keeping: Server.writesToDisk ? PersistentState() : server.persistent, unperformed: unperformed)
     }
     servers[id.position] = nil
     views[id.position] = nil

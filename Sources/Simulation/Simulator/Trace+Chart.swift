@@ -25,7 +25,7 @@ extension Trace {
 
   /// Marks heartbeats and replies that add no information. A first loss, a refusal, a new acknowledgment and the final
   /// record are never marked, because they may explain a failure.
-  private static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
+  static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
     var matched: [ServerID: Index] = [:]
     var unreached: Set<ServerID> = []
     func isIdle(_ happening: Happening) -> Bool {
@@ -66,7 +66,7 @@ extension Trace {
 
 extension Trace.Happening {
   /// Whether a chart shows the record. Send events and timer changes appear only in the full trace.
-  fileprivate var isSeenFromOutside: Bool {
+  var isSeenFromOutside: Bool {
     switch self {
     case .sent, .started, .stopped, .clientMessageSent, .retryStarted, .retryStopped: false
     default: true

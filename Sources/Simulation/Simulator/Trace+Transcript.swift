@@ -44,7 +44,7 @@ extension Trace.Happening {
   }
 
   /// Whether the record describes a server's reaction to an event.
-  fileprivate var isEffect: Bool {
+  var isEffect: Bool {
     switch self {
     case .became, .answered, .compacted, .changed, .announced, .restored, .wrote, .synced, .reported: true
     default: false

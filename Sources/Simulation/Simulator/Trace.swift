@@ -88,6 +88,10 @@ public struct Trace: Sendable {
   public var echo: (@Sendable (String) -> Void)?
   /// The JSON recording of the run, if enabled.
   public var recording: Recording?
+  /// Called before each record is added. It returns the lines that the code under test has printed since the last call,
+  /// which the trace adds as notes.
+  package var observer: (@Sendable (Happening?) -> [String])?
+  var recorder: ScheduleRecorder?
   private let isOnlyRecorded: Bool
   private(set) var chart: Chart
 
@@ -104,13 +108,46 @@ public struct Trace: Sendable {
     isOnlyRecorded = true
   }
 
+  /// Creates a trace that only builds the run's `schedule`.
+  package init(schedulingServers count: Int) {
+    chart = Chart(servers: count)
+    recorder = ScheduleRecorder()
+    isOnlyRecorded = true
+  }
+
+  /// The commands of the run so far. It is empty unless the trace was created with `init(schedulingServers:)`.
+  package var schedule: Schedule { recorder?.schedule ?? [] }
+
+  /// The prefix of a note that contains a line of output from the code under test.
+  package static let printPrefix = "print: "
+
   /// Updates the number of clients in the chart.
   mutating func setClients(_ count: Int) { chart.clients = count }
 
   /// The chart's header line, which contains the servers' names.
   public var header: String { chart.header }
 
+  /// Records the number of the message that the next event delivers.
+  mutating func willDeliver(_ number: Int) {
+    recording?.arriving = number
+    recorder?.arriving = number
+  }
+
   mutating func add(_ happening: Happening, at time: Instant) {
+    addOutput(before: happening)
+    recorder?.add(happening, at: time)
+    append(happening, at: time)
+  }
+
+  /// Adds what the code under test has printed since the last record. `next` is nil at the end of the run.
+  package mutating func addOutput(before next: Happening?) {
+    guard let lines = observer?(next), !lines.isEmpty else { return }
+    let arriving = recording?.arriving
+    for line in lines { append(.noted(Self.printPrefix + line), at: records.last?.time ?? .start) }
+    recording?.arriving = arriving
+  }
+
+  private mutating func append(_ happening: Happening, at time: Instant) {
     recording?.add(happening, at: time, in: chart)
     guard !isOnlyRecorded else { return }
     let record = Record(time: time, happening: happening)

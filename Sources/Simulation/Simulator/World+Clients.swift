@@ -92,11 +92,11 @@ extension World {
   }
 
   private mutating func noteOrder(of envelope: ClientEnvelope) {
-    trace?.recording?.arriving = envelope.number
+    trace?.willDeliver(envelope.number)
     if usage[place(of: envelope)].isReordered(envelope.number) { coverage[.reorderedMessage] += 1 }
   }
 
-  private mutating func lose(_ envelope: ClientEnvelope, because reason: Trace.Loss) {
+  mutating func lose(_ envelope: ClientEnvelope, because reason: Trace.Loss) {
     coverage[.lostMessage] += 1
     trace?.add(.clientMessageLost(envelope, reason), at: now)
   }
@@ -138,6 +138,10 @@ extension World {
     count(size)
     guard servers.contains(server), client.number <= clients else {
       return lose(envelope, because: .receiverIsDown)
+    }
+    guard manual == nil else {
+      manual?.parcels.append(.client(envelope))
+      return
     }
     if let reason = travel(.clientArrival(envelope), over: place(of: envelope), size: size) {
       lose(envelope, because: reason)

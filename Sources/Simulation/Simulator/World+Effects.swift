@@ -27,6 +27,7 @@ extension World {
   }
 
   private mutating func perform(_ effects: [Effect], of id: ServerID) -> Progress {
+    if let crash = manual?.crash { machines[id.position].effectsBeforeCrash = effects.count - crash.unperformed }
     for position in effects.indices {
       guard !crashIsDue(id), perform(effects[position], of: id) else { return .crashed(after: position) }
       if machines[id.position].stalledUntil != nil {
@@ -142,14 +143,17 @@ extension World {
   /// Completes the state machine's oldest task. If it produces a snapshot, schedules its delivery to the server.
   mutating func finishWork(of id: ServerID) {
     guard let (index, data) = machines[id.position].applier.finish() else { return }
-    coverage[.snapshot] += 1
-    queue.plan(.snapshot(through: index, data, of: id), at: now)
+    returnSnapshot(data, through: index, to: id)
   }
 
-  /// Schedules the delivery of a snapshot to a server that contains its own state machine.
+  /// Schedules the delivery of a snapshot to a server.
   @usableFromInline
   mutating func returnSnapshot(_ data: [UInt8], through last: Index, to id: ServerID) {
     coverage[.snapshot] += 1
+    guard manual == nil else {
+      manual?.snapshots.append(.snapshot(through: last, data))
+      return
+    }
     queue.plan(.snapshot(through: last, data, of: id), at: now)
   }
 
@@ -162,6 +166,10 @@ extension World {
     trace?.add(.sent(envelope), at: now)
     // A message to a nonexistent server is lost, as if the server were down.
     guard servers.contains(receiver) else { return lose(envelope, because: .receiverIsDown) }
+    guard manual == nil else {
+      manual?.parcels.append(.server(envelope))
+      return
+    }
     let place = network.places.link(from: sender, to: receiver)
     if let reason = travel(.arrival(envelope), over: place, size: size) { lose(envelope, because: reason) }
   }

@@ -81,11 +81,19 @@ extension World {
     machines[id.position].applier.onlyCounts = holdsStateMachine
   }
 
-  /// Crashes a server. `kept` is the state to preserve for a server that does not write to disk itself.
+  /// Crashes a server. `kept` is the state to preserve for a server that does not write to disk itself, and
+  /// `unperformed` is the number of effects of the current event that the crash prevents.
   @usableFromInline
-  mutating func crash(_ id: ServerID, keeping kept: PersistentState) {
+  mutating func crash(_ id: ServerID, keeping kept: PersistentState, unperformed: Int) {
     coverage[.crash] += 1
-    machines[id.position].crash(keeping: kept, &random)
+    var crash = ScheduledCommand.Crash(unperformed: unperformed + machines[id.position].unperformed.count)
+    crash.disk = ScheduledCommand.DiskFate(faults: machines[id.position].disk.faults, random: random)
+    trace?.recorder?.add(crash, of: id, at: now)
+    if manual == nil {
+      machines[id.position].crash(keeping: kept, &random)
+    } else {
+      crashAsCommanded(id, keeping: kept)
+    }
     trace?.add(.crashed(id), at: now)
   }
 }

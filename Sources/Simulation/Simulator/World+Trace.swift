@@ -4,7 +4,7 @@ import Vocabulary
 extension World {
   /// Records that a message arrives, and counts it as reordered if a later message overtook it.
   mutating func noteOrder(of envelope: Envelope) {
-    trace?.recording?.arriving = envelope.number
+    trace?.willDeliver(envelope.number)
     let place = network.places.link(from: envelope.sender, to: envelope.receiver)
     if usage[place].isReordered(envelope.number) { coverage[.reorderedMessage] += 1 }
   }

@@ -26,6 +26,8 @@ public struct World: Sendable {
   public var groupSchedule: (@Sendable (GroupCommit, _ durable: Status?) -> [Effect])?
   /// The trace of the run, or nil if tracing is disabled.
   public var trace: Trace?
+  /// Set while a command of a schedule executes.
+  package var manual: ManualControl?
 
   /// The machines of all servers, sorted by identifier.
   var machines: [Machine]

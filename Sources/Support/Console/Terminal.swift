@@ -20,15 +20,18 @@ package struct Terminal: Sendable {
   package let showsProgress: Bool
   /// The output width, in columns.
   package let columns: Int
+  /// The height of the terminal; nil if the output is not a terminal.
+  package let rows: Int?
   private let sink: Sink
 
   package init(
-    colours: Bool = false, showsProgress: Bool = false, columns: Int = 80,
+    colours: Bool = false, showsProgress: Bool = false, columns: Int = 80, rows: Int? = nil,
     sink: @escaping Sink = { try Output.write($0, to: $1.rawValue) }
   ) {
     self.colours = colours
     self.showsProgress = showsProgress
     self.columns = columns
+    self.rows = rows
     self.sink = sink
   }
 
@@ -39,19 +42,46 @@ package struct Terminal: Sendable {
   package static func current() -> Terminal {
     let environment = ProcessInfo.processInfo.environment
     let plain = environment["NO_COLOR"].map { !$0.isEmpty } ?? false
+    let size = size(of: 1)
     return Terminal(
       colours: isatty(1) == 1 && !plain && environment["TERM"] != "dumb",
       showsProgress: isatty(2) == 1 && environment["TERM"] != "dumb",
-      columns: columns(of: 1) ?? environment["COLUMNS"].flatMap { Int($0) } ?? 80)
+      columns: size?.columns ?? environment["COLUMNS"].flatMap { Int($0) } ?? 80, rows: size?.rows)
   }
 
   /// The width of a report: the terminal's width, clamped to a readable range.
   package var reportColumns: Int { min(max(columns, 60), 120) }
 
-  /// The width of the terminal behind a file descriptor; nil if it is not a terminal or reports no width.
-  private static func columns(of file: Int32) -> Int? {
+  /// This terminal with its current size, which the user may have changed.
+  package var resized: Terminal {
+    guard rows != nil, let size = Self.size(of: 1) else { return self }
+    return Terminal(colours: colours, showsProgress: showsProgress, columns: size.columns, rows: size.rows, sink: sink)
+  }
+
+  /// The size of the terminal behind a file descriptor; nil if it is not a terminal or reports no width.
+  private static func size(of file: Int32) -> (columns: Int, rows: Int?)? {
     var size = winsize()
-    return ioctl(file, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+    guard ioctl(file, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
+    return (Int(size.ws_col), size.ws_row > 0 ? Int(size.ws_row) : nil)
+  }
+
+  /// Returns the number of rows that text occupies, including wrapped lines.
+  package func height(of text: String) -> Int {
+    text.lines.reduce(0) { rows, line in
+      let visible = colours && line.contains("\u{1B}") ? line.replacing(/\e\[\d+m/, with: "") : line
+      return rows + max(1, (visible.count + columns - 1) / max(1, columns))
+    }
+  }
+
+  /// Returns the first lines of a text that fit into `height` rows. An ellipsis replaces the others.
+  package func cutting(_ text: String, to height: Int) -> String {
+    guard self.height(of: text) > height else { return text }
+    var left = height - 1
+    let kept = text.lines.prefix { line in
+      left -= max(1, self.height(of: String(line)))
+      return left >= 0
+    }
+    return (kept + ["…"]).joined(separator: "\n")
   }
 
   /// Writes a line of the result.

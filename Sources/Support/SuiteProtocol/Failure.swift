@@ -19,6 +19,12 @@ package struct Failure: Codable, Equatable, Sendable {
   package var recording: String?
   /// The number of events before the failure.
   package var events: Int
+  /// It is passed in the event stream, but is not part of this type's encoding.
+  package var diagnosis: Diagnosis?
+
+  private enum CodingKeys: CodingKey {
+    case run, failing, played, property, section, holes, headline, report, recording, events
+  }
 
   package init(
     run: Run? = nil, failing: Int = 1, played: Int = 1, property: String, section: String, holes: [String] = [],

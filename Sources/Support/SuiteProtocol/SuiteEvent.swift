@@ -23,6 +23,12 @@ package struct SuiteEvent: Equatable {
     /// The last output of the code under test in the first run.
     case printed(String)
     case failed(Failure)
+    /// The coverage counters that a test case incremented.
+    case executed([Int])
+    /// The coverage counters that were still increasing when the watchdog ended the process.
+    case spinning([Int])
+    /// A progress line for a long test. The last one describes the result.
+    case status(String)
     /// The suite's watchdog is ending the process.
     case stopped(Termination)
     /// The test, or one of its cases, has finished.
@@ -31,10 +37,10 @@ package struct SuiteEvent: Equatable {
 
   /// The value of the `event` field.
   package enum Kind: String, Codable {
-    case began, run, played, printed, failed, stopped, ended
+    case began, run, played, printed, failed, executed, spinning, status, stopped, ended
 
-    /// Whether a line from `SuiteEvent.line()` is a `began`, `run` or `failed` event of this kind, without decoding it.
-    /// In those three, `event` is the first of the sorted keys.
+    /// Whether a line from `SuiteEvent.line()` is a `began`, `run`, `failed` or `status` event of this kind, without
+    /// decoding it. In those four, `event` is the first of the sorted keys.
     package func starts(_ line: some StringProtocol) -> Bool { line.hasPrefix(#"{"event":"\#(rawValue)""#) }
   }
 
@@ -56,7 +62,7 @@ package struct SuiteEvent: Equatable {
 
 extension SuiteEvent: Codable {
   private enum Key: CodingKey {
-    case event, test, title, points, section, place, seeds, digest, report, seconds
+    case event, test, title, points, section, place, seeds, digest, report, seconds, summary, counters
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -75,7 +81,10 @@ extension SuiteEvent: Codable {
     case .printed(let text): try write(.printed, [.report: text])
     case .failed(var failure):
       let run = failure.run.take() ?? .direct
-      try write(.failed, [:], run, failure)
+      try write(.failed, failure.diagnosis.map { [.summary: $0] } ?? [:], run, failure)
+    case .executed(let counters): try write(.executed, [.counters: counters])
+    case .spinning(let counters): try write(.spinning, [.counters: counters])
+    case .status(let text): try write(.status, [.report: text])
     case .stopped(let death): try write(.stopped, [:], death)
     case .ended(let seconds): try write(.ended, [.seconds: seconds])
     }
@@ -95,7 +104,11 @@ extension SuiteEvent: Codable {
       var failure = try Failure(from: decoder)
       let run = try Run(from: decoder)
       failure.run = run == .direct ? nil : run
+      failure.diagnosis = try line.decodeIfPresent(Diagnosis.self, forKey: .summary)
       payload = .failed(failure)
+    case .executed: payload = try .executed(read(.counters))
+    case .spinning: payload = try .spinning(read(.counters))
+    case .status: payload = try .status(read(.report))
     case .stopped: payload = try .stopped(Termination(from: decoder))
     case .ended: payload = try .ended(seconds: read(.seconds))
     }
@@ -112,7 +125,7 @@ extension SuiteEvent: Codable {
     case .failed(let failure):
       [failure.run?.servers ?? 0, failure.failing, failure.played, failure.events].map { Double($0) }
     case .ended(let seconds): [seconds]
-    case .printed, .stopped: []
+    case .printed, .executed, .spinning, .status, .stopped: []
     }
   }
 }

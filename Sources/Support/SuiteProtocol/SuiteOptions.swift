@@ -35,6 +35,15 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
   /// The folder for the recordings of failing runs.
   package var pages: String?
   package var player: Player?
+  /// Whether the failing run of a randomized test is shrunk before it is reported.
+  package var shrinks: Bool?
+  /// Whether the test is being repeated because it ended its process.
+  package var isPostMortem: Bool?
+  /// The file for a profile that maps coverage counters to functions, if the lessons are instrumented.
+  package var counterMap: String?
+  /// The limits of a search, instead of each preset's own.
+  package var maxStates: Int?
+  package var maxFaults: Int?
   /// The width of a report.
   package var columns = 100
 

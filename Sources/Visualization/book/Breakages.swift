@@ -2,11 +2,10 @@ import Console
 import Course
 import KnownBugs
 
-/// A lesson's known bugs, indexed by the passage of code that they change, and the tests that catch them.
+/// A lesson's known bugs, indexed by the passage of code that they change.
 struct Breakages {
   /// The bugs in each file, with the first line that each one changes.
   private let bugs: [String: [(bug: Bug, line: Int)]]
-  private let mistakes: [KnownMistakes.Place: Set<String>]
   /// The recorded runs in which a bug violates a rule.
   let runs: [(bug: Bug, recording: String)]
   private let lesson: Lesson
@@ -23,8 +22,6 @@ struct Breakages {
         let text = try checkout.text(of: file.key)
         places[file.key] = file.value.compactMap { bug in bug.edits[0].line(in: text).map { (bug, $0) } }
       }
-    let known = try KnownMistakes(of: lesson, in: checkout).mistakes
-    mistakes = Dictionary(known.map { ($0.place, $0.failing) }) { $0.union($1) }
   }
 
   func bugs(in passage: AnnotatedFile.Passage, of file: AnnotatedFile) -> [Bug] {
@@ -34,11 +31,6 @@ struct Breakages {
   /// The page with the recorded run of a bug, or nil if there is no recording.
   func page(of bug: Bug) -> String? {
     runs.contains { $0.bug.id == bug.id } ? "bug-\(lesson.number)-\(bug.id).html" : nil
-  }
-
-  /// The tests that fail for at least one mistake in the passage's declaration.
-  func tests(of passage: AnnotatedFile.Passage, of file: AnnotatedFile) -> [String] {
-    passage.declaration.flatMap { mistakes[KnownMistakes.Place(function: $0, file: file.name)] }?.sorted() ?? []
   }
 
   /// The shortest recorded run that violates a rule.

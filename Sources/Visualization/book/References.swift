@@ -17,7 +17,7 @@ struct References {
   /// The types of the lessons and of `Vocabulary`. Only these are linked from prose.
   private(set) var taught: Set<String> = []
   /// The tests of each lesson, keyed by `Suite/function`.
-  private(set) var tests: [Lesson: [String: String]] = [:]
+  private var tests: [Lesson: [String: String]] = [:]
   /// The Swift files, keyed by path.
   private var sourceFiles: [String: String] = [:]
   /// The Markdown files, keyed by path.

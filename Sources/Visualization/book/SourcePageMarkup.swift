@@ -8,9 +8,6 @@ struct SourcePageMarkup {
   let markdown: Markdown
   var breakages: Breakages?
 
-  /// The maximum number of tests listed for a passage.
-  private static let maxTests = 12
-
   /// Renders all files, each preceded by its section of the lesson's note.
   func markup(after parts: [Note.Part] = []) -> Markup {
     let files = source.files.map { file -> Markup in
@@ -36,7 +33,7 @@ struct SourcePageMarkup {
       \(title)<section class="passage" id="\(anchor)">
       <div>\(markdown.at(file.path).markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
       <div><a class="place" href="#\(anchor)" title="\(file.path)">\(holes(in: passage))\(passage.line)</a>\
-      <pre>\(code)</pre>\(breaks(bugs, in: file, tests: breakages?.tests(of: passage, of: file) ?? []))</div>
+      <pre>\(code)</pre>\(breaks(bugs, in: file))</div>
       </section>
       """
   }
@@ -56,18 +53,11 @@ struct SourcePageMarkup {
     return "<p class=\"upholds\">Enforces: \(Markup.listed(links))</p>"
   }
 
-  private func breaks(_ bugs: [Bug], in file: AnnotatedFile, tests: [String]) -> Markup {
+  private func breaks(_ bugs: [Bug], in file: AnnotatedFile) -> Markup {
     guard !bugs.isEmpty, let lesson = source.lesson else { return "" }
-    let links = tests.compactMap { test in
-      markdown.references.tests[lesson]?[test].map { address -> Markup in "<a href=\"\(address)\">\(test)</a>" }
-    }
-    let more = links.count > Self.maxTests ? " and \(links.count - Self.maxTests) more" : ""
-    let noticed: Markup =
-      links.isEmpty
-      ? "" : "<p>Tests that catch bugs here: \(Markup.listed(Array(links.prefix(Self.maxTests))))\(more)</p>"
     return """
       <details><summary>Show \(counted(bugs.count, "known bug"))</summary>
-      \(bugs.map { markup(of: $0, of: lesson, beside: file) })\(noticed)</details>
+      \(bugs.map { markup(of: $0, of: lesson, beside: file) })</details>
       """
   }
 

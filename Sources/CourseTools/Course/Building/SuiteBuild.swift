@@ -29,6 +29,10 @@ package struct SuiteBuild: Sendable {
   package var suites: [Lesson]
   /// Whether all lessons are the checkout's own solutions. A copy contains a submission or a known bug instead.
   package private(set) var isReference = false
+  /// The lessons that are compiled with coverage counters.
+  package var instrumented: [Lesson] = []
+  /// Whether to build the lesson's search presets instead of its suite.
+  package var isSearch = false
 
   /// A build of the checkout itself. It shares `.build` with `swift run` and `swift test`, so each module is compiled
   /// once.
@@ -37,6 +41,7 @@ package struct SuiteBuild: Sendable {
       checkout.url(".build"), configuration: release ? .release : .debug, system: try .selected())
     try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
     isReference = own.isEmpty
+    if !release, toolchain.hasCoverageTools { instrumented = own }
   }
 
   /// A build of a copy of the package, or of one grader executable in that copy. The grader and the zoo read object
@@ -68,14 +73,21 @@ package struct SuiteBuild: Sendable {
   /// Whether this build tests a student's code in a checkout that also has the reference solution.
   var canBeCompared: Bool { source.isOwn && Checkout(root: package).exists(lesson.sourceFolder) }
 
+  /// The module that contains the tests.
+  var testTarget: String { isSearch ? "Search" : lesson.testTarget }
+
+  /// The file in which the tests describe their coverage counters; nil if there are none.
+  var counterProfile: URL? { instrumented.isEmpty ? nil : scratch.appending(path: "counters.profraw") }
+
   /// The environment of the build and its tests: which lessons come from `Labs/`, and which suites are built.
   var environment: [String: String] {
     var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
     environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
     let form = Checkout(root: package).form(of: lesson, from: source)
-    let variant = [form == .open ? "open-\(lesson.number)" : nil, program?.rawValue].compactMap(\.self)
-    environment["RAFTLABS_VARIANT"] = variant.joined(separator: ",")
+    let variant = [form == .open ? "open-\(lesson.number)" : nil, program?.rawValue, isSearch ? "search" : nil]
+    let coverage = instrumented.map { "coverage-\($0.number)" }
+    environment["RAFTLABS_VARIANT"] = (variant.compactMap(\.self) + coverage).joined(separator: ",")
     // The manifest's flags do not reach the test entry point that SwiftPM generates, which would index Foundation.
     environment["ADDITIONAL_SWIFT_DRIVER_FLAGS", default: ""] += " -index-ignore-system-modules"
     return environment
@@ -143,7 +155,7 @@ extension SuiteBuild {
     // `swift test` links the solutions to the same path. A link of its own keeps this program from being replaced.
     _ = try Checkout(root: testProgram.deletingLastPathComponent()).makeFolder(".")
     try? FileManager.default.removeItem(at: testProgram)
-    let binary = folder.testBinary(of: lesson.testTarget)
+    let binary = folder.testBinary(of: testTarget)
     if link(binary.path, testProgram.path) != 0 { try FileManager.default.copyItem(at: binary, to: testProgram) }
   }
 
@@ -163,13 +175,13 @@ extension SuiteBuild {
   /// The executable of the tests; nil where `swift test` has to run them.
   package var testProgram: URL? {
     guard folder.hasStandaloneTests else { return nil }
-    let binary = folder.testBinary(of: lesson.testTarget)
+    let binary = folder.testBinary(of: testTarget)
     return isShared ? scratch.appending(path: "\(folder.configuration)/\(binary.lastPathComponent)") : binary
   }
 
   /// A process that runs tests on the terminal. It bypasses `swift test`, which would give them pipes.
   func interactiveTests(_ arguments: [String], environment: [String: String]) throws -> Child {
-    let binary = testProgram ?? folder.testBinary(of: lesson.testTarget)
+    let binary = testProgram ?? folder.testBinary(of: testTarget)
     let arguments = ["--testing-library", "swift-testing"] + arguments
     #if os(macOS)
       let helper = try toolchain.testingHelper()

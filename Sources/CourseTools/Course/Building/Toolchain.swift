@@ -37,6 +37,9 @@ package struct Toolchain: Sendable {
     return program
   }
 
+  /// Whether the toolchain can read the coverage counters of a program.
+  package var hasCoverageTools: Bool { ["llvm-profdata", "llvm-cov"].allSatisfy { (try? program($0)) != nil } }
+
   /// Whether a program can contain Swift's runtime, as the toolchains of swift.org allow on Linux.
   var hasStaticRuntime: Bool {
     let root = swift.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()

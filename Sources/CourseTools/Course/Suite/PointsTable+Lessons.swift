@@ -75,7 +75,7 @@ extension Checkout {
     let chosen = tests.chosen(by: word)
     guard chosen.isEmpty else { return chosen }
     let meant = tests.nearest(to: word).map { "; did you mean \($0)?" } ?? ""
-    let list = "`swift run lab test \(lesson.number)` lists the tests"
+    let list = "`swift run lab test \(lesson.number) --verbose` lists the tests"
     throw CommandError.usage("lesson \(lesson.number) has no test named \(word); \(list)\(meant)")
   }
 }

@@ -16,6 +16,8 @@ package struct SuiteRunner {
     package var deadline: ContinuousClock.Instant?
     /// The tests to run; nil for all.
     package var among: [String]?
+    /// The file in the build's scratch folder that receives the output of the tests.
+    package var outputFile = "tests.txt"
     /// The tests to skip.
     package var skipped: [String] = []
     /// Returns whether a failing test is sufficient, so that the remaining tests can be skipped.
@@ -63,7 +65,7 @@ package struct SuiteRunner {
   package let build: SuiteBuild
   package let terminal: Terminal
   /// The executable of the tests; nil where `swift test` has to run them.
-  private let program: URL?
+  let program: URL?
   /// Creates the sandbox for one test process, if the code under test is untrusted.
   private let makeSandbox: (() throws -> any TestSandbox)?
 
@@ -118,7 +120,7 @@ package struct SuiteRunner {
   ) throws -> TestProcessResult {
     let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: "ledger.jsonl"))
     defer { ledger.close() }
-    let output = sandbox?.output ?? build.scratch.appending(path: "tests.txt")
+    let output = sandbox?.output ?? build.scratch.appending(path: choice.outputFile)
     var options = try options(choice, in: sandbox)
     options.ledger = ledger.url.path
     let child = try child(running: tests(choice, skipping: done), with: options, output: output, in: sandbox)
@@ -178,7 +180,7 @@ package struct SuiteRunner {
 
   /// The filter options that select the tests. Both `swift test` and the test executable accept them.
   private func tests(_ choice: Choice, skipping done: [String]) -> [String] {
-    let module = build.lesson.testTarget
+    let module = build.testTarget
     let filter =
       choice.only.map { TestPattern.named($0, in: module) } ?? choice.among.map { TestPattern.exactly($0, in: module) }
       ?? TestPattern.all(in: module)
@@ -192,7 +194,7 @@ package struct SuiteRunner {
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns
     (options.mine, options.hasSolution) = (build.own.map(\.number), build.canBeCompared)
-    options.isReference = build.isReference
+    (options.isReference, options.counterMap) = (build.isReference, build.counterProfile?.path)
     if let sandbox {
       (options.memoryLimit, options.serverCommand) = (sandbox.limits.mebibytes, try sandbox.serverCommand())
       return options

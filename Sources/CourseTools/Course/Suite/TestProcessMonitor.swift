@@ -10,6 +10,7 @@ struct TestProcessMonitor {
     /// The total number of tests, if it is known.
     let of: Int?
     private var begun: Set<String> = []
+    private var title = ""
 
     init(done: Int, of total: Int?) {
       self.done = done
@@ -17,13 +18,14 @@ struct TestProcessMonitor {
     }
 
     /// Counts the tests that start in these lines of the event stream, and returns a progress line such as `test 12 of
-    /// 40: a title`. Nil if no test started.
+    /// 40: a title`. Nil if no test started or reported its status.
     mutating func add(_ lines: [Substring]) -> String? {
       var running: String?
-      for line in lines where SuiteEvent.Kind.began.starts(line) {
-        guard let event = try? SuiteEvent(line: line), case .began(let title, _, _, _) = event.payload else { continue }
+      for line in lines where SuiteEvent.Kind.began.starts(line) || SuiteEvent.Kind.status.starts(line) {
+        guard let event = try? SuiteEvent(line: line) else { continue }
         begun.insert(event.test)
-        running = title
+        if case .began(let title, _, _, _) = event.payload { (self.title, running) = (title, title) }
+        if case .status(let status) = event.payload { running = "\(title): \(status)" }
       }
       let total = of.map { " of \($0)" } ?? ""
       return running.map { "test \(done + begun.count)\(total): \($0)" }

@@ -25,6 +25,12 @@ package struct TestResult: Equatable {
   package var printed = ""
   /// The reason why the test did not finish, if any.
   package var death: Termination?
+  /// The coverage counters that the test incremented, if the code under test is instrumented.
+  package var executed: Set<Int> = []
+  /// The coverage counters that were still increasing when the test ran out of time or memory.
+  package var spinning: [Int] = []
+  /// The test's latest status line. For a search, it describes what was covered.
+  package var status = ""
 
   /// The suite that the test belongs to.
   package var chapter: String { String(test.prefix { $0 != "/" }) }
@@ -32,8 +38,18 @@ package struct TestResult: Equatable {
   /// The test's own name within its suite.
   package var shortName: String { String(test.dropFirst(chapter.count + 1)) }
 
-  /// The kind of test, as inferred from its runs with the reference solution.
-  package var kind: KnownMistakes.Kind { sizes.isEmpty ? .direct : seeds > 1 ? .random : .script }
+  /// The way in which a test exercises the code.
+  package enum Kind: String, Sendable {
+    /// The test calls the student's functions directly.
+    case direct
+    /// The test simulates a scripted run, which is the same every time.
+    case script
+    /// The test simulates randomized runs.
+    case random
+  }
+
+  /// The kind of test, as inferred from its runs.
+  package var kind: Kind { sizes.isEmpty ? .direct : seeds > 1 ? .random : .script }
 
   package var passed: Bool { failures.isEmpty && death == nil }
 
@@ -111,6 +127,9 @@ extension TestResult {
         results[test]?.digests.append(digest)
       case .printed(let text): results[test]?.printed = text
       case .failed(let failure): results[test]?.failures.append(failure)
+      case .executed(let counters): results[test]?.executed.formUnion(counters)
+      case .spinning(let counters): results[test]?.spinning = counters
+      case .status(let text): results[test]?.status = text
       case .stopped(let death): results[test]?.death = death
       case .ended(let seconds):
         results[test]?.seconds += seconds

@@ -110,8 +110,7 @@ extension Lesson {
   /// Returns whether a course file belongs only to this lesson.
   func owns(_ path: String) -> Bool {
     [labFolder, testFolder, emptyServerFolder].contains { path.hasPrefix($0 + "/") }
-      || [note, hints].contains(path) || path.hasPrefix("\(KnownMistakes.folder)/\(number)-")
-      || path.hasPrefix("Notes/stories/\(number)-")
+      || [note, hints, searchPresets].contains(path) || path.hasPrefix("Notes/stories/\(number)-")
   }
 }
 
@@ -133,6 +132,8 @@ extension Handout {
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
       "README.md",
     ]
+    /// The folders in `Tests/` that all lessons share.
+    private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]
     /// A student repository has its own workflow and README.
     private static let replaced: Set = [".ci", ".github", "README.md"]
 
@@ -142,7 +143,7 @@ extension Handout {
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {
       case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
-      case "Tests": folders[1] == "LabSuite" || Lesson.all.contains { $0.testFolder == "Tests/\(folders[1])" }
+      case "Tests": Self.harness.contains(folders[1]) || Lesson.all.contains { $0.testFolder == "Tests/\(folders[1])" }
       case "Labs": folders.last == "README.md"
       case "Notes": !folders.contains(where: Self.notes.contains)
       default: !Self.replaced.contains(folders[0])

@@ -1,7 +1,8 @@
+import Console
 import Course
 import KnownBugs
 
-/// What `lab test` would show a student who made this mistake: the first failure, and the suggested functions.
+/// What `lab test` would show a student who made this mistake: the first failure, and the suspected functions.
 struct BugReport: Sendable {
   let bug: Bug
   /// The test whose failure is shown first, and the rule that it reports.
@@ -10,28 +11,48 @@ struct BugReport: Sendable {
   let namesRule: Bool
   /// The tests that fail.
   let failing: Set<String>
-  /// The functions that the bug changes.
-  let places: [KnownMistakes.Place]
-  /// The bug as a known mistake; nil if it does not change a function in a lesson.
-  let mistake: KnownMistakes.Mistake?
+  /// For each suspected function, whether the bug changes it.
+  private(set) var suspects: [(name: String, isFaulty: Bool)] = []
 
   /// Creates the report from the bug's test results; nil if no test failed.
-  init?(of bug: Bug, at places: [KnownMistakes.Place], from results: [TestResult]) {
+  ///
+  /// The student is assumed to have filled every hole. The earlier lessons count as theirs only if the bug is in one.
+  init?(of bug: Bug, in zoo: Zoo, from results: [TestResult], map: CounterMap?) {
     guard bug.equivalence == nil, let focus = results.closest else { return nil }
     self.bug = bug
     let rule = focus.shownFailure?.property ?? focus.death?.property ?? ""
     first = "\(focus.test): \(rule)"
     namesRule = bug.isNamed(by: [rule])
-    let failing = Set(results.filter { !$0.passed }.map(\.test))
-    self.failing = failing
-    self.places = places
-    mistake = places.first.map { KnownMistakes.Mistake(place: $0, failing: failing) }
-  }
+    failing = Set(results.filter { !$0.passed }.map(\.test))
+    guard let map else { return }
 
-  /// Whether `lab test` would suggest a function that the bug changes, based on all other known mistakes. True if the
-  /// bug changes no function.
-  func namesPlace(knowing known: KnownMistakes) -> Bool {
-    guard let mistake else { return true }
-    return known.without(mistake).places(of: mistake.failing).contains { places.contains($0) }
+    let isLocal = bug.edits.allSatisfy { zoo.path(of: $0.file).hasPrefix(zoo.lesson.sourceFolder + "/") }
+    let lessons = isLocal ? [zoo.lesson] : zoo.lesson.stack
+    /// Whether a function belongs to those lessons and differs from its version in one of their folders.
+    func differs(_ function: SourceFunction, from folder: (Lesson) -> String) -> Bool {
+      lessons.contains { lesson in
+        guard let end = function.path.byteRanges(of: "/\(lesson.sourceFolder)/").last?.upperBound else { return false }
+        return !function.isUnchanged(
+          in: (try? zoo.checkout.text(of: "\(folder(lesson))/\(function.path[end...])")) ?? "")
+      }
+    }
+    suspects = FaultLocator(results, focus: focus, map: map).suspects { differs($0, from: \.labFolder) }
+      .map { ($0.name, differs($0, from: \.sourceFolder)) }
+  }
+}
+
+extension [BugReport] {
+  /// How often the reports name the right rule and the right function, followed by the bugs for which they do not.
+  var accuracy: String {
+    let located = filter { !$0.suspects.isEmpty }
+    let misplaced = located.filter { !$0.suspects.contains(where: \.isFaulty) }
+    let summary = """
+      Of \(counted(count, "bug")), the report names the violated rule for \(count(where: \.namesRule)), and its first \
+      suspect is the faulty function for \(located.count { $0.suspects[0].isFaulty }). It names suspects for \
+      \(located.count), and they include the faulty function for \(located.count - misplaced.count).
+      """
+    let rules = filter { !$0.namesRule }.map { "  \($0.bug.id): the first failure shown is \($0.first)" }
+    let places = misplaced.map { "  \($0.bug.id): the suspects are \($0.suspects.map(\.name).joined(separator: ", "))" }
+    return ([summary] + rules + places).joined(separator: "\n")
   }
 }

@@ -14,19 +14,22 @@ struct BugRunner: Sendable {
   /// Nil on platforms where the tests are not a standalone executable.
   let linker: Linker?
   /// The kind of every test in the lesson, keyed by name.
-  let tests: [String: KnownMistakes.Kind]
+  let tests: [String: TestResult.Kind]
   let quickTests: [String]
   var compiler: ModuleCompiler
 
   private var lesson: Lesson { base.build.lesson }
+  private var program: URL { compiler.folder.appending(path: "tests") }
 
   /// The tests to run for an edit.
   enum Extent {
     /// Run the tests until one of them fails in a way that settles the verdict.
     case untilEnough
     /// Run all non-randomized tests, and the randomized ones only if the verdict is still unsettled. The reported
-    /// failure and the known-mistakes data are derived from these results.
+    /// failure and the suspected functions are derived from these results.
     case allScripts
+    /// Run all randomized tests, and no others.
+    case allRandom
   }
 
   /// Runs the tests with some of the package's files replaced.
@@ -41,16 +44,19 @@ struct BugRunner: Sendable {
   ) throws -> Outcome {
     let isLast = extent == .untilEnough ? isEnough : nil
     guard let linker else { return try runInPackage(texts, until: isLast) }
-    let program = compiler.folder.appending(path: "tests")
     switch try compiler.compile(texts) {
     case .broken(let output): return .doesNotCompile(output)
     case .compiled(let objects): try linker.link(objects, to: program)
     }
-    let build = try SuiteBuild(ofCopy: base.build.package, lesson: lesson, scratch: compiler.folder)
-    let runner = SuiteRunner(build: build, terminal: .silent, program: program)
+    let runner = try suiteRunner()
     var results: [TestResult] = []
     // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
     let certain = tests.keys.filter { tests[$0] != .random || likely.contains($0) }
+    if extent == .allRandom {
+      var choice = SuiteRunner.Choice()
+      (choice.among, choice.maxHangs) = (tests.keys.filter { tests[$0] == .random }, 1)
+      return .played(try runner.run(choice).results)
+    }
     for group in extent == .allScripts ? [certain, nil] : [likely, quickTests, nil] {
       var choice = SuiteRunner.Choice(isEnough: isLast)
       choice.skipped = results.map(\.test)
@@ -65,6 +71,16 @@ struct BugRunner: Sendable {
       return .played(lesson.inOrder(results))
     }
     throw CommandError.environment("the test process for lesson \(lesson.number) exited before \(missing) ran")
+  }
+
+  /// The coverage map of the latest edit. Nil if the build is not instrumented, or the edit has already been undone.
+  func counterMap() throws -> CounterMap? { linker == nil ? nil : try suiteRunner().counterMap() }
+
+  /// The runner of the standalone test executable with the latest edit.
+  func suiteRunner() throws -> SuiteRunner {
+    var build = try SuiteBuild(ofCopy: base.build.package, lesson: lesson, scratch: compiler.folder)
+    (build.instrumented, build.isSearch) = (base.build.instrumented, base.build.isSearch)
+    return SuiteRunner(build: build, terminal: .silent, program: program)
   }
 
   /// Builds and tests the whole copy of the package, on platforms where the tests are not a standalone executable.

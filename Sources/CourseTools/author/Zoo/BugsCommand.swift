@@ -36,7 +36,7 @@ struct BugsCommand {
     var documents: [BugsDocument] = []
     for lesson in request.lessons {
       if request.format == .text, request.lessons.count > 1 { try terminal.say("Lesson \(lesson.number)") }
-      let (judged, kinds) = try runBugs(lesson)
+      let judged = try runBugs(lesson)
       let document = BugsDocument(lesson, judged.map { ($0.bug, $0.verdict) })
       documents.append(document)
       if request.writes { try context.checkout.write(document.figures) }
@@ -44,18 +44,18 @@ struct BugsCommand {
         if judged.count == 1, let failing = judged[0].failing { try show(failing, of: judged[0].bug) }
         try conclude(document)
       }
-      if request.runsAll { try conclude(judged.compactMap(\.report), kinds, of: lesson) }
+      if request.runsAll { try conclude(judged.compactMap(\.report), of: lesson) }
       if request.runsAll, request.writes { try keepRuns(of: judged, in: lesson) }
     }
     if request.format == .json { try terminal.say(documents.json()) }
     return documents.allSatisfy { $0.bugs.allSatisfy(\.right) }
   }
 
-  private func runBugs(_ lesson: Lesson) throws -> ([Judged], [String: KnownMistakes.Kind]) {
+  private func runBugs(_ lesson: Lesson) throws -> [Judged] {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try ZooBase(zoo, on: terminal)
+    let base = try ZooBase(zoo, isInstrumented: request.runsAll, on: terminal)
     let runners = try base.runners(request.jobs, terminal)
     let catchers = KillingTestCache(of: "bugs", in: lesson, of: context.checkout)
     let openForm = try context.checkout.openFormTests(of: lesson)
@@ -73,7 +73,7 @@ struct BugsCommand {
       return judged
     }
     terminal.endProgress()
-    return (judged, runners[0].tests)
+    return judged
   }
 
   /// Runs tests on a bug until one catches it.
@@ -93,7 +93,7 @@ struct BugsCommand {
     }
     var judged = Judged(bug, outcome, areAll: true)
     if case .played(let results) = outcome {
-      judged.report = BugReport(of: bug, at: try zoo.places(of: bug), from: results)
+      judged.report = BugReport(of: bug, in: zoo, from: results, map: try runner.counterMap())
       judged.run = BrokenRun(of: bug, in: results)
     }
     return judged
@@ -127,38 +127,17 @@ struct BugsCommand {
 
   /// Saves the example runs for the book.
   private func keepRuns(of judged: [Judged], in lesson: Lesson) throws {
-    let runs = judged.compactMap { one in
-      one.run.flatMap { run in one.report?.mistake.map { (one.bug, $0.place, run) } }
+    let zoo = Zoo(lesson: lesson, checkout: context.checkout)
+    let runs = try judged.compactMap { one in
+      try one.run.flatMap { run in try zoo.place(of: one.bug).map { (one.bug, $0, run) } }
     }
     try context.checkout.write(BrokenRun.text(of: BrokenRun.shortest(of: runs)), to: BrokenRun.file(of: lesson))
   }
 
-  /// Prints how accurate the students' failure reports would be, and saves the known mistakes if requested.
-  private func conclude(
-    _ reports: [BugReport], _ kinds: [String: KnownMistakes.Kind], of lesson: Lesson
-  ) throws {
-    if request.writes {
-      let mistakes = KnownMistakes(reports.compactMap(\.mistake), kinds: kinds)
-      try context.checkout.write(mistakes.text, to: KnownMistakes.file(of: lesson, from: .bugs))
-    }
+  /// Prints how accurate the students' failure reports would be.
+  private func conclude(_ reports: [BugReport], of lesson: Lesson) throws {
     guard request.format == .text, !reports.isEmpty else { return }
-    let known = try KnownMistakes(of: lesson, in: context.checkout)
-    let clear = reports.filter(\.namesRule)
-    let placed = reports.filter { $0.namesPlace(knowing: known) }
-    let both = clear.count { report in placed.contains { $0.bug.id == report.bug.id } }
-    try terminal.say(
-      """
-      Of \(counted(reports.count, "bug")), the report names the violated rule for \(clear.count), suggests the faulty \
-      function for \(placed.count), and does both for \(both) (\(100 * both / reports.count) %). The suggestions for \
-      each bug are based only on the other known mistakes.
-      """)
-    for report in reports where !report.namesRule {
-      try terminal.say("  \(report.bug.id): the first failure shown is \(report.first)")
-    }
-    for report in reports where !placed.contains(where: { $0.bug.id == report.bug.id }) {
-      let places = report.places.map { "\($0.function) in \($0.file)" }.joined(separator: ", ")
-      try terminal.say("  \(report.bug.id): the suggestions do not include \(places)")
-    }
+    try terminal.say(reports.accuracy)
     try terminal.say(OpenFormCatch(reports, tests: try context.checkout.openFormTests(of: lesson)).text)
   }
 }

@@ -16,6 +16,8 @@ struct BugsRequest: Equatable {
   var isCheck = false
   /// Whether tests continue to run after one has caught the bug.
   var runsAll = false
+  /// What to measure instead of running the suites, if anything.
+  var survey: BugSurvey.Subject?
   /// Whether to update the table in `BugFigures.file`.
   var writes = false
   /// The number of bugs to compile and test in parallel.
@@ -28,7 +30,8 @@ extension BugsRequest {
 
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--check", "--all", "--write"], values: ["--sample", "--jobs", "--format"])
+      words, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search"],
+      values: ["--sample", "--jobs", "--format"])
     lessons = try arguments.operands.first.map { [try Lesson.named($0)] } ?? Lesson.all
     only = Array(arguments.operands.dropFirst())
     sample = try arguments.sample(of: "bug")
@@ -47,6 +50,11 @@ extension BugsRequest {
     }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? Self.processors
     format = try arguments.format()
+    let surveys = BugSurvey.Subject.allCases.filter { arguments.has($0.rawValue) }
+    survey = surveys.first
+    guard surveys.isEmpty || surveys.count == 1 && !isCheck && !runsAll && !writes && format == .text else {
+      throw CommandError.usage("\(surveys[0].rawValue) can only be combined with bug IDs, --sample and --jobs")
+    }
   }
 
   func run(in context: Context) throws -> Bool {
@@ -55,7 +63,8 @@ extension BugsRequest {
     defer { interrupts.release() }
     for lesson in lessons { try context.require(lesson, from: .reference) }
     return try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
-      isCheck
+      if let survey { return try BugSurvey(subject: survey, request: self, context: context).run() }
+      return isCheck
         ? try BugsCheck(request: self, context: context).run()
         : try BugsCommand(request: self, context: context).run()
     }

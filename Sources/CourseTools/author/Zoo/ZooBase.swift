@@ -11,12 +11,15 @@ struct ZooBase: Sendable {
   /// The copy of the package, which does not change while edits are tested.
   private let package: URL
 
-  /// Updates the copy and builds it.
-  init(_ zoo: Zoo, on terminal: Terminal) throws {
+  /// Updates the copy and builds it, optionally with coverage counters, or with the search presets as its tests.
+  init(_ zoo: Zoo, isInstrumented: Bool = false, isSearch: Bool = false, on terminal: Terminal) throws {
     checkout = zoo.checkout
     package = try zoo.copy().root.resolvingSymlinksInPath()
-    build = try SuiteBuild(
+    var build = try SuiteBuild(
       ofCopy: package, lesson: zoo.lesson, scratch: try checkout.makeFolder(".build/lab/zoo/build"))
+    if isInstrumented, build.toolchain.hasCoverageTools { build.instrumented = zoo.lesson.stack }
+    build.isSearch = isSearch
+    self.build = build
     if let output = try build.build(on: terminal) {
       throw CommandError.failed("the reference solution does not compile:\n\(output.summary)")
     }

@@ -30,7 +30,8 @@ struct Commands {
   private static let forStudents: [Entry] = [
     .command(MapCommand.self), .tool(.demo), .command(StartCommand.self), .command(ResetCommand.self),
     .command(TestCommand.self), .command(WatchCommand.self), .command(HintCommand.self), .command(ReplayCommand.self),
-    .command(PlayCommand.self), .command(ViewCommand.self), .command(DiffCommand.self), .command(SubmitCommand.self),
+    .command(SearchCommand.self), .command(PlayCommand.self), .command(ViewCommand.self), .command(DiffCommand.self),
+    .command(SubmitCommand.self),
     .tool(.cluster), .tool(.quiz), .tool(.book), .tool(.hunt), .initialize,
   ]
 

@@ -14,9 +14,15 @@ struct BrokenBuild {
   var columns = Int.max
 
   /// The text output.
-  var text: String {
-    ([output.screenful] + ([verdict] + advice).map { $0.wrapped(to: columns) }).joined(separator: "\n\n")
+  var text: String { "\(output.screenful)\n\n\(conclusion)" }
+
+  /// The first errors and the conclusion, in at most `height` rows.
+  func text(fitting height: Int, on terminal: Terminal) -> String {
+    let room = max(2, height - terminal.height(of: conclusion) - 1)
+    return terminal.cutting("\(terminal.cutting(output.screenful, to: room))\n\n\(conclusion)", to: height)
   }
+
+  private var conclusion: String { ([verdict] + advice).map { $0.wrapped(to: columns) }.joined(separator: "\n\n") }
 
   private var advice: [String] {
     guard version == .current else {

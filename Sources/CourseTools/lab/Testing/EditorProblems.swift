@@ -12,7 +12,7 @@ struct EditorProblems {
   private var holes: [String] { grade.openHoles.map { "\($0.place):1: warning: hole \($0.number) is open" } }
 
   private var traps: [String] {
-    guard let postMortem, let place = postMortem.stack.inLesson?.place else { return [] }
+    guard let postMortem, let place = postMortem.culprit?.place else { return [] }
     return ["\(place):1: error: \(postMortem.result.death?.words ?? "")"]
   }
 

@@ -1,43 +1,42 @@
 import Console
 import Course
 
-/// The functions most likely to contain the student's bug, based on known mistakes that fail similar tests.
+/// The student's functions that are most likely to contain the bug, according to the coverage of the tests.
 struct LikelyPlaces: Equatable {
-  /// The functions, each with its file and line.
-  private let places: [String]
-
-  /// Finds the likely functions after a run of the full suite. The list is empty while holes are open, because they
-  /// explain most failures. Functions that do not exist in the student's files are omitted.
-  init(of grade: Grade, in checkout: Checkout) {
-    guard grade.source.isOwn, grade.openHoles.isEmpty, !grade.failing.isEmpty,
-      let known = try? KnownMistakes(of: grade.lesson, in: checkout)
-    else {
-      places = []
-      return
-    }
-    let folders = grade.own.map(\.labFolder)
-    places = known.places(of: Set(grade.failing.map(\.test))).compactMap { place in
-      folders.lazy.compactMap { place.line(in: "\($0)/\(place.file)", of: checkout) }.first
-    }
+  struct Place: Equatable {
+    let path: String
+    let line: Int
+    let function: String
+    /// The hole that the function contained, if any.
+    let hole: String?
   }
+
+  var places: [Place] = []
+
+  /// The hole of the most likely function.
+  var hole: String? { places.first?.hole }
 
   /// One location per line; empty if there are none.
   var text: String {
-    guard !places.isEmpty else { return "" }
-    let heading = "Check these functions. Known bugs in them fail similar tests:"
-    return ([heading] + places.map { "  \($0)" }).joined(separator: "\n")
+    let lines = places.map { "\($0.path):\($0.line): \($0.function)\($0.hole.map { " (hole \($0))" } ?? "")" }
+    return FailureSummary.block("Suspects, from the code that the failing tests ran:", lines.joined(separator: "\n"))
   }
 }
 
-extension KnownMistakes.Place {
-  /// The location of the function's declaration, such as `Labs/1-LeaderElection/Election.swift:41: receiveRequestVote`.
-  fileprivate func line(in path: String, of checkout: Checkout) -> String? {
-    guard checkout.exists(path), let text = try? checkout.text(of: path) else { return nil }
-    // Several functions may have that name.
-    let numbers = zip(1..., text.lines).filter { Self.name(declaredIn: $1) == function }.map(\.0)
-    let others =
-      numbers.count > 1
-      ? " (also declared at line\(numbers.count > 2 ? "s" : "") \(listed(Array(numbers.dropFirst()))))" : ""
-    return numbers.first.map { "\(path):\($0): \(function)\(others)" }
+extension LikelyPlaces {
+  /// Locates the reported failure after a run of the full suite. Only functions that the student has written or changed
+  /// are considered.
+  init(of grade: Grade, map: @autoclosure () throws -> CounterMap?, in checkout: Checkout) throws {
+    guard let focus = grade.focus, focus.verdict == .failed, grade.results.contains(where: \.isJudged),
+      let map = try map()
+    else { return }
+    // If the originals are unknown, every function counts as the student's.
+    let files = grade.own.flatMap { (try? LessonFiles(of: $0, in: checkout))?.files ?? [] }
+    let originals = Dictionary(files.map { ($0.path, $0.text ?? "") }) { first, _ in first }
+    func original(of function: SourceFunction) -> String { originals[function.path(in: checkout.root)] ?? "" }
+    places = FaultLocator(grade.results, focus: focus, map: map).suspects { !$0.isUnchanged(in: original(of: $0)) }.map
+    {
+      Place(path: $0.path(in: checkout.root), line: $0.line, function: $0.name, hole: $0.hole(in: original(of: $0)))
+    }
   }
 }

@@ -21,18 +21,38 @@ struct PostMortem: Equatable {
   var stack = CallStack()
   /// The statement in the test that called the student's code.
   var testCall = TestCall()
-  /// The last output of the student's code.
+  /// What the student's code printed after the last line of the trace.
   var printed: [String] = []
+  /// The function that loops forever, if the coverage counters show it.
+  var loop: CallStack.Call?
+
+  /// The location of the endless loop or the crash.
+  var culprit: CallStack.Call? { loop ?? stack.inLesson }
 
   /// The maximum number of trace lines and output lines to show.
   private static let lines = 25
   private static let printedLines = 12
 
   /// The text output.
-  var text: String {
-    let words = result.death?.words ?? ""
+  var text: String { ([headline] + details).joined(separator: "\n\n") }
+
+  /// The short form of the text output.
+  func elements(columns: Int) -> [Sheet.Element] {
+    let opening: [Sheet.Element] = [.text(headline.wrapped(to: columns)), .blank]
+    guard case .died(let trace) = again else { return opening + [.text(details.joined().wrapped(to: columns))] }
+    let events = trace.dropFirst().map { $0.shortened(to: columns) }
+    let list = Sheet.Element.events { limit in
+      let lines = trace.prefix(1) + events.suffix(1 + limit)
+      return (["The run stopped during the last of these events:"] + lines).joined(separator: "\n")
+    }
+    return opening + place.map { .text($0.reflowed(to: columns)) } + [
+      .blank, events.isEmpty ? .text("") : list, .text(output.joined(), .printed),
+    ]
+  }
+
+  private var headline: String {
     let run = result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? ""
-    return (["The run\(run) \(words)"] + details).joined(separator: "\n\n")
+    return "The run\(run) \(result.death?.words ?? "")"
   }
 
   private var details: [String] {
@@ -43,14 +63,14 @@ struct PostMortem: Equatable {
           + " depends on a clock, random numbers, or the iteration order of a Set or Dictionary."
       ]
     case .died(let trace):
-      place + output + (result.lastRun == nil ? [] : traceText(trace)) + replay
+      place + (result.lastRun == nil ? [] : traceText(trace)) + output + replay
     }
   }
 
   /// The location of the crash and, for a direct call, the statement in the test that caused it.
   private var place: [String] {
-    guard let call = stack.inLesson else { return [] }
-    let place = "Location: \(call.function) at \(call.place)"
+    guard let call = culprit else { return [] }
+    let place = "\(loop == nil ? "Location:" : "The endless loop is in") \(call.function) at \(call.place)"
     guard result.lastRun == nil, let test = stack.inTest else { return [place] }
     return ["\(place)\nCalled from the test at \(test.place):\n\n\(testCall.text)"]
   }
@@ -82,22 +102,31 @@ struct PostMortem: Equatable {
 }
 
 extension SuiteRunner {
-  /// Reruns a test with tracing enabled. Nil if the test did not terminate its process.
-  func postMortem(of result: TestResult) throws -> PostMortem? {
+  /// Reruns a test with tracing enabled, and with the search limits in `options`. Nil if the test did not terminate its
+  /// process.
+  func postMortem(of result: TestResult, options: SuiteOptions = SuiteOptions()) throws -> PostMortem? {
     guard result.death != nil else { return nil }
     defer { terminal.endProgress() }
     let trace = try emptyTrace()
-    let round = try runProcess(Choice(only: result.test, run: result.lastRun, trace: trace))
+    var choice = Choice(only: result.test, run: result.lastRun, trace: trace)
+    (choice.options.maxStates, choice.options.maxFaults) = (options.maxStates, options.maxFaults)
+    choice.options.isPostMortem = true
+    let round = try runProcess(choice)
+    let lines = try Trace.lines(of: trace)
     var postMortem = PostMortem(
       result: result, lesson: build.lesson.number, source: build.source,
-      again: round.died ? .died(trace: try Trace.lines(of: trace)) : .ended)
+      again: round.died ? .died(trace: lines) : .ended)
     postMortem.stack = CallStack(in: round.output, of: build.package)
     if let call = postMortem.stack.inTest {
       postMortem.testCall = TestCall(
         at: call.line, in: try Checkout(root: build.package).text(of: call.path), cases: Trace.cases(during: trace)
       ) { try? String(contentsOfFile: $0, encoding: .utf8) }
     }
-    postMortem.printed = Trace.printed(during: trace)
+    postMortem.printed = Array(Trace.printed(during: trace).dropFirst(lines.count(where: Trace.isOutput)))
+    if !result.spinning.isEmpty, let function = try counterMap()?.loopingFunction(spinning: result.spinning) {
+      postMortem.loop = CallStack.Call(
+        function: function.name, path: function.path(in: build.package), line: function.line)
+    }
     return postMortem
   }
 
@@ -116,6 +145,9 @@ extension SuiteRunner {
 enum Trace {
   /// The lines that the student's code printed in that run.
   static func printed(during file: URL) -> [String] { notes(in: file.path + ".printed") }
+
+  /// Whether a line of a trace contains output of the student's code.
+  static func isOutput(_ line: String) -> Bool { line.containsBytes(" — print: ") }
 
   /// The values of the test's loop variables when the process terminated.
   static func cases(during file: URL) -> [String] { notes(in: file.path + ".cases") }

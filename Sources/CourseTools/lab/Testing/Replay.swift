@@ -15,6 +15,8 @@ struct Replay: Encodable {
   /// What the student's code printed in the run.
   let printed: [String]
   let verdict: String
+  /// Set if the trace shows a shrunk run. The JSON output never does.
+  let shrinking: Shrinking?
 
   init(lesson: Lesson, result: TestResult, trace: [String], printed: [String] = []) {
     self.lesson = lesson.number
@@ -26,6 +28,7 @@ struct Replay: Encodable {
     // For a direct call, the failure report already includes the output.
     self.printed = run == nil ? [] : printed
     verdict = Self.verdict(on: result)
+    shrinking = result.shownFailure?.diagnosis?.shrinking
   }
 
   private static func verdict(on result: TestResult) -> String {

@@ -15,10 +15,15 @@ struct ReplayCommand: Command {
   var isCompared = false
   /// Whether to open the run in the interactive player instead of printing it.
   var isPlayed = false
+  /// Whether to show a failing randomized run as it happened, instead of shrinking it.
+  var isOriginal = false
   /// Selects the lines of the text output.
   var filter = TraceFilter()
   var source = CodeSource.labs
   var format = OutputFormat.text
+
+  /// A comparison needs the same seed for both solutions, and programs that read the JSON expect the seed's run.
+  private var shrinks: Bool { !isOriginal && !isCompared && format == .text }
 
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: source)
@@ -36,7 +41,14 @@ struct ReplayCommand: Command {
     }
     let replay = played.replay
     var lines = filter.lines(of: replay.trace)
-    if !replay.printed.isEmpty { lines += ["", "Your code printed:"] + replay.printed.map { "  \($0)" } }
+    let lastOutput = replay.printed.dropFirst(replay.trace.count(where: Trace.isOutput))
+    if !lastOutput.isEmpty { lines += ["", "Your code printed:"] + lastOutput.map { "  \($0)" } }
+    if let shrinking = replay.shrinking {
+      let words =
+        "This run was shrunk from \(shrinking.from) events to \(shrinking.to), so its timers may expire early or late."
+        + " Add --original to replay all events."
+      lines += ["", words.wrapped(to: context.terminal.reportColumns)]
+    }
     lines += ["", replay.verdict.reflowed(to: context.terminal.reportColumns), played.page?.invitation].compactMap(
       \.self)
     try context.show(format, text: lines.joined(separator: "\n"), document: replay)
@@ -56,14 +68,19 @@ struct ReplayCommand: Command {
         try context.show(format, text: outcome.text, document: outcome.document)
         return nil
       }
-      return try simulate(run, with: SuiteRunner(build: build, terminal: context.terminal))
+      return try simulate(run, with: SuiteRunner(build: build, terminal: context.terminal), shrinks: shrinks)
     }
   }
 
-  private func simulate(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
+  private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool) throws -> (replay: Replay, page: RunPage?)
+  {
     var trace = try runner.emptyTrace()
-    let round = try runner.runProcess(SuiteRunner.Choice(only: test, run: run, trace: trace))
+    var choice = SuiteRunner.Choice(only: test, run: run, trace: trace)
+    choice.options.shrinks = shrinks && run != nil
+    let round = try runner.runProcess(choice)
     runner.terminal.endProgress()
+    // A shorter run may have made the code trap, which would hide the failure that the user asked for.
+    if round.died, choice.options.shrinks == true { return try simulate(run, with: runner, shrinks: false) }
     guard var result = round.results.first else {
       throw CommandError.environment(
         "the test process exited before its first test. Its last output was:\n\(round.lastWords)")
@@ -71,7 +88,7 @@ struct ReplayCommand: Command {
     try refuseNoRun(result, wanted: run)
     // Other runs may have followed the failing one, so use the numbered trace that the suite keeps for each failure.
     if result.death == nil, let failure = result.shownFailure, let number = result.failures.firstIndex(of: failure) {
-      if run == nil, let failed = failure.run { return try simulate(failed, with: runner) }
+      if run == nil, let failed = failure.run { return try simulate(failed, with: runner, shrinks: shrinks) }
       trace.appendPathExtension("\(number)")
       result.lastRun = failure.run
     }
@@ -89,17 +106,9 @@ struct ReplayCommand: Command {
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
-    var modes = termios()
-    let isTerminal = tcgetattr(STDOUT_FILENO, &modes) == 0
-    let ending = try runner.open(SuiteRunner.Choice(only: test, run: run), isFailing: replay.breaksRule)
-    if ending != .exited(0) {
-      if isTerminal {
-        // The player died before it could restore the terminal's input mode, cursor and screen.
-        tcsetattr(STDOUT_FILENO, TCSAFLUSH, &modes)
-        try context.terminal.write("\u{1B}[?25h\u{1B}[?1047l")
-      }
-      try context.terminal.say("\n\nThe code under test crashed or hung. \(replay.verdict)")
-    }
+    var choice = SuiteRunner.Choice(only: test, run: run)
+    choice.options.shrinks = replay.shrinking != nil
+    try runner.play(choice, isFailing: replay.breaksRule, verdict: replay.verdict)
     return replay.passed
   }
 
@@ -127,11 +136,12 @@ struct ReplayCommand: Command {
 extension ReplayCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--reference", "--mine", "--compare", "--play"],
+      words, of: Self.name, flags: ["--reference", "--mine", "--compare", "--play", "--original"],
       values: ["--servers", "--seed"] + TraceFilter.options + ["--format"])
     lesson = try arguments.lesson(for: Self.name)
     guard arguments.operands.count > 1 else {
-      throw CommandError.usage("replay needs the name of a test; `swift run lab test \(lesson.number)` lists them")
+      throw CommandError.usage(
+        "replay needs the name of a test; `swift run lab test \(lesson.number) --verbose` lists them")
     }
     test = arguments.operands[1]
     try arguments.refuseOperands(after: 2)
@@ -150,6 +160,7 @@ extension ReplayCommand {
       throw CommandError.usage(
         "--compare already includes the reference solution, so it cannot be combined with --reference")
     }
+    isOriginal = arguments.has("--original")
     format = try arguments.format()
     isPlayed = arguments.has("--play")
     guard !isPlayed || !isCompared && format == .text else {
@@ -159,10 +170,12 @@ extension ReplayCommand {
 
   static let help = """
     swift run lab replay N TEST [--servers K --seed S] [--from MS] [--to MS] [--server NAME] [--kind WORD]
-                         [--mine | --reference] [--compare | --play] [--format text|json]
+                         [--mine | --reference] [--compare | --play] [--original] [--format text|json]
 
     Repeats one run of a test and prints every event. Without --servers and --seed, it replays the test's most recent
     failure. It also writes a web page that shows each server's state after every event.
+
+    A randomized run that violates an invariant is first shrunk to the events that the violation needs.
 
       --servers K      replay the run with K servers
       --seed S         replay the run with seed S
@@ -171,10 +184,11 @@ extension ReplayCommand {
       --kind WORD      show only lines that contain WORD, such as RequestVote, timer or crash
       --mine           use your own code for the earlier lessons too
       --reference      replay with the reference solution in Sources/
-      --compare        also run the reference solution; the web page shows where the two runs first differ
+      --compare        also run the reference solution; the web page shows where the two original runs first differ
       --play           open the run in the interactive player. After any event, you can crash a server, cut
                        links, pause the leader or propose a command, and then rewind to try something else
-      --format json    print the result as JSON
+      --original       do not shrink the run
+      --format json    print the result as JSON; the run is not shrunk
 
     Examples:
       swift run lab replay 1 FirstLeader/isElected

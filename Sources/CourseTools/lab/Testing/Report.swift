@@ -1,22 +1,26 @@
 import Console
 import Course
 
-/// The text output of `lab test`: a table of results, followed by one failure in full.
+/// The text output of `lab test`. With `--verbose`, it is a table of results followed by one failure in full.
 struct Report {
   let grade: Grade
+  /// The result of `grade.focus` with a shrunk run, if it could be shrunk.
+  var shrunk: TestResult?
   /// The line that points to the web page of the failing run.
   var invitation: String?
   /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
   /// The functions most likely to contain the bug.
-  var places: LikelyPlaces?
+  var places = LikelyPlaces()
+  /// Whether `lab hint` covers the code under test.
+  var hasHints = false
   /// The number of tests that were skipped because too many others timed out.
   var missing = 0
   /// The next steps to suggest if every test passed.
   var next: String?
   /// The last output of a test process that failed even though all of its tests passed.
   var unexplained: String?
-  let terminal: Terminal
+  var terminal: Terminal
 
   private static let otherLines = 10
   private static let maxPrintouts = 3
@@ -24,19 +28,19 @@ struct Report {
   /// The whole report.
   var text: String { paragraphs([heading, table] + printouts + [total] + advice) }
 
-  /// The short report that `lab watch` prints after every save: the next thing to fix, and the totals.
-  var gist: String { paragraphs(firstThing + [total]) }
+  /// The failing test to describe.
+  var focus: TestResult? { shrunk ?? grade.focus }
 
   var isGood: Bool { grade.failing.isEmpty && unexplained == nil }
 
   private func paragraphs(_ parts: [String]) -> String { parts.filter { !$0.isEmpty }.joined(separator: "\n\n") }
 
-  private var heading: String {
+  var heading: String {
     let lesson = grade.lesson
     return "Lesson \(lesson.number), \(lesson.title.lowercased()): \(grade.source.words(for: lesson, own: grade.own))"
   }
 
-  private var total: String {
+  var total: String {
     let failed = grade.failing.count { $0.verdict == .failed }
     let rest = [(failed, "failed"), (grade.failing.count - failed, "open")].filter { $0.0 > 0 }
     let passed = "\(grade.passed) of \(counted(grade.results.count, "test")) passed"
@@ -84,7 +88,7 @@ struct Report {
   }
 
   /// The output of the student's code in passing tests. A failing test includes the output in its own report.
-  private var printouts: [String] {
+  var printouts: [String] {
     let printing = grade.results.filter { $0.passed && !$0.printed.isEmpty }
     guard printing.count <= Self.maxPrintouts else {
       let words =
@@ -105,12 +109,12 @@ struct Report {
 
   /// The most informative failure and the next hole to fill, or the next steps if every test passed.
   private var firstThing: [String] {
-    guard let focus = grade.focus else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
+    guard let focus else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
     return focus.verdict == .failed ? [details(of: focus), hole("after that")] : [hole("first"), details(of: focus)]
   }
 
   /// Names the next hole to fill and its location.
-  private func hole(_ when: String) -> String {
+  func hole(_ when: String) -> String {
     guard let number = grade.nextHole else { return "" }
     let place = grade.openHoles.first { $0.number == number }.map { " (\($0.place))" } ?? ""
     return terminal.paint("Fill hole \(number) \(when)\(place)", .bold)
@@ -122,7 +126,7 @@ struct Report {
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
     let death = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
-    return paragraphs([title, report, others, death, invitation ?? "", places?.text ?? ""])
+    return paragraphs([title, report, others, death, invitation ?? "", places.text])
   }
 
   /// Summarizes the other failures in one line each, up to a limit that keeps the full report on the screen. Tests that

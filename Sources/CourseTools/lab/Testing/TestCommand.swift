@@ -16,13 +16,16 @@ struct TestCommand: Command {
   var format = OutputFormat.text
   /// Whether to print the result as compiler diagnostics too.
   var tellsEditor = false
+  /// Whether to print the table of all results, and the failure in full.
+  var isVerbose = false
 
   /// Whether only a single seed runs, in which case the result is not recorded as progress.
   var isLook: Bool { seeds == 1 }
 
   func run(in context: Context) throws -> Bool {
     let outcome = try TestRun(self, in: context).run()
-    try context.show(format, text: outcome.text, document: outcome.document)
+    try context.show(
+      format, text: isVerbose ? outcome.text : outcome.summary(on: context.terminal), document: outcome.document)
     try tellEditor(of: outcome, on: context.terminal)
     if case .graded(let report) = outcome, let words = report.unexplained {
       context.terminal.note("lab: the test process failed without reporting a reason. Its last output was:\n\(words)")
@@ -45,7 +48,8 @@ extension TestCommand {
 
   init(parsing words: ArraySlice<String>) throws {
     try self.init(
-      Arguments(words, of: Self.name, flags: ["--reference"] + Self.flags, values: Self.values), of: Self.name)
+      Arguments(words, of: Self.name, flags: ["--reference", "--verbose"] + Self.flags, values: Self.values),
+      of: Self.name)
   }
 
   init(_ arguments: Arguments, of command: String) throws {
@@ -64,14 +68,15 @@ extension TestCommand {
     release = arguments.has("--release")
     format = try arguments.format()
     tellsEditor = arguments.has("--problems")
+    isVerbose = arguments.has("--verbose")
   }
 
   static let help = """
     swift run lab test N [--mine | --reference] [--only TEST] [--seeds K] [--seed-base S] [--seed S] [--release]
-                         [--problems] [--format text|json]
+                         [--verbose] [--problems] [--format text|json]
 
-    Builds your code for lesson N in Labs/ and runs the lesson's tests. If any fail, it shows the failure that is most
-    likely to lead you to the bug.
+    Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your score and, if any tests fail,
+    the failure that is most likely to lead you to the bug. A failing randomized run is shrunk to the events that matter.
 
       --mine           use your own code for the earlier lessons too, instead of the reference solutions
       --reference      test the reference solution in Sources/ instead of your code
@@ -80,6 +85,7 @@ extension TestCommand {
       --seed-base S    start at seed S
       --seed S         run each randomized test with seed S only; the result is not recorded as progress
       --release        build with optimizations (slower to build, faster to run)
+      --verbose        print the result of every test, and the failure with a chart of its last events
       --problems       also print open holes and failed tests as compiler diagnostics, for editors
       --format json    print the result as JSON
 

@@ -68,13 +68,16 @@ struct TestRun {
         $0.record(graded, of: lesson, from: command.source, areAll: isWhole, files: files, suite: suite)
       }
     }
-    let page = RunPage(of: grade)
+    let places = isWhole ? try LikelyPlaces(of: grade, map: runner.counterMap(), in: context.checkout) : LikelyPlaces()
+    let shrunk = try command.format == .text ? grade.focus.flatMap(runner.shrinking) : nil
+    let page = RunPage(of: grade, focus: shrunk)
     try page?.write(in: context.checkout)
     return .graded(
       Report(
-        grade: grade, invitation: page?.invitation,
+        grade: grade, shrunk: shrunk, invitation: page?.invitation,
         postMortem: try grade.focus.flatMap { try runner.postMortem(of: $0) },
-        places: isWhole ? LikelyPlaces(of: grade, in: context.checkout) : nil,
+        places: places,
+        hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided,
         missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
         next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
         terminal: context.terminal))
@@ -128,7 +131,7 @@ extension TestRun.Outcome {
     }
   }
 
-  /// The full text output.
+  /// The text output with all results.
   var text: String {
     switch self {
     case .broken(let build): build.text
@@ -136,11 +139,13 @@ extension TestRun.Outcome {
     }
   }
 
-  /// The short output for `lab watch`.
-  var gist: String {
+  /// The short text output. It fits into `height` rows of the terminal, if that is given.
+  func summary(fitting height: Int? = nil, on terminal: Terminal) -> String {
     switch self {
-    case .broken(let build): build.text
-    case .graded(let report): report.gist
+    case .broken(let build): return height.map { build.text(fitting: $0, on: terminal) } ?? build.text
+    case .graded(var report):
+      report.terminal = terminal
+      return report.summary(fitting: height ?? report.defaultHeight)
     }
   }
 

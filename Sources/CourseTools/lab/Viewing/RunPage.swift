@@ -3,9 +3,9 @@ import Foundation
 
 extension RunPage {
   /// The page for the reported failure. If that test has no simulated run, the page shows another failing test. Nil if
-  /// no failure has a recording.
-  init?(of grade: Grade) {
-    guard let focus = grade.focus else { return nil }
+  /// no failure has a recording. `focus` replaces the grade's own reported failure.
+  init?(of grade: Grade, focus: TestResult? = nil) {
+    guard let focus = focus ?? grade.focus else { return nil }
     // If the reported failure is caused by an open hole, other failures are not informative.
     let failing = [focus] + (focus.isJudged ? grade.failing.filter(\.isJudged) : [])
     guard let result = failing.first(where: { $0.shownFailure?.recording != nil }),

@@ -25,11 +25,13 @@ struct WatchCommand: Command {
     var changes: [String]? = []
     var isGood = false
     while let changed = changes {
-      isGood = try runTests(attempt, after: changed, on: context.terminal)
+      let outcome = try runTests(attempt, after: changed, on: context.terminal)
+      isGood = outcome?.isGood ?? false
       try tolerate(on: context.terminal) {
-        if try page?.run(in: context) == true {
-          context.terminal.note("Reload the page to continue the same run with your new code.")
-        }
+        guard try page?.run(in: context) == true else { return }
+        // The page's build has scrolled the result away.
+        if let outcome, fillsScreen(context.terminal) { try show(outcome, after: changed, on: context.terminal) }
+        context.terminal.note("Reload the page to continue the same run with your new code.")
       }
       context.terminal.note("\nWaiting for the next save. Press Ctrl-C to stop.")
       changes = watch.nextChanges()
@@ -37,12 +39,12 @@ struct WatchCommand: Command {
     return isGood
   }
 
-  private func runTests(_ attempt: TestRun, after changed: [String], on terminal: Terminal) throws -> Bool {
+  private func runTests(_ attempt: TestRun, after changed: [String], on terminal: Terminal) throws -> TestRun.Outcome? {
     terminal.clear()
     if !changed.isEmpty { terminal.note("\(listed(changed.map(fileName))) changed") }
-    guard let outcome = try tolerate(on: terminal, attempt.run) else { return false }
+    guard let outcome = try tolerate(on: terminal, attempt.run) else { return nil }
     try show(outcome, after: changed, on: terminal)
-    return outcome.isGood
+    return outcome
   }
 
   /// Runs an action and prints its error instead of throwing it, because the next save may fix the problem.
@@ -60,8 +62,18 @@ struct WatchCommand: Command {
     guard test.format == .text else {
       return try terminal.say(Document(changed: changed, grade: outcome.document).jsonLine())
     }
-    try terminal.say("\n\(outcome.gist)")
-    try test.tellEditor(of: outcome, on: terminal)
+    guard fillsScreen(terminal), let rows = terminal.resized.rows else {
+      try terminal.say("\n\(outcome.summary(on: terminal))")
+      return try test.tellEditor(of: outcome, on: terminal)
+    }
+    terminal.clear()
+    // Leave room for the notes below the result, and for the cursor.
+    try terminal.say(outcome.summary(fitting: max(2, rows - (page == nil ? 3 : 4)), on: terminal.resized))
+  }
+
+  /// Whether each result replaces the contents of the screen. An editor needs all lines, including the earlier notes.
+  private func fillsScreen(_ terminal: Terminal) -> Bool {
+    terminal.rows != nil && terminal.showsProgress && test.format == .text && !test.tellsEditor
   }
 
   private func fileName(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
@@ -87,7 +99,7 @@ extension WatchCommand {
                           [--play] [--problems] [--format text|json]
 
     Builds and tests lesson N, and repeats this whenever you save one of its Swift files in Labs/. After each run, it
-    shows the next thing to fix and your score. Press Ctrl-C to stop.
+    shows your score and the next thing to fix, shortened to fit the terminal. Press Ctrl-C to stop.
 
       --mine           use and watch your own code for the earlier lessons too
       --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)

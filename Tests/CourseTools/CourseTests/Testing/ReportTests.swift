@@ -85,23 +85,6 @@ struct ReportTests {
     #expect(Report(grade: grade, terminal: plain).text.contains("Fill hole 1.1 first (A.swift:3)"))
   }
 
-  @Test("the short report has the next thing to fix and the totals")
-  func tellsTheGist() {
-    let bad = result("A/bad", failures: [failure("two leaders", holes: [])])
-    let open = result("B/open", failures: [failure("no leader", holes: ["1.9"])])
-    let grade = Grade(lesson: lesson, source: .labs, results: [result("A/good"), bad, open])
-    #expect(
-      Report(grade: grade, terminal: plain).gist == """
-        FAIL  A/bad: a title
-
-        REPORT
-
-        Fill hole 1.9 after that
-
-        1 of 3 tests passed, 1 failed, 1 open, 5 of 15 points.
-        """)
-  }
-
   @Test("a test that terminates its process fails, even if it reached an open hole")
   func judgesDeaths() {
     let dead = result(

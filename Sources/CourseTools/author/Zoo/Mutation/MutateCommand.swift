@@ -16,8 +16,6 @@ struct MutateCommand {
     /// The file, within the lesson's sources.
     let file: String
     let mutation: Mutation
-    /// The function that it changes; nil if it changes none.
-    var function: String?
   }
 
   /// Lists the mutations without testing them.
@@ -31,9 +29,8 @@ struct MutateCommand {
   func run() throws -> Bool {
     let mutants = try mutants()
     let survivors = try context.checkout.survivors(of: request.lesson)
-    let results = zip(mutants, try runMutants(mutants, survivors)).filter { isJudged($0.0) }
     let report = MutationReport(
-      lesson: request.lesson, mutants: results.map(\.0), fates: results.map(\.1), survivors: survivors,
+      lesson: request.lesson, mutants: mutants, fates: try runMutants(mutants, survivors), survivors: survivors,
       areAll: request.sample == nil && request.kind == nil && request.files.isEmpty)
     switch request.format {
     case .json: try terminal.say(report.document.json())
@@ -42,10 +39,6 @@ struct MutateCommand {
     return report.isGood
   }
 
-  /// Whether a mutation counts toward the result. With `--write`, mutations in earlier lessons' files are only
-  /// recorded.
-  private func isJudged(_ mutant: Mutant) -> Bool { !request.writes || !mutant.file.hasPrefix("../") }
-
   /// The selected mutations, sorted by file and line.
   private func mutants() throws -> [Mutant] {
     let folder = request.lesson.sourceFolder
@@ -53,31 +46,13 @@ struct MutateCommand {
     for file in request.files where !context.checkout.exists(zoo.path(of: file)) {
       throw CommandError.usage("\(folder) has no file \(file); its files are \(all.joined(separator: ", "))")
     }
-    let files = request.files.isEmpty ? all + (request.writes ? try earlierFiles() : []) : request.files
+    let files = request.files.isEmpty ? all : request.files
     let mutants = try files.flatMap { file in
       let text = try context.checkout.text(of: zoo.path(of: file))
       let mutations = Mutator(text).mutations.filter { request.kind ?? $0.kind == $0.kind }
-      return mutations.map { mutation in
-        Mutant(
-          file: file, mutation: mutation, function: KnownMistakes.Place.function(at: mutation.line, in: text))
-      }
+      return mutations.map { Mutant(file: file, mutation: $0) }
     }
     return request.sample?.of(mutants) ?? mutants
-  }
-
-  /// The files of earlier lessons that this lesson's known bugs edit. Students can make mistakes in those files too.
-  private func earlierFiles() throws -> [String] {
-    let edited = try zoo.entries().flatMap { try $0.bug.get().edits.map(\.file) }
-    return Set(edited).sorted().filter { file in
-      file.hasPrefix("../") && Lesson.all.contains { zoo.path(of: file).hasPrefix($0.sourceFolder + "/") }
-    }
-  }
-
-  /// The result of testing one mutation.
-  private struct Played {
-    let fate: MutantFate
-    /// The mutation as a known mistake, if it was caught and is inside a function.
-    var mistake: KnownMistakes.Mistake?
   }
 
   private func runMutants(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantFate] {
@@ -87,34 +62,26 @@ struct MutateCommand {
     let catchers = KillingTestCache(of: "mutations", in: request.lesson, of: context.checkout)
     // Save the cache even if a later edit throws an error.
     defer { try? catchers.save() }
-    let queue = WorkQueue<Mutant, Played>(mutants) { try show($0, $1.fate, survivors) }
-    let played = try queue.run(with: runners) { (runner: inout BugRunner, mutant) in
+    let queue = WorkQueue<Mutant, MutantFate>(mutants) { try show($0, $1, survivors) }
+    let fates = try queue.run(with: runners) { (runner: inout BugRunner, mutant) in
       try runMutant(mutant, with: &runner, catchers)
     }
     terminal.endProgress()
-    if request.writes {
-      let known = KnownMistakes(played.compactMap(\.mistake), kinds: runners[0].tests)
-      try context.checkout.write(known.text, to: KnownMistakes.file(of: request.lesson, from: .edits))
-    }
-    return played.map(\.fate)
+    return fates
   }
 
   private func runMutant(
     _ mutant: Mutant, with runner: inout BugRunner, _ catchers: KillingTestCache
-  ) throws -> Played {
+  ) throws -> MutantFate {
     let (file, edit) = (mutant.file, "\(mutant.file):\n\(mutant.mutation.edit)")
     let texts = [zoo.path(of: file): mutant.mutation.text]
     let likely = catchers.likely(for: edit, in: file)
-    let extent = request.writes ? BugRunner.Extent.allScripts : .untilEnough
-    switch try runner.runTests(texts, on: extent, likely: likely, until: { _ in true }) {
-    case .doesNotCompile: return Played(fate: .doesNotCompile)
+    switch try runner.runTests(texts, likely: likely, until: { _ in true }) {
+    case .doesNotCompile: return .doesNotCompile
     case .played(let results):
       let failing = results.filter { !$0.passed }.map(\.test)
       catchers.note(failing.first, for: edit, in: file)
-      guard let first = failing.first else { return Played(fate: .survived) }
-      let name = String(file.split(separator: "/").last ?? "")
-      let place = mutant.function.map { KnownMistakes.Place(function: $0, file: name) }
-      return Played(fate: .killed(by: first), mistake: place.map { .init(place: $0, failing: Set(failing)) })
+      return failing.first.map { .killed(by: $0) } ?? .survived
     }
   }
 
@@ -122,7 +89,7 @@ struct MutateCommand {
   private func show(_ mutant: Mutant, _ fate: MutantFate, _ survivors: Survivors) throws {
     terminal.progress("\(mutant.file):\(mutant.mutation.line)  \(mutant.mutation.kind)")
     let isExplained = survivors.reason(for: mutant.mutation, in: mutant.file) != nil
-    guard fate == .survived, !isExplained, isJudged(mutant), request.format == .text else { return }
+    guard fate == .survived, !isExplained, request.format == .text else { return }
     terminal.endProgress()
     try terminal.say(Self.text(of: mutant))
   }

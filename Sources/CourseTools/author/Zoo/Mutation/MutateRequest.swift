@@ -13,14 +13,13 @@ struct MutateRequest: Equatable {
   var kind: String?
   /// Whether to list the mutations instead of testing them.
   var isList = false
-  /// Whether to run all non-randomized tests on each mutation, and save the failures as known mistakes.
-  var writes = false
   var jobs = BugsRequest.processors
   var format = OutputFormat.text
 }
 
 extension MutateRequest {
   init(parsing words: ArraySlice<String>) throws {
+    // `--write` saved data that `lab test` no longer needs. Scripts may still pass it.
     let arguments = try Arguments(
       words, of: Self.name, flags: ["--list", "--write"], values: ["--kind", "--sample", "--jobs", "--format"])
     lesson = try arguments.lesson(for: Self.name)
@@ -31,11 +30,6 @@ extension MutateRequest {
       throw CommandError.usage("--kind must be one of \(Mutator.kinds.joined(separator: ", "))")
     }
     isList = arguments.has("--list")
-    writes = arguments.has("--write")
-    guard !writes || files.isEmpty && sample == nil && kind == nil && !isList else {
-      throw CommandError.usage(
-        "--write needs the results of all edits, so it cannot be combined with files, --sample, --kind or --list")
-    }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? BugsRequest.processors
     format = try arguments.format()
   }

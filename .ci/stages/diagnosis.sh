@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# Checks what students see when their code is wrong: suspects, shrunk runs, output, endless loops and the search.
+source .ci/common.sh
+
+install_lab
+lab_folder=Labs/2-LogReplication
+
+# solve FILE SCRIPT: fills lab 2 with the solution, and edits one of its files with a sed script.
+solve() {
+  cp Sources/2-LogReplication/*.swift "$lab_folder"
+  sed -e "$2" "Sources/2-LogReplication/$1" >"$lab_folder/$1"
+  if cmp -s "Sources/2-LogReplication/$1" "$lab_folder/$1"; then fail "$2 does not change $1"; fi
+}
+
+# shows PATTERN: the last command printed a line that matches the pattern.
+shows() { grep -E -m 1 -e "$1" "$CI_WORK/output.txt" || { cat "$CI_WORK/output.txt" && fail "expected \"$1\""; }; }
+
+step "The search rediscovers Figure 8, and lab test names the hole"
+solve Replication.swift '/guard log.term(at: index) == term/d'
+expect 1 'became the leader of term 4, but its log lacks the committed' lab search 2
+shows '^> .* applies '
+expect 1 'Replication.swift:[0-9]+: commitIndex \(hole 2.11\)' lab test 2
+
+step "A randomized failure is shrunk, fits one screen, and shows output at its event"
+solve Replication.swift 's/return configuration.hasQuorum(holders)/print("holders", holders); return holders.count >= 2/'
+expect 1 'was shrunk from' lab test 2 --only LongRuns/churn
+shows '^ +print: holders'
+[ "$(grep -c -v -E '^  [0-9]+ s  ' "$CI_WORK/output.txt")" -le 40 ] || fail "the report has more than 40 lines"
+read -ra replay < <(sed -n 's/^Replay:  swift run //p' "$CI_WORK/output.txt")
+expect 1 'This run was shrunk' "${replay[@]}"
+expect 1 '^The run with .* failed' "${replay[@]}" --original
+if grep 'was shrunk' "$CI_WORK/output.txt"; then fail "--original shrank the run"; fi
+
+step "An endless loop is reported at the function that loops, not at one that it calls"
+solve Replication.swift 's/^    return highest$/    while isCommitted(highest, log, configuration) {}; return highest/'
+expect 1 'The endless loop is in commitIndex' lab test 2 --only Commitment/majority
+
+for presets in Tests/Search/Search[0-9].swift; do
+  lesson=${presets//[^0-9]/}
+  step "Lesson $lesson: the search covers its bounds without accusing the reference solution"
+  expect 0 '^No violation' lab search "$lesson" --reference
+  if grep 'Cut off' "$CI_WORK/output.txt"; then fail "a preset does not fit its limit"; fi
+done

@@ -1,0 +1,99 @@
+import Console
+import Course
+import KnownBugs
+
+/// `lab bugs --shrink` and `lab bugs --search`: measures shrinking and search on the known bugs.
+struct BugSurvey {
+  enum Subject: String, CaseIterable {
+    case shrink = "--shrink"
+    case search = "--search"
+  }
+
+  let subject: Subject
+  let request: BugsRequest
+  let context: Context
+
+  private var terminal: Terminal { context.terminal }
+
+  /// What happened to one bug. A line is printed for it unless `text` is empty.
+  private struct Observation: Sendable {
+    var text = ""
+    var isFound = false
+    /// The lengths of its failing runs after shrinking. A run that cannot be shrunk keeps its length.
+    var lengths: [Shrinking] = []
+  }
+
+  func run() throws -> Bool {
+    let lessons = request.lessons.filter { subject == .shrink || context.checkout.exists($0.searchPresets) }
+    guard !lessons.isEmpty else { throw CommandError.usage("this lesson has no search presets") }
+    let all = try lessons.flatMap(survey)
+    switch subject {
+    case .search:
+      try terminal.say("\nThe search finds \(all.count(where: \.isFound)) of \(counted(all.count, "safety bug")).")
+    case .shrink: try terminal.say("\n" + Self.summary(of: all.flatMap(\.lengths)))
+    }
+    return true
+  }
+
+  private func survey(_ lesson: Lesson) throws -> [Observation] {
+    let zoo = Zoo(lesson: lesson, checkout: context.checkout)
+    let safetyRules = subject == .search ? try safetyRules() : nil
+    let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }.filter { bug in
+      bug.equivalence == nil && bug.inside == nil && safetyRules?.contains(where: bug.breaks) != false
+    }
+    terminal.note("Building the package for lesson \(lesson.number) …")
+    let base = try ZooBase(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
+    let runners = try base.runners(request.jobs, terminal)
+    guard runners[0].linker != nil else { throw CommandError.environment("\(subject.rawValue) requires Linux") }
+    let queue = WorkQueue<Bug, Observation>(bugs) { bug, observation in
+      if !observation.text.isEmpty { try terminal.say("\(lesson.number) \(bug.id.padded(to: 4))  \(observation.text)") }
+    }
+    return try queue.run(with: runners) { runner, bug in
+      let extent = subject == .search ? BugRunner.Extent.untilEnough : .allRandom
+      switch try runner.runTests(try zoo.edited(bug), on: extent, until: { _ in true }) {
+      case .doesNotCompile(let output): throw CommandError.failed("\(bug.id) does not compile:\n\(output.summary)")
+      case .played(let results):
+        return subject == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
+      }
+    }
+  }
+
+  /// The names in the first table of the rule reference.
+  private func safetyRules() throws -> [String] {
+    let section = try context.checkout.text(of: "Notes/reference/rules.md").lines
+      .drop { $0 != "## Required for safety" }.dropFirst().prefix { !$0.hasPrefix("## ") }
+    return section.compactMap { $0.hasPrefix("| ") ? $0.split(separator: "|").first?.trimmed : nil }
+  }
+
+  private static func finding(in results: [TestResult]) -> Observation {
+    guard let result = results.first(where: { !$0.passed }) else { return Observation(text: "not found") }
+    return Observation(text: "\(result.shortName): \(result.properties[0])", isFound: true)
+  }
+
+  /// Shrinks the shortest and the longest of the runs that the failing tests would report.
+  private static func shrink(_ results: [TestResult], with runner: SuiteRunner) throws -> Observation {
+    let candidates = results.filter { $0.death == nil && $0.shownFailure?.diagnosis?.canShrink == true }
+      .sorted { $0.shownFailure?.events ?? 0 < $1.shownFailure?.events ?? 0 }
+    var (observation, parts) = (Observation(), [String]())
+    for result in candidates.prefix(1) + candidates.dropFirst().suffix(1) {
+      let (events, start) = (result.shownFailure?.events ?? 0, ContinuousClock.now)
+      let lengths = try runner.shrinking(result)?.shownFailure?.diagnosis?.shrinking
+      let seconds = (ContinuousClock.now - start) / .seconds(1)
+      observation.lengths.append(lengths ?? Shrinking(from: events, to: events))
+      let outcome = lengths.map { "\($0.from) → \($0.to)" } ?? "\(events), not shrunk"
+      parts.append("\(result.test) \(outcome) (\(seconds.twoDecimals) s)")
+    }
+    observation.text = parts.joined(separator: ", ")
+    return observation
+  }
+
+  static func summary(of lengths: [Shrinking]) -> String {
+    guard !lengths.isEmpty else { return "No randomized test found a violation that can be shrunk." }
+    func percentiles(_ values: [Int]) -> String {
+      let sorted = values.sorted()
+      return "median \(sorted[sorted.count / 2]), 90th percentile \(sorted[sorted.count * 9 / 10])"
+    }
+    return "Events in \(counted(lengths.count, "run")): \(percentiles(lengths.map(\.from))) before shrinking, and"
+      + " \(percentiles(lengths.map(\.to))) after."
+  }
+}

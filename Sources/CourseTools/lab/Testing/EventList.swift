@@ -1,0 +1,53 @@
+import Console
+import Course
+
+/// The events of a failing run, one per line, with the decisive ones marked.
+struct EventList {
+  private let heading: String
+  /// Each event with its formatted lines.
+  private let rows: [(event: Diagnosis.Event, text: String)]
+
+  /// Nil if the failure has no simulated run.
+  init?(of failure: Failure, showsSeed: Bool, on terminal: Terminal) {
+    guard let diagnosis = failure.diagnosis, let run = failure.run, !diagnosis.events.isEmpty else { return nil }
+    let seed = showsSeed ? ", seed \(run.seed); \(failure.failing) of \(failure.played) seeds fail" : ""
+    let circumstances = "(\(counted(run.servers, "server"))\(seed))"
+    let opening =
+      diagnosis.shrinking.map {
+        "The run \(circumstances) was shrunk from \($0.from) events to \($0.to); other messages are lost."
+      } ?? "The last events \(circumstances)."
+    let roles = Set(diagnosis.events.map(\.role))
+    let legend =
+      !roles.contains(.violation)
+      ? "" : roles.contains(.cause) ? "; > led to the violation at !" : "; ! is the violation"
+    heading = "\(opening) Times are in ms\(legend):".wrapped(to: terminal.reportColumns)
+    let width = diagnosis.events.map(\.time.count).max() ?? 0
+    rows = diagnosis.events.map { ($0, Self.text(of: $0, timeWidth: width, on: terminal)) }
+  }
+
+  /// The marked events, and the last `limit` others.
+  func text(limit: Int) -> String {
+    let unmarked = Set(rows.filter { $0.event.role == .other }.suffix(limit).map(\.event.number))
+    var (lines, next) = ([heading], 0)
+    for (event, text) in rows where event.role != .other || unmarked.contains(event.number) {
+      if event.number > next { lines.append("  … \(event.number - next) more") }
+      lines.append(text)
+      next = event.number + 1
+    }
+    return lines.joined(separator: "\n")
+  }
+
+  private static func text(of event: Diagnosis.Event, timeWidth: Int, on terminal: Terminal) -> String {
+    let marker = event.role == .violation ? "!" : event.role == .cause ? ">" : " "
+    let prefix = "\(marker) \(event.time.alignedRight(in: timeWidth))  "
+    let room = terminal.reportColumns - prefix.count
+    // One event can apply hundreds of entries.
+    let line = event.text.shortened(to: 2 * room - 10).wrapped(to: terminal.reportColumns, after: prefix)
+    let printed = event.printed.suffix(event.role == .violation ? 6 : 3)
+    let output = (printed.count < event.printed.count ? ["…"] : []) + printed
+    return
+      ([event.role == .other ? line : terminal.paint(line, .bold)]
+      + output.map { "".padded(to: prefix.count) + "print: \($0.inOneLine)".shortened(to: room) })
+      .joined(separator: "\n")
+  }
+}

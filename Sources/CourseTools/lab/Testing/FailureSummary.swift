@@ -1,0 +1,53 @@
+import Console
+import Course
+
+/// The short description of one failing test: the rule, what happened, and where to look.
+struct FailureSummary {
+  let result: TestResult
+  /// The crash diagnostics, if the test terminated its process.
+  var postMortem: PostMortem?
+  var places = LikelyPlaces()
+  let terminal: Terminal
+
+  var elements: [Sheet.Element] {
+    let mark = result.verdict == .open ? terminal.paint("open", .yellow) : terminal.paint("FAIL", .red)
+    let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
+    let body = postMortem?.elements(columns: terminal.reportColumns) ?? result.shownFailure.map(elements(of:)) ?? []
+    return [.text("\(mark)  \(terminal.paint(name, .bold))")] + body + [.text(places.text)]
+  }
+
+  private func elements(of failure: Failure) -> [Sheet.Element] {
+    let diagnosis = failure.diagnosis ?? Diagnosis()
+    let output = diagnosis.printed.lines.map { String($0).inOneLine.shortened(to: terminal.reportColumns - 2) }
+    let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
+    let printed = Sheet.Element.text(Self.block("Your code printed:", lastOutput), .printed)
+    guard !failure.isUnjudged else { return [.text(wrapped(failure.headline)), printed] }
+    let kind = diagnosis.isSafety.map { $0 ? "; required for safety" : "; a choice of this course" } ?? ""
+    let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
+    let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
+    return [
+      .text(wrapped("Rule: \(failure.property) (\(failure.section)\(kind))")),
+      .text(wrapped(diagnosis.meaning), .meaning),
+      .blank, .text(wrapped(failure.headline)), .text(wrapped(sizes), .extras),
+      .text(diagnosis.drawing ?? "", .drawing), .blank,
+      events.map { .events($0.text(limit:)) } ?? .text(""),
+      .text(Self.block("Logs (one term per entry; | follows the commit index):", diagnosis.logs), .logs), printed,
+      .blank,
+      .text(diagnosis.advice.isEmpty ? "" : wrapped("Where to look: \(diagnosis.advice)"), .advice),
+    ]
+  }
+
+  private func wrapped(_ text: String) -> String { text.wrapped(to: terminal.reportColumns) }
+
+  /// A heading followed by indented lines; empty if there are no lines.
+  static func block(_ heading: String, _ text: String) -> String {
+    text.isEmpty ? "" : ([heading] + text.lines.map { "  \($0)" }).joined(separator: "\n")
+  }
+}
+
+extension Sheet.Element {
+  /// A labeled command or path. It is never wrapped, so that it can be copied.
+  static func step(_ label: String, _ command: String?, _ part: Sheet.Part? = nil) -> Sheet.Element {
+    .text(command.map { "\(label):".padded(to: 9) + $0 } ?? "", part)
+  }
+}

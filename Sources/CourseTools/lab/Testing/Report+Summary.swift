@@ -1,0 +1,59 @@
+import Console
+import Course
+
+/// The default output of `lab test` and `lab watch`: the score, and the one thing to fix.
+extension Report {
+  /// Together with the line that announces the build, a failure takes at most 40 rows, and an open hole at most 30.
+  var defaultHeight: Int { grade.focus?.verdict == .open ? 28 : 38 }
+
+  /// Returns a summary of at most `height` rows.
+  func summary(fitting height: Int) -> String {
+    let score: [Sheet.Element] = [
+      .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total), .blank,
+    ]
+    return Sheet(elements: score + (focus.map(nextStep) ?? success), terminal: terminal).text(fitting: height)
+  }
+
+  /// The number of passed tests in each suite.
+  private var suites: String {
+    var names: [String] = []
+    for result in grade.results where result.chapter != names.last { names.append(result.chapter) }
+    var (lines, width) = ([String](), Int.max / 2)
+    for name in names {
+      let results = grade.results.filter { $0.chapter == name }
+      let words = "  \(name) \(results.count(where: \.passed))/\(results.count)"
+      if width + words.count > terminal.reportColumns { (lines, width) = (lines + [""], 0) }
+      let verdicts = Set(results.map(\.verdict))
+      lines[lines.count - 1] += terminal.paint(
+        words, verdicts.contains(.failed) ? .red : verdicts.contains(.open) ? .yellow : .green)
+      width += words.count
+    }
+    return lines.joined(separator: "\n")
+  }
+
+  private var success: [Sheet.Element] {
+    printouts.flatMap { [Sheet.Element.text($0, .printed), .blank] } + [
+      .text(next?.reflowed(to: terminal.reportColumns) ?? "")
+    ]
+  }
+
+  private func nextStep(_ focus: TestResult) -> [Sheet.Element] {
+    let failure = FailureSummary(result: focus, postMortem: postMortem, places: places, terminal: terminal).elements
+    let steps =
+      focus.verdict == .failed
+      ? failure + [.blank, .text(hole("after that"))] : [.text(hole("first")), .blank] + failure
+    let (number, source) = (grade.lesson.number, grade.source.option)
+    let hole = focus.verdict == .failed ? places.hole : grade.nextHole
+    let run = focus.death == nil ? focus.shownFailure?.run : focus.lastRun
+    let replay = run.map {
+      "swift run lab replay \(number) \(focus.test) --servers \($0.servers) --seed \($0.seed)\(source)"
+    }
+    let rerun = "swift run lab test \(number) --only \(focus.test)\(source)"
+    return steps + [
+      .blank, .step("Hint", (hole ?? (hasHints ? "\(number)" : nil)).map { "swift run lab hint \($0)" }),
+      .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
+      .step("Browser", replay != nil && invitation != nil && focus.death == nil ? RunPage.path : nil, .extras),
+      .step("Details", "swift run lab test \(number) --verbose\(source)", .extras),
+    ]
+  }
+}

@@ -1,0 +1,58 @@
+import Console
+
+/// A report that gives up its less important parts until it fits into a given number of rows.
+struct Sheet {
+  /// The optional parts, in the order in which they are given up.
+  enum Part: CaseIterable {
+    case logs, meaning, suites, extras, spacing, advice, drawing, events, printed
+  }
+
+  enum Element {
+    /// Text that is given up with `part`, or never if that is nil.
+    case text(String, Part? = nil)
+    /// A list of events, given the maximum number of unmarked ones.
+    case events((_ limit: Int) -> String)
+
+    static var blank: Element { .text(" ", .spacing) }
+  }
+
+  var elements: [Element]
+  let terminal: Terminal
+
+  /// The number of unmarked events that are more important than a part.
+  private static func events(before part: Part) -> Int {
+    switch part {
+    case .logs, .meaning: 8
+    case .suites, .extras: 4
+    case .spacing: 2
+    case .advice, .drawing, .events, .printed: 0
+    }
+  }
+
+  /// Returns as much of the report as fits.
+  func text(fitting height: Int) -> String {
+    var (limit, omitted) = (100, Set<Part>())
+    for part in Part.allCases {
+      let limits = stride(from: limit, through: Self.events(before: part), by: -1)
+      let texts = limits.lazy.map { text(events: $0, without: omitted) }
+      if let text = texts.first(where: { terminal.height(of: $0) <= height }) { return text }
+      limit = Self.events(before: part)
+      omitted.insert(part)
+    }
+    return terminal.cutting(text(events: 0, without: omitted), to: height)
+  }
+
+  private func text(events limit: Int, without omitted: Set<Part>) -> String {
+    var lines: [String] = []
+    for element in elements {
+      switch element {
+      case .text(let text, let part) where !text.isEmpty && part.map(omitted.contains) != true:
+        if part != .spacing { lines.append(text) } else if lines.last?.isEmpty == false { lines.append("") }
+      case .events(let list) where !omitted.contains(.events): lines.append(list(limit))
+      case .text, .events: break
+      }
+    }
+    if lines.last?.isEmpty == true { lines.removeLast() }
+    return lines.joined(separator: "\n")
+  }
+}

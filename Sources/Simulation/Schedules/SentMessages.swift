@@ -1,0 +1,51 @@
+import Simulator
+import Vocabulary
+
+/// All messages that the commands of a schedule have sent. Each can be delivered any number of times.
+package struct SentMessages {
+  struct Item {
+    let parcel: Parcel
+    let route: ScheduledCommand.Route
+    let origin: ScheduledCommand.Origin
+    var isDelivered = false
+  }
+
+  /// The messages, ordered by the commands that sent them.
+  private var items: [Item] = []
+
+  /// How many of the latest messages are considered as a substitute for one that was not sent.
+  private static let substitutes = 32
+
+  /// Adds a message and returns its origin.
+  mutating func add(_ parcel: Parcel, sentBy command: Int) -> ScheduledCommand.Origin {
+    let route = parcel.route
+    let origin = ScheduledCommand.Origin(command: command, ordinal: items(of: command).count { $0.route == route })
+    items.append(Item(parcel: parcel, route: route, origin: origin))
+    return origin
+  }
+
+  /// Returns the message to deliver. Removing commands may have made a different command send it, so if it does not
+  /// exist, the latest undelivered message on the same route takes its place.
+  mutating func take(_ route: ScheduledCommand.Route, _ origin: ScheduledCommand.Origin?) -> Item? {
+    let exact = origin.flatMap { origin in
+      items(of: origin.command).firstIndex { $0.origin == origin && $0.route == route }
+    }
+    guard let place = exact ?? items.suffix(Self.substitutes).lastIndex(where: { !$0.isDelivered && $0.route == route })
+    else { return nil }
+    items[place].isDelivered = true
+    return items[place]
+  }
+
+  /// Returns the origin of the latest message with this content.
+  package func origin(of message: Message, from sender: ServerID, to receiver: ServerID) -> ScheduledCommand.Origin? {
+    items.last {
+      guard case .server(let envelope) = $0.parcel else { return false }
+      return envelope.sender == sender && envelope.receiver == receiver && envelope.message == message
+    }?.origin
+  }
+
+  private func items(of command: Int) -> ArraySlice<Item> {
+    let earlier = items.lastIndex { $0.origin.command < command } ?? -1
+    return items[(earlier + 1)...].prefix { $0.origin.command == command }
+  }
+}

@@ -1,0 +1,72 @@
+import Vocabulary
+
+/// A compact view of a trace for failure reports, with one line per event.
+extension Trace {
+  /// An event and its most important effects.
+  package struct Line: Equatable, Sendable {
+    package let time: Instant
+    package fileprivate(set) var text: String
+    /// What the code under test printed while it handled the event.
+    package fileprivate(set) var printed: [String] = []
+    /// The indices of the records that the line covers.
+    package fileprivate(set) var records: Range<Int>
+    /// Whether a server or client handled an event, as opposed to a lost message or a note.
+    package let isEvent: Bool
+    /// Whether the line is about a heartbeat that changed nothing.
+    package fileprivate(set) var isIdle: Bool
+  }
+
+  /// Describes the run up to and including the time `end`, or the whole run if `end` is nil.
+  package func timeline(until end: Instant?) -> [Line] {
+    var lines: [Line] = []
+    // The line of the latest event, and the subject of its latest effect.
+    var (current, name): (Int?, String) = (nil, " ")
+    for (index, (record, isIdle)) in Self.markingIdle(records).enumerated() where record.time <= end ?? record.time {
+      let happening = record.happening
+      if let event = current, !happening.isEvent { lines[event].records = lines[event].records.lowerBound..<index + 1 }
+      guard happening.isSeenFromOutside else { continue }
+      if let event = current, let line = happening.printedLine {
+        lines[event].printed.append(line)
+      } else if let event = current, happening.isConsequence {
+        let words = chart.words(for: happening)
+        lines[event].text += words.hasPrefix(name) ? ", \(words.dropFirst(name.count))" : "; \(words)"
+        lines[event].isIdle = false
+        name = words.prefix { $0 != " " } + " "
+      } else if !happening.isDiskOperation {
+        let text = chart.words(for: happening) + happening.configurations
+        lines.append(
+          Line(time: record.time, text: text, records: index..<index + 1, isEvent: happening.isEvent, isIdle: isIdle))
+        if happening.isEvent { (current, name) = (lines.count - 1, " ") }
+      }
+    }
+    return lines
+  }
+}
+
+extension Trace.Happening {
+  /// Whether a server or client is about to handle an event, or a server crashes.
+  package var isEvent: Bool {
+    switch self {
+    case .met, .fired, .called, .responded, .retried, .crashed: true
+    default: false
+    }
+  }
+
+  /// The line of output, if the record is a note that contains one.
+  fileprivate var printedLine: String? {
+    guard case .noted(let words) = self, words.hasPrefix(Trace.printPrefix) else { return nil }
+    return String(words.dropFirst(Trace.printPrefix.count))
+  }
+
+  /// Whether the record is described as part of its event's line.
+  fileprivate var isConsequence: Bool {
+    if case .applied = self { true } else { isEffect && !isDiskOperation }
+  }
+
+  fileprivate var isDiskOperation: Bool {
+    switch self {
+    case .wrote, .synced: true
+    default: false
+    }
+  }
+}

@@ -1,0 +1,101 @@
+import Console
+import Foundation
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("The short report")
+struct SummaryTests {
+  private let lesson = Lesson.all[0]
+
+  /// A report whose failing run has this many events. The second one is a cause, and the last one the violation.
+  private func report(events count: Int, on terminal: Terminal = Terminal(columns: 80)) -> Report {
+    var diagnosis = Diagnosis()
+    (diagnosis.meaning, diagnosis.advice, diagnosis.isSafety) = ("At most one leader.", "Trace the votes.", true)
+    diagnosis.shrinking = Shrinking(from: 5000, to: count)
+    diagnosis.events = (0..<count).map {
+      Diagnosis.Event(
+        number: $0, time: "\($0).000", text: "event \($0)", printed: $0 == 1 ? ["hello"] : [],
+        role: $0 == count - 1 ? .violation : $0 == 1 ? .cause : .other)
+    }
+    var failure = Failure(
+      run: Run(servers: 3, seed: 7), failing: 2, played: 9, property: "Election Safety", section: "§5.2",
+      headline: "Expected one leader, but there are two.", report: "REPORT")
+    failure.diagnosis = diagnosis
+    let results = [
+      TestResult(test: "Votes/good", title: "", points: 1, section: ""),
+      TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure]),
+    ]
+    let places = LikelyPlaces(places: [.init(path: "Labs/A.swift", line: 9, function: "vote", hole: "1.4")])
+    return Report(
+      grade: Grade(lesson: lesson, source: .labs, results: results), invitation: "", places: places, hasHints: true,
+      terminal: terminal)
+  }
+
+  @Test("it has the score, the rule, the events with their output, where to look, and the next commands")
+  func layout() {
+    #expect(
+      report(events: 3).summary(fitting: 38) == """
+        Lesson 1, leader election: your files in Labs/1-LeaderElection
+          Votes 1/1  LongRuns 0/1
+        1 of 2 tests passed, 1 failed, 1 of 2 points.
+
+        FAIL  LongRuns/bad: a title
+        Rule: Election Safety (§5.2; required for safety)
+        At most one leader.
+
+        Expected one leader, but there are two.
+
+        The run (3 servers, seed 7; 2 of 9 seeds fail) was shrunk from 5000 events to 3;
+        other messages are lost. Times are in ms; > led to the violation at !:
+          0.000  event 0
+        > 1.000  event 1
+                 print: hello
+        ! 2.000  event 2
+
+        Where to look: Trace the votes.
+        Suspects, from the code that the failing tests ran:
+          Labs/A.swift:9: vote (hole 1.4)
+
+        Hint:    swift run lab hint 1.4
+        Replay:  swift run lab replay 1 LongRuns/bad --servers 3 --seed 7
+        Browser: .build/lab/run.html
+        Details: swift run lab test 1 --verbose
+        """)
+  }
+
+  @Test("a long run loses its unmarked events first, oldest first")
+  func keepsMarks() {
+    let text = report(events: 90).summary(fitting: 38)
+    #expect(text.lines.count == 38)
+    #expect(text.contains(">  1.000  event 1\n") && text.contains("  … 76 more\n  78.000") && text.contains("! 89.000"))
+  }
+
+  @Test("it fits any terminal, and keeps the diagnosis", arguments: [(80, 21), (80, 10), (40, 21), (200, 9), (20, 3)])
+  func fits(columns: Int, rows: Int) {
+    let terminal = Terminal(colours: true, columns: columns)
+    let text = report(events: 90, on: terminal).summary(fitting: rows)
+    let visible = text.replacing(/\e\[\d+m/, with: "")
+    #expect(visible.lines.reduce(0) { $0 + max(1, ($1.count + columns - 1) / columns) } <= rows)
+    guard columns > 20 else { return }
+    #expect(text.contains("Election Safety") && text.contains("but there are two") && text.contains("A.swift:9"))
+  }
+
+  @Test("compiler errors give way to the verdict in a small terminal")
+  func fitsErrors() {
+    let output = (1...30).map { "/p/Labs/1-LeaderElection/A.swift:\($0):1: error: wrong\n 1 | wrong\n\n" }.joined()
+    let broken = BrokenBuild(output: CompilerOutput(output, of: "/p"), lesson: lesson, source: .labs)
+    let text = broken.text(fitting: 12, on: Terminal())
+    #expect(text.lines.count <= 12 && text.contains("A.swift:1:1") && text.hasSuffix("does not compile yet."))
+  }
+
+  @Test("the diagnosis crosses the event stream, but stays out of the JSON output")
+  func keepsJSON() throws {
+    let grade = report(events: 3).grade
+    let event = SuiteEvent(.failed(try #require(grade.focus?.shownFailure)), of: "LongRuns/bad")
+    let line = String(decoding: try event.line(), as: UTF8.self)
+    #expect(try SuiteEvent(line: line) == event && SuiteEvent.Kind.failed.starts(line))
+    #expect(try !GradeDocument(grade).json().contains("Trace the votes"))
+  }
+}

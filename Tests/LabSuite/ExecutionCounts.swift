@@ -1,0 +1,53 @@
+import Foundation
+import SuiteProtocol
+
+/// A reading of the coverage counters, which count how often each branch of the code under test has run.
+///
+/// `lab` compiles the student's lessons with `-profile-generate`. In any other build there are no counters.
+struct ExecutionCounts: Sendable {
+  private typealias Counters = @convention(c) (UnsafeMutablePointer<Int>) -> UnsafeMutablePointer<UInt64>
+  private typealias Profile = @convention(c) (UnsafeMutableRawPointer?) -> Int
+
+  /// The live counters. Tests run serially whenever they exist.
+  nonisolated(unsafe) private static let counters: UnsafeMutableBufferPointer<UInt64> = {
+    guard let path = SuiteOptions.current.counterMap, let find: Counters = hook("raftlabs_counters"),
+      let profile: Profile = hook("raftlabs_profile")
+    else { return UnsafeMutableBufferPointer(start: nil, count: 0) }
+    var count = 0
+    let start = find(&count)
+    let counters = UnsafeMutableBufferPointer(start: start, count: count)
+    writeMap(of: counters, to: path, using: profile)
+    return counters
+  }()
+
+  private let values = Array(Self.counters)
+
+  static var areAvailable: Bool { !counters.isEmpty }
+
+  /// The indices of the counters that have increased since this reading.
+  var increased: [Int] {
+    var indices: [Int] = []
+    var index = 0
+    // This runs unoptimized after every run, and a plain loop is many times faster than `filter`.
+    while index < values.count {
+      if Self.counters[index] != values[index] { indices.append(index) }
+      index += 1
+    }
+    return indices
+  }
+
+  /// Returns a function of the CoverageHook module, if that is linked.
+  private static func hook<Function>(_ name: String) -> Function? {
+    dlsym(dlopen(nil, RTLD_NOW), name).map { unsafeBitCast($0, to: Function.self) }
+  }
+
+  /// Writes a profile in which each counter's value is its index plus one. From that profile, `llvm-cov` reports each
+  /// function's first counter as its execution count.
+  private static func writeMap(of counters: UnsafeMutableBufferPointer<UInt64>, to path: String, using profile: Profile)
+  {
+    for index in counters.indices { counters[index] = UInt64(index + 1) }
+    var data = Data(count: profile(nil))
+    guard data.withUnsafeMutableBytes({ profile($0.baseAddress) }) > 0 else { return }
+    try? data.write(to: URL(filePath: path))
+  }
+}

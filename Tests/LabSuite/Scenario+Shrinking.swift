@@ -1,0 +1,63 @@
+import Checkers
+import Schedules
+import Simulator
+import SuiteProtocol
+import Vocabulary
+
+extension Scenario {
+  /// Returns a scenario that executes a schedule on this scenario's cluster, with the clients and settings of `setup`.
+  func following(_ schedule: Schedule, setup: Simulation<Server>, _ support: ScheduleSupport<Server>) -> Scenario {
+    Scenario(test: test, absent: setup.world.servers, makeCluster: makeCluster) { cluster in
+      cluster.simulation.adoptSetup(of: setup)
+      var runner = ScheduleRunner(cluster, requests: support.requests)
+      runner.plan = schedule
+      defer { cluster = runner.cluster }
+      for command in schedule { try runner.execute(command) }
+      try support.checkHistory?(runner.cluster)
+    }
+  }
+
+  /// Returns a scenario that violates the same rule as a failing run in fewer events, and its violation. Returns nil if
+  /// the run's schedule does not reproduce the violation.
+  func shrunk(_ run: Run, _ violation: Violation, _ support: ScheduleSupport<Server>) -> (Scenario, Violation)? {
+    guard let moment = violation.moment else { return nil }
+    var support = support
+    if violation.property != .linearizability { support.checkHistory = nil }
+    return Printout.discard {
+      let original = watch(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
+      var fresh = makeCluster(run, nil)
+      fresh.simulation.adoptSetup(of: original.simulation)
+      // The effort is bounded, but that bound may take longer than a normal run.
+      let schedule = Watchdog.shared.watch(test, times: 10) {
+        Shrinker.shrink(
+          original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.property,
+          from: ScheduleRunner(fresh, requests: support.requests), finalCheck: support.checkHistory)
+      }
+      guard var short = schedule.map({ following($0, setup: original.simulation, support) }),
+        case (let cluster, let found?) = short.watch(run, trace: nil, isRepetition: true),
+        found.property == violation.property
+      else { return nil }
+      short.shrinking = Shrinking(from: original.length, to: cluster.length)
+      return (short, found)
+    }
+  }
+}
+
+/// What is needed to execute schedules on a lesson's servers.
+package struct ScheduleSupport<Server: RaftServer>: Sendable {
+  package let requests: RequestHandlers<Server>
+  /// Checks that the clients' history is linearizable.
+  var checkHistory: Shrinker<Server>.FinalCheck?
+}
+
+extension CheckedCluster {
+  /// Returns a copy of the cluster with a different trace.
+  package func tracing(_ trace: Trace?) -> CheckedCluster {
+    var cluster = self
+    cluster.simulation.world.trace = trace
+    return cluster
+  }
+
+  /// The number of events so far, including crashes.
+  fileprivate var length: Int { coverage.events + coverage[.crash] }
+}

@@ -1,0 +1,80 @@
+// The Search module holds the presets of `lab search`, with one suite per lesson and one test per preset. They earn no
+// points. A plain `swift test` runs them with a small limit on the number of states.
+
+import Checkers
+import LabSuite
+import ScheduleSearch
+import Schedules
+import Simulator
+import SuiteProtocol
+import Testing
+import Vocabulary
+
+extension Lab {
+  /// Explores all schedules within the bounds, and fails the test if one violates a rule.
+  ///
+  /// - Parameter scenario: brings the cluster into the initial state, with all servers running.
+  func search(
+    _ bounds: SearchBounds, servers: Int = 3, voters: ServerSet? = nil, settings: Settings = .oneEntryPerMessage,
+    at location: SourceLocation = #_sourceLocation,
+    from scenario: @escaping (inout CheckedCluster<Server>) throws -> Void = { _ in }
+  ) {
+    let (test, options) = (Test.current?.shortName ?? "?", SuiteOptions.current)
+    var bounds = bounds
+    bounds.maxStates = options.maxStates ?? (options.ledger == nil ? 50_000 : bounds.maxStates)
+    bounds.faults = options.maxFaults ?? bounds.faults
+    var blank = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
+    if !bounds.checksReactions { blank.tolerateOldTermCommits() }
+    EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
+
+    let prepared = Result { try Printout.discard { try Watchdog.shared.watch(test) { try start(blank, scenario) } } }
+    guard case .success(let start) = prepared else {
+      // Run the scenario as a normal test, which reports why it fails.
+      return examine(servers: servers, voters: voters, settings: settings, at: location, scenario)
+    }
+    let tracer = { [self, blank] in
+      var runner = ScheduleRunner(
+        blank.tracing(streamedTrace(of: Run(servers: servers, seed: 1))), requests: schedules.requests)
+      for command in start.executed { try? runner.execute(command) }
+      return runner
+    }
+    var search = ScheduleSearch(
+      within: bounds, from: start, requests: schedules.requests, tracer: options.isPostMortem == true ? tracer : nil)
+    while Printout.discard({ Watchdog.shared.watch(test, times: 2) { search.advance() } }) {
+      EventStream.write(.status(search.coverage.progress), of: test)
+    }
+
+    if let (violation, schedule) = search.finding {
+      EventStream.write(.status(search.coverage.finding(within: bounds, servers: servers)), of: test)
+      return report(violation, in: schedule, from: blank, at: location)
+    }
+    EventStream.write(.status(search.coverage.description(of: bounds, servers: servers)), of: test)
+    inspect(at: location) {
+      try search.coverage.requireProgress(commits: schedules.requests.handler(for: .proposal([])) != nil)
+    }
+  }
+
+  /// Runs the scenario, and returns a runner that has executed its schedule.
+  private func start(
+    _ blank: CheckedCluster<Server>, _ scenario: (inout CheckedCluster<Server>) throws -> Void
+  ) throws -> ScheduleRunner<Server> {
+    var cluster = blank.tracing(Trace(schedulingServers: blank.servers.count))
+    try cluster.startAll()
+    try scenario(&cluster)
+    var runner = ScheduleRunner(blank, requests: schedules.requests)
+    for command in cluster.trace?.schedule ?? [] { try runner.execute(command) }
+    return runner
+  }
+}
+
+extension Settings {
+  /// Settings that replicate entries one at a time, so that a follower can store an old entry without the next one.
+  static let oneEntryPerMessage = Settings(replication: ReplicationSettings(batch: .init(entries: 1)))
+}
+
+extension Step.Event {
+  /// A proposal of this text.
+  static func propose(_ text: String) -> Step.Event { .proposal(Array(text.utf8)) }
+  /// The server takes a snapshot and compacts its log.
+  static let compact = Step.Event.snapshot(through: .zero, [])
+}

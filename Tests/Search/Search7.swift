@@ -1,0 +1,45 @@
+import Availability
+import Checkers
+import LabSuite
+import ScheduleSearch
+import Testing
+import Vocabulary
+
+@Suite("Search: lesson 7")
+struct Search7 {
+  private let lab = Lab<AvailableServer>(lesson: 7)
+
+  /// S1 leads, and all voters have its log.
+  private func elect(_ cluster: inout CheckedCluster<AvailableServer>) throws {
+    try cluster.fire(.election, of: 1)
+    try cluster.run(for: .milliseconds(40))
+  }
+
+  @Test("Messages are lost", .exercise("Thesis §9.6"))
+  func losses() {
+    lab.search(SearchBounds(.loss, faults: 3, term: 2, elections: 2, timeouts: 1, maxStates: 1_000_000))
+  }
+
+  @Test("Messages arrive late during a leadership transfer", .exercise("Thesis §3.10"))
+  func delays() {
+    lab.search(
+      SearchBounds(
+        .delay, faults: 2, term: 2, elections: 2, timeouts: 1, requests: [.transfer(to: 2), .propose("a")],
+        maxStates: 1_000_000), from: elect)
+  }
+
+  @Test("Messages arrive twice during a leadership transfer", .exercise("Thesis §3.10"))
+  func duplicates() {
+    lab.search(
+      SearchBounds(.duplicate, faults: 2, term: 3, elections: 2, requests: [.transfer(to: 2)], maxStates: 1_000_000),
+      from: elect)
+  }
+
+  @Test("A transfer races with a change of the learners", .exercise("Thesis §3.10, §4.2.1"))
+  func races() {
+    lab.search(
+      SearchBounds(
+        .race, faults: 2, term: 2, elections: 2, requests: [.transfer(to: nil), .change(.setLearners([4]))],
+        maxStates: 1_000_000), servers: 4, voters: [1, 2, 3], from: elect)
+  }
+}

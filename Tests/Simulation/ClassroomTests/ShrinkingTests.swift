@@ -1,0 +1,184 @@
+import Availability
+import Checkers
+import KeyValue
+import Linearizability
+import Persistence
+import Reads
+import Schedules
+import Simulator
+import Snapshots
+import StoreHistory
+import SuiteProtocol
+import Testing
+import Vocabulary
+
+@testable import LabSuite
+
+@Suite("Schedules and shrinking")
+struct ShrinkingTests {
+  private typealias StoreServer = Durable<ReadingServer<Store, AvailableServer>>
+
+  private static let checkHistory: Shrinker<StoreServer>.FinalCheck = { cluster in
+    let history: History<KeyValueModel> = cluster.history(
+      input: KeyValueModel.Input.init, output: KeyValueModel.Output.init)
+    try cluster.expectLinearizable(history, KeyValueModel())
+  }
+
+  private static let readsAndWrites: CallPlan = { client, count, random in
+    (random.chance(0.6) ? StoreCommand.get("k") : .put("k", Array("\(client).\(count)".utf8))).bytes
+  }
+
+  /// A leader commits many entries, and then a follower restarts.
+  private let forgetting = Scenario<ForgetfulServer>(
+    test: "Tests/forgetting", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
+  ) { cluster in
+    for number in 1...30 { try cluster.commit(command(number)) }
+    try cluster.run(for: .seconds(1))
+    for id in cluster.servers where id != cluster.leader { try cluster.restart(id) }
+  }
+
+  private func shrunk<Server>(
+    _ scenario: Scenario<Server>, _ run: Run, _ support: ScheduleSupport<Server>
+  ) throws -> (scenario: Scenario<Server>, violation: Violation) {
+    let violation = try #require(scenario.record(of: run).violation)
+    return try #require(scenario.shrunk(run, violation, support))
+  }
+
+  @Test(
+    "executing a run's schedule reproduces the run, including torn writes and snapshots",
+    arguments: 1...8 as ClosedRange<UInt64>)
+  func reproduces(seed: UInt64) throws {
+    let settings = Settings(snapshots: SnapshotSettings(interval: 200, chunkSize: 16))
+    let blank = CheckedCluster<Durable<CompactingServer>>(of: 3, settings: settings, seed: seed)
+    var original = blank.tracing(Trace(schedulingServers: 3))
+    var faults = MemoryDisk.Faults()
+    (faults.tearsWrites, faults.forgetsAnyWrite) = (true, true)
+    for number in 1...40 {
+      try original.startAll()
+      let victim = ServerID(1 + number % 3)
+      original.world { $0.setDiskFaults(faults, of: victim) }
+      if number % 3 == 1 || number % 5 == 0 { original.world { $0.crash(victim, afterEffects: number % 4) } }
+      try original.propose(command(number), to: original.leader ?? 1)
+      try original.run(for: .milliseconds(120))
+    }
+    #expect(original.coverage[.crash] > 5 && original.coverage[.compaction] > 0)
+
+    var runner = ScheduleRunner(blank, requests: .compacting)
+    for command in try #require(original.trace).schedule { try runner.execute(command) }
+    for id in original.servers {
+      #expect(runner.cluster.simulation.server(id) == original.simulation.server(id))
+      #expect(runner.cluster.simulation.world.disk(of: id).files() == original.simulation.world.disk(of: id).files())
+    }
+  }
+
+  @Test(
+    "no part of a mixed run makes correct servers violate a rule, even with leases",
+    arguments: 1...12 as ClosedRange<UInt64>)
+  func isSound(seed: UInt64) throws {
+    let setup = MixSetup(servers: 5, lesson: 8, seed: seed)
+    var blank = CheckedCluster<StoreServer>(of: 5, voters: setup.voters, settings: setup.settings, seed: seed)
+    blank.audit = Audit(lesson: 8, servers: 5, settings: setup.settings)
+    var original = blank.tracing(Trace(schedulingServers: 5))
+    try original.startAll()
+    original.add((1...3).map { _ in StoreServer.Client(of: original.servers, setup.settings.service) })
+    try original.run(for: .seconds(2), mixing: [.calls(Self.readsAndWrites), .compact, .change, .transfer])
+    let schedule = try #require(original.trace).schedule
+    blank.simulation.adoptSetup(of: original.simulation)
+
+    var random = Random(seed: seed)
+    for share in [0, 0.002, 0.01, 0.05] {
+      var runner = ScheduleRunner(blank, requests: .transferring)
+      for command in schedule where !random.chance(share) { try runner.execute(command) }
+      try Self.checkHistory(runner.cluster)
+    }
+  }
+
+  @Test("a lease expires on time even if the schedule omits its timer")
+  func expiresLeases() throws {
+    let settings = Settings(reads: ReadSettings(way: .lease))
+    var blank = CheckedCluster<StoreServer>(of: 3, settings: settings, seed: 1)
+    var original = blank.tracing(Trace(schedulingServers: 3))
+    try original.startAll()
+    let leader = try original.awaitLeader()
+    try original.run(for: .milliseconds(100))
+    original.isolate(leader)
+    try original.run(for: .milliseconds(200))
+    try original.send(
+      Request(number: 1, .command(StoreCommand.get("k").bytes, in: .zero), consistency: .linearizable), from: 1,
+      to: leader)
+
+    blank.audit = Audit(lesson: 8, servers: 3, settings: settings)
+    var runner = ScheduleRunner(blank, requests: .transferring)
+    for command in try #require(original.trace).schedule {
+      if case .handle(.timer(let timer), _) = command.action, timer.name.hasSuffix("lease") { continue }
+      try runner.execute(command)
+    }
+    #expect(runner.cluster.leads(leader) && runner.cluster.coverage[.immediateAnswer] == 0)
+  }
+
+  @Test("a long run shrinks to the events that the violation needs, and its causes are marked")
+  func shrinks() throws {
+    let run = Run(servers: 5, seed: 3)
+    let (short, violation) = try shrunk(forgetting, run, ScheduleSupport(requests: .replicating))
+    let lengths = try #require(short.shrinking)
+    #expect(lengths.from > 400 && lengths.to == 6)
+    #expect(violation.property == .oneVote)
+
+    let events = short.replay(run, violation, recordedIn: nil).1.timeline
+    #expect(events.map(\.role) == [.other, .other, .other, .cause, .cause, .violation])
+    #expect(events[3].text.contains("RequestVote") && events[4].text.hasSuffix("crashes"))
+    let again = try shrunk(forgetting, run, ScheduleSupport(requests: .replicating))
+    #expect(again.scenario.replay(run, again.violation, recordedIn: nil).1.timeline == events)
+  }
+
+  @Test("the user can take over a shrunk run, and the cluster then continues normally")
+  func continues() throws {
+    let run = Run(servers: 3, seed: 1)
+    let short = try shrunk(forgetting, run, ScheduleSupport(requests: .replicating)).scenario
+    var cluster = short.record(of: run, until: 3).cluster
+    cluster.end = nil
+    #expect(cluster.inFlight(.requestVote).count == 1)
+    try cluster.awaitLeader()
+  }
+
+  @Test("a history that is not linearizable shrinks to a write and a stale read")
+  func shrinksHistories() throws {
+    let stale = Scenario<StoreServer>(
+      test: "Tests/stale", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
+    ) { cluster in
+      cluster.add((1...3).map { _ in StoreServer.Client(of: cluster.servers, ServiceSettings(), consistency: .stale) })
+      cluster.setPlan(Self.readsAndWrites)
+      try cluster.run(for: .seconds(1))
+      try Self.checkHistory(cluster)
+    }
+    let run = Run(servers: 3, seed: 1)
+    let (short, violation) = try shrunk(
+      stale, run, ScheduleSupport(requests: .transferring, checkHistory: Self.checkHistory))
+    #expect(violation.property == .linearizability)
+    #expect(short.record(of: run).cluster.calls.count == 2)
+  }
+
+  @Test("a failure that no single event causes, such as a missed deadline, is not shrunk")
+  func keepsLivenessFailures() throws {
+    let split = Scenario<ForgetfulServer>(test: "Tests/split", absent: [2, 3], makeCluster: forgetting.makeCluster) {
+      try $0.awaitLeader()
+    }
+    let run = Run(servers: 3, seed: 1)
+    let violation = try #require(split.record(of: run).violation)
+    #expect(violation.property == .liveness)
+    #expect(split.shrunk(run, violation, ScheduleSupport(requests: .replicating)) == nil)
+  }
+
+  @Test("output is attached to the event during which it was printed")
+  func attachesOutput() throws {
+    var trace = Trace(servers: 3)
+    // A server has handled its event by the time its new role is recorded.
+    trace.observer = { if case .became(let view, _) = $0, view.isLeader { ["I won"] } else { [] } }
+    var cluster = CheckedCluster<ForgetfulServer>(of: 3, seed: 1, trace: trace)
+    try cluster.startAll()
+    try cluster.awaitLeader()
+    let lines = try #require(cluster.trace).timeline(until: nil).filter { !$0.printed.isEmpty }
+    #expect(lines.map(\.printed) == [["I won"]])
+    #expect(lines[0].text.contains("vote granted") && lines[0].text.contains("is the leader"))
+  }
+}
