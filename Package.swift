@@ -173,7 +173,7 @@ func targets(ofLesson number: Int) -> [Target] {
   let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
   let coverage = Build.variant.contains("coverage-\(number)") ? [Build.coverage] : []
   return [
-    // Student code is compiled without the standard flags, so warnings are allowed and a debugger can show its variables.
+    // Student code is neither optimized nor strict, so a debugger can show its variables and warnings are allowed.
     isMine || (handout != nil && !exists("Sources/\(folder)"))
       ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], coverage)
       : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(folder)", Build.optimized + coverage),

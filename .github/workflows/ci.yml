@@ -53,3 +53,5 @@ jobs:
       - run: swift --version
       - run: swift test
       - run: swift run lab test 1 --reference
+      # The untouched lab fails. Unlike the reference solution, it is built with coverage counters.
+      - run: (swift run lab test 1 || true) | grep "Fill hole 1.1 first"

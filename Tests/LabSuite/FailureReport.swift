@@ -15,6 +15,7 @@ struct Evidence {
   var events = 0
   /// The last events, and those that caused the violation.
   var timeline: [Diagnosis.Event] = []
+  var isFromSearch = false
   var canShrink = false
   var shrinking: Shrinking?
   /// The coverage counters that the run incremented, and those that its last event incremented.
@@ -60,9 +61,8 @@ struct FailureReport {
   }
 
   private var text: String {
-    // A chart shows the output next to the event that printed it.
     let printed =
-      evidence.printed.isEmpty || evidence.chart != nil ? [] : ["Your code printed:\n\(evidence.printed.indented)"]
+      evidence.printed.isEmpty ? [] : ["Your code printed:\n\(evidence.printed.indented)"]
     if violation.property == .unjudged {
       return (["\(violation.explanation.wrapped)\n\(violation.property.meaning.wrapped)"] + printed)
         .joined(separator: "\n\n")
@@ -81,7 +81,7 @@ struct FailureReport {
     if !holes.isEmpty {
       parts.append("This run also reached unfilled \(holes.holes).")
     }
-    if evidence.chart != nil {
+    if evidence.chart != nil, !evidence.isFromSearch {
       parts.append("Replay the run with every event (add --play to step through it):\n  \(replayCommand)")
       if violation.moment == nil, SuiteOptions.current.hasSolution {
         parts.append("Find the first event that the reference solution handles differently:\n  \(comparison)")

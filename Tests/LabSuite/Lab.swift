@@ -20,7 +20,7 @@ import Vocabulary
 
 /// The test harness of a lesson. It runs a test's scenarios and reports violations.
 public struct Lab<Server: RaftServer>: Sendable {
-  private let lesson: Int
+  package let lesson: Int
   /// The additional commands that the servers support in an interactive replay.
   private let abilities: [Ability<Server>]
   package private(set) var schedules: ScheduleSupport<Server>
@@ -150,7 +150,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     let scenario = blank.following(schedule, setup: start.simulation, schedules)
     if let player = options.player { return open(scenario, run, isRandom: true, for: player) }
     if options.trace != nil { _ = scenario.play(run, trace: streamedTrace(of: run)) }
-    let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: true)
+    var (violation, evidence) = explain(found, in: run, of: scenario, isRandom: true)
+    evidence.isFromSearch = true
     fail(scenario.test, run, violation, [run.seed], of: 1, leaving: evidence, at: location)
   }
 
@@ -158,22 +159,30 @@ public struct Lab<Server: RaftServer>: Sendable {
   private func explain(
     _ found: Violation, in run: Run, of scenario: Scenario<Server>, isRandom: Bool
   ) -> (Violation, Evidence) {
-    let short = isRandom && options.shrinks == true ? scenario.shrunk(run, found, schedules) : nil
+    let short = isRandom ? shrink(found, in: run, of: scenario) : nil
     if let (short, _) = short, options.trace != nil { _ = short.play(run, trace: streamedTrace(of: run)) }
     let (shown, expected) = short ?? (scenario, found)
     let recording = recordingFile(about: scenario.test + (short == nil ? "" : "-short"), run)
     var (violation, evidence) = shown.replay(run, expected, recordedIn: recording)
-    evidence.canShrink = isRandom && violation.moment != nil
+    evidence.canShrink = isRandom && violation.moment != nil && Holes.reached.isEmpty
     return (violation, evidence)
+  }
+
+  /// Shrinks a run if that was requested. A run that reaches an open hole proves nothing, so it is never used.
+  private func shrink(_ found: Violation, in run: Run, of scenario: Scenario<Server>) -> (Scenario<Server>, Violation)?
+  {
+    guard options.shrinks == true, Holes.reached.isEmpty else { return nil }
+    return scenario.shrunk(run, found, schedules) {
+      defer { Holes.forget() }
+      return Holes.reached.isEmpty
+    }
   }
 
   /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `wanted` is `.any`.
   private func open(_ scenario: Scenario<Server>, _ run: Run, isRandom: Bool, for wanted: SuiteOptions.Player) {
     var player = RunPlayer(scenario, run, abilities: abilities)
     guard wanted == .any || player.violation != nil else { return }
-    if isRandom, options.shrinks == true,
-      let (short, _) = player.violation.flatMap({ scenario.shrunk(run, $0, schedules) })
-    {
+    if isRandom, let (short, _) = player.violation.flatMap({ shrink($0, in: run, of: scenario) }) {
       player = RunPlayer(short, run, abilities: abilities)
     }
     player.play()

@@ -18,16 +18,15 @@ package enum Printout {
   /// The capture file of the current run, and the number of bytes that `takeLines` has returned.
   private static let current = Mutex<(file: Int32, taken: off_t)?>(nil)
 
-  /// Returns the complete lines that the current run has printed since the last call.
+  /// Returns the lines that the current run has printed since the last call. An unfinished line is ended first.
   static func takeLines() -> [String] {
     current.withLock { current in
-      guard let (file, taken) = current, case let size = lseek(file, 0, SEEK_END), size > taken else { return [] }
+      guard let (file, taken) = current, fflush(stdout) == 0, case let size = lseek(file, 0, SEEK_END), size > taken
+      else { return [] }
       var bytes = [UInt8](repeating: 0, count: Int(size - taken))
-      guard pread(file, &bytes, bytes.count, taken) == bytes.count, let end = bytes.lastIndex(of: 0x0A) else {
-        return []
-      }
-      current?.taken += off_t(end + 1)
-      return String(decoding: bytes[..<end], as: UTF8.self).split(whereSeparator: \.isNewline).map(String.init)
+      guard pread(file, &bytes, bytes.count, taken) == bytes.count else { return [] }
+      current?.taken = size + (bytes.last == 0x0A ? 0 : off_t(write(file, "\n", 1)))
+      return bytes.split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
     }
   }
 

@@ -18,8 +18,10 @@ extension Scenario {
   }
 
   /// Returns a scenario that violates the same rule as a failing run in fewer events, and its violation. Returns nil if
-  /// the run's schedule does not reproduce the violation.
-  func shrunk(_ run: Run, _ violation: Violation, _ support: ScheduleSupport<Server>) -> (Scenario, Violation)? {
+  /// the run's schedule does not reproduce the violation. `isUsable` is called after each replay, and can reject it.
+  func shrunk(
+    _ run: Run, _ violation: Violation, _ support: ScheduleSupport<Server>, isUsable: @escaping () -> Bool = { true }
+  ) -> (Scenario, Violation)? {
     guard let moment = violation.moment else { return nil }
     var support = support
     if violation.property != .linearizability { support.checkHistory = nil }
@@ -27,11 +29,12 @@ extension Scenario {
       let original = watch(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
       var fresh = makeCluster(run, nil)
       fresh.simulation.adoptSetup(of: original.simulation)
-      // The effort is bounded, but that bound may take longer than a normal run.
-      let schedule = Watchdog.shared.watch(test, times: 10) {
-        Shrinker.shrink(
-          original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.property,
-          from: ScheduleRunner(fresh, requests: support.requests), finalCheck: support.checkHistory)
+      let schedule = Shrinker.shrink(
+        original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.property,
+        from: ScheduleRunner(fresh, requests: support.requests), finalCheck: support.checkHistory
+      ) { [test] replay in
+        Watchdog.shared.watch(test, replay)
+        return isUsable()
       }
       guard var short = schedule.map({ following($0, setup: original.simulation, support) }),
         case (let cluster, let found?) = short.watch(run, trace: nil, isRepetition: true),

@@ -13,6 +13,7 @@ package final class Watchdog: Sendable {
   /// It is `Sendable` because `thread`, which is a pointer on macOS, is only passed to `pthread_kill`.
   private struct Watch: @unchecked Sendable {
     let test: String
+    let seconds: Int
     let end: ContinuousClock.Instant
     /// The thread that runs the test.
     let thread = pthread_self()
@@ -32,8 +33,9 @@ package final class Watchdog: Sendable {
   package func watch<Result>(_ test: String, times: Int = 1, _ body: () throws -> Result) rethrows -> Result {
     let ticket = number.add(1, ordering: .relaxed).newValue
     // Remote code has its own, shorter limit and can be stopped without terminating this process.
-    let end = ContinuousClock.now + .seconds(SuiteOptions.current.timeLimit * times * (TestedCode.isRemote ? 3 : 1))
-    watches.withLock { $0[ticket] = Watch(test: test, end: end) }
+    let seconds = SuiteOptions.current.timeLimit * times
+    let end = ContinuousClock.now + .seconds(seconds * (TestedCode.isRemote ? 3 : 1))
+    watches.withLock { $0[ticket] = Watch(test: test, seconds: seconds, end: end) }
     defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }
     return try body()
   }
@@ -48,7 +50,7 @@ package final class Watchdog: Sendable {
   private func look() {
     let now = ContinuousClock.now
     if let late = watches.withLock({ $0.values.first { $0.end < now } }) {
-      stop(late, .endless, "did not finish within \(SuiteOptions.current.timeLimit) s")
+      stop(late, .endless, "did not finish within \(late.seconds) s")
     }
     if peakMemoryMiB() > SuiteOptions.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {
       stop(watch, .memory, "used more than \(SuiteOptions.current.memoryLimit) MiB of memory")

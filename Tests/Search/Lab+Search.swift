@@ -11,56 +11,60 @@ import Testing
 import Vocabulary
 
 extension Lab {
+  typealias Setup = (inout CheckedCluster<Server>) throws -> Void
+
   /// Explores all schedules within the bounds, and fails the test if one violates a rule.
   ///
   /// - Parameter scenario: brings the cluster into the initial state, with all servers running.
   func search(
     _ bounds: SearchBounds, servers: Int = 3, voters: ServerSet? = nil, settings: Settings = .oneEntryPerMessage,
     at location: SourceLocation = #_sourceLocation,
-    from scenario: @escaping (inout CheckedCluster<Server>) throws -> Void = { _ in }
+    from scenario: Setup? = nil
   ) {
     let (test, options) = (Test.current?.shortName ?? "?", SuiteOptions.current)
     var bounds = bounds
     bounds.maxStates = options.maxStates ?? (options.ledger == nil ? 50_000 : bounds.maxStates)
     bounds.faults = options.maxFaults ?? bounds.faults
     var blank = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
+    if lesson >= 5 { blank.audit = Audit(lesson: lesson, servers: servers, settings: settings) }
     if !bounds.checksReactions { blank.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
     let prepared = Result { try Printout.discard { try Watchdog.shared.watch(test) { try start(blank, scenario) } } }
     guard case .success(let start) = prepared else {
       // Run the scenario as a normal test, which reports why it fails.
-      return examine(servers: servers, voters: voters, settings: settings, at: location, scenario)
+      return examine(servers: servers, voters: voters, settings: settings, at: location) { cluster in
+        try scenario?(&cluster)
+        throw Violation(.determinism, "The search's initial scenario failed, but it passed when it was repeated.")
+      }
     }
     let tracer = { [self, blank] in
-      var runner = ScheduleRunner(
-        blank.tracing(streamedTrace(of: Run(servers: servers, seed: 1))), requests: schedules.requests)
+      let trace = streamedTrace(of: Run(servers: servers, seed: 1))
+      var runner = ScheduleRunner(blank.tracing(trace), requests: schedules.requests)
       for command in start.executed { try? runner.execute(command) }
       return runner
     }
     var search = ScheduleSearch(
       within: bounds, from: start, requests: schedules.requests, tracer: options.isPostMortem == true ? tracer : nil)
-    while Printout.discard({ Watchdog.shared.watch(test, times: 2) { search.advance() } }) {
-      EventStream.write(.status(search.coverage.progress), of: test)
+    var result: SearchResult {
+      SearchResult(coverage: search.coverage, bounds: bounds, servers: servers, hasScenario: scenario != nil)
+    }
+    while Printout.discard({ Watchdog.shared.watch(test, times: 4) { search.advance() } }) {
+      EventStream.write(.status(result.progress), of: test)
     }
 
-    if let (violation, schedule) = search.finding {
-      EventStream.write(.status(search.coverage.finding(within: bounds, servers: servers)), of: test)
-      return report(violation, in: schedule, from: blank, at: location)
-    }
-    EventStream.write(.status(search.coverage.description(of: bounds, servers: servers)), of: test)
-    inspect(at: location) {
-      try search.coverage.requireProgress(commits: schedules.requests.handler(for: .proposal([])) != nil)
-    }
+    EventStream.write(.status(search.finding == nil ? result.covered : result.finding), of: test)
+    if let (violation, schedule) = search.finding { return report(violation, in: schedule, from: blank, at: location) }
+    inspect(at: location) { try result.requireConclusive(commits: lesson > 1) }
   }
 
   /// Runs the scenario, and returns a runner that has executed its schedule.
   private func start(
-    _ blank: CheckedCluster<Server>, _ scenario: (inout CheckedCluster<Server>) throws -> Void
+    _ blank: CheckedCluster<Server>, _ scenario: Setup?
   ) throws -> ScheduleRunner<Server> {
     var cluster = blank.tracing(Trace(schedulingServers: blank.servers.count))
     try cluster.startAll()
-    try scenario(&cluster)
+    try scenario?(&cluster)
     var runner = ScheduleRunner(blank, requests: schedules.requests)
     for command in cluster.trace?.schedule ?? [] { try runner.execute(command) }
     return runner

@@ -35,6 +35,13 @@ struct Search7 {
       from: elect)
   }
 
+  @Test("Servers crash during a leadership transfer", .exercise("Thesis §3.10"))
+  func crashes() {
+    let bounds = SearchBounds(
+      .crash, faults: 2, term: 3, elections: 1, timeouts: 1, requests: [.transfer(to: 2)], maxStates: 1_000_000)
+    lab.search(bounds, from: elect)
+  }
+
   @Test("A transfer races with a change of the learners", .exercise("Thesis §3.10, §4.2.1"))
   func races() {
     lab.search(

@@ -86,13 +86,14 @@ extension CheckedCluster where Server: Service {
     }
   }
 
-  /// Returns when the offending call ended. Refused calls are skipped, because the history excludes them.
+  /// Returns when the offending call ended. The history's logical clock ticks when a call begins or returns a result.
   private func end<Model: SequentialModel>(of found: Counterexample<Model>) -> Instant? {
-    let client = found.operations[found.responding].client
-    let number = found.operations[...found.responding].count { $0.client == client }
-    let calls = calls.lazy.filter { call in
-      if case .refused = call.outcome { false } else { call.client.number == client }
+    let ticks = simulation.clients.moments.filter { moment in
+      guard case .ended(let place) = moment else { return true }
+      guard case .done = calls[place].outcome else { return false }
+      return true
     }
-    return calls.dropFirst(number - 1).first?.end
+    guard case .ended(let place)? = ticks.dropFirst(found.moment).first else { return nil }
+    return calls[place].end
   }
 }

@@ -10,7 +10,8 @@ struct Explorer {
   private var states: StateSet
   private var queues = Queues()
   private var histories = Histories()
-  /// The schedules that the checkers have yet to see: one for each new kind of reaction, and all that contradict their history.
+  /// The schedules that the checkers have yet to see: one for each new kind of reaction, and all that contradict their
+  /// history.
   private var unchecked: [Edge] = []
 
   /// The number of faults that the states from `firstOfLevel` on need.
@@ -21,6 +22,7 @@ struct Explorer {
   /// The next state to continue without a fault.
   private var next = 0
   private var completedFaults: Int?
+  private var hasContradiction = false
 
   init(_ bounds: SearchBounds, servers: [NodeSummary], transitions: Transitions) {
     (self.bounds, self.transitions, serverCount) = (bounds, transitions, servers.count)
@@ -40,18 +42,25 @@ struct Explorer {
   var coverage: SearchCoverage {
     let facts = transitions.facts.values
     return SearchCoverage(
-      states: states.count, reactions: transitions.outcomes.count, faults: completedFaults,
-      isCutOff: isFull && completedFaults != bounds.faults, hasLeader: facts.contains { $0.isLeader },
-      hasCommit: facts.contains { $0.commitIndex > initialCommitIndex })
+      states: states.count, faults: completedFaults, cutOff: completedFaults == bounds.faults ? nil : reachedLimit,
+      hasLeader: facts.contains { $0.isLeader }, hasCommit: facts.contains { $0.commitIndex > initialCommitIndex },
+      hasContradiction: hasContradiction)
   }
 
-  private var isFull: Bool { states.count >= bounds.maxStates || transitions.outcomes.count >= bounds.maxReactions }
+  private var reachedLimit: SearchCoverage.Limit? {
+    if queues.maxLength > SearchBounds.maxMessages { return .messages }
+    if states.count >= bounds.maxStates { return .states }
+    // These tables are usually much smaller than the set of states, but unusual servers can make them dominate.
+    return transitions.outcomes.count >= bounds.maxReactions || queues.count >= bounds.maxQueues ? .memory : nil
+  }
 
   /// Explores a fraction of a second's worth of states, all with the same number of faults. Returns false when the
   /// search is complete or has reached a limit.
   mutating func advance() -> Bool {
     let pause = (states: states.count + 200_000, reactions: transitions.outcomes.count + 10_000)
-    while states.count < pause.states, transitions.outcomes.count < pause.reactions, unchecked.count < 2_000, !isFull {
+    while states.count < pause.states, transitions.outcomes.count < pause.reactions, unchecked.count < 2_000,
+      reachedLimit == nil
+    {
       if let state = unfaulted.popFirst() {
         injectFaults(into: state)
       } else if next < states.count {
@@ -63,7 +72,7 @@ struct Explorer {
         return faults <= bounds.faults
       }
     }
-    return !isFull
+    return reachedLimit == nil
   }
 
   /// Returns the inputs of the schedules that need checking.
@@ -154,6 +163,7 @@ struct Explorer {
     for place in outcome.sent { state.queue = queues.appending(transitions.sent[place], to: state.queue) }
     let facts = transitions.nodes[Int(outcome.node)].facts
     guard let history = histories.adding(facts, from: transitions.facts, to: state.history) else {
+      hasContradiction = true
       return unchecked.append(edge)
     }
     state.history = history

@@ -49,16 +49,26 @@ package struct ScheduleSearch<Server: RaftServer> {
 
 /// What a search has explored.
 package struct SearchCoverage: Equatable, Sendable {
+  /// What can stop a search early.
+  package enum Limit: Sendable {
+    case states
+    /// The tables of server states or of messages in flight grew too large.
+    case memory
+    /// More than `SearchBounds.maxMessages` were in flight.
+    case messages
+  }
+
   /// The number of distinct states of the cluster.
   package var states = 0
-  /// The number of distinct events that the servers' code handled.
-  package var reactions = 0
   /// All schedules with at most this many faults were explored. Nil if not even those without faults were.
   package var faults: Int?
-  /// Whether a limit stopped the search before it reached the maximum number of faults.
-  package var isCutOff = false
+  /// The limit that stopped the search before it reached the maximum number of faults, if any.
+  package var cutOff: Limit?
   /// Whether any server was the leader.
   package var hasLeader = false
   /// Whether any server committed an entry that was not committed in the initial state.
   package var hasCommit = false
+  /// Whether a schedule contradicted its history. If the checkers did not confirm that, the servers are not
+  /// deterministic.
+  package var hasContradiction = false
 }

@@ -46,8 +46,13 @@ package struct SearchBounds: Sendable {
     (self.timeouts, self.requests, self.maxStates) = (timeouts, requests, maxStates)
   }
 
+  /// The search stops if more messages than this are in flight, because servers that multiply messages never finish.
+  package static let maxMessages = 200
+
   /// The search also stops after this many reactions, because each needs much more time and memory than a state.
-  package var maxReactions: Int { max(maxStates / 10, 10_000) }
+  var maxReactions: Int { max(maxStates / 20, 10_000) }
+  /// The limit on distinct sequences of messages in flight.
+  var maxQueues: Int { max(maxStates, 100_000) }
 }
 
 /// The timeouts and requests that a schedule has used.

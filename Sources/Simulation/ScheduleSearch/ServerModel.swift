@@ -28,9 +28,8 @@ final class ServerModel<Server: RaftServer> {
     bench.install(nodes[node])
     bench.world.manual = ManualControl(crash: input.crash)
     let handler = requests.handler(for: input.event)
-    guard let step = handler.map({ $0(&bench, input.event, id)?.0 }) ?? bench.perform(input.event, at: id) else {
-      return nil
-    }
+    let result = handler.map { $0(&bench, input.event, id) } ?? bench.perform(input.event, at: id).map { ($0, nil) }
+    guard let (step, reply) = result else { return nil }
     var (steps, parcels) = ([step], [Parcel]())
     var snapshots = takeOutput(into: &parcels)
     if !bench.world.isUp(id) {
@@ -48,6 +47,7 @@ final class ServerModel<Server: RaftServer> {
       return Input(server: envelope.receiver, event: .message(envelope.message, from: id))
     }
     var signature = Hasher()
+    signature.combine(reply)
     for step in steps { step.addSignature(to: &signature) }
     // Without a disk, a crash between two effects is the same as a crash after the event and lost messages.
     let effects = Server.writesToDisk ? step.effects.count : 0

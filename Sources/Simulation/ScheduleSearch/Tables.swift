@@ -65,20 +65,26 @@ func mix(_ hash: UInt64, _ first: Number, _ second: Number) -> UInt64 {
 struct Queues {
   /// A queue is a shorter queue followed by one message.
   private struct Cell {
-    let prefix: Number, last: Number, first: Number
+    let prefix: Number, last: Number, first: Number, length: UInt32
     /// The queue without its first message, or `max` if that has not been needed yet.
     var rest = Number.max
   }
 
-  private var cells = [Cell(prefix: 0, last: 0, first: 0)]
+  private var cells = [Cell(prefix: 0, last: 0, first: 0, length: 0)]
   private var numbers = PairTable()
+  /// The length of the longest queue.
+  private(set) var maxLength = 0
+
+  var count: Int { cells.count }
 
   func first(of queue: Number) -> Number { cells[Int(queue)].first }
 
   mutating func appending(_ message: Number, to queue: Number) -> Number {
     if let known = numbers.value(for: queue, message) { return known }
     numbers.insert(Number(cells.count), for: queue, message)
-    cells.append(Cell(prefix: queue, last: message, first: queue == 0 ? message : first(of: queue)))
+    let length = cells[Int(queue)].length + 1
+    cells.append(Cell(prefix: queue, last: message, first: queue == 0 ? message : first(of: queue), length: length))
+    maxLength = max(maxLength, Int(length))
     return Number(cells.count - 1)
   }
 

@@ -10,14 +10,17 @@ import Vocabulary
 package struct Shrinker<Server: RaftServer> {
   /// A check of the whole run, such as linearizability.
   package typealias FinalCheck = @Sendable (CheckedCluster<Server>) throws -> Void
+  /// Runs one replay, for example under a time limit, and returns whether its result may be used.
+  package typealias Supervisor = (_ replay: () -> Void) -> Bool
 
   private let start: ScheduleRunner<Server>
   private let property: Property
   private let finalCheck: FinalCheck?
+  private let supervise: Supervisor
   /// The shortest schedule so far that violates the rule.
   private var best: Schedule
   private var replaysLeft = 4_000
-  private var commandsLeft = 200_000
+  private var commandsLeft = 120_000
 
   /// Returns a minimal schedule that violates `property`, or nil if replaying `schedule` does not violate it.
   ///
@@ -26,9 +29,10 @@ package struct Shrinker<Server: RaftServer> {
   ///   - finalCheck: the check that detects the violation, unless the cluster detects it during a step.
   package static func shrink(
     _ schedule: Schedule, violating property: Property, from start: ScheduleRunner<Server>,
-    finalCheck: FinalCheck? = nil
+    finalCheck: FinalCheck?, supervise: @escaping Supervisor
   ) -> Schedule? {
-    var shrinker = Shrinker(start: start, property: property, finalCheck: finalCheck, best: schedule)
+    var shrinker = Shrinker(
+      start: start, property: property, finalCheck: finalCheck, supervise: supervise, best: schedule)
     guard shrinker.attempt(schedule[...], after: start) else { return nil }
     shrinker.minimize()
     return shrinker.best
@@ -82,17 +86,19 @@ package struct Shrinker<Server: RaftServer> {
   /// Executes more commands on a copy of `runner`. If that violates the rule, the executed commands become `best`.
   private mutating func attempt(_ commands: ArraySlice<ScheduledCommand>, after runner: ScheduleRunner<Server>) -> Bool
   {
-    var copy = runner
-    replaysLeft -= 1
-    defer { commandsLeft -= copy.executed.count - runner.executed.count }
-    do {
-      for command in commands { try copy.execute(command) }
-      try finalCheck?(copy.cluster)
-      return false
-    } catch {
-      guard (error as? Violation)?.property == property else { return false }
-      best = copy.executed
-      return true
+    var (copy, isViolated) = (runner, false)
+    let isUsable = supervise { [finalCheck, property] in
+      do {
+        for command in commands { try copy.execute(command) }
+        try finalCheck?(copy.cluster)
+      } catch {
+        isViolated = (error as? Violation)?.property == property
+      }
     }
+    replaysLeft -= 1
+    commandsLeft -= copy.executed.count - runner.executed.count
+    guard isViolated, isUsable else { return false }
+    best = copy.executed
+    return true
   }
 }

@@ -12,7 +12,9 @@ extension Trace {
   ///   - end: the time at which the chart ends, or nil for the end of the run.
   ///   - columns: the maximum width. Longer lines are wrapped.
   public func chart(last count: Int, after known: Int = 0, until end: Instant? = nil, columns: Int = 100) -> String {
-    let seen = records.dropFirst(known).filter { $0.happening.isSeenFromOutside && $0.time <= end ?? $0.time }
+    let seen = records.dropFirst(known).filter {
+      $0.happening.isSeenFromOutside && $0.happening.printedLine == nil && $0.time <= end ?? $0.time
+    }
     let marked = Self.markingIdle(seen)
     let shown = chart.clients == 0 ? Self.folded(marked) : marked.filter { !$0.isIdle }.map { $0.record }
     let chart = chart.fitting(columns: columns)

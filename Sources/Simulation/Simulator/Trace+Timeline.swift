@@ -53,7 +53,7 @@ extension Trace.Happening {
   }
 
   /// The line of output, if the record is a note that contains one.
-  fileprivate var printedLine: String? {
+  var printedLine: String? {
     guard case .noted(let words) = self, words.hasPrefix(Trace.printPrefix) else { return nil }
     return String(words.dropFirst(Trace.printPrefix.count))
   }

@@ -19,7 +19,7 @@ package struct Failure: Codable, Equatable, Sendable {
   package var recording: String?
   /// The number of events before the failure.
   package var events: Int
-  /// It is passed in the event stream, but is not part of this type's encoding.
+  /// The parts of the report. They are passed in the event stream, but are not part of this type's encoding.
   package var diagnosis: Diagnosis?
 
   private enum CodingKeys: CodingKey {

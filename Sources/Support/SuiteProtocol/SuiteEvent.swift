@@ -81,6 +81,7 @@ extension SuiteEvent: Codable {
     case .printed(let text): try write(.printed, [.report: text])
     case .failed(var failure):
       let run = failure.run.take() ?? .direct
+      // The key must sort after `event`; see `Kind.starts`.
       try write(.failed, failure.diagnosis.map { [.summary: $0] } ?? [:], run, failure)
     case .executed(let counters): try write(.executed, [.counters: counters])
     case .spinning(let counters): try write(.spinning, [.counters: counters])

@@ -39,7 +39,7 @@ struct SearchTests {
     let searches = try (0...1).map {
       try search(ReplicatingServer.self, SearchBounds(fault, faults: $0, term: 2, maxStates: 100_000))
     }
-    #expect(searches.allSatisfy { $0.finding == nil && $0.coverage.hasCommit && !$0.coverage.isCutOff })
+    #expect(searches.allSatisfy { $0.finding == nil && $0.coverage.hasCommit && $0.coverage.cutOff == nil })
     #expect(searches.map(\.coverage.faults) == [0, 1])
     #expect(searches[1].coverage.states > searches[0].coverage.states)
   }
@@ -55,9 +55,33 @@ struct SearchTests {
   @Test("a search that reaches its limit reports only the faults that it has completed")
   func isCutOff() throws {
     let coverage = try search(ReplicatingServer.self, SearchBounds(.loss, faults: 9, term: 1, maxStates: 40)).coverage
-    #expect(coverage.isCutOff && coverage.faults == 0 && coverage.states < 50)
+    #expect(coverage.cutOff == .states && coverage.faults == 0 && coverage.states < 50)
     let idle = try search(ReplicatingServer.self, SearchBounds(.loss, faults: 1, term: 0, maxStates: 40)).coverage
     #expect(!idle.hasLeader && !idle.hasCommit)
+  }
+
+  @Test("servers that multiply messages stop the search before they exhaust the memory")
+  func stopsFloods() throws {
+    struct Doubling: Behaviour {
+      static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
+        [.arm(.election, ElectionSettings().timeout)]
+      }
+      static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] { [.send(.beat(), to: 2)] }
+      static func receives(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status)
+        -> [Effect]
+      {
+        [.send(message, to: 1), .send(message, to: 2)]
+      }
+    }
+    var start = ScheduleRunner(CheckedCluster<Puppet<Doubling>>(of: 2, seed: 1), requests: RequestHandlers())
+    for id in start.cluster.servers {
+      try start.execute(ScheduledCommand(id: id.number, time: .start, .handle(.boot, id)))
+    }
+    var bounds = SearchBounds(.loss, faults: 0, term: 1, maxStates: 1_000_000)
+    bounds.checksReactions = false
+    var search = ScheduleSearch(within: bounds, from: start, requests: RequestHandlers())
+    while search.advance() {}
+    #expect(search.coverage.cutOff == .messages && search.coverage.faults == nil)
   }
 
   @Test("the history notices a second leader, a leader without a committed entry, and a conflicting commit")

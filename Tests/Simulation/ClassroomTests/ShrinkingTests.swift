@@ -25,7 +25,8 @@ struct ShrinkingTests {
   }
 
   private static let readsAndWrites: CallPlan = { client, count, random in
-    (random.chance(0.6) ? StoreCommand.get("k") : .put("k", Array("\(client).\(count)".utf8))).bytes
+    let key = "k\(random.below(3))"
+    return (random.chance(0.6) ? StoreCommand.get(key) : .put(key, Array("\(client).\(count)".utf8))).bytes
   }
 
   /// A leader commits many entries, and then a follower restarts.
@@ -131,6 +132,19 @@ struct ShrinkingTests {
     #expect(again.scenario.replay(run, again.violation, recordedIn: nil).1.timeline == events)
   }
 
+  @Test("a shorter run that the caller rejects is not used")
+  func rejects() throws {
+    let run = Run(servers: 3, seed: 1)
+    let violation = try #require(forgetting.record(of: run).violation)
+    var replays = 0
+    let result = forgetting.shrunk(run, violation, ScheduleSupport(requests: .replicating)) {
+      replays += 1
+      return replays == 1
+    }
+    let lengths = try #require(result?.0.shrinking)
+    #expect(lengths.to == lengths.from)
+  }
+
   @Test("the user can take over a shrunk run, and the cluster then continues normally")
   func continues() throws {
     let run = Run(servers: 3, seed: 1)
@@ -141,7 +155,7 @@ struct ShrinkingTests {
     try cluster.awaitLeader()
   }
 
-  @Test("a history that is not linearizable shrinks to a write and a stale read")
+  @Test("a history that is not linearizable shrinks to a few calls, whichever key is affected")
   func shrinksHistories() throws {
     let stale = Scenario<StoreServer>(
       test: "Tests/stale", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
@@ -155,7 +169,7 @@ struct ShrinkingTests {
     let (short, violation) = try shrunk(
       stale, run, ScheduleSupport(requests: .transferring, checkHistory: Self.checkHistory))
     #expect(violation.property == .linearizability)
-    #expect(short.record(of: run).cluster.calls.count == 2)
+    #expect(short.record(of: run).cluster.calls.count <= 3)
   }
 
   @Test("a failure that no single event causes, such as a missed deadline, is not shrunk")

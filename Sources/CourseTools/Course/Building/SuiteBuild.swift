@@ -176,7 +176,9 @@ extension SuiteBuild {
   package var testProgram: URL? {
     guard folder.hasStandaloneTests else { return nil }
     let binary = folder.testBinary(of: testTarget)
-    return isShared ? scratch.appending(path: "\(folder.configuration)/\(binary.lastPathComponent)") : binary
+    // A debugger may be configured to run the lesson's tests from here, so a search must not replace them.
+    let place = "\(isSearch ? "search/" : "")\(folder.configuration)"
+    return isShared ? scratch.appending(path: "\(place)/\(binary.lastPathComponent)") : binary
   }
 
   /// A process that runs tests on the terminal. It bypasses `swift test`, which would give them pipes.

@@ -1,11 +1,11 @@
-import Console
+import Foundation
 
 /// Ranks functions by how well their coverage explains which tests fail (spectrum-based fault localization).
 ///
-/// The weights and thresholds were chosen on known bugs. Notes/reference/benchmarks.md has the accuracy on others.
+/// A function's score is the logarithm of its relative likelihood. The weights come from a logistic regression on known
+/// bugs, and Notes/reference/benchmarks.md has the accuracy on other bugs.
 package struct FaultLocator {
   private let map: CounterMap
-  private let failing: [TestResult]
   /// The counters that each failing test incremented in its failing runs, and those of each passing test.
   private let failingRuns: [Spectrum]
   private let passingRuns: [Spectrum]
@@ -21,10 +21,8 @@ package struct FaultLocator {
   }
 
   private static let maxSuspects = 3
-  /// A function is named only if its score is this close to the best one.
-  private static let margin = 0.6
-  /// The evidence is too weak if a function that would not be named comes this close to the best one.
-  private static let tie = 0.1
+  /// The named functions must together be at least this likely, and each a tenth as likely as the first.
+  private static let confidence = 0.6
 
   /// - Parameter focus: the test whose failure is reported. The suspects are meant to explain that one.
   package init(_ results: [TestResult], focus: TestResult, map: CounterMap) {
@@ -33,7 +31,7 @@ package struct FaultLocator {
     }
     // Randomized tests execute almost everything, so they count only if nothing else fails.
     let all = results.filter(\.isJudged)
-    failing = all.contains { $0.kind != .random } ? all.filter { $0.kind != .random } : all
+    let failing = all.contains { $0.kind != .random } ? all.filter { $0.kind != .random } : all
     failingRuns = failing.map { spectrum($0.diagnoses.flatMap(\.executed), of: $0) }
     passingRuns = results.filter { $0.passed && $0.kind != .random }.map { spectrum($0.executed, of: $0) }
     lastEvents = failing.flatMap(\.diagnoses).filter { !$0.events.isEmpty }.map { map.functions(of: $0.executedLast) }
@@ -45,23 +43,23 @@ package struct FaultLocator {
   /// Returns up to three functions, the most suspicious first, or none if the evidence does not single any out.
   package func suspects(among isCandidate: (SourceFunction) -> Bool) -> [SourceFunction] {
     let branches = branchScores
-    let ranked = reached.filter(isCandidate).map { (function: $0, score: score(of: $0) + branches[$0, default: 0]) }
+    let ranked = reached.filter(isCandidate).map { (function: $0, score: score(of: $0) + 4 * branches[$0, default: 0]) }
       .sorted { ($1.score, $0.function.path, $0.function.line) < ($0.score, $1.function.path, $1.function.line) }
     guard let best = ranked.first?.score else { return [] }
-    if let rival = ranked.dropFirst(Self.maxSuspects).first, best - rival.score < Self.tie { return [] }
-    return ranked.prefix(Self.maxSuspects).filter { best - $0.score <= Self.margin }.map(\.function)
+    let odds = ranked.map { exp($0.score - best) }
+    guard odds.prefix(Self.maxSuspects).reduce(0, +) >= Self.confidence * odds.reduce(0, +) else { return [] }
+    return zip(ranked, odds).prefix(Self.maxSuspects).filter { $1 >= 0.1 }.map(\.0.function)
   }
 
   private func score(of function: SourceFunction) -> Double {
     let failed = failingRuns.filter { $0.functions.contains(function) }
     let passed = passingRuns.filter { $0.functions.contains(function) }
-    var score = ochiai(failed: failed.count, passed: passed.count)
+    var score = 4 * ochiai(failed: failed.count, passed: passed.count)
     // One bug must be executed by every test that it fails.
-    if failed.count == failingRuns.count { score += 2 }
-    score += 0.5 * Double(lastEvents.count { $0.contains(function) }) / Double(max(1, lastEvents.count))
-    if isNamed(function) { score += 0.3 }
+    if failed.count == failingRuns.count { score += 4.5 }
+    score += 1.5 * Double(lastEvents.count { $0.contains(function) }) / Double(max(1, lastEvents.count))
     // Component tests check a function closely. If it has some and they all pass, the bug is probably elsewhere.
-    if passed.contains(where: \.isDirect), !failed.contains(where: \.isDirect) { score -= 0.3 }
+    if passed.contains(where: \.isDirect), !failed.contains(where: \.isDirect) { score -= 1.5 }
     return score
   }
 
@@ -81,13 +79,6 @@ package struct FaultLocator {
   /// The Ochiai coefficient. It is 1 for code that all failing tests execute and no passing test does.
   private func ochiai(failed: Int, passed: Int) -> Double {
     failed == 0 ? 0 : Double(failed) / Double(failingRuns.count * (failed + passed)).squareRoot()
-  }
-
-  /// Whether a failing test names the function as code, as in "`remove` returned nil".
-  private func isNamed(_ function: SourceFunction) -> Bool {
-    failing.flatMap { [$0.title] + $0.failures.map(\.headline) }.contains { text in
-      text.containsBytes("`\(function.name)`") || text.containsBytes("\(function.name)(")
-    }
   }
 }
 

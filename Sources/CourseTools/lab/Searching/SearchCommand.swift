@@ -39,7 +39,9 @@ struct SearchCommand: Command {
     }
     guard let report else { return false }
     if isPlayed, let finding = report.finding, finding.death == nil, finding.shownFailure?.run != nil {
-      try runner.play(choice(of: finding.test), isFailing: true, verdict: "")
+      var choice = self.choice(of: finding.test)
+      choice.options.shrinks = finding.shownFailure?.diagnosis?.shrinking != nil
+      try runner.play(choice, isFailing: true, verdict: "")
     } else {
       try context.show(format, text: report.text, document: report.document)
     }
@@ -51,7 +53,13 @@ struct SearchCommand: Command {
     defer { context.terminal.endProgress() }
     var report = SearchReport(command: self, own: runner.build.own, terminal: context.terminal)
     for preset in presets where report.finding == nil {
-      let process = try runner.runProcess(choice(of: "\(suite)/\(preset)"))
+      var choice = self.choice(of: "\(suite)/\(preset)")
+      var process = try runner.runProcess(choice)
+      if process.died {
+        // The code may have trapped only while a finding was being shrunk.
+        choice.options.shrinks = false
+        process = try runner.runProcess(choice)
+      }
       guard let result = process.results.first else {
         throw CommandError.environment(
           "the search exited before it started. Its last output was:\n\(process.lastWords)")
@@ -75,14 +83,14 @@ struct SearchCommand: Command {
     return choice
   }
 
-  /// The names of the selected presets, which are the test functions in the lesson's file.
+  /// The names of the selected presets.
   private func presets(in checkout: Checkout) throws -> [String] {
     guard checkout.exists(lesson.searchPresets) else {
       let supported = Lesson.all.filter { checkout.exists($0.searchPresets) }.map(\.number)
       throw CommandError.usage(
         "lesson \(lesson.number) has no search presets; the lessons that do are \(listed(supported))")
     }
-    let all = try checkout.text(of: lesson.searchPresets).matches(of: /\n  func (\w+)\(\)/).map { String($0.1) }
+    let all = try checkout.presets(of: lesson)
     guard let only else { return all }
     guard all.contains(only) else {
       throw CommandError.usage("lesson \(lesson.number) has no preset named \(only); its presets are \(listed(all))")
@@ -94,6 +102,13 @@ struct SearchCommand: Command {
   func commandLine(for preset: String) -> String {
     let limits = [maxFaults.map { " --faults \($0)" }, maxStates.map { " --states \($0)" }].compactMap(\.self)
     return "swift run lab search \(lesson.number) --only \(preset)\(limits.joined())\(source.option)"
+  }
+}
+
+extension Checkout {
+  /// The names of a lesson's search presets, which are the tests in its file.
+  func presets(of lesson: Lesson) throws -> [String] {
+    try text(of: lesson.searchPresets).matches(of: /(?s)@Test\(.*?\bfunc (\w+)\(\)/).map { String($0.1) }
   }
 }
 

@@ -18,6 +18,12 @@ struct SearchReport {
 
   var finding: TestResult? { results.first { !$0.passed } }
 
+  private static let caveat = """
+    No violation was found in the covered schedules. Apart from their faults, messages arrive in order, and timers \
+    expire only when none are in flight. A bug that needs a longer schedule, more servers or several kinds of fault \
+    can still exist; see Notes/guides/search.md.
+    """
+
   var text: String {
     let (lesson, columns) = (command.lesson, terminal.reportColumns)
     let heading =
@@ -27,13 +33,7 @@ struct SearchReport {
       return Sheet.Element.text(
         "\(terminal.paint("ok", .green))    \(title)\n\(result.status.wrapped(to: columns, after: "      "))")
     }
-    let conclusion =
-      finding.map(elements(of:))
-      ?? [
-        .text(
-          "No violation was found within these bounds. A bug that needs a longer schedule, more servers or several kinds of fault can still exist."
-            .wrapped(to: columns))
-      ]
+    let conclusion = finding.map(elements(of:)) ?? [.text(Self.caveat.wrapped(to: columns))]
     let elements = [.text(heading.wrapped(to: columns)), .blank] + presets + [.blank] + conclusion
     return Sheet(elements: elements, terminal: terminal).text(fitting: .max)
   }
@@ -42,7 +42,10 @@ struct SearchReport {
     let summary = FailureSummary(result: finding, postMortem: postMortem, terminal: terminal)
     let rest = skipped.isEmpty ? "" : " Not searched: \(skipped.joined(separator: ", "))."
     let status = finding.death == nil ? finding.status : ""
+    let hole = finding.verdict == .open ? finding.holes.min(by: OpenHole.precedes) : nil
+    let next = hole.map { "The search reached an open hole, so this result says nothing yet. Fill hole \($0) first." }
     return summary.elements + [
+      .blank, .text(next?.wrapped(to: terminal.reportColumns) ?? ""),
       .blank, .text((status + rest).wrapped(to: terminal.reportColumns)), .blank,
       .step("Replay", hasPage ? command.commandLine(for: finding.shortName) + " --play" : nil),
       .step("Browser", hasPage ? RunPage.path : nil),

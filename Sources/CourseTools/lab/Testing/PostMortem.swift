@@ -133,7 +133,7 @@ extension SuiteRunner {
   /// Creates an empty trace file, and removes the leftovers of an earlier run.
   func emptyTrace() throws -> URL {
     let trace = build.scratch.appending(path: "trace.txt")
-    try? FileManager.default.removeItem(atPath: trace.path + ".cases")
+    for ending in [".cases", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + ending) }
     guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
       throw CommandError.environment("cannot write \(trace.path)")
     }

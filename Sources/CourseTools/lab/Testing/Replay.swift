@@ -11,12 +11,17 @@ struct Replay: Encodable {
   /// Whether the run failed for a reason other than an open hole.
   let breaksRule: Bool
   /// A header line of server names, followed by one line per event.
-  let trace: [String]
+  private(set) var trace: [String]
   /// What the student's code printed in the run.
   let printed: [String]
   let verdict: String
-  /// Set if the trace shows a shrunk run. The JSON output never does.
+  let canShrink: Bool
+  /// Set if the trace shows a shrunk run.
   let shrinking: Shrinking?
+
+  private enum CodingKeys: CodingKey {
+    case lesson, test, run, passed, breaksRule, trace, printed, verdict
+  }
 
   init(lesson: Lesson, result: TestResult, trace: [String], printed: [String] = []) {
     self.lesson = lesson.number
@@ -28,7 +33,15 @@ struct Replay: Encodable {
     // For a direct call, the failure report already includes the output.
     self.printed = run == nil ? [] : printed
     verdict = Self.verdict(on: result)
-    shrinking = result.shownFailure?.diagnosis?.shrinking
+    let diagnosis = result.death == nil ? result.shownFailure?.diagnosis : nil
+    (canShrink, shrinking) = (diagnosis?.canShrink ?? false, diagnosis?.shrinking)
+  }
+
+  /// The JSON output, in which only `printed` contains the output of the student's code.
+  var document: Replay {
+    var document = self
+    document.trace.removeAll(where: Trace.isOutput)
+    return document
   }
 
   private static func verdict(on result: TestResult) -> String {

@@ -51,7 +51,7 @@ struct ReplayCommand: Command {
     }
     lines += ["", replay.verdict.reflowed(to: context.terminal.reportColumns), played.page?.invitation].compactMap(
       \.self)
-    try context.show(format, text: lines.joined(separator: "\n"), document: replay)
+    try context.show(format, text: lines.joined(separator: "\n"), document: replay.document)
     return played.replay.passed
   }
 
@@ -68,7 +68,12 @@ struct ReplayCommand: Command {
         try context.show(format, text: outcome.text, document: outcome.document)
         return nil
       }
-      return try simulate(run, with: SuiteRunner(build: build, terminal: context.terminal), shrinks: shrinks)
+      let runner = SuiteRunner(build: build, terminal: context.terminal)
+      let original = try simulate(run, with: runner, shrinks: false)
+      guard shrinks, original.replay.canShrink else { return original }
+      // A shorter run may make the code trap, which must not hide the failure that the user asked for.
+      let short = try simulate(original.replay.run, with: runner, shrinks: true)
+      return short.replay.shrinking == nil ? original : short
     }
   }
 
@@ -76,11 +81,9 @@ struct ReplayCommand: Command {
   {
     var trace = try runner.emptyTrace()
     var choice = SuiteRunner.Choice(only: test, run: run, trace: trace)
-    choice.options.shrinks = shrinks && run != nil
+    choice.options.shrinks = shrinks
     let round = try runner.runProcess(choice)
     runner.terminal.endProgress()
-    // A shorter run may have made the code trap, which would hide the failure that the user asked for.
-    if round.died, choice.options.shrinks == true { return try simulate(run, with: runner, shrinks: false) }
     guard var result = round.results.first else {
       throw CommandError.environment(
         "the test process exited before its first test. Its last output was:\n\(round.lastWords)")

@@ -48,12 +48,14 @@ extension Report {
     let replay = run.map {
       "swift run lab replay \(number) \(focus.test) --servers \($0.servers) --seed \($0.seed)\(source)"
     }
-    let rerun = "swift run lab test \(number) --only \(focus.test)\(source)"
+    let rerun = "swift run lab test \(number) --only \(focus.test)\(seedOptions)\(source)"
     return steps + [
       .blank, .step("Hint", (hole ?? (hasHints ? "\(number)" : nil)).map { "swift run lab hint \($0)" }),
       .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
       .step("Browser", replay != nil && invitation != nil && focus.death == nil ? RunPage.path : nil, .extras),
-      .step("Details", "swift run lab test \(number) --verbose\(source)", .extras),
+      .step(
+        "Details", "swift run lab test \(number) --verbose\(only.map { " --only \($0)" } ?? "")\(seedOptions)\(source)",
+        .extras),
     ]
   }
 }

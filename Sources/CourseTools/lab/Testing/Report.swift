@@ -14,6 +14,9 @@ struct Report {
   var places = LikelyPlaces()
   /// Whether `lab hint` covers the code under test.
   var hasHints = false
+  /// The options that selected the tests and the seeds, for the commands that repeat them.
+  var only: String?
+  var seedOptions = ""
   /// The number of tests that were skipped because too many others timed out.
   var missing = 0
   /// The next steps to suggest if every test passed.

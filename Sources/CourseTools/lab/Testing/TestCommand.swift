@@ -22,6 +22,9 @@ struct TestCommand: Command {
   /// Whether only a single seed runs, in which case the result is not recorded as progress.
   var isLook: Bool { seeds == 1 }
 
+  /// The options that select the seeds, each with a leading space.
+  var seedOptions: String { (seeds.map { " --seeds \($0)" } ?? "") + (seedBase.map { " --seed-base \($0)" } ?? "") }
+
   func run(in context: Context) throws -> Bool {
     let outcome = try TestRun(self, in: context).run()
     try context.show(

@@ -77,7 +77,8 @@ struct TestRun {
         grade: grade, shrunk: shrunk, invitation: page?.invitation,
         postMortem: try grade.focus.flatMap { try runner.postMortem(of: $0) },
         places: places,
-        hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided,
+        hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided, only: command.only,
+        seedOptions: command.seedOptions,
         missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
         next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
         terminal: context.terminal))

@@ -13,7 +13,13 @@ struct TraceFilter: Equatable {
   /// Returns the trace's header line and the matching events.
   func lines(of trace: [String]) -> [String] {
     guard self != TraceFilter(), let header = trace.first else { return trace }
-    return [header] + trace.dropFirst().filter(shows)
+    var isShown = false
+    return [header]
+      + trace.dropFirst().filter { line in
+        // Output belongs to the line before it.
+        isShown = shows(line) || isShown && Trace.isOutput(line)
+        return isShown
+      }
   }
 
   private func shows(_ line: String) -> Bool {

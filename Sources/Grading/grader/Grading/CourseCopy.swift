@@ -8,7 +8,7 @@ struct CourseCopy: Sendable {
   private static let surroundings =
     [
       "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground", "ServerTable",
-      "TerminalPlayer", "StoreHistory", "Wire", "SuiteProtocol", "ServerHost", "RemoteServer", "Console",
+      "TerminalPlayer", "Schedules", "StoreHistory", "Wire", "SuiteProtocol", "ServerHost", "RemoteServer", "Console",
     ].map(Layout.folder) + ["Tests/LabSuite"]
 
   /// The grader itself.

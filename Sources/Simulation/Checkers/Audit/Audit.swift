@@ -9,7 +9,7 @@ import Vocabulary
 /// assumptions on purpose.
 package struct Audit: Sendable {
   /// A server's immediate reply to a request, which a `Step` does not contain.
-  package enum Reply {
+  package enum Reply: Hashable {
     case proposal(Proposal)
     case change(ChangeAnswer)
     case transfer(TransferAnswer)

@@ -49,6 +49,6 @@ struct SpellingTests {
       try checkout.tests(of: Lesson.all[0], chosenBy: "Votes/lat")
     }
     #expect(problem.kind == .usage)
-    #expect(problem.message.hasSuffix("`swift run lab test 1` lists the tests; did you mean Votes/late?"))
+    #expect(problem.message.hasSuffix("`swift run lab test 1 --verbose` lists the tests; did you mean Votes/late?"))
   }
 }

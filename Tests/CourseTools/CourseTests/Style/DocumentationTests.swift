@@ -75,7 +75,7 @@ struct DocumentationTests {
     for words in try labCommands(in: path) where words.count > 2 {
       guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
       let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
-      let tests = try checkout.testNames(of: lesson).tests
+      let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.testNames(of: lesson).tests
       for name in selected + (words[0] == "replay" ? [words[2]] : []) where name != "TEST" {
         #expect(tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "lab \(words.joined(separator: " "))")
       }

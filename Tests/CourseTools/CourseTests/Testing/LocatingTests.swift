@@ -80,8 +80,15 @@ struct LocatingTests {
 
   @Test("a tie names nothing, unless the last event of the run breaks it")
   func abstains() {
-    #expect(suspects([result("A/a", passes: false, [1, 4, 5, 7])]) == [])
-    #expect(suspects([result("A/a", passes: false, [1, 4, 5, 7], last: [7])]).first == "other")
+    let text = (1...6).map { "func f\($0)() {}\n" }.joined()
+    let records = (1...6).map { CounterMap.Record(count: $0, filenames: ["/A.swift"], regions: [[$0, 11, $0, 13]]) }
+    func suspects(last: [Int]?) -> [String] {
+      let failure = result("A/a", passes: false, Array(0..<6), last: last)
+      return FaultLocator([failure], focus: failure, map: CounterMap(records) { _ in text }).suspects { _ in true }.map(
+        \.name)
+    }
+    #expect(suspects(last: nil) == [])
+    #expect(suspects(last: [4]).first == "f5")
   }
 
   @Test("with two bugs, the suspects belong to the reported failure")

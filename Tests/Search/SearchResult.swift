@@ -1,0 +1,89 @@
+import Checkers
+import ScheduleSearch
+import Simulator
+
+/// Describes and judges what a search has covered.
+struct SearchResult {
+  let coverage: SearchCoverage
+  let bounds: SearchBounds
+  let servers: Int
+  /// Whether the search started from the state of a scenario, not from an empty cluster.
+  let hasScenario: Bool
+
+  /// The progress line.
+  var progress: String { "\(states), \(faults(current))" }
+
+  /// The description of a search that found a violation.
+  var finding: String { "Found a violation within \(states). \(limits)" }
+
+  /// The description of a search without a finding.
+  var covered: String {
+    let complete = coverage.faults.map { "every schedule with \($0 == 0 ? "" : "at most ")\(faults($0))" }
+    let cut = coverage.cutOff.map {
+      " Cut off by the limit on \($0 == .states ? "states" : $0 == .memory ? "memory" : "messages in flight")"
+        + " among the schedules with \(faults(current))."
+    }
+    return "Covered \(complete ?? "only some schedules") (\(states)).\(cut ?? "") \(limits)"
+  }
+
+  /// Throws if a search without a finding proves nothing.
+  func requireConclusive(commits: Bool) throws {
+    try require(
+      !coverage.hasContradiction, .determinism,
+      "A schedule violated Raft's safety during the search. Expected the same when it was replayed, but it passed.")
+    try require(
+      coverage.cutOff != .messages, .cost,
+      "Expected at most \(SearchBounds.maxMessages) messages in flight, but the servers keep multiplying them.")
+    try require(
+      coverage.faults != nil, .coverage,
+      "Expected the search to cover all schedules without faults, but it reached its limit first.",
+      advice:
+        "Raise the limit with --states. If that does not help, check whether the servers exchange messages forever.")
+    try require(coverage.hasLeader, .coverage, "Expected some schedule to elect a leader, but none did.")
+    try require(coverage.hasCommit || !commits, .coverage, "Expected some schedule to commit an entry, but none did.")
+  }
+
+  /// The number of faults in the schedules that are being explored.
+  private var current: Int { coverage.faults.map { $0 + 1 } ?? 0 }
+
+  private var states: String { "\(grouped(coverage.states)) state\(coverage.states == 1 ? "" : "s")" }
+
+  private var limits: String {
+    let requests = bounds.requests.map { request in
+      switch request {
+      case .proposal: "a proposal"
+      case .snapshot: "a snapshot"
+      case .change(let change): "a request to \(change)"
+      case .transfer(let target): "a transfer\(target.map { " to \($0)" } ?? "")"
+      default: "\(request)"
+      }
+    }
+    let parts = [
+      "\(servers) servers\(hasScenario ? " starting from a scenario" : "")",
+      "\(bounds.elections.map { count($0, "election timeout") } ?? "elections") up to term \(bounds.term)",
+      bounds.timeouts == 0 ? "no other timeouts" : count(bounds.timeouts, "other timeout"),
+    ]
+    let rules =
+      bounds.checksReactions ? "" : " Only Election Safety, Leader Completeness and State Machine Safety were checked."
+    return "Bounds: \((parts + requests).joined(separator: ", ")).\(rules)"
+  }
+
+  private func faults(_ number: Int) -> String {
+    switch bounds.fault {
+    case .loss: count(number, "loss", "losses")
+    case .delay: count(number, "delay")
+    case .duplicate: count(number, "duplicate")
+    case .race: count(number, "race")
+    case .crash: count(number, "crash", "crashes")
+    }
+  }
+
+  private func count(_ number: Int, _ one: String, _ many: String? = nil) -> String {
+    "\(number) \(number == 1 ? one : many ?? one + "s")"
+  }
+
+  /// Formats a number with thousands separators.
+  private func grouped(_ number: Int) -> String {
+    number < 1000 ? "\(number)" : "\(grouped(number / 1000)),\(String(1000 + number % 1000).dropFirst())"
+  }
+}
