@@ -110,7 +110,7 @@ let folders: [String: [Target]] = [
   "Tests": [
     library(
       "LabSuite",
-      "\(simulation) Schedules SuiteProtocol Playground TerminalPlayer ServerTable Holes"
+      "\(simulation) Linearizability Schedules SuiteProtocol Playground TerminalPlayer ServerTable Holes"
         + (Build.isJudge ? " RemoteServer" : ""),
       Build.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard),
     tests(

@@ -35,7 +35,7 @@ step "An endless loop is reported at the function that loops, not at one that it
 solve Replication.swift 's/^    return highest$/    while isCommitted(highest, log, configuration) {}; return highest/'
 expect 1 'The endless loop is in commitIndex' lab test 2 --only Commitment/majority
 
-for presets in Tests/Search/Search[0-9].swift; do
+for presets in Tests/Search/*[0-9].swift; do
   lesson=${presets//[^0-9]/}
   step "Lesson $lesson: the search covers its bounds without accusing the reference solution"
   expect 0 '^No violation' lab search "$lesson" --reference

@@ -13,7 +13,7 @@ for folder in Sources/CourseTools/EmptyServers/*; do
     step "Lesson $lesson: another design earns all points"
     cp "Tests/Grading/OtherDesigns/$name"/*.swift "Labs/$name/Open/"
     expect 0 '100 of 100 points' lab test "$lesson"
-    if [ -f "Tests/Search/Search$lesson.swift" ]; then expect 0 '^No violation' lab search "$lesson"; fi
+    if [ -f Tests/Search/"Search$lesson.swift" ]; then expect 0 '^No violation' lab search "$lesson"; fi
   fi
   lab start "$lesson" --guided >/dev/null
 done

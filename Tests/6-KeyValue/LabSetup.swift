@@ -12,10 +12,10 @@ import Vocabulary
 typealias StoreServer = ServiceServer<Store, ReconfigurableServer>
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<StoreServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable() }
+let lab = Lab<Submitted<StoreServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// The test harness for servers that write their persistent state to disk.
-let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable() }
+let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client
@@ -67,8 +67,9 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   }
 
   /// Checks that the history of all calls so far is linearizable.
-  func expectLinearizable() throws {
-    try expectLinearizable(history(input: KeyValueModel.Input.init, output: KeyValueModel.Output.init), KeyValueModel())
+  func expectLinearizable(within bounds: Bounds = Bounds(steps: 3_000_000)) throws {
+    try expectLinearizable(
+      history(input: KeyValueModel.Input.init, output: KeyValueModel.Output.init), KeyValueModel(), bounds: bounds)
   }
 }
 

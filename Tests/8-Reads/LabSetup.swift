@@ -13,10 +13,12 @@ import Vocabulary
 typealias StoreServer = ReadingServer<Store, AvailableServer>
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<StoreServer>>(lesson: 8).checkingHistory { try $0.expectLinearizable() }
+let lab = Lab<Submitted<StoreServer>>(lesson: 8).checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// The test harness for servers that write their persistent state to disk.
-let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).checkingHistory { try $0.expectLinearizable() }
+let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).checkingHistory {
+  try $0.expectLinearizable(within: $1)
+}
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<StoreServer>>
@@ -56,8 +58,9 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   }
 
   /// Checks that the history of all calls so far is linearizable.
-  func expectLinearizable() throws {
-    try expectLinearizable(history(input: KeyValueModel.Input.init, output: KeyValueModel.Output.init), KeyValueModel())
+  func expectLinearizable(within bounds: Bounds = Bounds(steps: 3_000_000)) throws {
+    try expectLinearizable(
+      history(input: KeyValueModel.Input.init, output: KeyValueModel.Output.init), KeyValueModel(), bounds: bounds)
   }
 }
 

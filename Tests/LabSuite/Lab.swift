@@ -11,6 +11,7 @@
 import Checkers
 import Foundation
 import Holes
+import Linearizability
 import Playground
 import Schedules
 import Simulator
@@ -39,10 +40,11 @@ public struct Lab<Server: RaftServer>: Sendable {
     schedules = ScheduleSupport(requests: requests)
   }
 
-  /// Returns a harness that can also shrink runs that are not linearizable. `check` must detect that.
-  package func checkingHistory(with check: @escaping Shrinker<Server>.FinalCheck) -> Lab {
+  /// Returns a harness that can also shrink runs that are not linearizable. `check` must detect that within the
+  /// given bounds. They are tight, because it runs after every replay.
+  package func checkingHistory(with check: @escaping @Sendable (CheckedCluster<Server>, Bounds) throws -> Void) -> Lab {
     var lab = self
-    lab.schedules.checkHistory = check
+    lab.schedules.checkHistory = { try check($0, Bounds(steps: 20_000)) }
     return lab
   }
 

@@ -54,8 +54,9 @@ package struct Lesson: Hashable, Sendable {
   package var testFolder: String { "Tests/\(number)-\(name)" }
   /// The test target that grades it.
   var testTarget: String { "\(name)Lab" }
+  package var searchSuite: String { "Search\(number)" }
   /// The presets of `lab search`. Not every lesson has this file.
-  package var searchPresets: String { "Tests/Search/Search\(number).swift" }
+  package var searchPresets: String { "Tests/Search/\(searchSuite).swift" }
   /// The executable that runs a submission's servers during grading.
   var submissionTarget: String { "submission-\(number)" }
   package var submissionFolder: String { "\(Layout.folder(of: "submissions"))/\(number)" }

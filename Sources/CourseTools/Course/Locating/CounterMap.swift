@@ -41,9 +41,6 @@ package struct CounterMap: Sendable {
     self.owners = owners.sorted { $0.first < $1.first }
   }
 
-  /// All functions that have counters.
-  package var functions: Set<SourceFunction> { Set(owners.compactMap(\.function)) }
-
   /// Returns the function that a counter belongs to.
   package func function(of counter: Int) -> SourceFunction? { owner(of: counter)?.function }
 

@@ -6,7 +6,7 @@ import Foundation
 struct SearchCommand: Command {
   static let name = "search"
   static let example = "search 2"
-  static let purpose = "try all schedules of a small cluster on your code for lesson 2"
+  static let purpose = "try every schedule of a small cluster on lesson 2"
 
   let lesson: Lesson
   var source = CodeSource.labs
@@ -18,8 +18,6 @@ struct SearchCommand: Command {
   /// Whether to open a finding in the interactive player.
   var isPlayed = false
   var format = OutputFormat.text
-
-  private var suite: String { "Search\(lesson.number)" }
 
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: source)
@@ -53,7 +51,7 @@ struct SearchCommand: Command {
     defer { context.terminal.endProgress() }
     var report = SearchReport(command: self, own: runner.build.own, terminal: context.terminal)
     for preset in presets where report.finding == nil {
-      var choice = self.choice(of: "\(suite)/\(preset)")
+      var choice = self.choice(of: "\(lesson.searchSuite)/\(preset)")
       var process = try runner.runProcess(choice)
       if process.died {
         // The code may have trapped only while a finding was being shrunk.

@@ -47,7 +47,8 @@ struct LayoutTests {
     #expect(paths.filter { $0.value.hasPrefix("Sources/") } == expected)
     let tested = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }
     let untested = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
-      !tested.contains(where: path.hasPrefix) && !path.contains(/\/(OtherDesigns|Dependent)\//)
+      // CoverageHook is a target only in instrumented builds.
+      !tested.contains(where: path.hasPrefix) && !path.contains(/\/(OtherDesigns|Dependent|CoverageHook)\//)
     }
     #expect(untested == [], "these files belong to no target")
     #expect(checkout.courseVersion == .current)
