@@ -140,7 +140,7 @@ extension SearchCommand {
       --reference      search the reference solution in Sources/ instead of your code
       --only PRESET    run one preset, such as losses or crashes
       --faults K       allow up to K faults in a schedule, instead of the preset's number
-      --states K       stop each preset after K states; a million states need at most 200 MB
+      --states K       stop each preset after K states; a million states need about 100 MB
       --release        build with optimizations (slower to build, faster to run)
       --play           open the violation in the interactive player
       --format json    print the result as JSON

@@ -35,7 +35,9 @@ struct SearchReport {
     }
     let conclusion = finding.map(elements(of:)) ?? [.text(Self.caveat.wrapped(to: columns))]
     let elements = [.text(heading.wrapped(to: columns)), .blank] + presets + [.blank] + conclusion
-    return Sheet(elements: elements, terminal: terminal).text(fitting: .max)
+    // A shrunk schedule is shown in full, but the trace of a crash is not shrunk.
+    return Sheet(elements: elements, terminal: terminal).text(
+      fitting: postMortem == nil ? .max : 40 + 4 * presets.count)
   }
 
   private func elements(of finding: TestResult) -> [Sheet.Element] {

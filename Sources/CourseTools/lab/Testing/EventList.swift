@@ -30,11 +30,17 @@ struct EventList {
     let unmarked = Set(rows.filter { $0.event.role == .other }.suffix(limit).map(\.event.number))
     var (lines, next) = ([heading], 0)
     for (event, text) in rows where event.role != .other || unmarked.contains(event.number) {
-      if event.number > next { lines.append("  … \(event.number - next) more") }
+      if event.number > next { lines.append(gap(next..<event.number)) }
       lines.append(text)
       next = event.number + 1
     }
     return lines.joined(separator: "\n")
+  }
+
+  /// The line that stands for omitted events. If that would replace a single line, it is that line.
+  private func gap(_ numbers: Range<Int>) -> String {
+    let only = numbers.count == 1 ? rows.first { $0.event.number == numbers.lowerBound }?.text : nil
+    return only.flatMap { $0.contains("\n") ? nil : $0 } ?? "  … \(numbers.count) more"
   }
 
   private static func text(of event: Diagnosis.Event, timeWidth: Int, on terminal: Terminal) -> String {
