@@ -39,12 +39,12 @@ struct Contacts: Sendable {
 
   /// Returns the configurations that the leader has replaced in step `number` or later.
   func configurations(sinceStep number: Int) -> [Configuration] {
-    replaced.filter { $0.step >= number }.map(\.configuration)
+    replaced.filter { $0.step >= number }.map { $0.configuration }
   }
 
   /// Returns the configurations that the leader has replaced less than `duration` before `now`.
   func configurations(at now: Instant, within duration: Duration) -> [Configuration] {
-    replaced.filter { $0.time + duration > now }.map(\.configuration)
+    replaced.filter { $0.time + duration > now }.map { $0.configuration }
   }
 
   /// Records the leader's step, which is the `number`th of the run.

@@ -136,6 +136,6 @@ package struct Combinations: Sendable {
 
   /// Adds the pairs from another run.
   package mutating func formUnion(_ other: Combinations) {
-    situations.merge(other.situations) { $0.union($1) }
+    for (feature, seen) in other.situations { situations[feature, default: []].formUnion(seen) }
   }
 }

@@ -41,7 +41,7 @@ struct TransferRules: Sendable {
     guard step.isResignation, !step.isQuorumLoss, let voters = after.configuration?.voters, !voters.contains(id),
       !voters.isDisjoint(with: active)
     else { return }
-    let prompted = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map(\.receiver))
+    let prompted = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map { $0.receiver })
     try require(
       !prompted.isEmpty && prompted.isSubset(of: voters), .leadershipTransfer,
       """
@@ -56,8 +56,8 @@ struct TransferRules: Sendable {
   ) throws(Violation) {
     let voters = server.configuration?.voters ?? []
     let candidates = server.followers.filter { voters.intersection(active).contains($0.id) }
-    let highest = candidates.map(\.matchIndex).max()
-    let allowed = target.map { [$0] } ?? ServerSet(candidates.filter { $0.matchIndex == highest }.map(\.id))
+    let highest = candidates.map { $0.matchIndex }.max()
+    let allowed = target.map { [$0] } ?? ServerSet(candidates.filter { $0.matchIndex == highest }.map { $0.id })
     var reasons: [TransferAnswer.Refusal] = server.isLeader ? [] : [.notLeader(server.role.followed)]
     if server.isLeader {
       if allowed.isEmpty { reasons.append(.noCandidate) }

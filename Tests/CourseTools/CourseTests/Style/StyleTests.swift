@@ -22,6 +22,17 @@ struct StyleTests {
     }
   }
 
+  /// Only the slow CI stage `wasm` compiles these modules as Embedded Swift. This finds the usual mistakes sooner.
+  @Test("the modules that run in a browser use no key paths, casts, existentials or dictionary merging")
+  func embeddedSwift() throws {
+    let unsupported = [#"\."#, " as? ", " as! ", ": any ", "> any ", "[any ", "(any ", ".merge(", ".merging("]
+    let modules = ["Vocabulary", "Bytes", "Holes", "Simulator", "Checkers", "Playground"] + Lesson.all.map(\.name)
+    for (path, text) in try modules.flatMap({ try checkout.sources(in: Layout.folder(of: $0)) }) {
+      let code = text.lines.filter { !$0.trimmed.hasPrefix("//") }.joined(separator: "\n")
+      #expect(unsupported.filter { code.contains($0) } == [], "Embedded Swift cannot compile \(path)")
+    }
+  }
+
   @Test("no file has more than 400 lines")
   func fileLength() throws {
     #expect(try checkout.sources(in: "Sources").filter { $0.text.lines.count > 400 }.map(\.path) == [])
