@@ -94,8 +94,8 @@ struct ShrinkingTests {
     }
   }
 
-  @Test("a lease expires on time even if the schedule omits its timer")
-  func expiresLeases() throws {
+  @Test("a lease expires on time even if the schedule omits the timers", arguments: [(10, 1), (200, 0)])
+  func expiresLeases(milliseconds: Int, answers: Int) throws {
     let settings = Settings(reads: ReadSettings(way: .lease))
     var blank = CheckedCluster<StoreServer>(of: 3, settings: settings, seed: 1)
     var original = blank.tracing(Trace(schedulingServers: 3))
@@ -103,7 +103,8 @@ struct ShrinkingTests {
     let leader = try original.awaitLeader()
     try original.run(for: .milliseconds(100))
     original.isolate(leader)
-    try original.run(for: .milliseconds(200))
+    let isolation = original.now
+    try original.run(for: .milliseconds(milliseconds))
     try original.send(
       Request(number: 1, .command(StoreCommand.get("k").bytes, in: .zero), consistency: .linearizable), from: 1,
       to: leader)
@@ -111,10 +112,11 @@ struct ShrinkingTests {
     blank.audit = Audit(lesson: 8, servers: 3, settings: settings)
     var runner = ScheduleRunner(blank, requests: .transferring)
     for command in try #require(original.trace).schedule {
-      if case .handle(.timer(let timer), _) = command.action, timer.name.hasSuffix("lease") { continue }
+      // A heartbeat would also end a lease, by starting the next one.
+      if case .handle(.timer, leader) = command.action, command.time > isolation { continue }
       try runner.execute(command)
     }
-    #expect(runner.cluster.leads(leader) && runner.cluster.coverage[.immediateAnswer] == 0)
+    #expect(runner.cluster.leads(leader) && runner.cluster.coverage[.immediateAnswer] == answers)
   }
 
   @Test("a long run shrinks to the events that the violation needs, and its causes are marked")

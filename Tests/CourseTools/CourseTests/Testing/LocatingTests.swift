@@ -12,7 +12,7 @@ struct LocatingTests {
     \tfunc outer(
     \t\t_ n: Int
     \t) {
-    \t\twhile [1].contains(where: { $0 > n }) { inner() }
+    \t\tlet isLarge = { () in n > 1000 }; while isLarge() { inner() }
     \t}
         // func decoy() {
         func inner() { print(1) }
@@ -24,7 +24,7 @@ struct LocatingTests {
   /// The counters are: `count` 0, `outer` 1 and 2, its closure 3, `inner` 4, `last` 5 and 6, and `other` 7.
   private let map = CounterMap(
     [
-      (1, 2, 14, 2, 15), (2, 5, 4, 7, 3), (4, 6, 29, 6, 39), (5, 9, 18, 9, 30), (6, 10, 15, 10, 36),
+      (1, 2, 14, 2, 15), (2, 5, 4, 7, 3), (4, 6, 17, 6, 35), (5, 9, 18, 9, 30), (6, 10, 15, 10, 36),
       (8, 11, 14, 11, 17),
     ]
     .map { CounterMap.Record(count: $0, filenames: ["/Log.swift"], regions: [[$1, $2, $3, $4]]) }
