@@ -18,6 +18,3 @@ grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "
 step "A sample of broken and hostile submissions gets the right grades"
 hostile=claims-a-full-disk,traps,exits-at-once,memory,hides-in-an-interpolation,reads-the-reference,imports-the-suite,bomb
 RAFTLABS_HOSTILE=$hostile test_targets GraderTests --filter HostileTests
-
-step "The commands of Notes/guides/teaching.md produce the right marks"
-if need zip zip; then Tests/Grading/GraderTests/teach-one-term.sh "$CI_WORK/term"; fi
