@@ -37,7 +37,7 @@ struct EventList {
     return lines.joined(separator: "\n")
   }
 
-  /// The line that stands for omitted events. If that would replace a single line, it is that line.
+  /// Returns a placeholder for omitted events, or the event itself if there is only one and it fits on one line.
   private func gap(_ numbers: Range<Int>) -> String {
     let only = numbers.count == 1 ? rows.first { $0.event.number == numbers.lowerBound }?.text : nil
     return only.flatMap { $0.contains("\n") ? nil : $0 } ?? "  … \(numbers.count) more"
