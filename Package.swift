@@ -96,7 +96,7 @@ let folders: [String: [Target]] = [
       Build.playing(played)),
     program("quiz", "\(simulation) \(tooling) LessonPlaygrounds Playground"),
     program(
-      "book", "\(lessons) \(simulation) \(tooling) LessonPlaygrounds Playground KnownBugs",
+      "book", "\(tooling) Checkers KnownBugs",
       embed: ["help.txt", "style.css", "hunt.js"]),
   ],
   "Sources/Analysis": [
@@ -156,7 +156,7 @@ let folders: [String: [Target]] = [
       "DemoTests",
       "\(simulation) \(toolTests) demo LabSuite SuiteProtocol TerminalPlayer KeyValue StoreHistory Linearizability"),
     tests("QuizTests", "\(toolTests) quiz"),
-    tests("BookTests", "\(toolTests) book LessonPlaygrounds Checkers KnownBugs"),
+    tests("BookTests", "\(simulation) \(toolTests) book LessonPlaygrounds Playground LogReplication KnownBugs"),
     tests("ViewerTests", "\(simulation) \(toolTests) lab LessonPlaygrounds Playground KeyValue LogReplication"),
   ],
   "Tests/Analysis": [

@@ -121,6 +121,10 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// continues until a committed entry is actually lost, as in Figure 8.
   package mutating func tolerateOldTermCommits() { logRules.toleratesOldTermCommits = true }
 
+  /// Stops checking that a new leader has all committed entries (§5.4). A run then continues until the leader has
+  /// overwritten such an entry and commits another in its place.
+  package mutating func tolerateIncompleteLeaders() { logRules.toleratesIncompleteLeaders = true }
+
   /// Checks a step that `simulation` has just returned, and the server's reply if the event was a request.
   @discardableResult
   package mutating func check(_ step: Step, _ reply: Audit.Reply? = nil) throws(Violation) -> Step {

@@ -67,6 +67,8 @@ struct LogRules: Sendable {
   var unknown: ServerSet
   /// See `CheckedCluster.tolerateOldTermCommits()`.
   var toleratesOldTermCommits = false
+  /// See `CheckedCluster.tolerateIncompleteLeaders()`.
+  var toleratesIncompleteLeaders = false
 
   /// Creates the checker for `count` servers. `compact` is true if the servers support log compaction.
   init(_ configuration: Configuration, servers count: Int, compact: Bool = false) {
@@ -208,7 +210,7 @@ struct LogRules: Sendable {
     guard let place = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
     let last = LogPosition(term: committed[place].term, index: Index(UInt64(place + 1)))
     try require(
-      log.holds(last), .leaderCompleteness, after: .commit(last.index),
+      log.holds(last) || toleratesIncompleteLeaders, .leaderCompleteness, after: .commit(last.index),
       "\(step.server) became the leader of term \(after.term), but its log lacks the committed entry \(last).")
   }
 

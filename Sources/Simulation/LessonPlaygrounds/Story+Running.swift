@@ -1,4 +1,5 @@
 import Checkers
+import Console
 import Playground
 import Simulator
 import Synchronization
@@ -9,7 +10,7 @@ package struct StoryRun {
   package fileprivate(set) var text = ""
   /// The code blocks alone: each command and its events, and the servers' states at the end of each block.
   package fileprivate(set) var blocks: [[String]] = []
-  /// The run in the format of `Notes/reference/pages.md`.
+  /// The run in the format of `Notes/reference/pages.md`, with each command on a line before the lines that it caused.
   package fileprivate(set) var recording = ""
   /// Whether every command could be executed and no rule was violated.
   package fileprivate(set) var succeeded = true
@@ -21,30 +22,49 @@ extension Story {
   /// - Throws: `CommandError` if there is no such lesson.
   package func run() throws -> StoryRun {
     let lessonServers = try LessonServers(lesson: lesson)
+    return run(details: lessonServers.details) { lessonServers.playground(servers: servers, seed: seed, trace: $0) }
+  }
+
+  /// Runs the commands in the playground that `make` returns for a trace.
+  package func run(details: Trace.Details = [], in make: (Trace) -> any AnyPlayground) -> StoryRun {
     let recording = RecordedLines()
     var trace = Trace(servers: servers)
     trace.recording = Recording(servers: servers) { recording.add($0) }
-    var result = run(in: lessonServers.playground(servers: servers, seed: seed, trace: trace), lessonServers.details)
+    var result = run(in: make(trace), details, recording)
     result.recording = recording.text
     return result
   }
 
-  private func run(in playground: some AnyPlayground, _ details: Trace.Details) -> StoryRun {
+  private func run(in playground: some AnyPlayground, _ details: Trace.Details, _ recording: RecordedLines) -> StoryRun
+  {
     var playground = playground
+    // The state before each block of commands, for `rewind`.
+    var earlier = [playground]
     var result = StoryRun()
     var text: [String] = []
     var block: [String]?
     for line in lines {
       if line.hasPrefix("```"), let commands = block {
         let finished = commands + playground.cluster.servers.map { playground.cluster.line(of: $0) }
-        if !commands.isEmpty { result.blocks.append(finished) }
+        if !commands.isEmpty {
+          result.blocks.append(finished)
+          earlier.append(playground)
+        }
         text += finished + [line]
         block = nil
       } else if block == nil {
         text.append(line)
         if line.hasPrefix("```") { block = [] }
       } else if line.hasPrefix(">"), playground.violation == nil {
-        let events = playground.transcript(of: String(line.dropFirst().drop { $0 == " " }), with: details)
+        let command = line.dropFirst().trimmed
+        recording.add(Array("> \(command)\n".utf8))
+        if command == "rewind", block == [], earlier.count > 1 {
+          earlier.removeLast()
+          playground = earlier[earlier.count - 1]
+          block = [line]
+          continue
+        }
+        let events = playground.transcript(of: command, with: details)
         block? += [line] + (events ?? ["error: this command is unknown to lesson \(lesson), or cannot run now"])
         if events == nil || playground.violation != nil { result.succeeded = false }
       }

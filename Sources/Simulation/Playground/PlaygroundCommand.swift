@@ -26,9 +26,9 @@ package enum PlaygroundCommand: Hashable, Sendable {
   case isolate(ServerID)
   /// Restore the cut links of a server.
   case connect(ServerID)
-  /// Partition the network, with these servers and clients on one side. Available only as a key, not as text.
+  /// Partition the network, with these servers and clients on one side. The text form names only servers.
   case partition(ServerSet, with: [ClientID])
-  /// Repair all links, clocks and disks. Available only as a key, not as text.
+  /// Repair all links, clocks and disks.
   case heal
   /// A lesson-specific command (see `Ability`).
   case request(String, ServerID, value: String)
@@ -51,6 +51,11 @@ package enum PlaygroundCommand: Hashable, Sendable {
     switch verb {
     case "step" where objects.isEmpty: self = .step
     case "start" where objects.first == "all": self = .startAll
+    case "heal" where objects.isEmpty: self = .heal
+    case "partition":
+      let side = objects.compactMap { ServerID(named: $0) }
+      guard !side.isEmpty, side.count == objects.count else { return nil }
+      self = .partition(side.reduce(into: ServerSet()) { $0.insert($1) }, with: [])
     case "run":
       guard let time = objects.first.flatMap({ Int($0) }), (1...3_600_000).contains(time) else { return nil }
       self = .run(.milliseconds(time))

@@ -1,34 +1,42 @@
 import Console
 import Course
 
-/// The book's introduction and table of contents.
+/// The site's front page: a running cluster, the way into the tour, and the table of contents.
 struct FrontPage {
+  var lessons = Lesson.all
   let notes: [Note]
   let sources: [SourcePage]
 
   var page: SitePage {
-    let lessons = Lesson.all.map { lesson -> Markup in
+    let chapters = lessons.map { lesson -> Markup in
       "<li><a href=\"\(lesson.page)\">\(lesson.title)</a>: \(lesson.teaches)</li>"
     }
     let content: Markup = """
+      <section class="hero">
+      <h1>Learn Raft by watching it, then building it</h1>
+      <p class="lead">Raft lets a group of computers keep the same data, even when some of them fail.</p>
+      <p class="actions"><a class="button primary" href="tour.html">Take the three-minute tour</a>
+      <a class="button" href="playground.html">Break a cluster yourself</a></p>
+      <iframe src="overview.html" title="Five servers elect a leader and survive its crash"></iframe>
+      </section>
       <div class="opening">
-      <div><h1>RaftLabs</h1>
-      <p class="lead">Learn Raft one layer at a time. Each lesson builds on earlier ones, and its code is short enough
-      to read in one sitting.</p>
-      <p>Read <a href="https://raft.github.io/raft.pdf">the Raft paper</a> first, then start with
-      <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson explains an idea, illustrates it with runs that you can
-      step through, and presents the annotated code. The annotations show which rules each function enforces and which
-      bugs violate them.</p>
-      <ol>\(lessons)</ol>
-      <p>Run commands such as <code>swift run lab bugs 1 E01</code> in the root folder of the repository.</p>
+      <div><h2>The course</h2>
+      <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
+      step through, and has a lab in which you write the code until the tests pass.</p>
+      <p>Start with <a href="tour.html">the tour</a>, then <a href="\(Lesson.all[0].page)">lesson 1</a>. Section numbers
+      such as §5.2 refer to <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, which you can read along the
+      way.</p>
+      <ol>\(chapters)</ol>
       </div>
       \(Layers().markup)
       </div>
       <h2>Supporting code</h2>
       <ul class="columns">\(links(to: sources.map { ($0.name, $0.title) }))</ul>
-      <p>Tests by lesson: \(Lesson.all.map { link(to: $0.testPage, "\($0.number)") })</p>
+      <p>Tests by lesson: \(lessons.map { link(to: $0.testPage, "\($0.number)") })</p>
       <h2>Notes</h2>
       <ul class="columns">\(links(to: notes.map { ($0.page, $0.title) }))</ul>
+      <p>Run the commands in these pages, such as <code>swift run lab test 1</code>, in the root folder of the
+      repository.</p>
       """
     return SitePage(name: "index.html", title: "RaftLabs", content: content)
   }

@@ -1,9 +1,8 @@
 import Console
 import Course
-import LessonPlaygrounds
 
-/// The viewer pages in the book: a run of each story in `Notes/stories`, and the recorded runs in which a known bug
-/// violates a rule.
+/// The viewer pages in the book: the tour, the playground, each story in `Notes/stories`, and the recorded runs in
+/// which a known bug violates a rule.
 struct RunPages {
   struct StoryPage {
     let lesson: Int
@@ -13,37 +12,40 @@ struct RunPages {
   }
 
   private let stories: [StoryPage]
-  private let broken: [SitePage]
-  private let viewer: [SitePage]
+  private let others: [SitePage]
 
   init(in checkout: Checkout, breakages: [Breakages]) throws {
-    func page(_ name: String, _ title: String, _ recording: String) throws -> SitePage {
-      let html = try ViewerPage(title: title, content: .run(recording)).html(in: checkout, viewer: .beside)
-      return SitePage(name: name, html: html)
+    func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
+      SitePage(name: name, html: try ViewerPage(title: title, content: content).html(in: checkout, viewer: .beside))
     }
-    stories = try Self.readStories(in: checkout).map { note, story in
-      let html = try page(note.runPage, note.title, story.run().recording)
+    let files = try Self.readStories(in: checkout)
+    stories = try files.map { note, story in
+      let html = try page(note.runPage, note.title, Playgrounds(.story, stories: [story]).content)
       return StoryPage(lesson: story.lesson, path: note.path, text: note.text, page: html)
     }
-    broken = try breakages.flatMap { lesson in
+    let broken = try breakages.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
-        try lesson.page(of: bug).map { try page($0, "\(bug.id): \(bug.name)", recording) }
+        try lesson.page(of: bug).map { try page($0, "\(bug.id): \(bug.name)", .run(recording)) }
       }
     }
-    viewer = try ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
+    let tour = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
+    let isOverview = { (story: StoryFile) in story.path.hasSuffix("/overview.md") }
+    let playground = Playgrounds(.playground, stories: files.map(\.story), lessons: Lesson.all)
+    others =
+      try [
+        page("overview.html", "A Raft cluster", Playgrounds(.loop, stories: tour.filter(isOverview)).content),
+        page(
+          "tour.html", "Raft in three minutes", Playgrounds(.tour, stories: tour.filter { !isOverview($0) }).content),
+        page("playground.html", "Playground", playground.content),
+      ] + broken + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
   }
 
   /// Reads the stories in `Notes/stories`, sorted by path.
-  static func readStories(in checkout: Checkout) throws -> [(note: Note, story: Story)] {
-    var stories: [(note: Note, story: Story)] = []
-    for path in checkout.files(below: "Notes/stories").sorted() where path.hasSuffix(".md") {
-      let text = try checkout.text(of: path)
-      if let story = Story(text) { stories.append((note: Note(path: path, text: text), story: story)) }
-    }
-    return stories
+  static func readStories(in checkout: Checkout) throws -> [(note: Note, story: StoryFile)] {
+    try StoryFile.all(of: checkout).map { (Note(path: $0.path, text: $0.text), $0) }
   }
 
-  var pages: [SitePage] { stories.map(\.page) + broken + viewer }
+  var pages: [SitePage] { stories.map(\.page) + others }
 
   func stories(of lesson: Lesson) -> [StoryPage] { stories.filter { $0.lesson == lesson.number } }
 }

@@ -1,37 +1,91 @@
+import Checkers
 import Console
 import Course
 import CourseTestSupport
 import Foundation
 import LessonPlaygrounds
+import Playground
 import Testing
 
-/// Checks that the output in each story of `Notes/stories` matches what the servers do.
+/// Checks that the output and the recording of each story in `Notes/stories` match what the servers do.
 ///
-/// RAFTLABS_TELL=1 regenerates the output in the stories.
+/// RAFTLABS_TELL=1 regenerates both.
 @Suite("Stories")
 struct StoryTests {
-  private static let folder = Checkout.own.url("Notes/stories")
-  private static let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path))?.sorted() ?? []
+  private static let paths = Checkout.own.files(below: StoryFile.folder)
+  /// The story that runs on servers with a deliberate bug.
+  private static let withoutRule = "\(StoryFile.folder)/2-figure-8-without-the-rule.md"
 
-  @Test("a story's output matches its run", arguments: names)
-  func story(name: String) throws {
-    let file = Self.folder.appending(path: name)
-    let text = try String(contentsOf: file, encoding: .utf8).replacing("\r\n", with: "\n")
+  private static func run(_ path: String) throws -> StoryRun {
+    let text = try Checkout.own.text(of: path)
     let story = try #require(Story(text), "the story needs a line such as: Lesson 1, 3 servers, seed 1.")
-    let run = try story.run()
-    let told = run.text
-    #expect(run.succeeded)
-    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
-      try told.write(to: file, atomically: true, encoding: .utf8)
-    } else {
-      let difference = zip(told.split(separator: "\n"), text.split(separator: "\n")).first { $0 != $1 }
-      #expect(told == text, "the servers: \(difference?.0 ?? "nothing"); the story: \(difference?.1 ?? "nothing")")
+    guard path == withoutRule else { return try story.run() }
+    return story.run { trace in
+      var playground = Playground<ReplicaCountingServer>(servers: story.servers, seed: story.seed, trace: trace)
+      playground.cluster.tolerateOldTermCommits()
+      playground.cluster.tolerateIncompleteLeaders()
+      return playground
     }
   }
 
-  @Test("each lesson has a story")
-  func lessons() {
-    #expect(Set(Self.names.compactMap { Int($0.prefix(while: \.isNumber)) }) == Set(Lesson.all.map(\.number)))
+  @Test("a story's output and recording match its run", arguments: paths)
+  func story(path: String) throws {
+    let text = try Checkout.own.text(of: path)
+    let run = try Self.run(path)
+    let recording = StoryFile.heading(for: text) + run.recording
+    #expect(run.succeeded == (path != Self.withoutRule))
+    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
+      try Checkout.own.write(run.text, to: path)
+      try Checkout.own.write(recording, to: StoryFile.recordingPath(of: path))
+    } else {
+      let difference = zip(run.text.lines, text.lines).first { $0 != $1 }
+      #expect(difference == nil && run.text.count == text.count, "first the servers' line, then the story's")
+      let isRecorded = try StoryFile(at: path, in: .own)?.recording == recording
+      #expect(isRecorded, "the recording is out of date; set RAFTLABS_TELL=1 to regenerate it")
+    }
+  }
+
+  @Test("Figure 8 loses a committed entry without the rule, and the same schedule is safe with it")
+  func figure8() throws {
+    let broken = try Self.run(Self.withoutRule).blocks
+    #expect(broken[broken.count - 2].contains("  S1 leader     term 4   1 2|4"))
+    #expect(broken[broken.count - 1].contains("  S2 follower   term 5  |1 3 5"))
+    #expect(broken[broken.count - 1].contains { $0.hasPrefix("State Machine Safety") })
+    #expect(try #require(Story(Checkout.own.text(of: Self.withoutRule))).run().succeeded)
+  }
+
+  @Test("`rewind` undoes the previous block, and is valid only as the first command of a later block")
+  func rewind() throws {
+    func run(_ blocks: String...) throws -> StoryRun {
+      try #require(Story("Lesson 1, 2 servers, seed 1." + blocks.map { "\n```\n\($0)\n```" }.joined())).run()
+    }
+    let rewound = ["> rewind", "  S1 follower   term 0  |", "  S2 down"]
+    #expect(try run("> start S1", "> crash S1", "> rewind").blocks.last == rewound)
+    #expect(try !run("> rewind").succeeded)
+    #expect(try !run("> start S1", "> crash S1\n> rewind").succeeded)
+  }
+
+  @Test("a recording is not used after its story's commands or settings change")
+  func staleRecording() throws {
+    let path = "\(StoryFile.folder)/1-split-vote.md"
+    let text = try Checkout.own.text(of: path)
+    try withCheckout(of: []) { checkout in
+      let recording = StoryFile.recordingPath(of: path)
+      try checkout.write(Checkout.own.text(of: recording), to: recording)
+      func isRecorded(_ old: String, _ new: String) throws -> Bool {
+        try checkout.write(text.replacing(old, with: new), to: path)
+        return try StoryFile(at: path, in: checkout)?.recording != nil
+      }
+      #expect(try isRecorded("# A split vote", "# A tie\n\n> A quotation is not a command."))
+      #expect(try !isRecorded("> fire S4", "> fire S3"))
+      #expect(try !isRecorded("seed 1", "seed 12"))
+    }
+  }
+
+  @Test("each lesson has a story, and each recording has a story")
+  func lessons() throws {
+    #expect(Set(try StoryFile.all(of: .own).map(\.lesson)) == Set(Lesson.all.map(\.number)))
+    #expect(Set(Checkout.own.files(below: StoryFile.recordingFolder)) == Set(Self.paths.map(StoryFile.recordingPath)))
   }
 
   @Test("a story for a lesson that does not exist is an error", arguments: [0, Lesson.all.count + 1])

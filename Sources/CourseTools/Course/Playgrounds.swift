@@ -1,0 +1,49 @@
+import Console
+import Foundation
+
+/// The content of a page with stories and live servers. `Viewer/playground.js` reads it.
+package struct Playgrounds: Encodable {
+  /// How the page presents its content.
+  package enum Presentation: String, Encodable {
+    /// A menu of all stories and lessons.
+    case playground
+    /// A single story.
+    case story
+    /// All stories in sequence, without the details that a beginner does not need.
+    case tour
+    /// Like the tour, but it advances by itself and repeats.
+    case loop
+  }
+
+  private struct Title: Encodable {
+    let number: Int
+    let title: String
+  }
+
+  private let presentation: Presentation
+  private let stories: [StoryFile]
+  private let lessons: [Title]
+  /// The WebAssembly module and the lessons that it contains. Stories of other lessons play from their recordings.
+  private var module: Data?
+  private var liveLessons: [Int] = []
+  /// The cluster size and the seed of free play. The seed is text, because JavaScript numbers have only 53 bits.
+  package var count = 5
+  package var seed = "1"
+
+  package init(_ presentation: Presentation, stories: [StoryFile], lessons: [Lesson] = []) {
+    self.presentation = presentation
+    self.stories = stories
+    self.lessons = lessons.map { Title(number: $0.number, title: $0.title) }
+  }
+
+  /// Adds live servers for these lessons.
+  package mutating func add(_ module: Data, for lessons: [Lesson]) {
+    self.module = module
+    liveLessons = lessons.map(\.number)
+  }
+
+  package var content: ViewerPage.Content {
+    // Escape `<`, because the JSON is embedded in a script element.
+    get throws { .servers(try jsonLine().replacing("<", with: "\\u003c")) }
+  }
+}
