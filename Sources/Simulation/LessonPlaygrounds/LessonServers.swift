@@ -14,7 +14,7 @@ import Vocabulary
 
 /// The servers of a lesson, selected by its number. The demo, the quiz and the book create their playgrounds here.
 ///
-/// A WebAssembly module contains a single lesson, and is built without this file.
+/// The WebAssembly module is built without this file, because Embedded Swift has no existentials.
 package struct LessonServers {
   /// Behavior that a narrator needs to know about and cannot infer from the playground's abilities.
   package enum Feature {

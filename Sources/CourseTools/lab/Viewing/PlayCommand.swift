@@ -24,52 +24,34 @@ struct PlayCommand: Command {
     }
     let lessons = lesson.map { [$0] } ?? Lesson.all
     for lesson in lessons { try context.require(lesson, from: source) }
-    var scenes = Scenes(count: servers, seed: "\(seed)", stories: try Self.stories(in: context))
-    for lesson in lessons {
-      context.terminal.note("Building lesson \(lesson.number) for the browser …")
-      let module = try ServersModule(of: lesson, from: source, in: context.checkout)
-      let (bytes, problems) = try module.build(on: context.terminal)
-      guard let bytes else {
-        try context.terminal.say(problems.screenful + "\n\n" + Self.restriction)
-        return false
-      }
-      scenes.lessons.append(
-        Scenes.Servers(number: lesson.number, title: lesson.title.lowercased(), module: bytes.base64EncodedString()))
+    let stories = try StoryFile.all(of: context.checkout) { context.terminal.note($0) }
+    var page = Playgrounds(
+      .playground, stories: stories.filter { lessons.map(\.number).contains($0.lesson) }, lessons: lessons)
+    (page.count, page.seed) = (servers, "\(seed)")
+    context.terminal.note("Building \(subject) for the browser …")
+    switch try ServersModule(of: lessons, from: source, in: context.checkout).build(on: context.terminal) {
+    case .built(let module):
+      page.add(module, for: lessons)
+      let path = try write(page, showing: source.isOwn ? "your servers" : "reference servers", in: context.checkout)
+      try context.terminal.say("Open this page in a browser: \(path)")
+      return true
+    case .failed(let problems):
+      try context.terminal.say(problems.screenful + "\n\n" + Self.restriction)
+      return false
+    case .unsupported(let reason):
+      let path = try write(page, showing: "recorded scenarios", in: context.checkout)
+      throw CommandError.environment("\(reason)\nUntil then, \(path) shows recordings of the reference solution.")
     }
-    let title = "Raft, \(subject): \(source.isOwn ? "your" : "reference") servers"
-    let place = output ?? context.checkout.url(Self.path)
-    try ViewerPage(title: title, content: .servers(scenes.json())).write(to: place, in: context.checkout)
-    try context.terminal.say("Open this page in a browser: \(output?.path ?? Self.path)")
-    return true
+  }
+
+  /// Writes the page and returns its path for display.
+  private func write(_ page: Playgrounds, showing code: String, in checkout: Checkout) throws -> String {
+    try ViewerPage(title: "Raft, \(subject): \(code)", content: page.content)
+      .write(to: output ?? checkout.url(Self.path), in: checkout)
+    return output?.path ?? Self.path
   }
 
   private var subject: String { lesson.map { "lesson \($0.number)" } ?? "all lessons" }
-
-  /// The annotated runs in `Notes/stories` that the page can play. Any other file there is skipped with a note.
-  static func stories(in context: Context) throws -> [String] {
-    try context.checkout.files(below: "Notes/stories").filter { $0.hasSuffix(".md") }.sorted().compactMap { path in
-      let text = try context.checkout.text(of: path)
-      if text.hasPrefix("# "), text.contains(/Lesson \d+, \d+ servers?, seed \d+/) { return text }
-      context.terminal.note(
-        "Skipping \(path): a story needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
-      return nil
-    }
-  }
-
-  /// The data that is embedded in the page.
-  private struct Scenes: Encodable {
-    struct Servers: Encodable {
-      let number: Int
-      let title: String
-      /// The WebAssembly module, in Base64.
-      let module: String
-    }
-
-    let count: Int
-    let seed: String
-    let stories: [String]
-    var lessons: [Servers] = []
-  }
 
   private static let restriction = """
     The browser build uses Embedded Swift, which does not support `any`, `as?`, key paths, Foundation or untyped
@@ -95,12 +77,13 @@ extension PlayCommand {
   static let help = """
     swift run lab play [N] [--mine | --reference] [--servers K] [--seed S] [--output FILE]
 
-    Generates a web page that runs your servers for lesson N. The page works offline. You can step through events,
-    deliver, drop or duplicate any message, expire a timer, crash or partition a server, and rewind to try something
+    Generates a web page that animates your servers for lesson N. The page works offline. Click a server to crash it,
+    isolate it or send it a command, and click a message to drop or duplicate it. You can rewind and try something
     else. The page checks Raft's invariants after every event. Its URL encodes the run, so you can bookmark the run or
     share it along with the file.
 
-    The page can also play the stories in `Notes/stories`, such as Figure 8 of the Raft paper, with your servers.
+    The page can also play the stories in `Notes/stories`, such as Figure 8 of the Raft paper, with your servers. If the
+    toolchain cannot build WebAssembly, the page contains only their recordings.
 
       --mine           use your own code for the earlier lessons too, instead of the reference solutions
       --reference      use the reference solution in Sources/; without N, the page includes all lessons

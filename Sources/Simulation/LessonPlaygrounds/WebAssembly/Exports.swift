@@ -2,7 +2,7 @@ import Playground
 import Simulator
 import Vocabulary
 
-// The functions that the web page calls. A module contains only one lesson, so `ofLesson` is unambiguous.
+// The functions that the web page calls. The build defines `LESSON_N` for each lesson that the module contains.
 
 nonisolated(unsafe) private var executeCommand: ((_ command: String, _ times: Int) -> Int)?
 /// The buffer into which the page writes a command.
@@ -11,14 +11,44 @@ nonisolated(unsafe) private let input = UnsafeMutablePointer<UInt8>.allocate(cap
 nonisolated(unsafe) private var output: [UInt8] = []
 private let maxCommandBytes = 256
 
-/// Starts a run with servers S1 through S`servers`. Returns false and changes nothing if the count is out of range.
+/// Starts a run of a lesson with servers S1 through S`servers`. Returns false if the count is out of range, or if the
+/// module does not contain the lesson.
 @_cdecl("begin")
-public func begin(seed: UInt64, servers: Int32) -> Bool {
+public func begin(seed: UInt64, servers: Int32, lesson: Int32) -> Bool {
   guard ServerID.allowedNumbers.contains(Int(servers)) else { return false }
-  output = []
-  let trace = Trace(Recording(servers: Int(servers)) { output += $0 }, servers: Int(servers))
-  var playground = Playground.ofLesson(servers: Int(servers), seed: seed, trace: trace)
-  executeCommand = { command, times in playground.execute(command, times: times) }
+  func start<Server>(_ make: (Int, UInt64, Trace) -> Playground<Server>) {
+    output = []
+    let trace = Trace(Recording(servers: Int(servers)) { output += $0 }, servers: Int(servers))
+    var playground = make(Int(servers), seed, trace)
+    executeCommand = { command, times in playground.execute(command, times: times) }
+  }
+  switch lesson {
+  #if LESSON_1
+    case 1: start(Playground<Lesson1Server>.ofLesson)
+  #endif
+  #if LESSON_2
+    case 2: start(Playground<Lesson2Server>.ofLesson)
+  #endif
+  #if LESSON_3
+    case 3: start(Playground<Lesson3Server>.ofLesson)
+  #endif
+  #if LESSON_4
+    case 4: start(Playground<Lesson4Server>.ofLesson)
+  #endif
+  #if LESSON_5
+    case 5: start(Playground<Lesson5Server>.ofLesson)
+  #endif
+  #if LESSON_6
+    case 6: start(Playground<Lesson6Server>.ofLesson)
+  #endif
+  #if LESSON_7
+    case 7: start(Playground<Lesson7Server>.ofLesson)
+  #endif
+  #if LESSON_8
+    case 8: start(Playground<Lesson8Server>.ofLesson)
+  #endif
+  default: return false
+  }
   return true
 }
 

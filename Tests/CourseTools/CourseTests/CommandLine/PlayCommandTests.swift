@@ -1,3 +1,4 @@
+import Console
 import CourseTestSupport
 import Testing
 
@@ -13,9 +14,27 @@ struct PlayCommandTests {
       try checkout.write(story, to: "Notes/stories/a.md")
       try checkout.write("Lesson 1, 3 servers, seed 1.\n", to: "Notes/stories/untitled.md")
       try checkout.write("# Notes\n", to: "Notes/stories/notes.md")
-      let printed = Printed()
-      #expect(try PlayCommand.stories(in: Context(checkout: checkout, terminal: printed.terminal)) == [story])
-      #expect(printed.notes.contains("untitled.md") && printed.notes.contains("notes.md"))
+      var notes = ""
+      #expect(try StoryFile.all(of: checkout) { notes += $0 }.map(\.text) == [story])
+      #expect(notes.contains("untitled.md") && notes.contains("notes.md"))
+    }
+  }
+
+  @Test("without WebAssembly support, the page has the recorded stories and the command says what is missing")
+  func recordings() throws {
+    try withCheckout(of: []) { checkout in
+      let story = "Notes/stories/1-split-vote.md"
+      let files = Checkout.own.files(below: Layout.folder(of: "Viewer")) + [story, StoryFile.recordingPath(of: story)]
+      for file in files { try checkout.write(Checkout.own.text(of: file), to: file) }
+      try checkout.write("", to: "\(Lesson.all[0].sourceFolder)/Server.swift")
+      try checkout.write("echo install swiftly; exit 3", to: "\(Layout.folder(of: "WebAssembly"))/build")
+      let command = PlayCommand(lesson: Lesson.all[0], source: .reference)
+      let error = try #require(throws: CommandError.self) {
+        try command.run(in: Context(checkout: checkout, terminal: Printed().terminal))
+      }
+      #expect(error.message.hasPrefix("install swiftly\nUntil then, .build/lab/play.html shows recordings"))
+      let page = try checkout.text(of: ".build/lab/play.html")
+      #expect(page.contains("vote refused") && page.contains("\"recording\":") && !page.contains("\"module\":"))
     }
   }
 }

@@ -1,0 +1,61 @@
+import Console
+import Foundation
+
+/// Builds the servers of some lessons, the simulator and the checkers into one WebAssembly module for the playground.
+package struct ServersModule {
+  package enum Outcome {
+    case built(Data)
+    /// The code does not compile as Embedded Swift.
+    case failed(CompilerOutput)
+    /// The toolchain cannot target WebAssembly. The text says what is missing and how to get it.
+    case unsupported(String)
+  }
+
+  private let lessons: [Lesson]
+  private let own: [Lesson]
+  private let checkout: Checkout
+  private let folder: URL
+
+  private static let exports = "begin order obey recorded recorded_length"
+  /// The modules that do not depend on a lesson, in dependency order.
+  private static let surroundings = ["Vocabulary", "Bytes", "Holes", "Simulator", "Checkers", "Playground"]
+  private static let playgrounds = Layout.folder(of: "LessonPlaygrounds")
+  private static let script = "\(Layout.folder(of: "WebAssembly"))/build"
+  /// The build script's exit status if the toolchain cannot target WebAssembly.
+  private static let missingPart: Int32 = 3
+
+  /// Prepares to build the lessons' servers from the given source.
+  package init(of lessons: [Lesson], from source: CodeSource, in checkout: Checkout) throws {
+    self.lessons = lessons
+    self.checkout = checkout
+    own = lessons.flatMap { checkout.ownLessons(for: $0, source) }
+    folder = try checkout.makeFolder(".build/lab/web")
+  }
+
+  package func build(on terminal: Terminal) throws -> Outcome {
+    try FolderLock.hold(folder, on: terminal) {
+      let log = folder.appending(path: "build.txt")
+      // Run the script through bash, because an archive may not have preserved its executable bit.
+      let script = Child(
+        program: URL(filePath: "/usr/bin/env"),
+        arguments: ["bash", checkout.url(Self.script).path, folder.path, Self.exports] + modules,
+        output: .file(log))
+      var progress = BuildProgress(log: log, on: terminal)
+      let ending = try progress.follow(script)
+      if ending == .exited(0) { return .built(try Data(contentsOf: folder.appending(path: "run.wasm"))) }
+      let output = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
+      return ending == .exited(Self.missingPart)
+        ? .unsupported(output.trimmed) : .failed(CompilerOutput(output, of: checkout.root.path))
+    }
+  }
+
+  /// The modules and their sources, in dependency order.
+  private var modules: [String] {
+    let stack = Lesson.all.filter(lessons.flatMap(\.stack).contains).map {
+      "\($0.name)=\(own.contains($0) ? $0.labFolder : $0.sourceFolder)"
+    }
+    let entries = lessons.map { ",\(Self.playgrounds)/Lesson\($0.number).swift,-DLESSON_\($0.number)" }
+    let servers = "Servers=\(Self.playgrounds)/WebAssembly/Exports.swift\(entries.joined())"
+    return Self.surroundings.map { "\($0)=\(Layout.folder(of: $0))" } + stack + [servers]
+  }
+}
