@@ -95,9 +95,7 @@ let folders: [String: [Target]] = [
       "\(simulation) \(tooling) \(playedStore) LessonPlaygrounds Playground TerminalPlayer ServerTable Linearizability",
       Build.playing(played)),
     program("quiz", "\(simulation) \(tooling) LessonPlaygrounds Playground"),
-    program(
-      "book", "\(tooling) Checkers KnownBugs",
-      embed: ["help.txt", "style.css", "hunt.js"]),
+    program("book", "\(tooling) Checkers KnownBugs", embed: ["help.txt", "hunt.js"], exclude: ["Assets"]),
   ],
   "Sources/Analysis": [
     library("Topologies", "LogReplication Simulator Vocabulary"),
@@ -157,7 +155,7 @@ let folders: [String: [Target]] = [
       "\(simulation) \(toolTests) demo LabSuite SuiteProtocol TerminalPlayer KeyValue StoreHistory Linearizability"),
     tests("QuizTests", "\(toolTests) quiz"),
     tests("BookTests", "\(simulation) \(toolTests) book LessonPlaygrounds Playground LogReplication KnownBugs"),
-    tests("ViewerTests", "\(simulation) \(toolTests) lab LessonPlaygrounds Playground KeyValue LogReplication"),
+    tests("ViewerTests", "\(simulation) \(toolTests) lab book LessonPlaygrounds Playground KeyValue LogReplication"),
   ],
   "Tests/Analysis": [
     program("embedded", "SeededRun Simulator", path: "Embedded", embed: [], exclude: ["check"]),

@@ -18,6 +18,7 @@ struct AnnotatedFile {
     var lines: Range<Int> { line..<(line + code.count + 2 * holes.count) }
     /// The name of the first declaration in the code.
     var declaration: String? { code.lazy.compactMap { Declaration($0)?.name }.first }
+    var isTest: Bool { code.contains { $0.containsBytes("@Test") } }
   }
 
   /// Relative to the package.

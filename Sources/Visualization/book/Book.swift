@@ -20,6 +20,8 @@ struct Book {
 
   /// The note that lists the rules. `RulePage` has the same content, so links to the note lead there.
   private static let rulesNote = "Notes/reference/rules.md"
+  /// The documentation's index. The front page replaces it.
+  private static let index = "Notes/README.md"
 
   init(of checkout: Checkout) throws {
     self.checkout = checkout
@@ -34,7 +36,7 @@ struct Book {
     others = try Self.surroundings.map { folder, title in
       try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
-    // The front page replaces the index, hints are not published, and `RunPages` publishes the stories.
+    // Hints are not published, and `RunPages` publishes the stories.
     let paths = checkout.files(in: "Notes", endingIn: ".md")
       .filter { $0 != "README.md" && !$0.hasPrefix("Hints/") && !$0.hasPrefix("stories/") }
       .map { "Notes/\($0)" }
@@ -59,36 +61,48 @@ struct Book {
   /// The modules whose source code the book shows.
   var modules: [String] { Lesson.all.map(\.name) + Self.surroundings.map(\.0) }
 
-  /// Returns all pages, starting with the front page.
+  /// Returns all files of the site, starting with the front page.
   func pages() throws -> [SitePage] {
     let breakages = try Lesson.all.map { try Breakages(of: $0, in: checkout) }
     let runs = try RunPages(in: checkout, breakages: breakages)
-    let chapters = zip(Lesson.all, zip(lessons, breakages)).map { lesson, parts in
-      let code = SourcePageMarkup(
-        source: parts.0, markdown: markdown.about(lesson).at(lesson.note), breakages: parts.1)
-      return LessonPage(
-        lesson: lesson, note: notes.first { $0.path == lesson.note }, code: code, stories: runs.stories(of: lesson),
-        checkout: checkout
-      ).page
-    }
-    let sources = (others + tests).map { source in
-      let code = SourcePageMarkup(source: source, markdown: markdown)
-      let content: Markup = "<h1>\(source.title)</h1>\n\(code.contents)\n\(code.markup())"
-      return SitePage(name: source.name, title: source.title, content: content)
-    }
-    let handoutPages = zip(Lesson.all, handouts).map { lesson, handout in
-      let text = markdown.at(handout.path).markup(of: handout.text)
-      return SitePage(name: lesson.handoutPage, title: lesson.title, lesson: lesson, content: text)
-    }
-    let articles = notes.filter { $0.lesson == nil }.map { note in
-      SitePage(name: note.page, title: note.title, content: markdown.at(note.path).markup(of: note.text))
-    }
-    let hunts = try Lesson.all.map { try HuntPage(lesson: $0, markdown: markdown, in: checkout).page }
-    let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(lessons, breakages))).page
-    return [front, rules] + chapters + articles + sources + hunts + handoutPages + runs.pages
+    let front = FrontPage(notes: notes.filter { $0.lesson == nil }, sources: others).article
+    let chapters = try Lesson.all.indices.flatMap { try chapter(at: $0, breakages: breakages[$0], runs: runs) }
+    let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(lessons, breakages))).article
+    let rest = chapters + guides(including: rules) + others.map(article)
+    let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
+    let layout = ArticleLayout(bar: SiteBar(lessons: Lesson.all), order: order)
+    let index = SearchIndex(
+      pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
+      articles: rest, sources: lessons + others + tests)
+    return try ([front] + rest).map(layout.page) + runs.pages + SitePage.assets(in: checkout) + [index.script()]
   }
 
-  private var front: SitePage {
-    FrontPage(notes: notes.filter { $0.lesson == nil }, sources: others).page
+  /// The articles about a lesson, in reading order.
+  private func chapter(at index: Int, breakages: Breakages, runs: RunPages) throws -> [Article] {
+    let (lesson, handout) = (Lesson.all[index], handouts[index])
+    let code = SourcePageMarkup(
+      source: lessons[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
+    let page = LessonPage(
+      lesson: lesson, note: notes.first { $0.path == lesson.note }, code: code, stories: runs.stories(of: lesson),
+      checkout: checkout)
+    let hunt = try HuntPage(lesson: lesson, markdown: markdown, in: checkout)
+    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index]), hunt.article]
+  }
+
+  /// The notes that belong to no lesson, in the order of the documentation's index. Unlisted notes come last.
+  private func guides(including rules: Article) -> [Article] {
+    let listed = MarkdownLink.all(in: (try? checkout.text(of: Self.index)) ?? "", at: Self.index).map(\.path)
+    let guides = notes.filter { $0.lesson == nil }.map { (path: $0.path, article: article(of: $0, named: $0.page)) }
+    func place(_ path: String) -> (Int, String) { (listed.firstIndex(of: path) ?? listed.count, path) }
+    return (guides + [(Self.rulesNote, rules)]).sorted { place($0.path) < place($1.path) }.map(\.article)
+  }
+
+  private func article(of note: Note, named name: String) -> Article {
+    Article(name: name, title: note.title, content: markdown.at(note.path).markup(of: note.text))
+  }
+
+  private func article(of source: SourcePage) -> Article {
+    let code = SourcePageMarkup(source: source, markdown: markdown, level: 2)
+    return Article(name: source.name, title: source.title, content: "<h1>\(source.title)</h1>\n\(code.markup())")
   }
 }

@@ -7,7 +7,7 @@ struct FrontPage {
   let notes: [Note]
   let sources: [SourcePage]
 
-  var page: SitePage {
+  var article: Article {
     let chapters = lessons.map { lesson -> Markup in
       "<li><a href=\"\(lesson.page)\">\(lesson.title)</a>: \(lesson.teaches)</li>"
     }
@@ -38,7 +38,7 @@ struct FrontPage {
       <p>Run the commands in these pages, such as <code>swift run lab test 1</code>, in the root folder of the
       repository.</p>
       """
-    return SitePage(name: "index.html", title: "RaftLabs", content: content)
+    return Article(name: "index.html", title: "RaftLabs", content: content)
   }
 
   private func links(to pages: [(address: String, title: String)]) -> [Markup] {

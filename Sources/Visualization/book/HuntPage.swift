@@ -28,7 +28,7 @@ struct HuntPage {
     hunts = ranked.sorted { ($0.rank, $0.hunt.file) < ($1.rank, $1.hunt.file) }.prefix(Self.maxHunts).map(\.hunt)
   }
 
-  var page: SitePage {
+  var article: Article {
     let title = "Lesson \(lesson.number): find the bug"
     let script = Markup(stringLiteral: String(decoding: PackageResources.hunt_js, as: UTF8.self))
     let content: Markup = """
@@ -38,7 +38,7 @@ struct HuntPage {
       \(zip(1..., hunts).map(markup))
       <script>\(script)</script>
       """
-    return SitePage(name: lesson.huntPage, title: title, lesson: lesson, content: content)
+    return Article(name: lesson.huntPage, title: title, content: content)
   }
 
   private func markup(_ number: Int, of hunt: Hunt) -> Markup {

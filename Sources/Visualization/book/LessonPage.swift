@@ -11,53 +11,50 @@ struct LessonPage {
 
   private var markdown: Markdown { code.markdown }
 
-  var page: SitePage {
+  var article: Article {
     let title = "Lesson \(lesson.number): \(lesson.title.lowercased())"
     let parts = note?.parts ?? []
     let before = parts.prefix { $0.title != Note.codeTitle }
     let ofCode = parts.first { $0.title == Note.codeTitle }?.ofFiles
     let after = parts.drop { $0.title != Note.codeTitle }.dropFirst()
-    let step = self.step
     let others = ofCode?.parts.filter { part in !code.source.files.contains { part.isAbout($0) } } ?? []
     let content: Markup = """
-      \(opening(title, hasStep: step != nil))
-      <div class="note">\(markdown.markup(of: note?.introduction ?? ""))
-      \(before.map { markdown.markup(of: $0.whole) })</div>
-      <h2 id="watch">Example runs</h2>
+      \(opening(title))
+      \(markdown.markup(of: note?.introduction ?? ""))
+      \(before.map { markdown.markup(of: $0.whole(level: 2)) })
+      <h2 id="watch">Scenarios</h2>
       \(stories.map(markup))
       <h2 id="code">The code</h2>
-      <div class="note">\(markdown.markup(of: ofCode?.introduction ?? ""))</div>
-      <p>Comments appear next to the code that they explain. Below a passage you can expand its known bugs, all of
+      \(markdown.markup(of: ofCode?.introduction ?? ""))
+      <p>Comments appear above the code that they explain. Below a passage you can expand its known bugs, all of
       which the tests catch. Passages labeled “exercise” are the ones that students write in the lab.</p>
-      \(code.contents)
       \(code.markup(after: ofCode?.parts ?? []))
-      <div class="note">\((others + after).map { markdown.markup(of: $0.whole) })</div>
+      \(others.map { markdown.markup(of: $0.whole(level: 3)) })
+      \(after.map { markdown.markup(of: $0.whole(level: 2)) })
       \(step ?? "")
       """
-    return SitePage(name: lesson.page, title: title, lesson: lesson, content: content)
+    return Article(name: lesson.page, title: title, content: content)
   }
 
-  private func opening(_ title: String, hasStep: Bool) -> Markup {
-    let linkToStep: Markup = hasStep ? "<a href=\"#step\">What changed</a>" : ""
-    return """
-      <div class="opening">
-      <div><h1>\(title)</h1>
-      <p class="lead">\(markdown.words(lesson.teaches)).</p>
-      <p>Background reading in \(lesson.text.title): \(markdown.words(lesson.reading)).</p>
-      <p class="ways"><a href="#watch">Example runs</a> <a href="#code">The code</a> \(linkToStep)
-      <a href="\(lesson.testPage)">The tests</a> <a href="\(lesson.huntPage)">Find the bug</a>
-      <a href="\(lesson.handoutPage)">Write it yourself</a></p></div>
-      \(Layers(lit: lesson).markup)
-      </div>
-      """
+  private func opening(_ title: String) -> Markup {
+    """
+    <div class="opening">
+    <div><h1>\(title)</h1>
+    <p class="lead">\(markdown.words(lesson.teaches)).</p>
+    <p>Background reading in \(lesson.text.title): \(markdown.words(lesson.reading)).</p>
+    <p class="ways"><a href="\(lesson.handoutPage)">Write it yourself</a> <a href="\(lesson.testPage)">The tests</a>
+    <a href="\(lesson.huntPage)">Find the bug</a></p></div>
+    \(Layers(lit: lesson).markup)
+    </div>
+    """
   }
 
   private func markup(of story: RunPages.StoryPage) -> Markup {
     let title = story.text.lines.first?.title ?? ""
     return """
-      <h3>\(markdown.words(title))</h3>
+      <h3 id="scenario-\(title.anchor)">\(markdown.words(title))</h3>
       <iframe src="\(story.page.name)" title="\(title)" loading="lazy"></iframe>
-      <p><a href="\(story.page.name)">Open this run in its own page</a></p>
+      <p><a href="\(story.page.name)">Open this scenario in its own page</a></p>
       <details><summary>Annotated transcript</summary>
       <p>Lines that begin with &gt; are commands. The prefix t2 marks a message from term 2, and 2.5 is the entry with
       term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>

@@ -48,11 +48,11 @@ struct Markdown {
     // The notes are trusted, so their HTML is passed through.
     if line.beginsMarkup { return Markup(stringLiteral: rest.removeFirst()) }
     if line.beginsHeading { return heading(rest.removeFirst()) }
-    if line.hasPrefix("|") { return table(of: rest.take { $0.hasPrefix("|") }) }
+    if line.hasPrefix("|") { return markup(of: Table(lines: rest.take { $0.hasPrefix("|") })) }
     if line.marker != nil { return list(from: &rest) }
     if line.hasPrefix("    ") {
       let code = rest.take { $0.hasPrefix("    ") }.map { String($0.dropFirst(4)) }
-      return "<pre>\(code.joined(separator: "\n"))</pre>"
+      return verbatim(code.joined(separator: "\n"))
     }
     let first = rest.removeFirst()
     let paragraph = [first] + rest.take { !$0.trimmed.isEmpty && !$0.beginsBlock }
@@ -64,8 +64,11 @@ struct Markdown {
     let code = rest.take { !$0.hasPrefix("```") }.joined(separator: "\n")
     _ = rest.popFirst()
     return language == "swift"
-      ? "<pre>\(SwiftMarkup(references: references).markup(of: code))</pre>" : "<pre>\(code)</pre>"
+      ? "<pre>\(SwiftMarkup(references: references).markup(of: code))</pre>" : verbatim(code)
   }
+
+  /// Text whose lines must stay aligned. It scrolls on a narrow screen, so the keyboard must be able to reach it.
+  private func verbatim(_ text: String) -> Markup { "<pre class=\"verbatim\" tabindex=\"0\">\(text)</pre>" }
 
   private func heading(_ line: String) -> Markup {
     let level = min(6, line.prefix { $0 == "#" }.count)
@@ -73,17 +76,13 @@ struct Markdown {
     return "<h\(level) id=\"\(text.anchor)\">\(words(text))</h\(level)>"
   }
 
-  private func table(of lines: [String]) -> Markup {
-    let rows = lines.map { line in
-      // A vertical bar inside a cell is escaped with a backslash.
-      line.dropFirst().dropLast().replacing("\\|", with: "\u{0}").split(
-        separator: "|", omittingEmptySubsequences: false
-      )
-      .map { words($0.trimmed.replacing("\u{0}", with: "|")) }
+  private func markup(of table: Table) -> Markup {
+    let head = table.head.map { cell -> Markup in cell.isEmpty ? "<td></td>" : "<th>\(words(cell))</th>" }
+    let body = table.rows.map { row -> Markup in
+      let id: Markup = table.id(of: row).map { " id=\"\($0)\"" } ?? ""
+      return "<tr\(id)>\(row.map { "<td>\(words($0))</td>" })</tr>"
     }
-    let head = rows.first.map { cells -> Markup in "<tr>\(cells.map { "<th>\($0)</th>" })</tr>" } ?? ""
-    let body = rows.dropFirst(2).map { cells -> Markup in "<tr>\(cells.map { "<td>\($0)</td>" })</tr>" }
-    return "<div class=\"wide\"><table>\(head)\(body)</table></div>"
+    return "<div class=\"wide\" tabindex=\"0\"><table><tr>\(head)</tr>\(body)</table></div>"
   }
 
   private func list(from rest: inout ArraySlice<String>) -> Markup {

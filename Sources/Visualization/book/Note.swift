@@ -60,8 +60,8 @@ extension Note.Part {
     title.contains("`\(file.name)`") || title.contains("`\(file.name.dropLast(".swift".count))`")
   }
 
-  /// The section as Markdown, including its heading.
-  var whole: String { "## \(title)\n\n\(text)" }
+  /// The section as Markdown, under a heading of the given level.
+  func whole(level: Int) -> String { "\(String(repeating: "#", count: level)) \(title)\n\n\(text)" }
 }
 
 extension Note {

@@ -8,13 +8,13 @@ struct RulePage {
   /// Each lesson's code and known bugs.
   let places: [(source: SourcePage, breakages: Breakages)]
 
-  var page: SitePage {
+  var article: Article {
     let content: Markup = """
       <h1>The rules</h1>
       <p class="lead">The tests check these properties in every run, most of them after every event.</p>
       \(rules.map(markup))
       """
-    return SitePage(name: Rule.page, title: "The rules", content: content)
+    return Article(name: Rule.page, title: "The rules", content: content)
   }
 
   private func markup(of rule: Rule) -> Markup {
@@ -33,7 +33,7 @@ struct RulePage {
     }
     let broken: Markup = runs.isEmpty ? "" : "<p>Runs that violate this rule: \(Markup.listed(runs))</p>"
     return """
-      <h3 id="\(rule.anchor)">\(rule.property.name)</h3>
+      <h2 id="\(rule.anchor)">\(rule.property.name)</h2>
       <p>\(markdown.words(rule.property.meaning)) <span class="upholds">\(rule.property.section)</span></p>
       <p><em>\(markdown.words(rule.property.classification))</em></p>
       <p class="upholds">Debugging hint: \(markdown.words(rule.property.advice))</p>

@@ -1,48 +1,18 @@
-import Console
 import Course
 
-/// A file of the site.
+/// A file of the site: a complete page, a style sheet or a script.
 struct SitePage {
   /// The name of the file.
   let name: String
   let html: String
+}
 
-  /// Creates a page from complete HTML.
-  init(name: String, html: String) {
-    self.name = name
-    self.html = html
-  }
-
-  /// Wraps content in the site's header and style, highlighting `lesson` in the navigation.
-  init(name: String, title: String, lesson: Lesson? = nil, content: Markup) {
-    let style = Markup(stringLiteral: String(decoding: PackageResources.style_css, as: UTF8.self))
-    let links = Lesson.all.map { other -> Markup in
-      let mark: Markup = other == lesson ? " aria-current=\"page\"" : ""
-      return "<a href=\"\(other.page)\"\(mark) title=\"\(other.title)\">\(other.number)</a>"
-    }
-    let page: Markup = """
-      <!DOCTYPE html>
-      <html lang="en">
-      <head>
-      <meta charset="utf-8">
-      <meta name="viewport" content="width=device-width">
-      <title>\(title)</title>
-      <style>
-      \(style)
-      </style>
-      </head>
-      <body>
-      <header><a href="index.html">RaftLabs</a>
-      <nav aria-label="Lessons">Lessons \(links.joined())</nav>
-      <nav><a href="\(Rule.page)">Rules</a> <a href="note-glossary.html">Glossary</a></nav></header>
-      <main>
-      \(content)
-      </main>
-      </body>
-      </html>
-
-      """
-    self.init(name: name, html: page.text)
+extension SitePage {
+  /// The style sheets and scripts that the pages share.
+  static func assets(in checkout: Checkout) throws -> [SitePage] {
+    let folder = "\(Layout.folder(of: "book"))/Assets"
+    return try [".css", ".js"].flatMap { checkout.files(in: folder, endingIn: $0) }
+      .map { SitePage(name: $0, html: try checkout.text(of: "\(folder)/\($0)")) }
   }
 }
 

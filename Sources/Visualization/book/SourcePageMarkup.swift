@@ -6,33 +6,33 @@ import KnownBugs
 struct SourcePageMarkup {
   let source: SourcePage
   let markdown: Markdown
+  /// The level of each file's heading.
+  let level: Int
   var breakages: Breakages?
 
   /// Renders all files, each preceded by its section of the lesson's note.
   func markup(after parts: [Note.Part] = []) -> Markup {
     let files = source.files.map { file -> Markup in
       let words = parts.filter { $0.isAbout(file) }.map { markdown.markup(of: $0.text) }
-      let note: Markup = words.isEmpty ? "" : "<div class=\"note\">\(words)</div>"
-      return "<h3 id=\"\(file.anchor)\">\(file.name)</h3>\n\(note)\(file.passages.map { markup(of: $0, in: file) })"
+      return """
+        <h\(level) id="\(file.anchor)">\(file.name)</h\(level)>
+        \(words)
+        \(file.passages.map { markup(of: $0, in: file) })
+        """
     }
     return "\(files)"
   }
 
-  /// Links to the files on the page.
-  var contents: Markup {
-    let links = source.files.map { file -> Markup in "<a href=\"#\(file.anchor)\">\(file.name)</a>" }
-    return "<p>\(links)</p>"
-  }
-
   private func markup(of passage: AnnotatedFile.Passage, in file: AnnotatedFile) -> Markup {
     let bugs = breakages?.bugs(in: passage, of: file) ?? []
-    let title = passage.title.map { title -> Markup in "<h3>\(title)</h3>" } ?? ""
+    let title = passage.title.map { title -> Markup in "<h\(level + 1) class=\"mark\">\(title)</h\(level + 1)>" } ?? ""
     let code = SwiftMarkup(references: markdown.references).markup(of: passage.code.joined(separator: "\n"))
     let anchor = file.anchor(of: passage)
     return """
       \(title)<section class="passage" id="\(anchor)">
-      <div>\(markdown.at(file.path).markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
-      <div><a class="place" href="#\(anchor)" title="\(file.path)">\(holes(in: passage))\(passage.line)</a>\
+      <div class="comment">\(markdown.at(file.path).markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
+      <div class="listing">
+      <a class="place" href="#\(anchor)" title="\(file.path)">\(holes(in: passage))\(passage.line)</a>\
       <pre>\(code)</pre>\(breaks(bugs, in: file))</div>
       </section>
       """
@@ -70,8 +70,7 @@ struct SourcePageMarkup {
       breakages?.page(of: bug).map { "<a href=\"\($0)\">View a failing run</a>" }
       ?? "To reproduce it: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
     return """
-      <h4>\(bug.name)</h4>
-      <p>\(bug.why ?? "") \(run)</p>
+      <p><strong>\(bug.name).</strong> \(bug.why ?? "") \(run)</p>
       \(DifferenceMarkup(lines: lines).markup)
       """
   }

@@ -14,9 +14,14 @@ hunts.forEach((hunt, place) => {
   const lines = [...hunt.querySelectorAll(".lines li")];
   const [verdict, answer] = [hunt.querySelector(".verdict"), hunt.querySelector(".answer")];
   let left = tries;
-  const end = words => {
-    left = 0;
+  const tell = (line, words) => {
     verdict.textContent = words;
+    line.append(Object.assign(document.createElement("p"), { className: "feedback", textContent: words }));
+  };
+  const end = (line, words) => {
+    left = 0;
+    tell(line, words);
+    line.append(answer);
     answer.hidden = false;
     lines.slice(first - 1, last).forEach(line => line.classList.add("right"));
   };
@@ -28,12 +33,12 @@ hunts.forEach((hunt, place) => {
       found.add(place);
       localStorage.setItem(key, JSON.stringify([...found]));
       show();
-      return end("Correct.");
+      return end(line, "Correct.");
     }
     line.classList.add("wrong");
-    if (left === 0) return end("No tries left. The bug is in the highlighted code.");
     const side = number + 1 < first ? "below" : "above";
-    verdict.textContent = `The bug is ${side} that line. You have ${left} ${left === 1 ? "try" : "tries"} left.`;
+    if (left === 0) return end(line, `No tries left. The bug is in the highlighted code ${side}.`);
+    tell(line, `The bug is ${side} that line. You have ${left} ${left === 1 ? "try" : "tries"} left.`);
   };
   lines.forEach((line, number) => {
     line.tabIndex = 0;

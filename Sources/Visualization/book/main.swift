@@ -2,7 +2,8 @@
 //
 // `Book` reads the sources, the notes and the lab handouts. `AnnotatedFile` splits each Swift file into passages and
 // pairs them with their comments. `Markdown` converts the prose to HTML, using `References` to link the names of types
-// and files. Each page is rendered as a `SitePage`, and `SiteLinks` checks the links before any file is written.
+// and files. `ArticleLayout` adds the navigation to each `Article`, `SearchIndex` lists what the search box can find,
+// and `SiteLinks` checks the links before any file is written. The shared style sheets and scripts are in Assets.
 //
 // Start with `pages()` in Book.swift.
 

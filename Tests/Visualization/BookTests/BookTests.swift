@@ -2,6 +2,7 @@ import Checkers
 import Console
 import Course
 import CourseTestSupport
+import Foundation
 import Testing
 
 @testable import KnownBugs
@@ -34,6 +35,46 @@ struct BookTests {
     for address in ["note-swift.html", "run-1-split-vote.html", "handout-1.html#debugging"] {
       #expect(handouts.contains("<a href=\"\(address)\">"), "\(address)")
     }
+  }
+
+  private func html(of name: String) throws -> String {
+    try #require(try Self.pages.get().first { $0.name == name }).html
+  }
+
+  @Test("the next links lead from lesson 1 through every article, and the previous links lead back")
+  func readingOrder() throws {
+    func neighbor(_ relation: String, of name: String) throws -> String? {
+      let html = try html(of: name)
+      return html.byteRanges(of: "<a rel=\"\(relation)\" href=\"").first
+        .map { String(html[$0.upperBound...].prefix { $0 != "\"" }) }
+    }
+    #expect(try neighbor("next", of: "index.html") == "tour.html")
+    var order = ["tour.html"]
+    var next: String? = "lesson-1.html"
+    while let name = next, !order.contains(name) {
+      #expect(try neighbor("prev", of: name) == order.last)
+      order.append(name)
+      next = try neighbor("next", of: name)
+    }
+    #expect(order[1...5] == ["lesson-1.html", "handout-1.html", "tests-1.html", "hunt-1.html", "lesson-2.html"])
+    let articles = try Self.pages.get().filter { $0.html.containsBytes("src=\"article.js\"") }.map(\.name)
+    #expect(Set(articles).subtracting(order) == ["index.html"])
+  }
+
+  @Test("the search index has pages, headings, rules, terms, types and functions, and its links work")
+  func searchIndex() throws {
+    let script = try html(of: SearchIndex.file)
+    let json = script.drop { $0 != "[" }.dropLast(" }));\n".count)
+    let entries = try JSONDecoder().decode([[String]].self, from: Data(json.utf8))
+    for (title, address) in [
+      ("Lesson 3: persistence", "lesson-3.html"), ("Raft's terms", "note-glossary.html#raft-s-terms"),
+      ("Election Safety", "rules.html#election-safety"), ("split vote", "note-glossary.html#term-split-vote"),
+      ("Progress", "lesson-2.html#"), ("startElection", "lesson-1.html#"),
+    ] {
+      #expect(entries.contains { $0[0] == title && $0[2].hasPrefix(address) }, "\(title)")
+    }
+    let links = SitePage(name: "links.html", html: entries.map { "<a href=\"\($0[2])\">" }.joined())
+    #expect(SiteLinks(of: try Self.pages.get() + [links]).broken == [])
   }
 
   @Test("a broken link is detected")

@@ -15,11 +15,11 @@ struct MarkdownTests {
       ("- a\n- b\n  c", "<ul><li>a</li>\n<li>b c</li></ul>"),
       ("9. a\n10. b", "<ol><li>a</li>\n<li>b</li></ol>"),
       ("- a\n  - b", "<ul><li><p>a</p>\n<ul><li>b</li></ul></li></ul>"),
-      ("```\na < b\n```\nc", "<pre>a &lt; b</pre>\n<p>c</p>"),
+      ("```\na < b\n```\nc", "<pre class=\"verbatim\" tabindex=\"0\">a &lt; b</pre>\n<p>c</p>"),
       (
         "| a | b |\n| --- | --- |\n| `x \\| y` | **c** |",
-        "<div class=\"wide\"><table><tr><th>a</th>\n<th>b</th></tr><tr><td><code>x | y</code></td>\n"
-          + "<td><strong>c</strong></td></tr></table></div>"
+        "<div class=\"wide\" tabindex=\"0\"><table><tr><th>a</th>\n<th>b</th></tr>"
+          + "<tr><td><code>x | y</code></td>\n<td><strong>c</strong></td></tr></table></div>"
       ),
       (
         "See [the page](host.md), [none](a.txt) and `host.md`.",

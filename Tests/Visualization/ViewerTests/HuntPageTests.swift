@@ -11,7 +11,7 @@ struct HuntPageTests {
     <ol class="lines"><li>1</li><li>2</li><li>3</li><li>4</li><li>5</li></ol><div class="answer" hidden></div></div>
     """
 
-  @Test("a reader finds the bug with the keyboard, and a wrong line costs one try")
+  @Test("a reader finds the bug with the keyboard, a wrong line costs one try, and feedback is in the line")
   func keyboard() throws {
     let steps = """
       const lines = document.querySelectorAll(".lines li");
@@ -21,7 +21,10 @@ struct HuntPageTests {
       };
       for (const time of [1, 2, 3]) enter(lines[0]);
       expect(text(".verdict"), "The bug is below that line. You have 2 tries left.", "after a wrong line");
+      expect(text("li:nth-child(1) .feedback"), text(".verdict"), "in the wrong line");
       enter(lines[3]);
+      expect(text("li:nth-child(4) .feedback"), "Correct.", "in the right line");
+      expect(lines[3].querySelector(".answer")?.hidden, false, "whether the explanation in that line is hidden");
       expect(text(".verdict"), "Correct.", "after the right one");
       """
     try withCheckout(of: []) { folder in

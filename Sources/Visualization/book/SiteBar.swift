@@ -1,0 +1,54 @@
+import Console
+import Course
+
+/// A page, or a place on a page, with its title.
+struct SiteLink {
+  let address: String
+  let title: String
+}
+
+/// The navigation bar at the top of every page, with the search box.
+///
+/// The markup loads its own style sheet and script, so it works on any page of the site that defines the CSS variables
+/// `--page`, `--text`, `--faint` and `--line`.
+struct SiteBar {
+  static let home = SiteLink(address: "index.html", title: "Home")
+  static let tour = SiteLink(address: "tour.html", title: "Tour")
+  static let playground = SiteLink(address: "playground.html", title: "Playground")
+  static let rules = SiteLink(address: Rule.page, title: "Rules")
+  static let glossary = SiteLink(address: "note-glossary.html", title: "Glossary")
+
+  let lessons: [Lesson]
+  /// The file name of the page that shows the bar.
+  var current: String?
+
+  var markup: Markup {
+    let items = lessons.map { lesson -> Markup in
+      "<li>\(link(SiteLink(address: lesson.page, title: "\(lesson.number). \(lesson.title)")))</li>"
+    }
+    return """
+      <link rel="stylesheet" href="site-bar.css">
+      <nav class="site-bar" aria-label="Site">
+      <a class="site-name" href="\(Self.home.address)" aria-label="RaftLabs home">RaftLabs</a>
+      <div class="site-links">
+      \([Self.tour, Self.playground].map(link))
+      <details class="site-lessons"><summary>Lessons</summary><ul>\(items)</ul></details>
+      \([Self.rules, Self.glossary].map(link))
+      </div>
+      <div class="site-search" role="search" aria-label="Site">
+      <input type="search" placeholder="Search" aria-label="Search the site" role="combobox" aria-expanded="false"
+      aria-autocomplete="list" aria-controls="site-results" autocomplete="off" spellcheck="false"
+      data-index="\(SearchIndex.file)">
+      <div class="site-popup"><div id="site-results" role="listbox" aria-label="Search results" hidden></div>
+      <p role="status"></p></div>
+      </div>
+      </nav>
+      <script src="site-bar.js"></script>
+      """
+  }
+
+  private func link(_ link: SiteLink) -> Markup {
+    let mark: Markup = link.address == current ? " aria-current=\"page\"" : ""
+    return "<a href=\"\(link.address)\"\(mark)>\(link.title)</a>"
+  }
+}
