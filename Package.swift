@@ -154,7 +154,7 @@ let folders: [String: [Target]] = [
       "DemoTests",
       "\(simulation) \(toolTests) demo LabSuite SuiteProtocol TerminalPlayer KeyValue StoreHistory Linearizability"),
     tests("QuizTests", "\(toolTests) quiz"),
-    tests("BookTests", "\(simulation) \(toolTests) book LessonPlaygrounds Playground LogReplication KnownBugs"),
+    tests("BookTests", "\(simulation) \(toolTests) book author LessonPlaygrounds Playground LogReplication KnownBugs"),
     tests("ViewerTests", "\(simulation) \(toolTests) lab book LessonPlaygrounds Playground KeyValue LogReplication"),
   ],
   "Tests/Analysis": [

@@ -14,6 +14,11 @@ cp "$course"/Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderEl
 expect 0 "run your code for lesson 1" lab demo --plain
 lab start 1 --guided >/dev/null
 
+step "The website builds, and shows none of the student's code"
+lab book "$CI_WORK/site"
+[ -e "$CI_WORK/site/lesson-1.html" ] || fail "the site has no page for lesson 1"
+if grep -q 'class="passage"' "$CI_WORK/site/lesson-1.html"; then fail "lesson 1's page shows code"; fi
+
 step "The untouched labs build on one another, and fail"
 (cd "$course" && lab handout "$handout" --labs "1-$last_lesson" --update)
 lab start 6 --early >/dev/null

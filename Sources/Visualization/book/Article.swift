@@ -27,7 +27,7 @@ struct Article {
 
 extension Substring {
   /// The text of a fragment of HTML, without its tags and with the escapes of `Markup` undone.
-  fileprivate var plainText: String {
+  var plainText: String {
     [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")]
       .reduce(String(replacing(/<[^>]*>/, with: ""))) { $0.replacing($1.0, with: $1.1) }
   }

@@ -2,9 +2,15 @@ import Console
 import Course
 
 /// The course as a website, generated entirely from the sources, the notes and the handouts.
+///
+/// The site shows only what the checkout contains, so a student repository's site has no withheld solutions or known
+/// bugs. It never shows the Swift files in `Labs/`, which hold the student's answers and the hidden servers.
 struct Book {
   private let checkout: Checkout
-  private let lessons: [SourcePage]
+  /// The lessons that have been handed out. `solutions`, `tests` and `handouts` have one element for each.
+  private let lessons: [Lesson]
+  /// A withheld solution has no files.
+  private let solutions: [SourcePage]
   private let tests: [SourcePage]
   private let others: [SourcePage]
   private let notes: [Note]
@@ -25,15 +31,16 @@ struct Book {
 
   init(of checkout: Checkout) throws {
     self.checkout = checkout
-    lessons = try Lesson.all.map {
+    lessons = Lesson.all.filter { !checkout.lacks($0) }
+    solutions = try lessons.map {
       try SourcePage(name: $0.page, title: $0.title, folder: $0.sourceFolder, lesson: $0, in: checkout)
     }
-    tests = try Lesson.all.map {
+    tests = try lessons.map {
       let title = "Lesson \($0.number) tests"
       return try SourcePage(
         name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
     }
-    others = try Self.surroundings.map { folder, title in
+    others = try Self.surroundings.filter { checkout.exists(Layout.folder(of: $0.0)) }.map { folder, title in
       try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
     // Hints are not published, and `RunPages` publishes the stories.
@@ -42,51 +49,53 @@ struct Book {
       .map { "Notes/\($0)" }
     notes = try paths.filter { $0 != Self.rulesNote }
       .map { Note(path: $0, text: try checkout.text(of: $0)) }.sorted { $0.page < $1.page }
-    handouts = try Lesson.all.map { Note(path: $0.handout, text: try checkout.text(of: $0.handout)) }
+    handouts = try lessons.map { Note(path: $0.handout, text: try checkout.text(of: $0.handout)) }
 
     var documents: [String: References.Document] = [Self.rulesNote: References.Document(page: Rule.page)]
     for note in notes {
-      let files = lessons.first(where: { $0.name == note.page })?.files ?? []
+      let files = solutions.first(where: { $0.name == note.page })?.files ?? []
       documents[note.path] = References.Document(page: note.page, anchors: note.anchors(files: files))
     }
-    for (lesson, handout) in zip(Lesson.all, handouts) {
+    for (lesson, handout) in zip(lessons, handouts) {
       documents[handout.path] = References.Document(page: lesson.handoutPage, anchors: handout.anchors(files: []))
     }
     for (note, _) in try RunPages.readStories(in: checkout) {
       documents[note.path] = References.Document(page: note.runPage)
     }
-    markdown = Markdown(references: References(of: lessons + others + tests, documents: documents))
+    markdown = Markdown(references: References(of: solutions + others + tests, documents: documents))
   }
 
   /// The modules whose source code the book shows.
-  var modules: [String] { Lesson.all.map(\.name) + Self.surroundings.map(\.0) }
+  var modules: [String] {
+    (solutions + others).compactMap { $0.files.first.flatMap { Layout.module(containing: $0.path) } }
+  }
 
   /// Returns all files of the site, starting with the front page.
   func pages() throws -> [SitePage] {
-    let breakages = try Lesson.all.map { try Breakages(of: $0, in: checkout) }
-    let runs = try RunPages(in: checkout, breakages: breakages)
-    let front = FrontPage(notes: notes.filter { $0.lesson == nil }, sources: others).article
-    let chapters = try Lesson.all.indices.flatMap { try chapter(at: $0, breakages: breakages[$0], runs: runs) }
-    let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(lessons, breakages))).article
+    let breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
+    let runs = try RunPages(in: checkout, lessons: lessons, breakages: breakages)
+    let front = FrontPage(lessons: lessons, notes: notes.filter { $0.lesson == nil }, sources: others).article
+    let chapters = try lessons.indices.flatMap { try chapter(at: $0, breakages: breakages[$0], runs: runs) }
+    let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(solutions, breakages))).article
     let rest = chapters + guides(including: rules) + others.map(article)
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
-    let layout = ArticleLayout(bar: SiteBar(lessons: Lesson.all), order: order)
+    let layout = ArticleLayout(bar: SiteBar(lessons: lessons), order: order)
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
-      articles: rest, sources: lessons + others + tests)
+      articles: rest, sources: solutions + others + tests)
     return try ([front] + rest).map(layout.page) + runs.pages + SitePage.assets(in: checkout) + [index.script()]
   }
 
   /// The articles about a lesson, in reading order.
   private func chapter(at index: Int, breakages: Breakages, runs: RunPages) throws -> [Article] {
-    let (lesson, handout) = (Lesson.all[index], handouts[index])
+    let (lesson, handout) = (lessons[index], handouts[index])
     let code = SourcePageMarkup(
-      source: lessons[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
+      source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
     let page = LessonPage(
-      lesson: lesson, note: notes.first { $0.path == lesson.note }, code: code, stories: runs.stories(of: lesson),
-      checkout: checkout)
-    let hunt = try HuntPage(lesson: lesson, markdown: markdown, in: checkout)
-    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index]), hunt.article]
+      lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, code: code,
+      stories: runs.stories(of: lesson), checkout: checkout)
+    let hunts = breakages.isEmpty ? [] : [try HuntPage(lesson: lesson, markdown: markdown, in: checkout).article]
+    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])] + hunts
   }
 
   /// The notes that belong to no lesson, in the order of the documentation's index. Unlisted notes come last.

@@ -13,7 +13,8 @@ struct Breakages {
   init(of lesson: Lesson, in checkout: Checkout) throws {
     self.lesson = lesson
     let zoo = Zoo(lesson: lesson, checkout: checkout)
-    let all = try zoo.bugs().filter { $0.equivalence == nil }
+    // A student repository has no zoo.
+    let all = checkout.exists(lesson.zooFolder) ? try zoo.bugs().filter { $0.equivalence == nil } : []
     runs = try BrokenRun.all(of: lesson, in: checkout).compactMap { run in
       all.first { $0.id == run.bug }.map { ($0, run.recording) }
     }
@@ -23,6 +24,8 @@ struct Breakages {
         places[file.key] = file.value.compactMap { bug in bug.edits[0].line(in: text).map { (bug, $0) } }
       }
   }
+
+  var isEmpty: Bool { bugs.isEmpty }
 
   func bugs(in passage: AnnotatedFile.Passage, of file: AnnotatedFile) -> [Bug] {
     bugs[file.path]?.filter { passage.lines.contains($0.line) }.map(\.bug) ?? []

@@ -3,7 +3,7 @@ import Course
 
 /// The site's front page: a running cluster, the way into the tour, and the table of contents.
 struct FrontPage {
-  var lessons = Lesson.all
+  let lessons: [Lesson]
   let notes: [Note]
   let sources: [SourcePage]
 
@@ -28,7 +28,7 @@ struct FrontPage {
       way.</p>
       <ol>\(chapters)</ol>
       </div>
-      \(Layers().markup)
+      \(Layers(lessons: lessons).markup)
       </div>
       <h2>Supporting code</h2>
       <ul class="columns">\(links(to: sources.map { ($0.name, $0.title) }))</ul>

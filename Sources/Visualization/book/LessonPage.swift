@@ -4,12 +4,15 @@ import Course
 /// A lesson's page: its note, its stories, its annotated code, and a diff against the previous lesson.
 struct LessonPage {
   let lesson: Lesson
+  /// All lessons of the site.
+  let lessons: [Lesson]
   let note: Note?
   let code: SourcePageMarkup
   let stories: [RunPages.StoryPage]
   let checkout: Checkout
 
   private var markdown: Markdown { code.markdown }
+  private var hasKnownBugs: Bool { code.breakages?.isEmpty == false }
 
   var article: Article {
     let title = "Lesson \(lesson.number): \(lesson.title.lowercased())"
@@ -25,9 +28,8 @@ struct LessonPage {
       <h2 id="watch">Scenarios</h2>
       \(stories.map(markup))
       <h2 id="code">The code</h2>
+      \(legend)
       \(markdown.markup(of: ofCode?.introduction ?? ""))
-      <p>Comments appear above the code that they explain. Below a passage you can expand its known bugs, all of
-      which the tests catch. Passages labeled “exercise” are the ones that students write in the lab.</p>
       \(code.markup(after: ofCode?.parts ?? []))
       \(others.map { markdown.markup(of: $0.whole(level: 3)) })
       \(after.map { markdown.markup(of: $0.whole(level: 2)) })
@@ -36,17 +38,33 @@ struct LessonPage {
     return Article(name: lesson.page, title: title, content: content)
   }
 
+  /// Explains how the code is presented, or why it is absent.
+  private var legend: Markup {
+    guard !code.source.files.isEmpty else {
+      return """
+        <p>This repository does not include the lesson’s reference solution. The notes below describe its design, so
+        read them after you have finished <a href="\(lesson.handoutPage)">the lab</a>.</p>
+        """
+    }
+    let bugs = hasKnownBugs ? " Below a passage you can expand its known bugs, all of which the tests catch." : ""
+    return """
+      <p>Comments appear above the code that they explain.\(bugs) Passages labeled “exercise” are the ones that
+      students write in the lab.</p>
+      """
+  }
+
   private func opening(_ title: String) -> Markup {
-    """
-    <div class="opening">
-    <div><h1>\(title)</h1>
-    <p class="lead">\(markdown.words(lesson.teaches)).</p>
-    <p>Background reading in \(lesson.text.title): \(markdown.words(lesson.reading)).</p>
-    <p class="ways"><a href="\(lesson.handoutPage)">Write it yourself</a> <a href="\(lesson.testPage)">The tests</a>
-    <a href="\(lesson.huntPage)">Find the bug</a></p></div>
-    \(Layers(lit: lesson).markup)
-    </div>
-    """
+    let hunt: Markup = hasKnownBugs ? "<a href=\"\(lesson.huntPage)\">Find the bug</a>" : ""
+    return """
+      <div class="opening">
+      <div><h1>\(title)</h1>
+      <p class="lead">\(markdown.words(lesson.teaches)).</p>
+      <p>Background reading in \(lesson.text.title): \(markdown.words(lesson.reading)).</p>
+      <p class="ways"><a href="\(lesson.handoutPage)">Write it yourself</a> <a href="\(lesson.testPage)">The tests</a>
+      \(hunt)</p></div>
+      \(Layers(lessons: lessons, lit: lesson).markup)
+      </div>
+      """
   }
 
   private func markup(of story: RunPages.StoryPage) -> Markup {
@@ -64,6 +82,8 @@ struct LessonPage {
 
   /// The diff between this lesson's server type and that of the closest earlier lesson that has one.
   private var step: Markup? {
+    // Without a reference solution, the comparison would use the student's files.
+    guard Lesson.all.prefix(lesson.number).allSatisfy({ checkout.exists($0.sourceFolder) }) else { return nil }
     let earlier = Lesson.all.prefix(lesson.number - 1).reversed()
     guard let step = earlier.lazy.compactMap({ try? ServerComparison(from: $0, to: lesson, in: checkout) }).first else {
       return nil

@@ -14,7 +14,7 @@ struct RunPages {
   private let stories: [StoryPage]
   private let others: [SitePage]
 
-  init(in checkout: Checkout, breakages: [Breakages]) throws {
+  init(in checkout: Checkout, lessons: [Lesson], breakages: [Breakages]) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
       SitePage(name: name, html: try ViewerPage(title: title, content: content).html(in: checkout, viewer: .beside))
     }
@@ -30,7 +30,7 @@ struct RunPages {
     }
     let tour = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
     let isOverview = { (story: StoryFile) in story.path.hasSuffix("/overview.md") }
-    let playground = Playgrounds(.playground, stories: files.map(\.story), lessons: Lesson.all)
+    let playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
     others =
       try [
         page("overview.html", "A Raft cluster", Playgrounds(.loop, stories: tour.filter(isOverview)).content),

@@ -110,7 +110,8 @@ extension Lesson {
   /// Returns whether a course file belongs only to this lesson.
   func owns(_ path: String) -> Bool {
     [labFolder, testFolder, emptyServerFolder].contains { path.hasPrefix($0 + "/") }
-      || [note, hints, searchPresets].contains(path) || path.hasPrefix("Notes/stories/\(number)-")
+      || [note, hints, searchPresets].contains(path)
+      || [StoryFile.folder, StoryFile.recordingFolder].contains { path.hasPrefix("\($0)/\(number)-") }
   }
 }
 
@@ -123,8 +124,8 @@ extension Handout {
 
     /// The grader, the authors' tools, and the modules that need the solutions.
     private static let programs: Set = [
-      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "KnownBugs", "Topologies",
-      "author", "book", "bench", "fuzz", "visits",
+      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "Topologies", "author",
+      "bench", "fuzz", "visits",
     ]
     /// The documents about those programs, and the screenshot in the course's README.
     private static let notes: Set = [

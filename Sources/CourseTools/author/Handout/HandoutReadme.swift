@@ -15,6 +15,7 @@ struct HandoutReadme {
     ```
     swift run lab        # show your progress and the next step
     swift run lab demo   # watch a simulated cluster in the terminal
+    swift run lab book   # generate the course's website, which starts with an animated tour of Raft
     ```
 
     You need Swift \(Toolchain.minimumVersion) or later, and nothing else. The course is tested on Linux with Swift \

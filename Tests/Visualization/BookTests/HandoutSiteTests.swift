@@ -1,0 +1,41 @@
+import Console
+import Course
+import CourseTestSupport
+import Testing
+
+@testable import author
+@testable import book
+
+@Suite("The site of a student repository")
+struct HandoutSiteTests {
+  @Test("it shows the included solution, and no withheld solution, student's code, known bug or later lesson")
+  func revealsNothing() throws {
+    let handout = try Handout(of: .own, through: 1, last: 2)
+    let withheld = Lesson.all[1]
+    let solution = try Checkout.own.sources(in: withheld.sourceFolder)
+    let pages = try withCheckout(of: []) { checkout in
+      for file in handout.files { try checkout.write(file.text, to: file.path) }
+      // The student has solved the lab, and has added code of their own.
+      for (path, text) in solution {
+        let labPath = path.replacing(withheld.sourceFolder, with: withheld.labFolder)
+        try checkout.write(text + "struct StudentsOwn {}\n", to: labPath)
+      }
+      return try Book(of: checkout).pages()
+    }
+
+    #expect(SiteLinks(of: pages).broken == [])
+    let names = pages.map(\.name)
+    let expected = ["tour.html", "playground.html", "run-2-figure-8.html", "handout-2.html", "tests-2.html"]
+    #expect(expected.filter { !names.contains($0) } == [])
+    #expect(names.filter { $0.contains(/^(hunt|bug)-|-3\b/) } == [])
+    #expect(pages.contains { $0.name == "lesson-1.html" && $0.html.containsBytes("exercise 1.1") })
+    #expect(pages.filter { $0.html.containsBytes("StudentsOwn") }.map(\.name) == [])
+    #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
+
+    // Supporting code is large, and `HandoutTests` checks the files that its pages show.
+    let check = LeakCheck(of: solution.map(\.text), given: handout.labs)
+    let texts = pages.filter { $0.name.hasPrefix("lesson-") }
+      .map { Handout.File(path: $0.name, text: $0.html[...].plainText) }
+    #expect(texts.flatMap(check.leaks).map(\.message) == [])
+  }
+}
