@@ -4,6 +4,7 @@
 // pairs them with their comments. `Markdown` converts the prose to HTML, using `References` to link the names of types
 // and files. `ArticleLayout` adds the navigation to each `Article`, `SearchIndex` lists what the search box can find,
 // and `SiteLinks` checks the links before any file is written. The shared style sheets and scripts are in Assets.
+// `ClusterPicture` draws the README's animation.
 //
 // Start with `pages()` in Book.swift.
 
@@ -13,9 +14,19 @@ import Foundation
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
-  let arguments = try Arguments(words, of: "book", flags: ["--reference"])
+  let arguments = try Arguments(words, of: "book", flags: ["--reference"], values: ["--picture"])
   try arguments.refuseOperands(after: 1)
   let context = try Context.current(terminal)
+  if let file = arguments.text("--picture") {
+    guard arguments.operands.isEmpty, !arguments.has("--reference") else {
+      throw CommandError.usage("--picture writes only the picture, so it takes no folder or other option")
+    }
+    let url = URL(fileURLWithPath: file)
+    let picture = try ClusterPicture(in: context.checkout)
+    try Checkout(root: url.deletingLastPathComponent()).write(picture.svg, to: url.lastPathComponent)
+    try terminal.say("Wrote \(file).")
+    return ExitCode(isGood: true)
+  }
   let folder = arguments.operands.first ?? ".build/lab/book"
   let book = try Book(of: context.checkout)
   let pages = try book.pages()

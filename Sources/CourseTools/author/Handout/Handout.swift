@@ -127,11 +127,11 @@ extension Handout {
       "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "Topologies", "author",
       "bench", "fuzz", "visits",
     ]
-    /// The documents about those programs, and the screenshot in the course's README.
+    /// The documents about those programs, and the picture in the course's README.
     private static let notes: Set = [
-      "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "play.png",
+      "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
-      "README.md",
+      "website.md", "README.md",
     ]
     /// The folders in `Tests/` that all lessons share.
     private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]

@@ -1,0 +1,22 @@
+import Course
+import CourseTestSupport
+import Testing
+
+@testable import book
+
+@Suite("The README's picture")
+struct PictureTests {
+  @Test("the committed picture is the generated one")
+  func isCurrent() throws {
+    let path = "Notes/images/cluster.svg"
+    let isCurrent = try Checkout.own.text(of: path) == ClusterPicture(in: .own).svg
+    #expect(isCurrent, "\(path) is out of date; run `swift run lab book --picture \(path)`")
+  }
+
+  @Test("vote requests travel together, and the replies leave when they arrive")
+  func schedule() throws {
+    let flights = try ClusterPicture(in: .own).timeline.flights.prefix(8)
+    let departures = flights.map { $0.departure - flights[0].departure }
+    #expect(departures == [0, 0, 0, 0] + Array(repeating: Timeline.flightTime, count: 4))
+  }
+}
