@@ -7,9 +7,9 @@ package struct ViewerPage {
   package enum Content {
     /// The lines of a recording.
     case run(String)
-    /// Two recordings of the same run with different implementations, as JSON: see `Viewer/page.js`.
+    /// Two recordings of the same run with different implementations, as JSON: see `Viewer/comparison.js`.
     case comparison(String)
-    /// The WebAssembly servers for an interactive page, as JSON: see `Viewer/page.js`.
+    /// Stories and live servers, as the JSON of `Playgrounds`.
     case servers(String)
   }
 
@@ -23,17 +23,20 @@ package struct ViewerPage {
 
   package let title: String
   package let content: Content
+  /// The site's navigation bar, if the page is part of the site.
+  private let banner: Markup
 
-  package init(title: String, content: Content) {
+  package init(title: String, content: Content, banner: Markup = "") {
+    self.banner = banner
     self.title = title
     self.content = content
   }
 
   private static let folder = Layout.folder(of: "Viewer")
-  /// The scripts in dependency order.
+  /// The classic scripts, which declare globals, followed by the module that starts the page.
   private static let scripts = [
     "state.js", "run.js", "words.js", "diagram.js", "panel.js", "shiviz.js", "quiz.js", "viewer.js", "comparison.js",
-    "fuel.js", "servers.js", "story.js", "playground.js", "page.js",
+    "fuel.js", "servers.js", "main.js",
   ]
 
   /// Writes the page, replacing any existing file.
@@ -46,10 +49,23 @@ package struct ViewerPage {
     [("viewer.css", try style(in: checkout)), ("viewer.js", try script(in: checkout))]
   }
 
-  private static func style(in checkout: Checkout) throws -> String { try checkout.text(of: "\(folder)/page.css") }
+  private static func style(in checkout: Checkout) throws -> String {
+    try ["page.css", "cluster/cluster.css"].map { try checkout.text(of: "\(folder)/\($0)") }.joined(separator: "\n")
+  }
 
+  /// Joins the scripts into one, because browsers do not load modules from `file:` URLs. Each `import` line is replaced
+  /// by its module the first time, and all modules share one scope.
   private static func script(in checkout: Checkout) throws -> String {
-    try scripts.map { try checkout.text(of: "\(folder)/\($0)") }.joined(separator: "\n")
+    var included: Set<String> = []
+    func lines(of file: URL) throws -> [Substring] {
+      guard included.insert(file.path).inserted else { return [] }
+      return try checkout.text(of: String(file.path.dropFirst())).lines.flatMap { line in
+        guard line.hasPrefix("import ") else { return [line.trimmingPrefix("export ")] }
+        let path = line.split(separator: "\"").dropFirst().first ?? ""
+        return try lines(of: file.deletingLastPathComponent().appending(path: path).standardized)
+      }
+    }
+    return try scripts.flatMap { try lines(of: URL(filePath: "/\(folder)/\($0)")) }.joined(separator: "\n")
   }
 
   /// Renders the page with the checkout's viewer.
@@ -60,16 +76,9 @@ package struct ViewerPage {
         ("<style>\(try Self.style(in: checkout))</style>", "<script>\(try Self.script(in: checkout))</script>")
       case .beside: ("<link rel=\"stylesheet\" href=\"viewer.css\">", "<script src=\"viewer.js\"></script>")
       }
-    let parts = [
-      ("title", title.replacing("&", with: "&amp;").replacing("<", with: "&lt;")),
-      ("style", style),
-      ("script", script),
-      // Substitute the data last, so that nothing in it is mistaken for a template placeholder.
-      ("data", data),
-    ]
-    return parts.reduce(into: try checkout.text(of: "\(Self.folder)/page.html")) { page, part in
-      page = page.replacing("{{\(part.0)}}", with: part.1)
-    }
+    let heading: Markup = "\(title)"
+    let parts = ["title": heading.text, "style": style, "script": script, "banner": banner.text, "data": data]
+    return try checkout.text(of: "\(Self.folder)/page.html").replacing(/\{\{(\w+)\}\}/) { parts[String($0.1)] ?? "" }
   }
 
   private var data: String {

@@ -4,19 +4,21 @@ class Comparison {
   /** @param recordings one of each run: its title, and its lines. */
   constructor(recordings) {
     const runs = recordings.map(({ lines }) => new Run(lines));
-    const element = document.querySelector("main");
+    const element = document.querySelector(".viewer");
     const elements = [element, element.parentElement.insertBefore(element.cloneNode(true), element.nextSibling)];
     document.body.classList.add("comparison");
     this.difference = Comparison.firstDifference(runs);
     this.viewers = runs.map((run, place) => {
       elements[place].insertAdjacentHTML("afterbegin", `<h2>${escaped(recordings[place].title)}</h2>`);
       const viewer = new Viewer(run, elements[place]);
+      viewer.announcesViolation = true;
+      viewer.stage.setView("sequence");
       viewer.selects = number => this.follow(place, number);
       return viewer;
     });
     this.markDifference();
-    document.querySelector("header").insertAdjacentHTML("beforeend", `<p>${this.words(runs)}</p>`);
-    linkEvents(this.viewers[0], this.difference ?? 0);
+    document.querySelector("main > header").insertAdjacentHTML("beforeend", `<p>${this.words(runs)}</p>`);
+    if (!linkEvents(this.viewers[0])) this.viewers[0].select(this.difference ?? 0);
   }
 
   /** The number of the first event that is not the same in both runs, or null. */
@@ -46,7 +48,8 @@ class Comparison {
     const change = one === other
       ? `Then ${events[0].by} handles the same event differently`
       : "Then different events occur";
-    return `The runs are identical until <a href="#event=${this.difference}">${runs[0].time(events[0].at)} ms</a>. `
+    const moment = runs[0].showsSteps ? `event ${runs[0].label(events[0])}` : `${runs[0].label(events[0])} ms`;
+    return `The runs are identical until <a href="#event=${this.difference}">${moment}</a>. `
       + `${change}. This is not necessarily a bug, because the paper leaves some choices open.`;
   }
 

@@ -163,7 +163,7 @@ class Diagram {
     const symbol = this.lanes.includes(event.by) ? Diagram.symbol(line.is, this.x(event.by), height) : "";
     return `<g class="${classes.join(" ")}" data-event="${event.number}">`
       + `<rect class="row" x="0" y="${height - closest / 2}" width="100%" height="${closest}"/>`
-      + `${border}<text class="time" x="70" y="${height + 4}">${this.run.time(event.at)}</text>${symbol}`
+      + `${border}<text class="time" x="70" y="${height + 4}">${this.run.label(event)}</text>${symbol}`
       + `<text class="words" x="${this.wordsAt}" y="${height + 4}">${escaped(this.words.event(event))}</text></g>`;
   }
 

@@ -1,11 +1,8 @@
-// What stands beside the diagram: the selected event, the servers after it, and their logs.
-
-/** How many entries of the logs are shown at most. */
-const longestLog = 16;
+// What stands beside the diagram: the selected event, and the servers after it.
 
 class Panel {
   constructor(run, element, select) {
-    Object.assign(this, { element, introduction: () => "", controls: () => "", isRemarkable: () => false });
+    Object.assign(this, { element, introduction: () => "", isRemarkable: () => false });
     this.open(run);
     element.addEventListener("click", event => {
       const link = event.target.closest("[data-event]");
@@ -21,19 +18,16 @@ class Panel {
   show(number) {
     const event = this.run.events[number];
     const world = this.run.worldAfter(number);
-    this.replace(this.introduction() + (event ? this.event(event) + this.servers(world, event) : "")
-      + this.logs(world) + this.controls(world, number));
+    this.replace(this.introduction() + (event ? this.event(event) + this.servers(world, event) : ""));
   }
 
-  /** Shows something else. The focus stays at the button of the same order; if there is none, it goes to the first. */
+  /** Shows something else. If a button or link had the focus, the first one of its kind gets it. */
   replace(content) {
     const { activeElement: former } = document;
     const hadFocus = this.element.contains(former);
     this.element.innerHTML = content;
     if (!hadFocus) return;
-    const choices = [...this.element.querySelectorAll(`${former.localName}:not([disabled])`)];
-    const same = choices.find(choice => choice.dataset.order === former.dataset.order);
-    (same ?? choices[0])?.focus({ preventScroll: true });
+    this.element.querySelector(`${former.localName}:not([disabled])`)?.focus({ preventScroll: true });
   }
 
   /** What an event led to, in words. */
@@ -46,18 +40,17 @@ class Panel {
     const items = this.effects(event).map(words =>
       `<li${this.isRemarkable(event, words) ? " class=\"remarkable\"" : ""}>${escaped(words)}</li>`);
     const causes = this.run.whatLedTo(event.number, 5).map(cause => {
-      const { at } = this.run.events[cause];
-      return `<li><a href="#event=${cause}" data-event="${cause}">${this.run.time(at)}</a> `
+      return `<li><a href="#event=${cause}" data-event="${cause}">${this.run.label(this.run.events[cause])}</a> `
         + `${escaped(this.words.event(this.run.events[cause]))}</li>`;
     });
-    return `<section class="event"><h2><span>${this.run.time(event.at)}${this.run.isTimed ? " ms" : "."}</span> `
+    return `<section class="event"><h2><span>${this.run.label(event)}${this.run.showsSteps ? "." : " ms"}</span> `
       + `${escaped(this.words.event(event))}</h2>${this.drawing(event)}`
       + (items.length ? `<ul>${items.join("")}</ul>` : "")
       + (causes.length ? `<h3>Caused by</h3><ol class="causes">${causes.join("")}</ol>` : "") + "</section>";
   }
 
   /** The drawing that explains a broken rule, if there is one. */
-  drawing({ lines: [line] }) { return line.drawing ? `<pre class="scrolls">${escaped(line.drawing)}</pre>` : ""; }
+  drawing({ lines: [line] }) { return line.drawing ? `<pre class="scrolls" tabindex="0">${escaped(line.drawing)}</pre>` : ""; }
 
   servers(world, event) {
     if (!world.servers.size) return "";
@@ -69,7 +62,7 @@ class Panel {
       return `<tr${mark}><th>${server.name}</th><td class="role ${server.role}">${cells[0]}</td>`
         + cells.slice(1).map(cell => `<td>${cell}</td>`).join("") + "</tr>";
     });
-    return `<section><table class="servers"><thead><tr><th></th><th>role</th><th>term</th><th>vote</th>`
+    return `<section><table class="servers"><thead><tr><td></td><th>role</th><th>term</th><th>vote</th>`
       + `<th>timers (ms left)</th><th>disk</th></tr></thead><tbody>${rows.join("")}</tbody></table>`
       + `${this.leaderships(world)}${this.configurations(world)}</section>`;
   }
@@ -99,30 +92,4 @@ class Panel {
   }
 
   disk(server) { return server.unsynced ? `${server.unsynced} unsynced` : ""; }
-
-  /** The ends of all logs below each other, an index in a column. */
-  logs(world) {
-    const servers = [...world.servers.values()];
-    const last = Math.max(...servers.map(server => server.lastIndex));
-    if (!(last > 0)) return "";
-    const first = Math.max(1, last - longestLog + 1);
-    const indexes = Array.from({ length: last - first + 1 }, (_, place) => first + place);
-    const rows = servers.map(server =>
-      `<tr><th>${server.name}</th>${indexes.map(index => this.entry(server, index)).join("")}</tr>`);
-    const names = indexes.map(index => `<th>${index}</th>`).join("");
-    return `<section class="scrolls"><table class="logs"><thead><tr><th></th>${names}</tr></thead><tbody>${rows.join("")}`
-      + `</tbody></table><p class="legend">Each cell shows an entry’s term. Committed entries have a thick `
-      + `border, and applied entries are underlined.</p></section>`;
-  }
-
-  entry(server, index) {
-    if (index <= server.base[0]) return "<td class=\"snapshot\" title=\"in the snapshot\">·</td>";
-    const entry = server.entry(index);
-    if (!entry) return "<td></td>";
-    const [term, content] = entry;
-    const marks = [`term${term % 6}`];
-    if (index <= server.commit) marks.push("committed");
-    if (index <= server.applied) marks.push("applied");
-    return `<td class="entry ${marks.join(" ")}" title="${escaped(content)}">${term}</td>`;
-  }
 }

@@ -102,8 +102,8 @@ class Quiz {
   constructor(viewer) {
     const { panel, run } = viewer;
     Object.assign(this, { viewer, run, questions: Question.some(run), place: 0, right: 0, answer: null });
-    this.ofPanel = { introduction: panel.introduction, controls: panel.controls };
-    Object.assign(panel, { introduction: () => this.words(), controls: () => "" });
+    this.ofPanel = { introduction: panel.introduction };
+    Object.assign(panel, { introduction: () => this.words() });
     this.show();
   }
 

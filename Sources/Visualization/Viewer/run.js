@@ -36,6 +36,10 @@ class Run {
     // When a server's role changes, or whether it is cut off: what its line in the diagram shows.
     this.turns = new Map();
     this.now = 0;
+    /** @type {boolean | undefined} Whether a script chose the events. If undefined, the recording decides. */
+    this.isScripted = undefined;
+    /** The number of messages that arrived without delay, minus the number of those that took time. */
+    this.instantSurplus = 0;
     if (text) this.add(text);
   }
 
@@ -115,6 +119,7 @@ class Run {
       case "receive":
         this.messages.get(line.n)?.arrivals.push(event.number);
         event.cause = this.messages.get(line.n)?.sentIn ?? null;
+        this.instantSurplus += event.cause === null || this.events[event.cause].at === event.at ? 1 : -1;
         break;
       case "lose": {
         const message = this.messages.get(line.n);
@@ -150,14 +155,25 @@ class Run {
     return [...this.servers, ...(this.servers.length ? this.clients.slice(0, 8) : this.clients.slice(-24))];
   }
 
-  /** A moment as a number: in milliseconds, or its place in the order. */
-  time(at) { return this.isTimed ? milliseconds(at) : String(at); }
+  /** Whether events are numbered instead of timed. Most events of a script happen at the same simulated time. */
+  get showsSteps() { return !this.isTimed || (this.isScripted ?? (this.now === 0 || this.instantSurplus > 0)); }
+
+  /**
+   * Returns an event's number or its time in milliseconds.
+   * @param {{ number: number, at: number }} event
+   * @returns {string}
+   */
+  label({ number, at }) { return !this.isTimed ? String(at) : this.showsSteps ? String(number + 1) : milliseconds(at); }
 
   /** The run as it was before an event. */
   until(number) {
     const run = new Run();
+    run.isScripted = this.showsSteps;
     run.take({ is: "run", servers: this.servers.length, order: !this.isTimed });
     for (const event of this.events.slice(0, number)) event.lines.forEach(line => run.take(line));
+    run.verbs = this.verbs;
+    for (const [n, message] of run.messages)
+      message.copies = Math.min(this.messages.get(n).copies, message.arrivals.length);
     return run;
   }
 

@@ -1,8 +1,17 @@
 // The servers themselves, in the page: a WebAssembly module that takes orders, checks every rule after every event, and
 // records what happens (`Sources/Simulation/LessonPlaygrounds`).
 
-/** How many turns the loops of a module may take for an order that is given so many times. An event takes hundreds. */
-const fuelFor = times => Math.min(2e8 + 1e4 * times, 2 ** 31 - 1);
+/** How many turns the loops of a module may take for an order that is given so many times. An event takes 1,300. */
+const fuelFor = times => Math.min(2e7 + 1e4 * times, 2 ** 31 - 1);
+
+/** How many events may pass before a run takes another checkpoint. */
+const checkpointInterval = 200;
+
+/**
+ * @param {string} order
+ * @returns {number} The simulated milliseconds that an order such as `run 100` asks for, or 0.
+ */
+const durationOf = order => Number(order.match(/^run (\d+)/)?.[1] ?? 0);
 
 /** How many bytes a module can have: see `Sources/Visualization/WebAssembly/build`. */
 const mostMemory = 2 ** 28;
@@ -10,17 +19,30 @@ const mostMemory = 2 ** 28;
 class Servers {
   /** @param bytes the module, in base 64. */
   static async load(bytes) {
-    const binary = Uint8Array.from(atob(bytes), character => character.charCodeAt(0));
+    const text = atob(bytes);
+    const binary = new Uint8Array(text.length);
+    for (let place = 0; place < text.length; place += 1) binary[place] = text.charCodeAt(place);
     return Object.assign(new Servers(), { module: await WebAssembly.compile(withFuel(binary)) });
   }
 
   /** Begins a run, and returns its first lines. */
-  async begin(seed, count) {
+  async begin(seed, count, lesson) {
     // After a trap nothing is left to rely on. So each run gets a memory of its own.
     this.instance = (await WebAssembly.instantiate(this.module, {})).exports;
     this.instance.fuel.value = fuelFor(1);
-    this.instance.begin(BigInt(seed), count);
+    if (!this.instance.begin(BigInt(seed), count, lesson)) throw new Error(`A run cannot have ${count} servers.`);
     return this.recorded();
+  }
+
+  /** @returns {Uint8Array} A copy of the module's memory, which between two orders is its whole state. */
+  save() { return new Uint8Array(this.instance.memory.buffer).slice(); }
+
+  /** @param {Uint8Array} saved */
+  async restore(saved) {
+    this.instance = (await WebAssembly.instantiate(this.module, {})).exports;
+    const { memory } = this.instance;
+    memory.grow((saved.length - memory.buffer.byteLength) / 65536);
+    new Uint8Array(memory.buffer).set(saved);
   }
 
   /**
@@ -29,8 +51,9 @@ class Servers {
    */
   obey(order, times) {
     const bytes = new TextEncoder().encode(order);
+    if (bytes.length > 256) return [0, "", null];
     new Uint8Array(this.instance.memory.buffer, this.instance.order(), bytes.length).set(bytes);
-    this.instance.fuel.value = fuelFor(times);
+    this.instance.fuel.value = fuelFor(times + durationOf(order));
     try {
       return [this.instance.obey(bytes.length, times), this.recorded(), null];
     } catch (error) {
@@ -59,23 +82,42 @@ class Servers {
 
 /** A run that a person plays. The lesson, the seed and the orders make it: so it can go back, branch, and be a link. */
 class Play {
-  constructor(servers, { lesson, count, seed }) { Object.assign(this, { servers, lesson, count, seed }); }
+  constructor(servers, { lesson, count, seed }) {
+    Object.assign(this, { count, seed });
+    this.servers = servers;
+    this.lesson = lesson;
+    this.run = new Run();
+  }
 
   /** The run from its beginning, with these orders. */
   async begin(orders) {
     this.orders = [];
-    this.run = new Run(await this.servers.begin(this.seed, this.count));
+    this.checkpoints = [];
+    this.run = new Run(await this.servers.begin(this.seed, this.count, this.lesson));
     for (const { order, times } of orders) this.give(order, times);
+  }
+
+  /** Saves the state now and then, so that going back a few events does not replay a long run. */
+  takeCheckpoint() {
+    const { length } = this.run.events;
+    if (!this.servers.save || length < (this.checkpoints.at(-1)?.length ?? 0) + checkpointInterval) return;
+    const checkpoint = { length, memory: this.servers.save(), orders: structuredClone(this.orders) };
+    this.checkpoints = [...this.checkpoints.slice(-2), checkpoint];
   }
 
   /** Gives an order, and returns how often it could be carried out. */
   give(order, times = 1) {
     if (this.run.violation) return 0;
+    this.takeCheckpoint();
     const [done, text, ending] = this.servers.obey(order, times);
     const count = this.run.events.length;
+    const at = this.run.now + 1e6 * durationOf(order) * done;
     if (text) this.run.add(text);
     if (order.startsWith("copy ")) this.run.countCopies(count);
     if (ending) this.end(...ending);
+    // A recording has no line for time that passes without an event, but the timers in the picture must show it.
+    if (at > this.run.now && !this.run.violation)
+      this.run.take({ is: "note", at, text: `${durationOf(order)} ms have passed` });
     const last = this.orders.at(-1);
     if (done && order === "step" && last?.order === "step") last.times += done;
     else if (done) this.orders.push({ order, times: done });
@@ -92,11 +134,20 @@ class Play {
 
   /** Goes back to right after an event, by playing the run up to it again. */
   async goBack(number) {
-    const [orders, { events }] = [this.orders, this.run];
-    await this.begin([]);
-    for (const { order, times, end } of orders) {
-      if (end <= number + 1) this.give(order, times);
-      else return this.giveInParts(order, events.slice(0, number + 1));
+    const [orders, run, { events }] = [this.orders, this.run, this.run];
+    this.checkpoints = this.checkpoints.filter(({ length }) => length <= number + 1);
+    const checkpoint = this.checkpoints.at(-1);
+    if (checkpoint) {
+      await this.servers.restore(checkpoint.memory);
+      this.orders = structuredClone(checkpoint.orders);
+      this.run = run.until(checkpoint.length);
+    } else await this.begin([]);
+    // Consecutive steps count as one order, so the checkpoint may lie within the last order that it has.
+    const [place, given] = [Math.max(0, this.orders.length - 1), this.orders.at(-1)?.times ?? 0];
+    for (const [offset, { order, times, end }] of orders.slice(place).entries()) {
+      const left = times - (offset === 0 ? given : 0);
+      if (end > number + 1) return this.giveInParts(order, events.slice(0, number + 1));
+      if (left > 0) this.give(order, left);
     }
   }
 
@@ -117,7 +168,8 @@ class Play {
 
   static parse(link) {
     const [setting, ...rest] = link.split(";");
-    const [lesson, count, seed] = setting.split(".").map(Number);
+    const [lesson, count] = setting.split(".").map(Number);
+    const seed = setting.split(".")[2];
     const orders = rest.filter(Boolean).map(order =>
       /^\d+$/.test(order) ? { order: "step", times: Number(order) } : { order, times: 1 });
     return { lesson, count, seed, orders };

@@ -1,25 +1,19 @@
 // One run on the page: the diagram, the panel beside it, and the ways through the run.
 
-/** What the link to the page says: `#event=17`, or `#run=…`. */
-const linked = name => new URLSearchParams(location.hash.slice(1)).get(name);
-
-/** Has the link to the page name the event that a viewer shows. Without a link the viewer begins with the `first`. */
-function linkEvents(viewer, first) {
-  const { selects } = viewer;
-  viewer.selects = number => {
-    selects(number);
-    history.replaceState(null, "", `#event=${number}`);
-  };
-  addEventListener("hashchange", () => viewer.select(Number(linked("event"))));
-  viewer.select(Number(linked("event") ?? first));
-}
-
 class Viewer {
   constructor(run, element) {
-    Object.assign(this, { run, element, selected: 0, playing: null });
+    Object.assign(this, { run });
+    this.selected = 0;
+    /** @type {HTMLElement} */
+    this.element = element;
+    /** @type {Quiz | null} */
+    this.quizNow = null;
+    /** Whether a violation is reported from the start, and not only once playback has reached it. */
+    this.announcesViolation = false;
+    this.stage = new Stage(run, element, number => this.display(number), () => this.rests());
     const select = number => this.select(number);
     this.diagram = new Diagram(run, element.querySelector(".diagram"), select);
-    this.panel = new Panel(run, element.querySelector(".panel"), select);
+    this.panel = new Panel(run, element.querySelector(".panel"), number => this.jump(number));
     this.slider = element.querySelector("[name=time]");
     this.slider.max = Math.max(0, run.events.length - 1);
     this.slider.addEventListener("input", () => this.select(Number(this.slider.value)));
@@ -27,8 +21,8 @@ class Viewer {
     this.search.addEventListener("keydown", event => { if (event.key === "Enter") this.find(event.shiftKey ? -1 : 1); });
     this.filter = element.querySelector("[name=shown]");
     this.filter.addEventListener("change", () => this.show(this.filter.value));
-    element.querySelector(".controls").addEventListener("click", event => {
-      const button = event.target.closest("button");
+    element.addEventListener("click", event => {
+      const button = event.target.closest(".controls button[name]");
       if (button) this[button.name]();
     });
     this.panel.element.addEventListener("click", event => {
@@ -41,6 +35,7 @@ class Viewer {
   /** Shows another run. */
   open(run) {
     this.run = run;
+    this.stage.open(run);
     this.panel.open(run);
     this.slider.max = Math.max(0, run.events.length - 1);
     this.offerFilters();
@@ -55,9 +50,26 @@ class Viewer {
   }
 
   select(number) {
-    this.selected = Math.max(0, Math.min(number, this.run.events.length - 1));
+    this.stage.select(Math.max(0, Math.min(number, this.run.events.length - 1)));
+  }
+
+  /**
+   * Selects an event in such a way that the browser's Back button returns to the current one.
+   * @param {number} number
+   */
+  jump(number) {
+    this.pause();
+    if (number !== this.selected) addHistoryEntry();
+    this.select(number);
+  }
+
+  /**
+   * Updates everything but the stage, which calls this for each event that it shows.
+   * @param {number} number
+   */
+  display(number) {
+    this.selected = number;
     this.slider.value = this.selected;
-    // The verdict takes some of the diagram's height.
     this.showVerdict();
     this.diagram.select(this.selected);
     this.panel.show(this.selected);
@@ -67,11 +79,14 @@ class Viewer {
   /** Is called with the number of the event that is selected. */
   selects() {}
 
+  /** Called when playback stops, or an event is selected by hand. */
+  rests() {}
+
   showVerdict() {
     const { violation } = this.run;
     const verdict = this.element.querySelector(".verdict");
-    verdict.hidden = !violation;
-    if (!violation) return;
+    verdict.hidden = !violation || (!this.announcesViolation && this.selected < (this.run.departure ?? violation.event));
+    if (verdict.hidden) return;
     const section = violation.section ? ` (${escaped(violation.section)})` : "";
     verdict.innerHTML = `<strong>${escaped(violation.property)}</strong>${section} ${escaped(violation.text)}`;
   }
@@ -90,7 +105,7 @@ class Viewer {
   previous() { this.move(-1, () => true); }
   nextOfServer() { this.move(1, event => event.by === this.run.events[this.selected].by); }
   previousOfServer() { this.move(-1, event => event.by === this.run.events[this.selected].by); }
-  why() { this.select(this.run.events[this.selected].cause ?? this.selected); }
+  why() { this.jump(this.run.events[this.selected]?.cause ?? this.selected); }
 
   /** Goes to the nearest event of a kind that is shown, or stays where there is none. */
   move(direction, isWanted) {
@@ -107,20 +122,27 @@ class Viewer {
     for (let step = 1; step <= events.length; step += 1) {
       const event = events[(this.selected + direction * step + events.length) % events.length];
       if (this.diagram.isShown(event) && this.diagram.words.event(event).toLowerCase().includes(words))
-        return this.select(event.number);
+        return this.jump(event.number);
     }
   }
 
-  play() {
-    if (this.playing) return this.pause();
-    this.playing = setInterval(() => this.next(), 400);
-    this.element.classList.add("playing");
+  play() { this.stage.toggle(); }
+  pause() { this.stage.playback.pause(); }
+
+  // Views
+
+  cluster() { this.stage.setView("cluster"); }
+
+  sequence() {
+    this.stage.setView("sequence");
+    this.diagram.select(this.selected);
   }
 
-  pause() {
-    clearInterval(this.playing);
-    this.playing = null;
-    this.element.classList.remove("playing");
+  expert() { this.stage.setExpert(!this.stage.isExpert); }
+
+  focusSearch() {
+    this.stage.setExpert(true);
+    this.search.focus();
   }
 
   quiz() { this.quizNow ??= new Quiz(this); }
@@ -153,7 +175,7 @@ class Viewer {
       "no heartbeats": event => !isHeartbeat(event) && !isReply(event),
     }[choice] ?? (event => kind ? isMessage(event, kind) : event.by === choice || !event.by);
     this.diagram.arrange(this.run);
-    this.select(this.selected);
+    this.select(this.stage.playback.event);
   }
 }
 

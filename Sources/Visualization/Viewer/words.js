@@ -25,6 +25,8 @@ class Words {
       case "lose": return `${messages} ${are} lost`;
       case "isolate": return `${target} is isolated`;
       case "connect": return `${target} is reconnected`;
+      case "partition": return "the network is partitioned";
+      case "heal": return "the network heals";
       case "propose": return `the command “${value}” is proposed to ${target}`;
       case "compact": return `${target} takes a snapshot`;
       case "add": case "remove": return `the leader is asked to ${verb} ${target}`;

@@ -1,0 +1,149 @@
+// The menu that opens when the user selects a server or a message in the picture.
+
+import { find, html } from "../dom.js";
+
+/** @import { ClusterState, Message } from "../types.js" */
+/** @import { Playback } from "./playback.js" */
+
+/**
+ * Something that the user can do. Unavailable actions keep their place in the menu, so that no button ever moves.
+ * @typedef {{ label: string, command: string, isPossible: boolean, isExpert?: boolean }} Action
+ */
+
+/**
+ * What a live run offers.
+ * @typedef {object} Actions
+ * @property {(name: string, state: ClusterState) => Action[]} forServer
+ * @property {(message: Message, state: ClusterState, event: number) => Action[]} forMessage
+ * @property {(command: string, wasPlaying: boolean) => void} perform
+ */
+
+export class Inspector {
+  /**
+   * @param {HTMLElement} area The element that contains the picture and the menu.
+   * @param {Playback} playback
+   */
+  constructor(area, playback) {
+    this.area = area;
+    this.playback = playback;
+    this.element = find(area, ".inspector");
+    /** @type {() => Actions | null} Returns null if the run is a recording. */
+    this.actions = () => null;
+    /** @type {SVGElement | null} */
+    this.target = null;
+    /** @type {(() => void) | null} Resumes the playback that opening the menu paused. */
+    this.resume = null;
+    // A message moves on between the press and the release of a button, so react to the press.
+    document.addEventListener("pointerdown", event => this.choose(event));
+    area.addEventListener("click", event => { if (event.detail === 0) this.choose(event); });
+    area.addEventListener("keydown", event => {
+      if (event.key === "Escape") this.dismiss();
+      else if (event.key === "Enter" || event.key === " ") this.choose(event);
+    });
+  }
+
+  /** @param {Event} event */
+  choose(event) {
+    const origin = /** @type {Element} */ (event.target);
+    if (event.composedPath().includes(this.element)) return;
+    const target = origin.closest("[data-server], [data-message]");
+    if (target instanceof SVGElement && this.area.contains(target) && target !== this.target) {
+      event.preventDefault();
+      return this.open(target);
+    }
+    // Another control decides for itself whether playback continues.
+    if (origin.closest("button, select, input")) this.close();
+    else this.dismiss();
+  }
+
+  /** @param {SVGElement} target */
+  open(target) {
+    const { playback } = this;
+    if (playback.isPlaying) {
+      const { isBounded } = playback;
+      playback.pause();
+      this.resume = () => playback.play(undefined, isBounded);
+    }
+    this.target?.classList.remove("inspected");
+    this.target = target;
+    target.classList.add("inspected");
+    const { title, details, actions } = this.describe(target.dataset);
+    const close = html("button", { class: "close", "aria-label": "Close" }, "×");
+    close.addEventListener("click", () => this.dismiss());
+    this.element.replaceChildren(html("strong", {}, title),
+      html("div", { class: "actions" }, ...actions.map(action => this.button(action))),
+      ...details.map(text => html("p", {}, text)), close);
+    this.element.hidden = false;
+    this.position(target);
+    this.element.focus({ preventScroll: true });
+  }
+
+  /**
+   * @param {DOMStringMap} target
+   * @returns {{ title: string, details: string[], actions: Action[] }}
+   */
+  describe({ server: name = "", message: number }) {
+    const { event, timeline: { run } } = this.playback;
+    /** @type {ClusterState} */
+    const state = run.worldAfter(event);
+    const live = this.actions();
+    const remark = live ? [] : ["This run is a recording, so you cannot change it."];
+    const server = state.servers.get(name);
+    if (server) {
+      const vote = server.vote ? `voted for ${server.vote}` : "has not voted";
+      const details = [`Term ${server.term}, ${vote}. The log ends at index ${server.lastIndex}.`, ...remark];
+      return { title: `${name}: ${server.role}`, details, actions: live?.forServer(name, state) ?? [] };
+    }
+    /** @type {Message} */
+    const message = run.messages.get(Number(number));
+    const notation = /\d\.\d/.test(message.text) ? ["A position such as 2.5 means term 2, index 5."] : [];
+    const details = [new Words(run).message(message), ...notation, ...remark];
+    const actions = live?.forMessage(message, state, event) ?? [];
+    return { title: `${message.by} → ${message.to}`, details, actions };
+  }
+
+  /**
+   * @param {Action} action
+   * @returns {HTMLElement}
+   */
+  button({ label, command, isPossible, isExpert }) {
+    const button = html("button", { "data-order": command, class: isExpert ? "expert" : "" }, label);
+    button.disabled = !isPossible;
+    button.addEventListener("click", () => {
+      const wasPlaying = this.resume !== null && !this.playback.isBounded;
+      this.close();
+      this.actions()?.perform(command, wasPlaying);
+    });
+    return button;
+  }
+
+  /**
+   * Puts the menu next to its target, on the side that faces the center of the picture.
+   * @param {SVGElement} target
+   */
+  position(target) {
+    const area = this.area.getBoundingClientRect();
+    const box = find(target, "circle").getBoundingClientRect();
+    const { offsetWidth: width, offsetHeight: height, style } = this.element;
+    const isUpper = box.top + box.bottom < area.top + area.bottom;
+    const top = isUpper ? box.bottom - area.top + 10 : box.top - area.top - height - 10;
+    const left = (box.left + box.right - width) / 2 - area.left;
+    style.left = `${Math.max(0, Math.min(left, area.width - width))}px`;
+    style.top = `${Math.max(0, top)}px`;
+  }
+
+  /** Closes the menu, and leaves playback paused. */
+  close() {
+    if (this.element.contains(document.activeElement)) this.target?.focus({ preventScroll: true });
+    this.target?.classList.remove("inspected");
+    this.element.replaceChildren();
+    [this.element.hidden, this.target, this.resume] = [true, null, null];
+  }
+
+  /** Closes the menu, and resumes playback if opening the menu paused it. */
+  dismiss() {
+    const { resume } = this;
+    this.close();
+    resume?.();
+  }
+}

@@ -1,0 +1,86 @@
+// The table of the servers' logs, with one column per index and one color per term.
+
+import { html } from "../dom.js";
+import { commandIn } from "./symbols.js";
+
+/** @import { ClusterState, Entry, Server } from "../types.js" */
+
+const [minColumns, maxColumns] = [6, 14];
+
+/**
+ * @param {ClusterState} state
+ * @param {boolean} isSimple Whether to show only the clients' commands, without indexes and no-op entries.
+ * @returns {HTMLElement[]}
+ */
+export function logTable(state, isSimple) {
+  const servers = [...state.servers.values()];
+  if (isSimple) return [html("table", { class: "logs" }, html("caption", {}, servers.length > 1 ? "Logs" : "Log"),
+    ...servers.map(server => logRow(server, commandCells(server))))];
+  const last = Math.max(minColumns, ...servers.map(server => server.lastIndex));
+  const first = Math.max(1, last - maxColumns + 1);
+  const indexes = Array.from({ length: last - first + 1 }, (_, place) => first + place);
+  const head = html("tr", {}, html("th", { scope: "row" }, "index"),
+    ...indexes.map(index => html("th", { scope: "col" }, String(index))),
+    html("th", { scope: "col", class: "commit" }, "commit"));
+  const rows = servers.map(server => logRow(server, [
+    ...indexes.map(index => indexCell(server, index, indexes.length <= 8)),
+    html("td", { class: "commit" }, server.isUp ? String(server.commit) : "–"),
+  ]));
+  const caption = html("caption", {}, "Logs ", html("span", {}, "Each entry shows its term."));
+  const leader = servers.filter(server => server.role === "leader").sort((one, other) => other.term - one.term)[0];
+  const configuration = (leader ?? servers.find(server => server.configuration))?.configuration;
+  return [
+    html("table", { class: last > 99 ? "logs long" : "logs" }, caption, head, ...rows),
+    ...(configuration ? [html("p", {}, `Configuration: ${configuration}`)] : []),
+  ];
+}
+
+/**
+ * @param {Server} server
+ * @param {HTMLElement[]} cells
+ * @returns {HTMLElement}
+ */
+function logRow({ name, isUp }, cells) {
+  return html("tr", { class: isUp ? "" : "down" }, html("th", { scope: "row" }, name), ...cells);
+}
+
+/**
+ * @param {Server} server
+ * @returns {HTMLElement[]}
+ */
+function commandCells(server) {
+  const cells = server.entries.flatMap((entry, place) => {
+    const command = commandIn(entry);
+    return command ? [entryCell(server, server.base[0] + place + 1, entry, command)] : [];
+  });
+  while (cells.length < 4) cells.push(html("td"));
+  return cells;
+}
+
+/**
+ * @param {Server} server
+ * @param {number} index
+ * @param {boolean} isWide Whether there is room for the entry's content.
+ * @returns {HTMLElement}
+ */
+function indexCell(server, index, isWide) {
+  if (index <= server.base[0]) return html("td", { class: "snapshot", title: "in the snapshot" }, "·");
+  const entry = server.entries[index - server.base[0] - 1];
+  if (!entry) return html("td");
+  const content = entry[1].startsWith("configuration") ? "config" : commandIn(entry);
+  return entryCell(server, index, entry, String(entry[0]), ...(isWide && content ? [html("small", {}, content)] : []));
+}
+
+/**
+ * @param {Server} server
+ * @param {number} index
+ * @param {Entry} entry
+ * @param {...(Node | string)} children
+ * @returns {HTMLElement}
+ */
+function entryCell({ isUp, commit, applied }, index, [term, content], ...children) {
+  // A crash resets the commit index, but the entries that the server had applied are still committed.
+  const isCommitted = index <= (isUp ? commit : applied);
+  const title = `${content}, term ${term}, ${isCommitted ? "committed" : "not committed"}`;
+  return html("td", { class: `entry term${term % 6}${isCommitted ? " committed" : ""}`, title }, ...children);
+}

@@ -1,0 +1,140 @@
+// The messages in the picture.
+//
+// A message flies halfway, waits there for as long as the run holds it back, and flies on just in time for its arrival.
+// The picture is therefore correct even if the arrival is not known yet.
+
+import { setAttributes, svg } from "../dom.js";
+import { proposer, translation } from "./ring.js";
+import { crossShape, lookOf, messageSymbol } from "./symbols.js";
+import { clamped, flightTime } from "./timeline.js";
+
+/** @import { Message, RunEvent } from "../types.js" */
+/** @import { Ring } from "./ring.js" */
+/** @import { Timeline } from "./timeline.js" */
+
+/** @typedef {{ message: Message, element: SVGElement, waitsAt: number, isCopy: boolean }} Token */
+
+const maxTokens = 150;
+/** How long a cross marks a lost message. */
+const crossTime = flightTime / 2;
+
+/**
+ * Returns the command and the server of a proposal, or null for any other event.
+ * @param {RunEvent | undefined} event
+ * @returns {{ label: string, to: string } | null}
+ */
+export function proposalIn(event) {
+  const match = event?.lines[0].is === "event" && event.lines[0].text?.match(/^a client proposes (.*) to (S\d+)$/);
+  return match ? { label: match[1].match(/^"(.{1,8})"$/)?.[1] ?? "", to: match[2] } : null;
+}
+
+export class MessageLayer {
+  /**
+   * @param {SVGElement} element
+   * @param {Ring} ring
+   * @param {Timeline} timeline
+   * @param {boolean} isSimple
+   */
+  constructor(element, ring, timeline, isSimple) {
+    this.element = element;
+    this.ring = ring;
+    this.timeline = timeline;
+    this.isSimple = isSimple;
+    /** @type {Map<string, Token>} */
+    this.tokens = new Map();
+    /** @type {{ element: SVGElement, to: string } | null} The command that a client is about to propose. */
+    this.proposal = null;
+    this.event = 0;
+  }
+
+  /**
+   * Creates and removes symbols, so that they match the state after an event.
+   * @param {number} event
+   */
+  show(event) {
+    this.event = event;
+    const { run, times } = this.timeline;
+    /** @type {Message[]} */
+    const messages = run.inFlightAfter(event).slice(-maxTokens);
+    for (let number = event; times[number] > times[event] - flightTime; number -= 1) {
+      for (const { is, n } of run.events[number].lines) {
+        if (is === "lose" && run.messages.has(n)) messages.push(run.messages.get(n));
+      }
+    }
+    const former = this.tokens;
+    this.tokens = new Map();
+    for (const message of messages) {
+      if (!this.ring.points.has(message.by) || !this.ring.points.has(message.to)) continue;
+      const hasCopy = message.arrivals.slice(0, message.copies).some(arrival => arrival > event);
+      for (const isCopy of hasCopy ? [false, true] : [false]) {
+        const key = `${message.n} ${isCopy}`;
+        this.tokens.set(key, former.get(key) ?? this.tokens.get(key) ?? this.makeToken(message, isCopy));
+      }
+    }
+    for (const [key, { element }] of former) if (!this.tokens.has(key)) element.remove();
+    this.showProposal(proposalIn(run.events[event + 1]));
+  }
+
+  /**
+   * @param {Message} message
+   * @param {boolean} isCopy
+   * @returns {Token}
+   */
+  makeToken(message, isCopy) {
+    const title = `${message.by} → ${message.to}: ${message.text}`;
+    const element = svg("g", { class: "flight" }, svg("circle", { class: "target", r: 16 }),
+      messageSymbol(lookOf(message, this.timeline.run, this.isSimple)), svg("path", { class: "cross", d: crossShape }));
+    if (!this.isSimple && !isCopy) {
+      setAttributes(element, { "data-message": message.n, role: "button", tabindex: 0 });
+      element.prepend(svg("title", {}, title));
+    }
+    this.element.append(element);
+    // Messages on the same link wait behind each other.
+    const ahead = [...this.tokens.values()].filter(({ message: other }) =>
+      other.by === message.by && other.to === message.to && other.n !== message.n).length;
+    return { message, element, isCopy, waitsAt: 0.56 - 0.12 * Math.min(ahead, 3) };
+  }
+
+  /** @param {{ label: string, to: string } | null} proposal */
+  showProposal(proposal) {
+    this.proposal?.element.remove();
+    this.proposal = proposal && { to: proposal.to, element: messageSymbol({ kind: "other", label: proposal.label }) };
+    if (this.proposal) this.element.append(this.proposal.element);
+  }
+
+  /**
+   * Moves the symbols.
+   * @param {number | null} time The animation time, or null for a still picture.
+   */
+  draw(time) {
+    for (const token of this.tokens.values()) this.move(token, time);
+    if (!this.proposal) return;
+    const fraction = time === null ? 0 : clamped(1 - (this.timeline.times[this.event + 1] - time) / flightTime);
+    setAttributes(this.proposal.element, {
+      transform: translation(this.ring.along(proposer, this.proposal.to, fraction)),
+      display: fraction > 0 ? "inline" : "none",
+    });
+  }
+
+  /**
+   * @param {Token} token
+   * @param {number | null} time
+   */
+  move({ message, element, waitsAt, isCopy }, time) {
+    const { times } = this.timeline;
+    const { by, to, sentIn, lostIn = Infinity, arrivals, copies } = message;
+    const half = flightTime / 2;
+    let [fraction, isLost, isGone] = [waitsAt, lostIn <= this.event, lostIn < this.event];
+    if (time !== null) {
+      const arrival = isCopy ? arrivals.find(number => number > this.event) : arrivals[copies];
+      const approach = arrival === undefined ? 0 : clamped(1 - (times[arrival] - time) / half);
+      fraction = waitsAt * clamped((time - times[sentIn]) / half) + (1 - waitsAt) * approach;
+      const lostAt = isLost ? Math.max(times[lostIn], times[sentIn] + half) : Infinity;
+      [isLost, isGone] = [time >= lostAt, time >= lostAt + crossTime];
+    }
+    element.classList.toggle("lost", isLost);
+    setAttributes(element, {
+      transform: translation(this.ring.along(by, to, fraction)), display: isGone ? "none" : "inline",
+    });
+  }
+}

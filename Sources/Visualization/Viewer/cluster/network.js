@@ -1,0 +1,44 @@
+// The links between the servers, and the groups that a partition separates.
+
+import { svg } from "../dom.js";
+
+/** @import { ClusterState } from "../types.js" */
+/** @import { Ring } from "./ring.js" */
+
+/**
+ * Returns the shapes behind the servers. A link counts as cut if either of its directions is.
+ * @param {ClusterState} state
+ * @param {Ring} ring
+ * @returns {SVGElement[]}
+ */
+export function networkShapes({ servers, cut }, ring) {
+  const names = [...servers.keys()];
+  const cutLinks = new Set(cut.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]));
+  const isCut = (/** @type {string} */ one, /** @type {string} */ other) => cutLinks.has(`${one} ${other}`);
+  const path = (/** @type {string[]} */ nodes) =>
+    `M${nodes.map(name => `${ring.point(name).x} ${ring.point(name).y}`).join("L")}`;
+  const groups = connectedGroups(names, isCut);
+  const outlines = groups.length < 2 ? [] : groups.map(group =>
+    svg("path", { class: "group", d: `${path(group)}z`, "stroke-width": 96 * ring.scale }));
+  const links = names.flatMap((one, place) => names.slice(place + 1).map(other =>
+    svg("path", { class: isCut(one, other) ? "broken link" : "link", d: path([one, other]) })));
+  return [...outlines, ...links];
+}
+
+/**
+ * @param {string[]} names
+ * @param {(one: string, other: string) => boolean} isCut
+ * @returns {string[][]} The connected components, each in the order of `names`.
+ */
+function connectedGroups(names, isCut) {
+  /** @type {string[][]} */
+  const groups = [];
+  for (const name of names) {
+    if (groups.some(group => group.includes(name))) continue;
+    const reached = new Set([name]);
+    // Iterating over a set also visits the members that are added on the way.
+    for (const member of reached) for (const other of names) if (!isCut(member, other)) reached.add(other);
+    groups.push(names.filter(other => reached.has(other)));
+  }
+  return groups;
+}

@@ -1,0 +1,89 @@
+// The symbols of messages, and the legend that explains the picture.
+
+import { html, svg } from "../dom.js";
+
+/** @import { Entry, Message } from "../types.js" */
+
+/** @typedef {"vote" | "entries" | "heartbeat" | "other"} MessageKind */
+/** @typedef {{ kind: MessageKind, isReply?: boolean, isRefusal?: boolean, label?: string }} Look */
+
+/** Each kind has its own shape, so that no information depends on color alone. */
+const messageShapes = {
+  vote: "M0 -9L9 0L0 9L-9 0z",
+  entries: "M-7 -7h14v14h-14z",
+  heartbeat: "M-5 0a5 5 0 1 0 10 0a5 5 0 1 0 -10 0z",
+  other: "M0 -8L8 6h-16z",
+};
+export const crossShape = "M-6 -6l12 12m0 -12l-12 12";
+
+/**
+ * Returns the command in an entry, if it is short enough to display.
+ * @param {Entry | undefined} entry
+ * @returns {string | undefined}
+ */
+export function commandIn(entry) {
+  // The entries of a prepared log contain their own position, such as "1.3".
+  return entry?.[1].match(/^"(?!\d+\.\d+")(.{1,8})"$/)?.[1];
+}
+
+/**
+ * @param {Message} message
+ * @param {Run} run
+ * @param {boolean} isSimple Whether no-op entries are hidden. A message that carries one then looks like a heartbeat.
+ * @returns {Look}
+ */
+export function lookOf(message, run, isSimple) {
+  const { text, by, to, sentIn } = message;
+  const isRefusal = /refused|conflict|redirect/.test(text);
+  if (/^(RequestVote|PreVote for)/.test(text)) return { kind: "vote" };
+  if (/^(vote|PreVote) /.test(text)) return { kind: "vote", isReply: true, isRefusal };
+  if (text.startsWith("heartbeat")) return { kind: "heartbeat" };
+  if (text.startsWith("AppendEntries,")) {
+    const previous = Number(text.match(/after \d+\.(\d+)/)?.[1] ?? 0);
+    /** @type {Entry | undefined} */
+    const entry = run.worldAfter(sentIn).servers.get(by)?.entry(previous + 1);
+    return isSimple && entry?.[1] === "no-op" ? { kind: "heartbeat" } : { kind: "entries", label: commandIn(entry) };
+  }
+  /** @type {Message | undefined} The message that the sender was handling. */
+  const request = run.messages.get(run.events[sentIn].lines[0].n);
+  if (text.startsWith("AppendEntries ")) {
+    const isHeartbeat = request && request.sentIn < sentIn && lookOf(request, run, isSimple).kind === "heartbeat";
+    return { kind: isHeartbeat ? "heartbeat" : "entries", isReply: true, isRefusal };
+  }
+  return { kind: "other", isReply: to.startsWith("C") || /reply|received|installed|: \d/.test(text), isRefusal };
+}
+
+/**
+ * @param {Look} look
+ * @returns {SVGElement}
+ */
+export function messageSymbol({ kind, isReply, isRefusal, label }) {
+  const classes = `token ${kind}${isReply ? " reply" : ""}${isRefusal ? " refusal" : ""}`;
+  if (!label) {
+    return svg("g", { class: classes }, svg("path", { d: messageShapes[kind] + (isRefusal ? "M-9 9L9 -9" : "") }));
+  }
+  const width = 12 + 8 * label.length;
+  const box = svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 3 });
+  return svg("g", { class: classes }, box, svg("text", { y: 4.5 }, label));
+}
+
+/** @returns {HTMLElement[]} The items of the legend. Those of the class `detail` are not shown to beginners. */
+export function legendItems() {
+  const item = (/** @type {SVGElement} */ symbol, /** @type {string} */ text, classes = "") =>
+    html("li", { class: classes }, svg("svg", { viewBox: "-11 -11 22 22", "aria-hidden": "true" }, symbol), text);
+  const entry = (/** @type {string} */ classes) =>
+    svg("rect", { class: `sample term1 ${classes}`, x: -8, y: -8, width: 16, height: 16, rx: 3 });
+  return [
+    item(messageSymbol({ kind: "vote" }), "vote request"),
+    item(messageSymbol({ kind: "entries" }), "log entry"),
+    item(messageSymbol({ kind: "heartbeat" }), "heartbeat"),
+    item(messageSymbol({ kind: "other" }), "client, read or snapshot", "detail"),
+    item(messageSymbol({ kind: "vote", isReply: true }), "reply (hollow)"),
+    item(messageSymbol({ kind: "vote", isReply: true, isRefusal: true }), "refusal"),
+    item(svg("path", { class: "cross", d: crossShape }), "lost message"),
+    item(svg("path", { class: "timer", d: "M0 -8A8 8 0 1 1 -8 0" }), "election timer"),
+    item(svg("path", { class: "broken link", d: "M-11 0H11" }), "cut link"),
+    item(entry(""), "not committed"),
+    item(entry("committed"), "committed"),
+  ];
+}

@@ -1,0 +1,276 @@
+// A page with scenarios and live servers. It shows a step of a scenario, or a run that the user controls.
+
+import { addHistoryEntry, readAddress, writeAddress } from "../address.js";
+import { flightTime } from "../cluster/timeline.js";
+import { find, prefersReducedMotion } from "../dom.js";
+import { messageActions, serverActions } from "./actions.js";
+import { Catalog } from "./catalog.js";
+import { Narration } from "./narration.js";
+import { RecordedServers } from "./story.js";
+
+/** @import { Actions } from "../cluster/inspector.js" */
+/** @import { Playback } from "../cluster/playback.js" */
+/** @import { Content } from "../types.js" */
+/** @import { Scenario } from "./catalog.js" */
+
+/** A step that would take longer than this, in milliseconds, plays faster. */
+const maxStepDuration = 12_000;
+
+const once = (/** @type {string} */ order) => ({ order, times: 1 });
+
+export class Playground {
+  /**
+   * @param {Content} content
+   * @param {Viewer} viewer
+   */
+  constructor(content, viewer) {
+    this.viewer = viewer;
+    /** @type {Playback} */
+    this.playback = viewer.stage.playback;
+    this.catalog = new Catalog(content);
+    this.presentation = content.presentation;
+    this.narration = new Narration(find(document, ".narration"), offset => this.move(offset));
+    /** @type {Play | null} */
+    this.play = null;
+    /** @type {Scenario | null} */
+    this.scenario = null;
+    this.step = 0;
+    /** Whether the run is the current step of the scenario, and not the user's own. */
+    this.isScripted = false;
+    /** The last event that the user has seen. Playback computes a few events more. */
+    this.seen = 0;
+    /** @type {string[]} The links of the branches that the user has left. */
+    this.branches = [];
+    /** Starting a run is asynchronous, so changes wait for each other. */
+    this.queue = Promise.resolve();
+    /** @type {HTMLSelectElement} */
+    this.sceneMenu = find(document, "[name=scene]");
+    /** @type {HTMLSelectElement} */
+    this.branchMenu = find(document, "[name=branch]");
+    this.connect();
+  }
+
+  connect() {
+    const { viewer, sceneMenu, branchMenu } = this;
+    sceneMenu.replaceChildren(...this.catalog.menu());
+    sceneMenu.hidden = this.presentation !== "playground";
+    sceneMenu.addEventListener("change", () => this.visit(new URLSearchParams(sceneMenu.value)));
+    branchMenu.addEventListener("change", () => {
+      const run = branchMenu.value;
+      this.keepBranch();
+      this.visit(new URLSearchParams({ run }));
+    });
+    addEventListener("hashchange", () => this.enqueue(() => this.open(readAddress())));
+    for (const button of viewer.element.querySelectorAll(".controls [data-order]")) {
+      button.addEventListener("click", () => this.perform(button.getAttribute("data-order") ?? "", false));
+    }
+    viewer.selects = () => { this.seen = Math.max(this.seen, viewer.selected); };
+    viewer.rests = () => this.updateAddress();
+    viewer.goOn = () => { if (this.playback.supply?.()) viewer.next(); };
+    /** @type {Actions} */
+    const actions = {
+      forServer: (name, state) => serverActions(name, state, viewer.run),
+      forMessage: messageActions,
+      perform: (command, wasPlaying) => this.perform(command, wasPlaying),
+    };
+    viewer.stage.inspector.actions = () => this.isLive && !viewer.quizNow ? actions : null;
+    setInterval(() => { if (this.playback.isPlaying) this.updateAddress(); }, 1000);
+  }
+
+  get isLive() { return this.play !== null && !(this.play.servers instanceof RecordedServers); }
+
+  /**
+   * Runs a change after the earlier ones, and reports its failure on the page.
+   * @param {() => Promise<void>} change
+   */
+  enqueue(change) {
+    this.queue = this.queue.then(change).catch(error => this.report(error));
+  }
+
+  /** @param {unknown} problem An error or a message. An empty message hides the previous one. */
+  report(problem) {
+    find(document, ".notice").textContent = problem instanceof Error ? problem.message : String(problem);
+  }
+
+  // Opening
+
+  /**
+   * Opens an address as a new entry of the browser's history.
+   * @param {URLSearchParams} address
+   */
+  visit(address) {
+    this.enqueue(async () => {
+      this.updateAddress();
+      addHistoryEntry();
+      await this.open(address);
+    });
+  }
+
+  /**
+   * Opens an address. If the page cannot show it, it says why and opens what it starts with.
+   * @param {URLSearchParams} address
+   */
+  async open(address) {
+    this.report("");
+    try {
+      await this.load(address);
+    } catch (error) {
+      if (!address.size) throw error;
+      this.report(error);
+      await this.load(new URLSearchParams());
+    }
+  }
+
+  /** @param {URLSearchParams} address */
+  async load(address) {
+    const { catalog } = this;
+    const [name, link] = [address.get("scenario"), address.get("run")];
+    const [step, event] = ["step", "event"].map(field => Number.parseInt(address.get(field) ?? "", 10));
+    const named = catalog.scenarios.find(scenario => scenario.name === name);
+    if (name && !named) throw new Error(`This page has no scenario “${name}”.`);
+    const scenario = named ?? (link || catalog.content.module ? null : catalog.scenarios[0]);
+    const place = Math.max(0, Math.min(step - 1 || 0, (scenario?.steps.length ?? 0) - 1));
+    if (link) {
+      await this.openRun(link, scenario ?? null, place);
+    } else if (scenario) {
+      await this.openStep(scenario, place);
+      // A link from before scenarios had steps names only an event.
+      while (event >= this.viewer.run.events.length && scenario.steps[this.step + 1]?.commands.length) {
+        await this.openStep(scenario, this.step + 1);
+      }
+    } else {
+      const settings = catalog.freePlay(Number(address.get("lesson")) || undefined);
+      this.branches = [];
+      this.show(await catalog.start(settings, [once("start all")]), null, 0, false);
+      this.playback.present(0);
+    }
+    if (!Number.isNaN(event)) this.viewer.select(event);
+  }
+
+  /**
+   * @param {string} link The run, as `Play.link` encodes it.
+   * @param {Scenario | null} scenario The scenario that the run departed from.
+   * @param {number} place
+   */
+  async openRun(link, scenario, place) {
+    if (!/^\d+\.[1-9]\d?\.\d+(;|$)/.test(link)) throw new Error("This link is damaged: it does not describe a run.");
+    const { orders, ...settings } = Play.parse(link);
+    /** @type {string[]} */
+    const commands = orders.flatMap((/** @type {{ order: string, times: number }} */ { order, times }) =>
+      Array(Math.min(times, 1000)).fill(order));
+    const story = scenario ? undefined : this.catalog.stories.find(other =>
+      !other.isOnlyRecorded && other.stepOf(settings, commands) >= 0);
+    const play = await this.catalog.start(settings, orders, story);
+    this.show(play, scenario ?? story ?? null, story?.stepOf(settings, commands) ?? place, story !== undefined);
+    this.viewer.last();
+  }
+
+  /**
+   * @param {Scenario} scenario
+   * @param {number} place
+   */
+  async openStep(scenario, place) {
+    const { story, before, commands } = scenario.steps[place];
+    const play = await this.catalog.start(story.settings, before.map(once), story);
+    const first = play.run.events.length;
+    const failed = commands.find(command => !play.give(command));
+    this.show(play, scenario, place, true);
+    if (failed && !play.run.violation) {
+      this.report(`These servers depart from the scenario. This is not possible now: ${Words.command(failed)}.`);
+    }
+    this.playback.present(first, { maxDuration: maxStepDuration, elapsed: flightTime });
+  }
+
+  /**
+   * @param {Play} play
+   * @param {Scenario | null} scenario
+   * @param {number} step
+   * @param {boolean} isScripted
+   */
+  show(play, scenario, step, isScripted) {
+    const { viewer, narration } = this;
+    viewer.quizNow?.end();
+    [this.play, this.scenario, this.step, this.isScripted, this.seen] = [play, scenario, step, isScripted, 0];
+    play.run.isScripted = isScripted;
+    this.playback.supply = isScripted || !this.isLive ? null : () => this.computeEvent();
+    viewer.element.classList.toggle("live", this.isLive);
+    narration.open(scenario?.steps ?? []);
+    if (scenario) narration.show(step, isScripted ? "" : "You have taken over. Replay returns to the scenario.");
+    this.sceneMenu.value = scenario ? `scenario=${encodeURIComponent(scenario.name)}` : `lesson=${play.lesson}`;
+    this.branchMenu.replaceChildren(new Option("current branch", play.link),
+      ...this.branches.map((link, place) => new Option(`branch ${place + 1}`, link)));
+    viewer.open(play.run);
+  }
+
+  updateAddress() {
+    const { play, scenario, viewer, isScripted } = this;
+    if (!play || viewer.quizNow || this.presentation === "loop") return;
+    const step = scenario ? { scenario: scenario.name, step: this.step + 1 } : {};
+    const event = viewer.selected < play.run.events.length - 1 ? viewer.selected : undefined;
+    writeAddress(isScripted ? step : { run: play.link, event, ...step });
+  }
+
+  // Moving on
+
+  /** @param {number} offset -1 for the previous step of the scenario, 0 for the same one, and 1 for the next. */
+  move(offset) {
+    this.enqueue(async () => {
+      const { scenario, step } = this;
+      if (!scenario?.steps[step + offset]) return;
+      this.updateAddress();
+      if (offset !== 0 || !this.isScripted) addHistoryEntry();
+      this.report("");
+      await this.openStep(scenario, step + offset);
+    });
+  }
+
+  /** Plays the scenario over and over. With reduced motion, it starts paused. */
+  loop() {
+    this.playback.tail = 2 * flightTime;
+    this.playback.ends = () => this.enqueue(async () => {
+      if (!this.scenario) return;
+      await this.openStep(this.scenario, (this.step + 1) % this.scenario.steps.length);
+      if (prefersReducedMotion()) this.playback.play();
+    });
+  }
+
+  /** @returns {boolean} Whether the live servers had another event to run. */
+  computeEvent() {
+    const { play, viewer } = this;
+    if (!play || viewer.quizNow) return false;
+    const count = play.run.events.length;
+    play.give("step");
+    viewer.extend();
+    return play.run.events.length > count;
+  }
+
+  /**
+   * Executes a command after the event that is shown. If the user has seen later events, this starts a branch.
+   * @param {string} command
+   * @param {boolean} keepsPlaying Whether playback continues after the command's events.
+   */
+  perform(command, keepsPlaying) {
+    this.enqueue(async () => {
+      const { play, viewer, playback } = this;
+      if (!play || viewer.quizNow) return;
+      playback.pause();
+      const { event, elapsed } = playback;
+      addHistoryEntry();
+      if (event < this.seen) this.keepBranch();
+      if (event < play.run.events.length - 1) await play.goBack(event);
+      const first = play.run.events.length;
+      const isDone = play.give(command) > 0;
+      this.report(isDone ? "" : play.run.violation
+        ? "The run has ended with a violation. Go back to an earlier event to try something else."
+        : `That is not possible now: ${Words.command(command)}.`);
+      this.show(play, this.scenario, this.step, false);
+      playback.present(first, { isBounded: !keepsPlaying, elapsed: Math.min(elapsed, flightTime) });
+      if (keepsPlaying && !playback.isPlaying) playback.play();
+      this.updateAddress();
+    });
+  }
+
+  keepBranch() {
+    if (this.play && !this.branches.includes(this.play.link)) this.branches.push(this.play.link);
+  }
+}

@@ -1,0 +1,66 @@
+// The shapes of the data that `run.js` and `state.js` produce, and of the data that a page embeds.
+
+/**
+ * A line of a recording. `Notes/reference/pages.md` lists the fields of each type.
+ * @typedef {{ is: string, by?: string, n?: number, text?: string, timer?: string, until?: number }} Line
+ */
+
+/**
+ * An event and its effects. `at` is the simulated time in nanoseconds.
+ * @typedef {{ number: number, at: number, by?: string, lines: Line[], cause: number | null }} RunEvent
+ */
+
+/**
+ * @typedef {object} Message
+ * @property {number} n
+ * @property {string} by
+ * @property {string} to
+ * @property {string} text
+ * @property {number} [term]
+ * @property {number} sentIn The number of the event that sent it.
+ * @property {number[]} arrivals The events that received it.
+ * @property {number} copies How many of the arrivals were duplicates.
+ * @property {number} [lostIn] The event in which it was lost.
+ */
+
+/** @typedef {[term: number, content: string]} Entry */
+
+/**
+ * @typedef {object} Server
+ * @property {string} name
+ * @property {boolean} isUp
+ * @property {string} role "follower", "candidate", "leader" or "down".
+ * @property {number} term
+ * @property {string | null} vote
+ * @property {string[]} votes
+ * @property {number} commit
+ * @property {number} applied
+ * @property {[index: number, term: number]} base The last entry in the snapshot.
+ * @property {Entry[]} entries The entries after the snapshot.
+ * @property {number} lastIndex
+ * @property {string} [configuration]
+ * @property {Record<string, number>} timers The simulated time at which each armed timer expires.
+ */
+
+/** @typedef {{ servers: Map<string, Server>, cut: [from: string, to: string][] }} ClusterState */
+
+/** @typedef {{ x: number, y: number }} Point */
+
+/**
+ * What determines a run, apart from its commands.
+ * @typedef {{ lesson: number, count: number, seed: string }} Settings
+ */
+
+/**
+ * The content of a page with stories and live servers. See `Playgrounds.swift`.
+ * @typedef {object} Content
+ * @property {"playground" | "story" | "tour" | "loop"} presentation
+ * @property {{ path: string, text: string, recording?: string }[]} stories
+ * @property {{ number: number, title: string }[]} lessons
+ * @property {string} [module] The WebAssembly module in Base64.
+ * @property {number[]} liveLessons
+ * @property {number} count
+ * @property {string} seed
+ */
+
+export {};
