@@ -1,5 +1,6 @@
 import Console
 import Course
+import CourseTestSupport
 import Foundation
 
 /// A browser without a window, in which a page is opened and tried.
@@ -14,30 +15,53 @@ struct Browser {
   }()
 
   /// Opens a page with some steps at its end, and returns what they say: `passed`, or what went wrong.
-  func play(_ steps: String, in page: URL, link: String = "") throws -> String {
+  func play(_ steps: String, in page: URL, link: String = "", options extra: [String] = []) throws -> String {
     let folder = FileManager.default.temporaryDirectory.appending(path: "page-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
     let tried = folder.appending(path: "tried.html")
     let text = try String(contentsOf: page, encoding: .utf8)
+      .replacing("<body>", with: "<body><script>\(Self.animationFrames)</script>", maxReplacements: 1)
     try (text + "<script>\(Self.frame.replacing("STEPS", with: steps))</script>")
       .write(to: tried, atomically: true, encoding: .utf8)
     let output = folder.appending(path: "page.txt")
     let options = [
       "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--dump-dom",
-      "--virtual-time-budget=60000", "--window-size=1200,800",
+      "--virtual-time-budget=600000", "--window-size=1200,800",
     ]
-    _ = try Child(program: program, arguments: options + [tried.absoluteString + link], output: .result(output)).run()
+    let arguments = options + extra + [tried.absoluteString + link]
+    _ = try Child(program: program, arguments: arguments, output: .result(output)).run()
     let document = try String(contentsOf: output, encoding: .utf8)
     return document.firstMatch(of: /<title>([^<]*)<\/title>/).map { String($0.1) } ?? "the browser shows no page"
   }
+
+  /// Opens a viewer page with this content, and returns the outcome of the steps.
+  func play(_ steps: String, _ content: ViewerPage.Content, link: String = "", options: [String] = []) throws -> String
+  {
+    try withCheckout(of: []) { folder in
+      try ViewerPage(title: "A run", content: content).write(to: folder.url("run.html"), in: .own)
+      return try play(steps, in: folder.url("run.html"), link: link, options: options)
+    }
+  }
+
+  /// The browser's time is simulated, and animation frames do not follow it. Timers do.
+  private static let animationFrames = """
+    requestAnimationFrame = draw => setTimeout(draw, 100);
+    cancelAnimationFrame = frame => clearTimeout(frame);
+    """
 
   /// Runs the steps, and writes their outcome into the page's title. An error anywhere in the page fails them.
   private static let frame = """
     const expect = (found, wanted, what) => {
       if (found !== wanted) throw new Error(`${what}: expected ${wanted}, found ${found}`);
     };
-    const click = selector => document.querySelector(selector).click();
+    const click = selector => document.querySelector(selector).dispatchEvent(new MouseEvent("click", { bubbles: true }));
+    const count = selector => document.querySelectorAll(selector).length;
+    const wait = time => new Promise(done => setTimeout(done, time));
+    const finished = async () => { do await wait(500); while (count(".playing")); };
+    // The logs, with a star after each committed entry: "1* 2 / 1".
+    const logs = () => [...document.querySelectorAll(".logs tr:has(td)")].map(row => [...row.querySelectorAll(".entry")]
+      .map(cell => cell.firstChild.textContent + (cell.matches(".committed") ? "*" : "")).join(" ")).join(" / ");
     const text = selector => document.querySelector(selector).textContent;
     const press = key => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
     // The browser's time is simulated, and jumps to the next timer. So this waits for messages to itself, which take
@@ -55,6 +79,9 @@ struct Browser {
     (async () => {
       await ready(() => problem || document.querySelector(".panel h2"));
       STEPS
-    })().catch(error => problem ??= error.message).then(() => document.title = problem ?? "passed");
+    })().catch(error => problem ??= error.message).then(() => {
+      document.title = problem ?? "passed";
+      requestAnimationFrame = () => 0;
+    });
     """
 }

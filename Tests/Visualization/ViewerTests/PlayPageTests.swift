@@ -7,7 +7,7 @@ import Simulator
 import Synchronization
 import Testing
 
-/// The page that `lab play 6 --reference` makes. It takes minutes to build, so RAFTLABS_PLAY_PAGE has to name it.
+/// The page that `lab play 6 --reference` makes. It takes a minute to build, so RAFTLABS_PLAY_PAGE has to name it.
 private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"].map { URL(fileURLWithPath: $0) }
 
 /// A page in which servers run.
@@ -16,24 +16,34 @@ private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"]
   .enabled(if: Browser.installed != nil, "no Chromium is installed"),
   .enabled(if: madePage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
 struct PlayPageTests {
-  /// What the steps of a test can use besides: the button of an order, which is pressed, and a scene of the menu.
+  /// `act` chooses an action from the menu of a server or message, and `order` presses one of the expert's buttons.
   private static let helpers = """
-    const order = async name => {
+    const order = async selector => {
       const before = location.hash;
-      click(`[data-order="${name}"]`);
+      click(selector);
       await ready(() => location.hash !== before);
+      await finished();
     };
-    const open = async title => {
+    const action = (target, label) => {
+      click(target.startsWith("S") ? `[data-server=${target}]` : `[data-message="${target}"]`);
+      return [...document.querySelectorAll(".inspector button")].find(button => button.textContent === label);
+    };
+    const act = (target, label) => order(`.inspector [data-order="${action(target, label).dataset.order}"]`);
+    const deliverAll = () => order("[data-order='deliver all']");
+    const open = async name => {
       const menu = document.querySelector("[name=scene]");
-      menu.selectedIndex = [...menu.options].findIndex(option => option.text.includes(title));
+      menu.value = `scenario=${name}`;
       menu.dispatchEvent(new Event("change"));
-      await ready(() => document.querySelector(".story"));
+      await ready(() => !document.querySelector(".narration").hidden);
     };
 
     """
 
+  /// The link to five servers that have just started. A link opens paused.
+  private static let started = "#run=6.5.1;start%20all"
+
   /// Opens the page, and expects that the steps pass.
-  private func play(_ steps: String, link: String = "") throws {
+  private func play(_ steps: String, link: String = started) throws {
     let outcome = try #require(Browser.installed).play(Self.helpers + steps, in: #require(madePage), link: link)
     #expect(outcome == "passed")
   }
@@ -50,9 +60,9 @@ struct PlayPageTests {
     let digest = bytes.reduce(0) { (digest: UInt32, byte) in digest &* 31 &+ UInt32(byte) }
 
     let steps = """
-      const { lessons } = JSON.parse(text("script[type='application/json']"));
-      const servers = await Servers.load(lessons[0].module);
-      let run = await servers.begin(7, 5);
+      const { module } = JSON.parse(text("script[type='application/json']"));
+      const servers = await Servers.load(module);
+      let run = await servers.begin(7, 5, 6);
       for (const [order, times] of \(orders.map { [$0.0, "\($0.1)"] })) run += servers.obey(order, Number(times))[1];
       const bytes = new TextEncoder().encode(run);
       expect(bytes.length, \(bytes.count), "bytes of the recording");
@@ -61,20 +71,52 @@ struct PlayPageTests {
     try play(steps)
   }
 
+  @Test("the cluster runs by itself, and replaces a leader that the user crashes")
+  func freePlay() throws {
+    let steps = """
+      const leader = async () => {
+        for (let time = 0; !count(".server.leader"); time += 1) {
+          expect(time < 100, true, "a leader is elected");
+          await wait(500);
+        }
+        return document.querySelector(".server.leader").dataset.server;
+      };
+      const first = await leader();
+      action(first, "Crash").click();
+      await ready(() => count(".server.down"));
+      expect(await leader() !== first, true, "another leader");
+      expect(count("[name=branch] option"), 1, "branches");
+      """
+    try play(steps, link: "")
+  }
+
   @Test("a user crashes a leader, goes back and starts another branch")
   func branches() throws {
     let steps = """
-      await order("fire S1 election");
-      await order("deliver all");
-      press("End");
-      expect(text(".role.leader"), "leader", "the role of S1");
-      const elected = location.hash;
-      await order("crash S1");
-      expect(text(".role.down"), "down", "the state of S1");
+      await act("S1", "Time out");
+      await deliverAll();
+      expect(count("[data-server=S1].leader"), 1, "S1 leads");
+      const place = () => JSON.stringify(action("S1", "Isolate").getBoundingClientRect());
+      const before = place();
+      click(".inspector .close");
+      await act("S1", "Crash");
+      expect(place(), before, "the position of a button");
       press("ArrowLeft");
-      await order("isolate S1");
-      expect(document.querySelector(".role.down"), null, "a server that is down in the other branch");
-      expect(document.querySelectorAll("[name=branch] option").length, 2, "branches");
+      await act("S1", "Isolate");
+      expect(`${count(".server.down")} ${count(".broken.link:not(.legend *)")}`, "0 4", "crashes and cut links");
+      expect(count("[name=branch] option"), 2, "branches");
+      """
+    try play(steps)
+  }
+
+  @Test("the browser's Back and Forward buttons undo and redo an action")
+  func history() throws {
+    let steps = """
+      await act("S2", "Crash");
+      history.back();
+      await ready(() => count(".server.down") === 0);
+      history.forward();
+      await ready(() => count(".server.down") === 1);
       """
     try play(steps)
   }
@@ -82,12 +124,12 @@ struct PlayPageTests {
   @Test("a user can act between the events of one command")
   func middle() throws {
     let steps = """
-      await order("fire S1 election");
-      await order("deliver all");
-      press("ArrowRight");
+      await act("S1", "Time out");
+      await deliverAll();
+      for (const time of [1, 2, 3]) press("ArrowLeft");
       const { value } = document.querySelector("[name=time]");
       const event = text(".panel h2");
-      await order("crash S2");
+      await act("S2", "Crash");
       expect(document.querySelector("[name=time]").max, String(Number(value) + 1), "events after the crash");
       press("ArrowLeft");
       expect(text(".panel h2"), event, "the event before the crash");
@@ -95,33 +137,39 @@ struct PlayPageTests {
     try play(steps)
   }
 
-  @Test("a story can be followed to its end")
-  func story() throws {
+  @Test("going back from a checkpoint gives the same run as replaying from the start")
+  func checkpoints() throws {
     let steps = """
-      await open("A lost response");
-      document.querySelector("[name=goOn]").focus();
-      for (let place = 0; document.querySelector("[name=goOn]"); place += 1) {
-        const before = location.hash;
-        expect(document.activeElement.name, "goOn", "what the next key presses");
-        click("[name=goOn]");
-        await ready(() => location.hash !== before);
-        if (place > 50) throw new Error("the story does not end");
+      const servers = await Servers.load(JSON.parse(text("script[type='application/json']")).module);
+      const outcomes = [];
+      for (const keepsCheckpoints of [true, false]) {
+        const play = new Play(servers, { lesson: 6, count: 3, seed: "18446744073709551615" });
+        await play.begin([{ order: "start all", times: 1 }]);
+        for (let step = 0; step < 700; step += 1) play.give(step === 300 ? "put S1 x" : "step");
+        expect(play.checkpoints.length, 3, "checkpoints");
+        if (!keepsCheckpoints) play.checkpoints = [];
+        await play.goBack(500);
+        play.give("run 200");
+        outcomes.push(play.link + JSON.stringify(play.run.events));
       }
-      press("End");
-      expect(text(".role.down"), "down", "the server that crashed before it responded");
-      expect(text(".event li").length > 0, true, "what the last event did");
+      expect(outcomes[0] === outcomes[1], true, "the runs are the same");
+      expect(Play.parse(outcomes[0]).seed, "18446744073709551615", "the seed in the link");
       """
     try play(steps)
   }
 
-  @Test("a reader can return to a story after deviating from it")
-  func comeback() throws {
+  @Test("a reader can take over in a scenario, return to it, and follow it to its end")
+  func story() throws {
     let steps = """
-      await open("A lost response");
-      await order("crash S1");
-      expect(document.querySelector("[name=goOn]"), null, "the story's next order");
-      click("[name=again]");
-      await ready(() => document.querySelector("[name=goOn]"));
+      await open("6-lost-response");
+      await finished();
+      await act("S2", "Crash");
+      expect(text(".text p").startsWith("You have taken over"), true, "the narration");
+      await order("[name=again]");
+      expect(count(".server.down"), 0, "crashed servers after the return");
+      for (const step of [2, 3, 4]) await order("[name=goOn]");
+      expect(`${count("[data-server=S1].down")} ${count("[data-server=S2].leader")}`, "1 1", "the end");
+      expect(text(".notice"), "", "problems");
       """
     try play(steps)
   }
@@ -129,25 +177,27 @@ struct PlayPageTests {
   @Test("several servers can be isolated in succession")
   func links() throws {
     let steps = """
-      await order("isolate S1");
-      await order("isolate S2");
-      expect(document.querySelector("[data-order='isolate S1']"), null, "another cut of S1");
-      await order("connect S1");
-      expect(document.querySelectorAll("[data-order^=connect]").length, 4, "servers with a link that is cut");
+      await act("S1", "Isolate");
+      await act("S2", "Isolate");
+      expect(`${count(".group")} ${action("S1", "Isolate").disabled}`, "3 true", "groups, and another cut of S1");
+      click(".inspector .close");
+      await act("S1", "Reconnect");
+      expect(count(".broken.link:not(.legend *)"), 3, "cut links");
       """
     try play(steps)
   }
 
-  @Test("a message stays in flight when a copy of it arrives")
-  func copies() throws {
+  @Test("a duplicated message stays in flight, and a dropped one does not arrive")
+  func messages() throws {
     let steps = """
-      await order("fire S1 election");
-      const copy = document.querySelector("[data-order^='copy ']").dataset.order;
-      for (const time of [1, 2]) await order(copy);
-      await order(copy.replace("copy", "deliver"));
-      expect(document.querySelector(`[data-order="${copy}"]`), null, "the message after its arrival");
-      press("ArrowLeft");
-      expect(document.querySelector(`[data-order="${copy}"]`) !== null, true, "the message before its arrival");
+      await act("S1", "Time out");
+      const [one, other] = [...document.querySelectorAll("[data-message]")].map(node => node.dataset.message);
+      for (const time of [1, 2]) await act(one, "Duplicate");
+      await act(one, "Deliver now");
+      expect(count(`[data-message="${one}"]`), 0, "the message after its arrival");
+      await act(other, "Drop");
+      const terms = [...document.querySelectorAll(".server .term")].map(term => term.textContent.at(-1)).join("");
+      expect(text(".caption").endsWith("S1 → S3 is dropped") && terms, "11000", "the terms");
       """
     try play(steps)
   }
@@ -155,31 +205,27 @@ struct PlayPageTests {
   @Test("time can be advanced repeatedly, and playback stops when all servers are down")
   func time() throws {
     let steps = """
-      for (const time of [1, 2, 3, 4]) await order("run 100");
-      expect(document.querySelectorAll("[name=branch] option").length, 1, "branches");
-      for (const name of ["S1", "S2", "S3", "S4", "S5"]) await order(`crash ${name}`);
+      for (const time of [1, 2, 3, 4]) await order("[data-order='run 100']");
+      expect(`${text(".clock")}, ${count("[name=branch] option")}`, "400 ms, 1", "the time and the branches");
+      for (const name of ["S1", "S2", "S3", "S4", "S5"]) await act(name, "Crash");
       press(" ");
-      expect(document.querySelector(".playing") !== null, true, "it plays");
-      await new Promise(done => setTimeout(done, 30_000));
-      expect(document.querySelector(".playing"), null, "what plays after the end");
+      await wait(30_000);
+      expect(count(".playing"), 0, "playback after the end");
       """
     try play(steps)
   }
 
-  @Test("a link to a run of another lesson is ignored")
+  @Test("a link to a run of another lesson is reported")
   func otherLink() throws {
-    let steps = #"expect(document.querySelectorAll(".servers tbody tr").length, 5, "servers")"#
+    let steps = #"expect(text(".notice").includes("lesson 1") && count(".server"), 5, "servers")"#
     try play(steps, link: "#run=1.3.1;start%20all")
   }
 
   @Test("pasting a link into an open page loads its run")
   func pastedLink() throws {
     let steps = """
-      if (location.hash.startsWith("#run=6.5")) {
-        location.hash = "#run=6.3.9;start%20all";
-        await new Promise(() => {});
-      }
-      expect(document.querySelectorAll(".servers tbody tr").length, 3, "servers");
+      location.hash = "#run=6.3.9;start%20all";
+      await ready(() => count(".server") === 3);
       """
     try play(steps)
   }

@@ -1,7 +1,5 @@
 import Checkers
 import Course
-import CourseTestSupport
-import Foundation
 import LogReplication
 import Simulator
 import Synchronization
@@ -38,14 +36,35 @@ struct RunPageTests {
   }
 
   private func play(_ steps: String, _ content: ViewerPage.Content, link: String = "") throws {
-    try withCheckout(of: []) { folder in
-      for file in Checkout.own.files(below: "Sources/Visualization/Viewer") {
-        try folder.write(Checkout.own.text(of: file), to: file)
-      }
-      try ViewerPage(title: "A run", content: content).write(to: folder.url("run.html"), in: folder)
-      let outcome = try #require(Browser.installed).play(steps, in: folder.url("run.html"), link: link)
-      #expect(outcome == "passed")
-    }
+    let outcome = try #require(Browser.installed).play(steps, content, link: link)
+    #expect(outcome == "passed")
+  }
+
+  @Test("the cluster view starts by itself, and the sequence diagram shows the same event")
+  func animation() throws {
+    let steps = """
+      const timer = () => parseFloat(document.querySelector(".server .timer").getAttribute("stroke-dasharray"));
+      const positions = () => [...document.querySelectorAll(".flight")].map(node => node.getAttribute("transform"));
+      await wait(600);
+      const full = timer();
+      await wait(500);
+      expect(timer() < full, true, "the election timer drains");
+      while (!count(".server.candidate")) await wait(100);
+      const sent = positions();
+      await wait(200);
+      expect(`${sent.length} ${positions().filter(place => sent.includes(place)).length}`, "2 0", "requests, at rest");
+      click("[data-message]");
+      expect(text(".inspector").includes("RequestVote") && count(".playing") === 0, true, "the inspected message");
+      click(".inspector .close");
+      await finished();
+      expect(`${count(".server.leader")} ${count(".server.down")}`, "1 1", "leaders and crashed servers at the end");
+      expect(document.querySelector("[name=quiz]").checkVisibility(), false, "an expert's control");
+      click("[name=expert]");
+      expect(document.querySelector("[name=quiz]").checkVisibility(), true, "the control after the toggle");
+      click("[name=sequence]");
+      expect(text(".event.path:last-child .words"), text(".caption"), "the event in the diagram");
+      """
+    try play(steps, Self.recording())
   }
 
   @Test("a reader can step through the events and see each server")
@@ -76,6 +95,8 @@ struct RunPageTests {
       expect(text(".panel h2").includes("RequestVote"), true, "what caused the vote");
       press("w");
       expect(text(".panel h2").includes("election timer expires"), true, "what caused the request");
+      history.back();
+      await ready(() => text(".panel h2").includes("RequestVote"));
       """
     try play(steps, Self.recording())
   }
@@ -84,6 +105,7 @@ struct RunPageTests {
   func quiz() throws {
     let steps = """
       const events = text("[name=time]") + document.querySelector("[name=time]").max;
+      click("[name=sequence]");
       click("[name=quiz]");
       expect(/for its vote in term 1. What does S. reply/.test(text(".story p")), true, "the first question");
       expect(text(".diagram").includes("vote granted"), false, "the answer in the diagram");
@@ -127,6 +149,7 @@ struct RunPageTests {
   @Test("the filter selects the events that are shown")
   func filter() throws {
     let steps = """
+      click("[name=sequence]");
       const menu = document.querySelector("[name=shown]");
       const othersThan = (choice, words) => {
         menu.value = choice;
@@ -150,10 +173,12 @@ struct RunPageTests {
       #"expect(text(".panel h2"), "0.000 ms S3 starts", "the event")"#, Self.recording(), link: "#event=2")
   }
 
-  @Test("a violation is reported, and its event is shown first")
+  @Test("a violation is reported, and the animation stops at its event")
   func violation() throws {
     let steps = """
       expect(text(".verdict"), "Election Safety (§5.2) S1 & S2 lead <1>", "the verdict");
+      await finished();
+      click("[name=sequence]");
       expect(text(".panel h2").includes("Election Safety (§5.2) is violated"), true, "the event");
       press("w");
       expect(document.querySelector(".departure").dataset.event, document.querySelector("[name=time]").value,

@@ -15,7 +15,7 @@ export class Ring {
    */
   constructor(servers, clients) {
     /** The size of a server relative to the usual one. Large clusters have smaller servers. */
-    this.scale = Math.min(1, 9 / servers.length);
+    this.scale = servers.length === 1 ? 1.6 : Math.min(1, 9 / servers.length);
     /** @type {Map<string, Point>} */
     this.points = new Map();
     const radius = servers.length > 1 ? ringRadius : 0;

@@ -106,6 +106,7 @@ export class Stage {
   show(picture, run, number) {
     const state = run.worldAfter(number);
     picture.show(number, state);
+    find(this.element, ".legend").hidden = this.isSimple && state.servers.size === 1;
     find(this.element, ".log-table").replaceChildren(...logTable(state, this.isSimple));
     /** @type {RunEvent | undefined} */
     const event = run.events[number];

@@ -1,0 +1,129 @@
+import Course
+import CourseTestSupport
+import Testing
+
+/// The pages that play stories from their recordings, without WebAssembly.
+@Suite("Scenarios and the tour", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+struct ScenarioPageTests {
+  /// `next` goes to the next step and waits until its animation is over.
+  private static let helpers = """
+    const next = async () => { click("[name=goOn]"); await finished(); };
+    const isOver = () => count("[name=goOn][aria-disabled=true]") === 1;
+    document.querySelector("[name=speed]").value = "16";
+    document.querySelector("[name=speed]").dispatchEvent(new Event("change"));
+
+    """
+
+  private func play(
+    _ steps: String, _ presentation: Playgrounds.Presentation, _ stories: [StoryFile], link: String = "",
+    options: [String] = []
+  ) throws {
+    let content = try Playgrounds(presentation, stories: stories, lessons: Lesson.all).content
+    let outcome = try #require(Browser.installed).play(Self.helpers + steps, content, link: link, options: options)
+    #expect(outcome == "passed")
+  }
+
+  private func stories(_ names: String...) throws -> [StoryFile] {
+    try names.map { try #require(try StoryFile(at: "\(StoryFile.folder)/\($0).md", in: .own)) }
+  }
+
+  @Test("Figure 8 shows the paper's panels one click at a time, and Back and Forward move between them")
+  func figure8() throws {
+    let steps = """
+      const panels = [
+        "1 2 / 1 2 / 1 / 1 / 1", "1 2 / 1 2 / 1 / 1 / 1 3", "1 2 4 / 1 2 / 1 2 / 1 / 1 3",
+        Array(5).fill("1* 3* 5*").join(" / "), "1* 2* 4* / 1 2 4 / 1 2 4 / 1 / 1 3",
+      ];
+      const place = () => JSON.stringify([...document.querySelectorAll("[name=goOn], [name=play], .logs")]
+        .map(control => control.getBoundingClientRect().top));
+      const start = place();
+      for (const [number, panel] of panels.entries()) {
+        await next();
+        expect(text(".text p").slice(0, 3) + logs(), `(${"abcde"[number]})${panel}`, "the panel");
+        expect(place(), start, "the position of the controls");
+      }
+      expect(/^event \\d+$/.test(text(".clock")) && !text(".diagram").includes("0.000"), true, "numbers, not times");
+      history.back();
+      await ready(() => text(".text p").startsWith("(d)"));
+      history.forward();
+      await ready(() => text(".text p").startsWith("(e)"));
+      await next();
+      expect(isOver() && text(".text p").startsWith("A leader therefore"), true, "the point");
+      """
+    try play(steps, .story, stories("2-figure-8"))
+  }
+
+  @Test("every story plays to its end, and only Figure 8 without the rule ends in a violation")
+  func allStories() throws {
+    let stories = try StoryFile.all(of: .own)
+    let steps = """
+      expect(document.querySelector(".without-servers").checkVisibility(), true, "the remark about live play");
+      const [menu, violations] = [document.querySelector("[name=scene]"), []];
+      expect(menu.options.length, \(stories.count), "stories");
+      for (const { value } of menu.options) {
+        menu.value = value;
+        menu.dispatchEvent(new Event("change"));
+        await wait(1);
+        for (; !isOver(); await wait(1)) {
+          click("[name=goOn]");
+          expect(text(".notice"), "", value);
+        }
+        expect(count(".server.leader, .server.candidate") > 0 || value.includes("disruptive"), true, value);
+        if (document.querySelector(".verdict").checkVisibility()) violations.push(value);
+      }
+      expect(violations.join(), "scenario=2-figure-8-without-the-rule", "stories with a violation");
+      """
+    try play(steps, .playground, stories)
+  }
+
+  @Test("links from release cd285d9e open their run, and a link that cannot be opened is explained")
+  func links() throws {
+    let steps = """
+      expect(text(".caption"), "S1 → S2: RequestVote, log ends at 0.0, term 1", "the linked event");
+      const open = async hash => { location.hash = hash; await wait(100); await finished(); };
+      await open("#run=1.4.1%3Bstart%20all%3Bfire%20S1%20election");
+      expect(`${count(".server.candidate")}, ${text(".count")}`, "1, Step 1 of 4", "a run within the story");
+      await open("#run=1.4.1;start all;crash S1");
+      expect(text(".notice").includes("needs live servers for lesson 1"), true, "a run without a recording");
+      await open("#run=one");
+      expect(text(".notice").includes("damaged") && count(".server") === 4, true, "a damaged link");
+      """
+    try play(steps, .story, stories("1-split-vote"), link: "#event=6")
+  }
+
+  @Test("the tour shows only commands, and with reduced motion it jumps to the end of each step")
+  func tour() throws {
+    let steps = """
+      const seen = [];
+      for (; !isOver(); await wait(1)) {
+        expect(count(".playing"), 0, "animations");
+        seen.push(`${count(".group")} groups, ${count(".server.leader")} leaders: ${logs()}`);
+        press("ArrowRight");
+      }
+      const [won, lost] = ["x=1* y=2* z=4*", "x=1* y=2* z=3"];
+      expect(seen[1], "0 groups, 0 leaders: x=1*", "the single server");
+      expect(seen.at(-2), `2 groups, 2 leaders: ${[won, won, won, lost, lost].join(" / ")}`, "the partition");
+      expect(logs(), Array(5).fill(won).join(" / "), "the logs at the end");
+      """
+    try play(steps, .tour, stories("tour/1-one-server", "tour/2-cluster"), options: ["--force-prefers-reduced-motion"])
+  }
+
+  @Test("the front page's cluster repeats by itself, and a story's text stays text")
+  func loop() throws {
+    let steps = """
+      expect(text(".text p").startsWith("<\\/script><b>{{title}} s") && count(".text b"), 0, "markup");
+      for (const step of [5, 1]) {
+        for (let time = 0; !text(".count").startsWith(`Step ${step}`); time += 1) {
+          expect(time < 100, true, `step ${step} is reached`);
+          await wait(100);
+        }
+      }
+      """
+    try withCheckout(of: []) { checkout in
+      let story = try stories("tour/overview")[0]
+      try checkout.write(story.text.replacing("Five", with: "</script><b>{{title}}"), to: story.path)
+      try checkout.write(story.recording ?? "", to: StoryFile.recordingPath(of: story.path))
+      try play(steps, .loop, StoryFile.all(in: StoryFile.tourFolder, of: checkout))
+    }
+  }
+}
