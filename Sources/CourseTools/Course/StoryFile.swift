@@ -36,7 +36,8 @@ package struct StoryFile: Encodable {
   package static func all(
     in folder: String = folder, of checkout: Checkout, skip: (String) -> Void = { _ in }
   ) throws -> [StoryFile] {
-    try checkout.files(in: folder, endingIn: ".md").map { "\(folder)/\($0)" }
+    // Without the extension, a story sorts before its variants.
+    try checkout.files(in: folder, endingIn: ".md").sorted { $0.dropLast(3) < $1.dropLast(3) }.map { "\(folder)/\($0)" }
       .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
       .compactMap { path in
         if let story = try StoryFile(at: path, in: checkout) { return story }

@@ -12,7 +12,7 @@ import Playground
 import Simulator
 import Vocabulary
 
-/// The servers of a lesson, selected by its number. The demo, the quiz and the book create their playgrounds here.
+/// The servers of a lesson, selected by its number. The demo, the quiz and the stories create their playgrounds here.
 ///
 /// The WebAssembly module is built without this file, because Embedded Swift has no existentials.
 package struct LessonServers {

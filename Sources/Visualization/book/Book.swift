@@ -70,10 +70,10 @@ struct Book {
     (solutions + others).compactMap { $0.files.first.flatMap { Layout.module(containing: $0.path) } }
   }
 
-  /// Returns all files of the site, starting with the front page.
-  func pages() throws -> [SitePage] {
+  /// Returns all files of the site, starting with the front page. Without servers, the playground plays recordings.
+  func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
     let breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
-    let runs = try RunPages(in: checkout, lessons: lessons, breakages: breakages)
+    let runs = try RunPages(in: checkout, lessons: lessons, breakages: breakages, servers: servers)
     let front = FrontPage(lessons: lessons, notes: notes.filter { $0.lesson == nil }, sources: others).article
     let chapters = try lessons.indices.flatMap { try chapter(at: $0, breakages: breakages[$0], runs: runs) }
     let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(solutions, breakages))).article

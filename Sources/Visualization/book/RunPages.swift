@@ -14,9 +14,10 @@ struct RunPages {
   private let stories: [StoryPage]
   private let others: [SitePage]
 
-  init(in checkout: Checkout, lessons: [Lesson], breakages: [Breakages]) throws {
+  init(in checkout: Checkout, lessons: [Lesson], breakages: [Breakages], servers: LiveServers?) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
-      SitePage(name: name, html: try ViewerPage(title: title, content: content).html(in: checkout, viewer: .beside))
+      let page = ViewerPage(title: title, content: content, banner: SiteBar(lessons: lessons, current: name).markup)
+      return SitePage(name: name, html: try page.html(in: checkout, viewer: .beside))
     }
     let files = try Self.readStories(in: checkout)
     stories = try files.map { note, story in
@@ -30,7 +31,8 @@ struct RunPages {
     }
     let tour = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
     let isOverview = { (story: StoryFile) in story.path.hasSuffix("/overview.md") }
-    let playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
+    var playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
+    if let servers { playground.add(servers.module, for: servers.lessons) }
     others =
       try [
         page("overview.html", "A Raft cluster", Playgrounds(.loop, stories: tour.filter(isOverview)).content),

@@ -5,6 +5,11 @@ struct SiteLinks {
 
   init(of pages: [SitePage]) {
     let names = Set(pages.map(\.name))
+    // The data of a viewer page is not markup, and can have megabytes.
+    let pages = pages.map { page in
+      let data = page.html.firstRange(of: "<script type=\"application/json\"")
+      return SitePage(name: page.name, html: String(page.html[..<(data?.lowerBound ?? page.html.endIndex)]))
+    }
     let places = Set(
       pages.flatMap { page in page.html.matches(of: /\sid="([^"]+)"/).map { "\(page.name)#\($0.1)" } })
     broken = pages.flatMap { page in

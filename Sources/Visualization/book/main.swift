@@ -14,11 +14,11 @@ import Foundation
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
 Program(name: "lab", help: help).run { words, terminal in
-  let arguments = try Arguments(words, of: "book", flags: ["--reference"], values: ["--picture"])
+  let arguments = try Arguments(words, of: "book", flags: ["--reference", "--recorded"], values: ["--picture"])
   try arguments.refuseOperands(after: 1)
   let context = try Context.current(terminal)
   if let file = arguments.text("--picture") {
-    guard arguments.operands.isEmpty, !arguments.has("--reference") else {
+    guard arguments.operands.isEmpty, !arguments.has("--reference"), !arguments.has("--recorded") else {
       throw CommandError.usage("--picture writes only the picture, so it takes no folder or other option")
     }
     let url = URL(fileURLWithPath: file)
@@ -29,7 +29,11 @@ Program(name: "lab", help: help).run { words, terminal in
   }
   let folder = arguments.operands.first ?? ".build/lab/book"
   let book = try Book(of: context.checkout)
-  let pages = try book.pages()
+  for story in try StoryFile.all(of: context.checkout, skip: { terminal.note($0) }) where story.recording == nil {
+    terminal.note("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to make one.")
+  }
+  let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
+  let pages = try book.pages(with: servers)
   let broken = SiteLinks(of: pages).broken
   guard broken.isEmpty else { throw CommandError.failed(broken.joined(separator: "\n")) }
   let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))
