@@ -3,6 +3,7 @@
 import { linkEvents, readAddress } from "./address.js";
 import "./cluster/stage.js";
 import { find, isEmbedded, prefersReducedMotion } from "./dom.js";
+import { openAddress } from "./scenarios/links.js";
 import { Playground } from "./scenarios/playground.js";
 
 /** @import { Content } from "./types.js" */
@@ -76,11 +77,8 @@ function showPlayground(json) {
   else listenToKeys(viewer, playground);
   if (presentation === "tour") {
     playground.narration.offer([["Break a cluster yourself", "playground.html"], ["Start lesson 1", "lesson-1.html"]]);
-  } else if (presentation === "story") {
-    const { name } = playground.catalog.scenarios[0];
-    playground.narration.offer([["Open in the playground", `playground.html#scenario=${encodeURIComponent(name)}`]]);
   }
-  playground.enqueue(() => playground.open(readAddress()));
+  playground.enqueue(() => openAddress(playground, readAddress()));
 }
 
 if (isEmbedded) {

@@ -101,7 +101,8 @@ class Quiz {
   /** Asks some questions about the run that a viewer shows. */
   constructor(viewer) {
     const { panel, run } = viewer;
-    Object.assign(this, { viewer, run, questions: Question.some(run), place: 0, right: 0, answer: null });
+    Object.assign(this, { viewer, run, selected: viewer.selected });
+    Object.assign(this, { questions: Question.some(run), place: 0, right: 0, answer: null });
     this.ofPanel = { introduction: panel.introduction };
     Object.assign(panel, { introduction: () => this.words() });
     this.show();
@@ -153,5 +154,6 @@ class Quiz {
     Object.assign(this.viewer.panel, this.ofPanel);
     this.viewer.quizNow = null;
     this.viewer.open(this.run);
+    this.viewer.select(this.selected);
   }
 }

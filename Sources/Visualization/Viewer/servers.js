@@ -87,6 +87,8 @@ class Play {
     this.servers = servers;
     this.lesson = lesson;
     this.run = new Run();
+    /** @type {string[]} The orders given to `begin` that were not possible. */
+    this.skipped = [];
   }
 
   /** The run from its beginning, with these orders. */
@@ -94,7 +96,7 @@ class Play {
     this.orders = [];
     this.checkpoints = [];
     this.run = new Run(await this.servers.begin(this.seed, this.count, this.lesson));
-    for (const { order, times } of orders) this.give(order, times);
+    this.skipped = orders.filter(({ order, times }) => !this.give(order, times)).map(({ order }) => order);
   }
 
   /** Saves the state now and then, so that going back a few events does not replay a long run. */

@@ -2,7 +2,14 @@
 
 /**
  * A line of a recording. `Notes/reference/pages.md` lists the fields of each type.
- * @typedef {{ is: string, by?: string, n?: number, text?: string, timer?: string, until?: number }} Line
+ * @typedef {object} Line
+ * @property {string} is
+ * @property {string} [by]
+ * @property {number} [n]
+ * @property {string} [text]
+ * @property {string} [role]
+ * @property {string} [timer]
+ * @property {number} [until]
  */
 
 /**

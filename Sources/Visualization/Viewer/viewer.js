@@ -145,7 +145,11 @@ class Viewer {
     this.search.focus();
   }
 
-  quiz() { this.quizNow ??= new Quiz(this); }
+  quiz() {
+    if (this.quizNow) return this.quizNow.end();
+    this.quizNow = new Quiz(this);
+    this.panel.element.querySelector(".story").scrollIntoView({ block: "nearest" });
+  }
 
   saveForShiViz() { save(forShiViz(this.run), "run.log"); }
 

@@ -23,9 +23,9 @@ struct FrontPage {
       <div><h2>The course</h2>
       <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
       step through, and has a lab in which you write the code until the tests pass.</p>
-      <p>Start with <a href="tour.html">the tour</a>, then <a href="\(Lesson.all[0].page)">lesson 1</a>. Section numbers
-      such as §5.2 refer to <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, which you can read along the
-      way.</p>
+      <p>Start with <a href="tour.html">the tour</a>, then <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson
+      names a few sections of <a href="https://raft.github.io/raft.pdf">the Raft paper</a> to read with it, such as
+      §5.2.</p>
       <ol>\(chapters)</ol>
       </div>
       \(Layers(lessons: lessons).markup)

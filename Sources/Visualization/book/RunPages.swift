@@ -32,6 +32,8 @@ struct RunPages {
     let tour = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
     let isOverview = { (story: StoryFile) in story.path.hasSuffix("/overview.md") }
     var playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
+    // With the tour's seed, the first election has a single candidate.
+    playground.seed = "10"
     if let servers { playground.add(servers.module, for: servers.lessons) }
     others =
       try [

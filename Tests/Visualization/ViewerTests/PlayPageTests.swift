@@ -109,6 +109,37 @@ struct PlayPageTests {
     try play(steps)
   }
 
+  @Test("an action does not undo the previous one, even if that has not appeared yet")
+  func quickActions() throws {
+    let steps = """
+      for (const name of ["S1", "S2"]) {
+        const before = location.hash;
+        action(name, "Crash").click();
+        await ready(() => location.hash !== before);
+      }
+      await finished();
+      expect(count(".server.down"), 2, "crashed servers");
+      """
+    try play(steps)
+  }
+
+  @Test("the tap that opens a menu does not choose the action under it")
+  func tap() throws {
+    let steps = """
+      const tap = (down, up) => {
+        document.querySelector(down).dispatchEvent(new PointerEvent("pointerdown", { bubbles: true }));
+        document.querySelector(up).dispatchEvent(new MouseEvent("click", { bubbles: true, detail: 1 }));
+      };
+      const crash = "[data-order='crash S1']";
+      tap("[data-server=S1]", crash);
+      expect(count(crash), 1, "the open menu");
+      tap(crash, crash);
+      await finished();
+      expect(count(".server.down"), 1, "crashed servers");
+      """
+    try play(steps)
+  }
+
   @Test("the browser's Back and Forward buttons undo and redo an action")
   func history() throws {
     let steps = """
@@ -235,8 +266,9 @@ struct PlayPageTests {
     let steps = """
       expect(document.querySelectorAll(".servers tbody tr").length, 3, "servers");
       expect(text(".role.down"), "down", "the state of S2");
+      expect(text(".notice").endsWith("not possible: crash S9."), true, "the skipped command");
       """
-    try play(steps, link: "#run=6.3.9;start%20all;40;crash%20S2")
+    try play(steps, link: "#run=6.3.9;start%20all;40;crash%20S2;crash%20S9")
   }
 
   private final class Lines: Sendable { let bytes = Mutex<[UInt8]>([]) }

@@ -77,7 +77,7 @@ struct RunPageTests {
       expect([...document.querySelectorAll(".servers .role")].filter(cell => cell.textContent === "leader").length, 1,
         "leaders at the end");
       expect(text(".servers .role.down"), "down", "the server that crashed");
-      expect(text(".logs .entry"), "1", "the term of the first entry");
+      expect(logs().slice(0, 5), "1* 1*", "the first log");
       expect(document.querySelectorAll(".followers tr:last-child td").length, 2, "followers of the leader");
       """
     try play(steps, Self.recording())
@@ -104,7 +104,9 @@ struct RunPageTests {
   @Test("the quiz asks for a prediction and explains the answer")
   func quiz() throws {
     let steps = """
-      const events = text("[name=time]") + document.querySelector("[name=time]").max;
+      press("End");
+      const place = () => ["value", "max"].map(name => document.querySelector("[name=time]")[name]).join();
+      const events = place();
       click("[name=sequence]");
       click("[name=quiz]");
       expect(/for its vote in term 1. What does S. reply/.test(text(".story p")), true, "the first question");
@@ -120,7 +122,7 @@ struct RunPageTests {
       }
       click("[data-answer=end]");
       expect(document.querySelector(".story"), null, "the quiz");
-      expect(text("[name=time]") + document.querySelector("[name=time]").max, events, "the events of the run");
+      expect(place(), events, "the selected event and the length of the run");
       """
     try play(steps, Self.recording())
   }

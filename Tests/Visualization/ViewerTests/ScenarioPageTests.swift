@@ -69,6 +69,7 @@ struct ScenarioPageTests {
           expect(text(".notice"), "", value);
         }
         expect(count(".server.leader, .server.candidate") > 0 || value.includes("disruptive"), true, value);
+        if (value.includes("joint")) expect(text("[data-server=S4] .label"), "not a member", "the removed server");
         if (document.querySelector(".verdict").checkVisibility()) violations.push(value);
       }
       expect(violations.join(), "scenario=2-figure-8-without-the-rule", "stories with a violation");

@@ -27,7 +27,7 @@ export class Inspector {
     this.area = area;
     this.playback = playback;
     this.element = find(area, ".inspector");
-    /** @type {() => Actions | null} Returns null if the run is a recording. */
+    /** @type {() => Actions | null} Returns null if the run cannot be changed. */
     this.actions = () => null;
     /** @type {SVGElement | null} */
     this.target = null;
@@ -35,6 +35,11 @@ export class Inspector {
     this.resume = null;
     // A message moves on between the press and the release of a button, so react to the press.
     document.addEventListener("pointerdown", event => this.choose(event));
+    /** Whether the last press was in the menu. The release of the tap that opened it must not choose an action. */
+    this.isPressed = false;
+    this.element.addEventListener("click", event => {
+      if (event.detail > 0 && !this.isPressed) event.stopPropagation();
+    }, { capture: true });
     area.addEventListener("click", event => { if (event.detail === 0) this.choose(event); });
     area.addEventListener("keydown", event => {
       if (event.key === "Escape") this.dismiss();
@@ -45,7 +50,8 @@ export class Inspector {
   /** @param {Event} event */
   choose(event) {
     const origin = /** @type {Element} */ (event.target);
-    if (event.composedPath().includes(this.element)) return;
+    this.isPressed = event.composedPath().includes(this.element);
+    if (this.isPressed) return;
     const target = origin.closest("[data-server], [data-message]");
     if (target instanceof SVGElement && this.area.contains(target) && target !== this.target) {
       event.preventDefault();
@@ -87,7 +93,7 @@ export class Inspector {
     /** @type {ClusterState} */
     const state = run.worldAfter(event);
     const live = this.actions();
-    const remark = live ? [] : ["This run is a recording, so you cannot change it."];
+    const remark = live ? [] : ["This is a replay, so you cannot change it."];
     const server = state.servers.get(name);
     if (server) {
       const vote = server.vote ? `voted for ${server.vote}` : "has not voted";
@@ -118,18 +124,18 @@ export class Inspector {
   }
 
   /**
-   * Puts the menu next to its target, on the side that faces the center of the picture.
+   * Puts the menu next to its target, on the side that faces the center of the picture if there is room.
    * @param {SVGElement} target
    */
   position(target) {
     const area = this.area.getBoundingClientRect();
     const box = find(target, "circle").getBoundingClientRect();
     const { offsetWidth: width, offsetHeight: height, style } = this.element;
-    const isUpper = box.top + box.bottom < area.top + area.bottom;
-    const top = isUpper ? box.bottom - area.top + 10 : box.top - area.top - height - 10;
+    const above = box.top - area.top - height - 10;
+    const isBelow = above < 0 || box.top + box.bottom < area.top + area.bottom;
     const left = (box.left + box.right - width) / 2 - area.left;
     style.left = `${Math.max(0, Math.min(left, area.width - width))}px`;
-    style.top = `${Math.max(0, top)}px`;
+    style.top = `${isBelow ? box.bottom - area.top + 10 : above}px`;
   }
 
   /** Closes the menu, and leaves playback paused. */

@@ -26,13 +26,24 @@ export function logTable(state, isSimple) {
     ...indexes.map(index => indexCell(server, index, indexes.length <= 8)),
     html("td", { class: "commit" }, server.isUp ? String(server.commit) : "–"),
   ]));
-  const caption = html("caption", {}, "Logs ", html("span", {}, "Each entry shows its term."));
-  const leader = servers.filter(server => server.role === "leader").sort((one, other) => other.term - one.term)[0];
-  const configuration = (leader ?? servers.find(server => server.configuration))?.configuration;
+  const caption = html("caption", {}, "Logs ",
+    html("span", {}, "Each entry shows its term. A no-op is the empty entry with which a leader begins."));
+  const configuration = latestConfiguration(state);
   return [
     html("table", { class: last > 99 ? "logs long" : "logs" }, caption, head, ...rows),
     ...(configuration ? [html("p", {}, `Configuration: ${configuration}`)] : []),
   ];
+}
+
+/**
+ * Returns the configuration of the running server with the most up-to-date log, if the servers have configurations.
+ * @param {ClusterState} state
+ * @returns {string | undefined}
+ */
+export function latestConfiguration(state) {
+  const lastTerm = (/** @type {Server} */ { entries, base }) => entries.at(-1)?.[0] ?? base[1];
+  return [...state.servers.values()].filter(server => server.isUp && server.configuration)
+    .sort((one, other) => lastTerm(other) - lastTerm(one) || other.lastIndex - one.lastIndex)[0]?.configuration;
 }
 
 /**
@@ -67,7 +78,7 @@ function indexCell(server, index, isWide) {
   if (index <= server.base[0]) return html("td", { class: "snapshot", title: "in the snapshot" }, "·");
   const entry = server.entries[index - server.base[0] - 1];
   if (!entry) return html("td");
-  const content = entry[1].startsWith("configuration") ? "config" : commandIn(entry);
+  const content = entry[1].match(/^(no-op|config)/)?.[0] ?? commandIn(entry);
   return entryCell(server, index, entry, String(entry[0]), ...(isWide && content ? [html("small", {}, content)] : []));
 }
 

@@ -1,6 +1,7 @@
 // The cluster view: servers in a ring, their clients, and the messages between them.
 
 import { setAttributes, svg } from "../dom.js";
+import { latestConfiguration } from "./logs.js";
 import { MessageLayer, proposalIn } from "./messages.js";
 import { networkShapes } from "./network.js";
 import { proposer, Ring, translation } from "./ring.js";
@@ -92,8 +93,13 @@ export class ClusterPicture {
    */
   roleOf({ name, role, votes, term }) {
     if (role === "candidate") return `candidate, ${votes.length} ${votes.length === 1 ? "vote" : "votes"}`;
-    if (role !== "down") return this.isSimple && term === 0 ? "" : role;
-    return this.timeline.run.turns.get(name)?.[0].event <= this.event ? "crashed" : "not started";
+    const hasStarted = this.timeline.run.turns.get(name)?.[0].event <= this.event;
+    if (role === "down") return hasStarted ? "crashed" : "not started";
+    if (this.isSimple && term === 0) return "";
+    const configuration = latestConfiguration(this.state);
+    if (role === "leader" || !configuration) return role;
+    const [voters, learners] = configuration.split("learners").map(group => group.split(/\W+/));
+    return voters.includes(name) ? role : learners?.includes(name) ? "learner" : "not a member";
   }
 
   /**

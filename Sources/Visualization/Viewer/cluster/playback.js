@@ -98,12 +98,16 @@ export class Playback {
   /** The animation time since `event`. */
   get elapsed() { return this.time === null ? flightTime : this.time - this.timeline.times[this.event]; }
 
+  /** Whether the end of the known events has been reached. */
+  get isOver() {
+    const { end, times } = this.timeline;
+    return this.time === null ? this.event >= times.length - 1 : this.time >= end + this.tail;
+  }
+
   /** @returns {number} */
   resumeTime() {
-    const { end, times } = this.timeline;
-    const isOver = this.time === null ? this.event >= times.length - 1 : this.time >= end + this.tail;
-    if (isOver && !this.supply) return this.replayTime;
-    return this.time ?? times[this.event] ?? 0;
+    if (this.isOver && !this.supply) return this.replayTime;
+    return this.time ?? this.timeline.times[this.event] ?? 0;
   }
 
   /** @param {number} duration */

@@ -2,10 +2,10 @@
 
 import { find, prefersReducedMotion } from "../dom.js";
 import { Inspector } from "./inspector.js";
+import { legendItems } from "./legend.js";
 import { logTable } from "./logs.js";
 import { ClusterPicture } from "./picture.js";
 import { Playback } from "./playback.js";
-import { legendItems } from "./symbols.js";
 
 /** @import { RunEvent } from "../types.js" */
 
@@ -29,7 +29,6 @@ export class Stage {
     this.displayed = "";
     /** @type {boolean | null} */
     this.wasPlaying = null;
-    find(element, ".legend").replaceChildren(...legendItems());
     /** @type {HTMLSelectElement} */
     const speed = find(element, "[name=speed]");
     speed.addEventListener("change", () => { this.playback.speed = Number(speed.value); });
@@ -81,9 +80,10 @@ export class Stage {
     const { timeline, event, time, isPlaying } = this.playback;
     const { run } = timeline;
     if (!this.picture || this.picture.clientCount !== run.clients.length) {
-      const focused = /** @type {SVGElement | null} */ (this.element.querySelector("[data-server]:focus"));
+      const focused = /** @type {SVGElement | null} */ (this.element.querySelector(".cluster > svg :focus"));
       this.picture = new ClusterPicture(find(this.element, ".cluster > svg"), timeline, this.isSimple);
-      this.picture.nodes.get(focused?.dataset.server ?? "")?.element.focus({ preventScroll: true });
+      if (focused) this.picture.nodes.get(focused.dataset.server ?? "S1")?.element.focus({ preventScroll: true });
+      find(this.element, ".legend").replaceChildren(...legendItems(run, this.isSimple));
       this.displayed = "";
     }
     const displayed = `${event} ${run.events.length}`;
@@ -106,7 +106,6 @@ export class Stage {
   show(picture, run, number) {
     const state = run.worldAfter(number);
     picture.show(number, state);
-    find(this.element, ".legend").hidden = this.isSimple && state.servers.size === 1;
     find(this.element, ".log-table").replaceChildren(...logTable(state, this.isSimple));
     /** @type {RunEvent | undefined} */
     const event = run.events[number];

@@ -1,11 +1,11 @@
-// The symbols of messages, and the legend that explains the picture.
+// The symbols of messages.
 
-import { html, svg } from "../dom.js";
+import { svg } from "../dom.js";
 
 /** @import { Entry, Message } from "../types.js" */
 
 /** @typedef {"vote" | "entries" | "heartbeat" | "other"} MessageKind */
-/** @typedef {{ kind: MessageKind, isReply?: boolean, isRefusal?: boolean, label?: string }} Look */
+/** @typedef {{ kind: MessageKind, isReply?: boolean, isRefusal?: boolean, label?: string, term?: number }} Look */
 
 /** Each kind has its own shape, so that no information depends on color alone. */
 const messageShapes = {
@@ -33,7 +33,7 @@ export function commandIn(entry) {
  * @returns {Look}
  */
 export function lookOf(message, run, isSimple) {
-  const { text, by, to, sentIn } = message;
+  const { text, by, to, sentIn, term } = message;
   const isRefusal = /refused|conflict|redirect/.test(text);
   if (/^(RequestVote|PreVote for)/.test(text)) return { kind: "vote" };
   if (/^(vote|PreVote) /.test(text)) return { kind: "vote", isReply: true, isRefusal };
@@ -42,13 +42,14 @@ export function lookOf(message, run, isSimple) {
     const previous = Number(text.match(/after \d+\.(\d+)/)?.[1] ?? 0);
     /** @type {Entry | undefined} */
     const entry = run.worldAfter(sentIn).servers.get(by)?.entry(previous + 1);
-    return isSimple && entry?.[1] === "no-op" ? { kind: "heartbeat" } : { kind: "entries", label: commandIn(entry) };
+    if (isSimple && entry?.[1] === "no-op") return { kind: "heartbeat" };
+    return { kind: "entries", label: commandIn(entry), term: entry?.[0] };
   }
   /** @type {Message | undefined} The message that the sender was handling. */
   const request = run.messages.get(run.events[sentIn].lines[0].n);
   if (text.startsWith("AppendEntries ")) {
     const isHeartbeat = request && request.sentIn < sentIn && lookOf(request, run, isSimple).kind === "heartbeat";
-    return { kind: isHeartbeat ? "heartbeat" : "entries", isReply: true, isRefusal };
+    return { kind: isHeartbeat ? "heartbeat" : "entries", isReply: true, isRefusal, term };
   }
   return { kind: "other", isReply: to.startsWith("C") || /reply|received|installed|: \d/.test(text), isRefusal };
 }
@@ -57,33 +58,12 @@ export function lookOf(message, run, isSimple) {
  * @param {Look} look
  * @returns {SVGElement}
  */
-export function messageSymbol({ kind, isReply, isRefusal, label }) {
-  const classes = `token ${kind}${isReply ? " reply" : ""}${isRefusal ? " refusal" : ""}`;
+export function messageSymbol({ kind, isReply, isRefusal, label, term = 1 }) {
+  const classes = `token ${kind} term${term % 6}${isReply ? " reply" : ""}${isRefusal ? " refusal" : ""}`;
   if (!label) {
     return svg("g", { class: classes }, svg("path", { d: messageShapes[kind] + (isRefusal ? "M-9 9L9 -9" : "") }));
   }
   const width = 12 + 8 * label.length;
   const box = svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 3 });
   return svg("g", { class: classes }, box, svg("text", { y: 4.5 }, label));
-}
-
-/** @returns {HTMLElement[]} The items of the legend. Those of the class `detail` are not shown to beginners. */
-export function legendItems() {
-  const item = (/** @type {SVGElement} */ symbol, /** @type {string} */ text, classes = "") =>
-    html("li", { class: classes }, svg("svg", { viewBox: "-11 -11 22 22", "aria-hidden": "true" }, symbol), text);
-  const entry = (/** @type {string} */ classes) =>
-    svg("rect", { class: `sample term1 ${classes}`, x: -8, y: -8, width: 16, height: 16, rx: 3 });
-  return [
-    item(messageSymbol({ kind: "vote" }), "vote request"),
-    item(messageSymbol({ kind: "entries" }), "log entry"),
-    item(messageSymbol({ kind: "heartbeat" }), "heartbeat"),
-    item(messageSymbol({ kind: "other" }), "client, read or snapshot", "detail"),
-    item(messageSymbol({ kind: "vote", isReply: true }), "reply (hollow)"),
-    item(messageSymbol({ kind: "vote", isReply: true, isRefusal: true }), "refusal"),
-    item(svg("path", { class: "cross", d: crossShape }), "lost message"),
-    item(svg("path", { class: "timer", d: "M0 -8A8 8 0 1 1 -8 0" }), "election timer"),
-    item(svg("path", { class: "broken link", d: "M-11 0H11" }), "cut link"),
-    item(entry(""), "not committed"),
-    item(entry("committed"), "committed"),
-  ];
 }

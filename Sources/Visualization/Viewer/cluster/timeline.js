@@ -15,6 +15,8 @@ const [idleScale, maxIdleTime] = [20 / 1e6, 3000];
 /** The minimum time before an event, by type. Other events get enough time for the eye to follow them. */
 const leadTimes = new Map([["receive", 15], ["lose", 15], ["start", 150], ["violation", 15], ["event", flightTime]]);
 const defaultLeadTime = 600;
+/** Votes that count arrive one by one, so that the viewer can follow the tally. */
+const voteLeadTime = 400;
 
 export class Timeline {
   /** @param {Run} run */
@@ -62,7 +64,8 @@ export class Timeline {
   earliestTime({ number, at, lines }) {
     if (number === 0) return 0;
     const idle = this.run.isTimed ? Math.min(maxIdleTime, (at - this.run.events[number - 1].at) * idleScale) : 0;
-    let time = this.end + Math.max(idle, leadTimes.get(lines[0].is) ?? defaultLeadTime);
+    const isVote = lines[0].is === "receive" && lines.some(({ role }) => role === "candidate" || role === "leader");
+    let time = this.end + Math.max(idle, isVote ? voteLeadTime : leadTimes.get(lines[0].is) ?? defaultLeadTime);
     for (const { is, n } of lines) {
       /** @type {Message | undefined} */
       const message = this.run.messages.get(n);

@@ -5,6 +5,7 @@ import { flightTime } from "../cluster/timeline.js";
 import { find, prefersReducedMotion } from "../dom.js";
 import { messageActions, serverActions } from "./actions.js";
 import { Catalog } from "./catalog.js";
+import { openAddress } from "./links.js";
 import { Narration } from "./narration.js";
 import { RecordedServers } from "./story.js";
 
@@ -39,6 +40,8 @@ export class Playground {
     this.isScripted = false;
     /** The last event that the user has seen. Playback computes a few events more. */
     this.seen = 0;
+    /** The events that the user's last command caused. */
+    this.commanded = { first: 0, last: 0 };
     /** @type {string[]} The links of the branches that the user has left. */
     this.branches = [];
     /** Starting a run is asynchronous, so changes wait for each other. */
@@ -54,18 +57,26 @@ export class Playground {
     const { viewer, sceneMenu, branchMenu } = this;
     sceneMenu.replaceChildren(...this.catalog.menu());
     sceneMenu.hidden = this.presentation !== "playground";
-    sceneMenu.addEventListener("change", () => this.visit(new URLSearchParams(sceneMenu.value)));
+    sceneMenu.addEventListener("change", () => {
+      this.branches = [];
+      this.visit(new URLSearchParams(sceneMenu.value));
+    });
     branchMenu.addEventListener("change", () => {
       const run = branchMenu.value;
       this.keepBranch();
       this.visit(new URLSearchParams({ run }));
     });
-    addEventListener("hashchange", () => this.enqueue(() => this.open(readAddress())));
+    addEventListener("hashchange", () => this.enqueue(() => openAddress(this, readAddress())));
     for (const button of viewer.element.querySelectorAll(".controls [data-order]")) {
       button.addEventListener("click", () => this.perform(button.getAttribute("data-order") ?? "", false));
     }
     viewer.selects = () => { this.seen = Math.max(this.seen, viewer.selected); };
     viewer.rests = () => this.updateAddress();
+    viewer.play = () => {
+      const hasNextStep = this.isScripted && this.presentation !== "loop" && this.scenario?.steps[this.step + 1];
+      if (hasNextStep && this.playback.isOver && !this.playback.isPlaying) this.move(1);
+      else viewer.stage.toggle();
+    };
     viewer.goOn = () => { if (this.playback.supply?.()) viewer.next(); };
     /** @type {Actions} */
     const actions = {
@@ -102,67 +113,8 @@ export class Playground {
     this.enqueue(async () => {
       this.updateAddress();
       addHistoryEntry();
-      await this.open(address);
+      await openAddress(this, address);
     });
-  }
-
-  /**
-   * Opens an address. If the page cannot show it, it says why and opens what it starts with.
-   * @param {URLSearchParams} address
-   */
-  async open(address) {
-    this.report("");
-    try {
-      await this.load(address);
-    } catch (error) {
-      if (!address.size) throw error;
-      this.report(error);
-      await this.load(new URLSearchParams());
-    }
-  }
-
-  /** @param {URLSearchParams} address */
-  async load(address) {
-    const { catalog } = this;
-    const [name, link] = [address.get("scenario"), address.get("run")];
-    const [step, event] = ["step", "event"].map(field => Number.parseInt(address.get(field) ?? "", 10));
-    const named = catalog.scenarios.find(scenario => scenario.name === name);
-    if (name && !named) throw new Error(`This page has no scenario “${name}”.`);
-    const scenario = named ?? (link || catalog.content.module ? null : catalog.scenarios[0]);
-    const place = Math.max(0, Math.min(step - 1 || 0, (scenario?.steps.length ?? 0) - 1));
-    if (link) {
-      await this.openRun(link, scenario ?? null, place);
-    } else if (scenario) {
-      await this.openStep(scenario, place);
-      // A link from before scenarios had steps names only an event.
-      while (event >= this.viewer.run.events.length && scenario.steps[this.step + 1]?.commands.length) {
-        await this.openStep(scenario, this.step + 1);
-      }
-    } else {
-      const settings = catalog.freePlay(Number(address.get("lesson")) || undefined);
-      this.branches = [];
-      this.show(await catalog.start(settings, [once("start all")]), null, 0, false);
-      this.playback.present(0);
-    }
-    if (!Number.isNaN(event)) this.viewer.select(event);
-  }
-
-  /**
-   * @param {string} link The run, as `Play.link` encodes it.
-   * @param {Scenario | null} scenario The scenario that the run departed from.
-   * @param {number} place
-   */
-  async openRun(link, scenario, place) {
-    if (!/^\d+\.[1-9]\d?\.\d+(;|$)/.test(link)) throw new Error("This link is damaged: it does not describe a run.");
-    const { orders, ...settings } = Play.parse(link);
-    /** @type {string[]} */
-    const commands = orders.flatMap((/** @type {{ order: string, times: number }} */ { order, times }) =>
-      Array(Math.min(times, 1000)).fill(order));
-    const story = scenario ? undefined : this.catalog.stories.find(other =>
-      !other.isOnlyRecorded && other.stepOf(settings, commands) >= 0);
-    const play = await this.catalog.start(settings, orders, story);
-    this.show(play, scenario ?? story ?? null, story?.stepOf(settings, commands) ?? place, story !== undefined);
-    this.viewer.last();
   }
 
   /**
@@ -191,11 +143,16 @@ export class Playground {
     const { viewer, narration } = this;
     viewer.quizNow?.end();
     [this.play, this.scenario, this.step, this.isScripted, this.seen] = [play, scenario, step, isScripted, 0];
+    this.commanded = { first: 0, last: 0 };
     play.run.isScripted = isScripted;
     this.playback.supply = isScripted || !this.isLive ? null : () => this.computeEvent();
     viewer.element.classList.toggle("live", this.isLive);
     narration.open(scenario?.steps ?? []);
     if (scenario) narration.show(step, isScripted ? "" : "You have taken over. Replay returns to the scenario.");
+    if (scenario && this.presentation === "story") {
+      const address = new URLSearchParams({ scenario: scenario.name, step: String(step + 1) });
+      narration.offer([["Open in the playground", `playground.html#${address}`]]);
+    }
     this.sceneMenu.value = scenario ? `scenario=${encodeURIComponent(scenario.name)}` : `lesson=${play.lesson}`;
     this.branchMenu.replaceChildren(new Option("current branch", play.link),
       ...this.branches.map((link, place) => new Option(`branch ${place + 1}`, link)));
@@ -253,8 +210,10 @@ export class Playground {
     this.enqueue(async () => {
       const { play, viewer, playback } = this;
       if (!play || viewer.quizNow) return;
+      // The previous command may not have appeared yet. Going back to the event on screen would undo it.
+      const earliest = playback.time === null ? 0 : playback.isPlaying ? this.commanded.last : this.commanded.first;
       playback.pause();
-      const { event, elapsed } = playback;
+      const [event, elapsed] = earliest > playback.event ? [earliest, 0] : [playback.event, playback.elapsed];
       addHistoryEntry();
       if (event < this.seen) this.keepBranch();
       if (event < play.run.events.length - 1) await play.goBack(event);
@@ -264,6 +223,7 @@ export class Playground {
         ? "The run has ended with a violation. Go back to an earlier event to try something else."
         : `That is not possible now: ${Words.command(command)}.`);
       this.show(play, this.scenario, this.step, false);
+      if (isDone) this.commanded = { first, last: play.run.events.length - 1 };
       playback.present(first, { isBounded: !keepsPlaying, elapsed: Math.min(elapsed, flightTime) });
       if (keepsPlaying && !playback.isPlaying) playback.play();
       this.updateAddress();

@@ -1,0 +1,70 @@
+// Opens the scenario, the run or the free play that an address describes.
+
+/** @import { Scenario } from "./catalog.js" */
+/** @import { Playground } from "./playground.js" */
+
+/**
+ * Opens an address. If the page cannot show it, it says why and opens what it starts with.
+ * @param {Playground} playground
+ * @param {URLSearchParams} address
+ */
+export async function openAddress(playground, address) {
+  playground.report("");
+  try {
+    await loadAddress(playground, address);
+  } catch (error) {
+    if (!address.size) throw error;
+    playground.report(error);
+    await loadAddress(playground, new URLSearchParams());
+  }
+}
+
+/**
+ * @param {Playground} playground
+ * @param {URLSearchParams} address
+ */
+async function loadAddress(playground, address) {
+  const { catalog, viewer } = playground;
+  const [name, link] = [address.get("scenario"), address.get("run")];
+  const [step, event] = ["step", "event"].map(field => Number.parseInt(address.get(field) ?? "", 10));
+  const named = catalog.scenarios.find(scenario => scenario.name === name);
+  if (name && !named) throw new Error(`This page has no scenario “${name}”.`);
+  const scenario = named ?? (link || catalog.content.module ? null : catalog.scenarios[0]);
+  const place = Math.max(0, Math.min(step - 1 || 0, (scenario?.steps.length ?? 0) - 1));
+  if (link) {
+    await openRun(playground, link, scenario ?? null, place);
+  } else if (scenario) {
+    await playground.openStep(scenario, place);
+    // A link may name an event without its step.
+    while (event >= viewer.run.events.length && scenario.steps[playground.step + 1]?.commands.length) {
+      await playground.openStep(scenario, playground.step + 1);
+    }
+  } else {
+    const settings = catalog.freePlay(Number(address.get("lesson")) || undefined);
+    playground.show(await catalog.start(settings, [{ order: "start all", times: 1 }]), null, 0, false);
+    playground.playback.present(0);
+  }
+  if (!Number.isNaN(event)) viewer.select(event);
+}
+
+/**
+ * @param {Playground} playground
+ * @param {string} link The run, as `Play.link` encodes it.
+ * @param {Scenario | null} scenario The scenario that the run departed from.
+ * @param {number} place
+ */
+async function openRun(playground, link, scenario, place) {
+  if (!/^\d+\.[1-9]\d?\.\d+(;|$)/.test(link)) throw new Error("This link is damaged: it does not describe a run.");
+  const { orders, ...settings } = Play.parse(link);
+  /** @type {string[]} */
+  const commands = orders.flatMap((/** @type {{ order: string, times: number }} */ { order, times }) =>
+    Array(Math.min(times, 1000)).fill(order));
+  const story = scenario ? undefined : playground.catalog.stories.find(other =>
+    !other.isOnlyRecorded && other.stepOf(settings, commands) >= 0);
+  const play = await playground.catalog.start(settings, orders, story);
+  const step = story?.stepOf(settings, commands) ?? place;
+  playground.show(play, scenario ?? story ?? null, step, story !== undefined);
+  playground.viewer.last();
+  const skipped = play.skipped.join(", ");
+  if (skipped) playground.report(`The link has commands that are not possible: ${skipped}.`);
+}
