@@ -19,7 +19,7 @@ package struct StoryFile: Encodable {
 
   /// Reads a story. Returns nil if the file lacks the title or the line with the settings.
   package init?(at path: String, in checkout: Checkout) throws {
-    let text = String(try checkout.text(of: path).trimmingPrefix("\u{FEFF}"))
+    let text = String(try checkout.text(of: path).trimmingPrefix("\u{FEFF}")).replacing("\r", with: "\n")
     guard text.hasPrefix("# "), let match = text.firstMatch(of: /Lesson (\d+), \d+ servers?, seed \d+/),
       let lesson = Int(match.1)
     else { return nil }

@@ -77,6 +77,7 @@ struct StoryTests {
         return try StoryFile(at: path, in: checkout)?.recording != nil
       }
       #expect(try isRecorded("# A split vote", "# A tie\n\n> A quotation is not a command."))
+      #expect(try isRecorded("\n", "\r"))
       #expect(try !isRecorded("> fire S4", "> fire S3"))
       #expect(try !isRecorded("seed 1", "seed 12"))
     }

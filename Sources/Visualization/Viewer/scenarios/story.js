@@ -15,7 +15,7 @@ export class Story {
   /** @param {{ path: string, text: string, recording?: string }} file */
   constructor({ path, text, recording }) {
     this.name = path.replace(/^.*\/|\.md$/g, "");
-    this.title = text.slice(2, text.indexOf("\n"));
+    this.title = text.slice(2, text.indexOf("\n")).trim();
     const [line = "", lesson, count, seed] = text.match(/Lesson (\d+), (\d+) servers?, seed (\d+).*/) ?? [];
     /** @type {Settings} */
     this.settings = { lesson: Number(lesson), count: Number(count), seed };
