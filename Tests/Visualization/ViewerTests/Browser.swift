@@ -73,6 +73,11 @@ struct Browser {
         await new Promise(done => { port1.onmessage = done; port2.postMessage(0); });
       }
     };
+    // Keeps the simulated time from running out while steps wait for WebAssembly.
+    const inRealTime = async steps => {
+      let isDone = false;
+      await Promise.all([steps().finally(() => isDone = true), ready(() => isDone)]);
+    };
     let problem = null;
     addEventListener("error", event => problem ??= event.message);
     addEventListener("unhandledrejection", event => problem ??= String(event.reason));

@@ -68,7 +68,7 @@ struct PlayPageTests {
       expect(bytes.length, \(bytes.count), "bytes of the recording");
       expect(bytes.reduce((digest, byte) => (Math.imul(digest, 31) + byte) >>> 0, 0), \(digest), "its digest");
       """
-    try play(steps)
+    try play("await inRealTime(async () => { \(steps) });")
   }
 
   @Test("the cluster runs by itself, and replaces a leader that the user crashes")
@@ -143,7 +143,9 @@ struct PlayPageTests {
   @Test("the browser's Back and Forward buttons undo and redo an action")
   func history() throws {
     let steps = """
+      const entries = history.length;
       await act("S2", "Crash");
+      expect(history.length, entries + 1, "history entries");
       history.back();
       await ready(() => count(".server.down") === 0);
       history.forward();
@@ -186,7 +188,7 @@ struct PlayPageTests {
       expect(outcomes[0] === outcomes[1], true, "the runs are the same");
       expect(Play.parse(outcomes[0]).seed, "18446744073709551615", "the seed in the link");
       """
-    try play(steps)
+    try play("await inRealTime(async () => { \(steps) });")
   }
 
   @Test("a reader can take over in a scenario, return to it, and follow it to its end")

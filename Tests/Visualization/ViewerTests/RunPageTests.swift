@@ -95,6 +95,7 @@ struct RunPageTests {
       expect(text(".panel h2").includes("RequestVote"), true, "what caused the vote");
       press("w");
       expect(text(".panel h2").includes("election timer expires"), true, "what caused the request");
+      expect(history.length > 2, true, "an entry in the history for each jump");
       history.back();
       await ready(() => text(".panel h2").includes("RequestVote"));
       """
