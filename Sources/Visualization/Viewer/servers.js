@@ -158,7 +158,7 @@ class Play {
     while (this.run.events.length < events.length) {
       const event = events[this.run.events.length];
       const part = { "deliver all": `deliver ${event.lines[0].n}`, "start all": `start ${event.by}` }[order] ?? "step";
-      if (!this.give(part)) return;
+      if (!this.give(part) || this.run.events.length === event.number) return;
     }
   }
 
