@@ -21,7 +21,9 @@ struct RunPages {
     }
     let files = try Self.readStories(in: checkout)
     stories = try files.map { note, story in
-      let html = try page(note.runPage, note.title, Playgrounds(.story, stories: [story]).content)
+      var scenario = Playgrounds(.story, stories: [story])
+      if story.recording == nil, let servers { scenario.add(servers.module, for: servers.lessons) }
+      let html = try page(note.runPage, note.title, scenario.content)
       return StoryPage(lesson: story.lesson, path: note.path, text: note.text, page: html)
     }
     let broken = try breakages.flatMap { lesson in

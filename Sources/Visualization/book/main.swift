@@ -30,7 +30,7 @@ Program(name: "lab", help: help).run { words, terminal in
   let folder = arguments.operands.first ?? ".build/lab/book"
   let book = try Book(of: context.checkout)
   for story in try StoryFile.all(of: context.checkout, skip: { terminal.note($0) }) where story.recording == nil {
-    terminal.note("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to make one.")
+    terminal.note("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
   }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
   let pages = try book.pages(with: servers)

@@ -77,6 +77,22 @@ struct BookTests {
     #expect(SiteLinks(of: try Self.pages.get() + [links]).broken == [])
   }
 
+  @Test("the playground gets the live servers, and so does a story that has no recording")
+  func liveServers() throws {
+    try withCheckout(of: []) { checkout in
+      let recorded = "\(StoryFile.folder)/1-split-vote.md"
+      for file in Checkout.own.files(below: Layout.folder(of: "Viewer")) + [
+        recorded, StoryFile.recordingPath(of: recorded),
+      ] {
+        try checkout.write(Checkout.own.text(of: file), to: file)
+      }
+      try checkout.write("# Mine\n\nLesson 1, 3 servers, seed 1.\n", to: "\(StoryFile.folder)/1-mine.md")
+      let servers = LiveServers(module: Data([0]), lessons: [Lesson.all[0]])
+      let pages = try RunPages(in: checkout, lessons: Lesson.all, breakages: [], servers: servers).pages
+      #expect(pages.filter { $0.html.contains("\"module\":") }.map(\.name) == ["run-1-mine.html", "playground.html"])
+    }
+  }
+
   @Test("a broken link is detected")
   func brokenLink() {
     let pages = [SitePage(name: "a.html", html: "<p id=\"here\"><a href=\"#here\"></a><a href=\"b.html\"></a>")]

@@ -29,7 +29,8 @@ async function loadAddress(playground, address) {
   const [step, event] = ["step", "event"].map(field => Number.parseInt(address.get(field) ?? "", 10));
   const named = catalog.scenarios.find(scenario => scenario.name === name);
   if (name && !named) throw new Error(`This page has no scenario “${name}”.`);
-  const scenario = named ?? (link || catalog.content.module ? null : catalog.scenarios[0]);
+  const startsWithFreePlay = playground.presentation === "playground" && catalog.content.module;
+  const scenario = named ?? (link || startsWithFreePlay ? null : catalog.scenarios[0]);
   const place = Math.max(0, Math.min(step - 1 || 0, (scenario?.steps.length ?? 0) - 1));
   if (link) {
     await openRun(playground, link, scenario ?? null, place);
