@@ -1,7 +1,7 @@
 // The servers themselves, in the page: a WebAssembly module that takes orders, checks every rule after every event, and
 // records what happens (`Sources/Simulation/LessonPlaygrounds`).
 
-/** How many turns the loops of a module may take for an order that is given so many times. An event takes 1,300. */
+/** The limit on loop iterations for a command that runs this many times. An event takes about 1,300. */
 const fuelFor = times => Math.min(2e7 + 1e4 * times, 2 ** 31 - 1);
 
 /** How many events may pass before a run takes another checkpoint. */
@@ -9,7 +9,7 @@ const checkpointInterval = 200;
 
 /**
  * @param {string} order
- * @returns {number} The simulated milliseconds that an order such as `run 100` asks for, or 0.
+ * @returns {number} The simulated milliseconds that a command such as `run 100` asks for, or 0.
  */
 const durationOf = order => Number(order.match(/^run (\d+)/)?.[1] ?? 0);
 
@@ -34,7 +34,7 @@ class Servers {
     return this.recorded();
   }
 
-  /** @returns {Uint8Array} A copy of the module's memory, which between two orders is its whole state. */
+  /** @returns {Uint8Array} A copy of the module's memory, which between two commands is its whole state. */
   save() { return new Uint8Array(this.instance.memory.buffer).slice(); }
 
   /** @param {Uint8Array} saved */
@@ -87,7 +87,7 @@ class Play {
     this.servers = servers;
     this.lesson = lesson;
     this.run = new Run();
-    /** @type {string[]} The orders given to `begin` that were not possible. */
+    /** @type {string[]} The commands given to `begin` that were not possible. */
     this.skipped = [];
   }
 
@@ -99,7 +99,7 @@ class Play {
     this.skipped = orders.filter(({ order, times }) => !this.give(order, times)).map(({ order }) => order);
   }
 
-  /** Saves the state now and then, so that going back a few events does not replay a long run. */
+  /** Saves the state periodically, so that going back a few events does not replay a long run. */
   takeCheckpoint() {
     const { length } = this.run.events;
     if (!this.servers.save || length < (this.checkpoints.at(-1)?.length ?? 0) + checkpointInterval) return;
@@ -144,7 +144,7 @@ class Play {
       this.orders = structuredClone(checkpoint.orders);
       this.run = run.until(checkpoint.length);
     } else await this.begin([]);
-    // Consecutive steps count as one order, so the checkpoint may lie within the last order that it has.
+    // Consecutive steps count as one command, so the checkpoint may fall in the middle of its last command.
     const [place, given] = [Math.max(0, this.orders.length - 1), this.orders.at(-1)?.times ?? 0];
     for (const [offset, { order, times, end }] of orders.slice(place).entries()) {
       const left = times - (offset === 0 ? given : 0);

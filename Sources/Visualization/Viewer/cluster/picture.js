@@ -61,7 +61,7 @@ export class ClusterPicture {
    * @returns {SVGElement}
    */
   makeClient(name) {
-    return svg("g", { class: "customer", transform: translation(this.ring.point(name)) },
+    return svg("g", { class: "client-node", transform: translation(this.ring.point(name)) },
       svg("rect", { x: -27, y: -17, width: 54, height: 34, rx: 6 }), svg("text", { y: 5 }, name));
   }
 

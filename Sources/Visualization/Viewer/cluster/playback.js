@@ -24,7 +24,7 @@ export class Playback {
     this.isPlaying = false;
     /** The speed that the user chose, and a factor that shortens a long step of a scenario. */
     this.speed = 1;
-    this.haste = 1;
+    this.speedup = 1;
     /** Where a replay starts. */
     this.replayTime = 0;
     /** How long the animation continues after the last event. */
@@ -41,7 +41,7 @@ export class Playback {
   /** @param {Run} run */
   open(run) {
     this.timeline = new Timeline(run);
-    [this.event, this.time, this.haste, this.replayTime] = [0, null, 1, 0];
+    [this.event, this.time, this.speedup, this.replayTime] = [0, null, 1, 0];
   }
 
   /**
@@ -65,7 +65,7 @@ export class Playback {
     const tick = () => {
       const now = performance.now();
       this.frame = requestAnimationFrame(tick);
-      this.advance(Math.min(now - last, maxFrameTime) * this.speed * this.haste);
+      this.advance(Math.min(now - last, maxFrameTime) * this.speed * this.speedup);
       last = now;
     };
     tick();
@@ -84,7 +84,7 @@ export class Playback {
     const isCommand = timeline.run.events[first]?.lines[0].is === "event";
     if (first > 0) timeline.postpone(first, start + (isCommand ? flightTime : flightTime / 2));
     this.replayTime = start;
-    this.haste = Math.max(1, (timeline.end - start) / maxDuration);
+    this.speedup = Math.max(1, (timeline.end - start) / maxDuration);
     if (prefersReducedMotion()) this.seek(Math.max(0, timeline.times.length - 1));
     else this.play(start, isBounded);
   }
