@@ -24,15 +24,15 @@ struct BugsCheck {
   }
 
   func run() throws -> Bool {
-    guard let last = request.lessons.max(by: { $0.number < $1.number }) else { return true }
-    terminal.note("Building lesson \(last.number) and the earlier lessons …")
-    // This build includes the modules of all lessons that the last one depends on.
-    let base = try ZooBase(Zoo(lesson: last, checkout: context.checkout), on: terminal)
     var documents: [Document] = []
-    for lesson in request.lessons {
-      let document = try check(lesson, against: base)
-      documents.append(document)
-      if request.format == .text { try terminal.say(Self.summary(of: document)) }
+    for (built, lessons) in Self.builds(for: request.lessons) {
+      terminal.note("Building lesson \(built.number) and its dependencies …")
+      let base = try ZooBase(Zoo(lesson: built, checkout: context.checkout), on: terminal)
+      for lesson in lessons {
+        let document = try check(lesson, against: base)
+        documents.append(document)
+        if request.format == .text { try terminal.say(Self.summary(of: document)) }
+      }
     }
     if request.format == .json { try terminal.say(documents.json()) }
     let count = documents.reduce(0) { $0 + $1.faults.count }
@@ -41,6 +41,13 @@ struct BugsCheck {
         "\n\(counted(documents.reduce(0) { $0 + $1.bugs }, "bug")) checked, \(counted(count, "error")) found")
     }
     return count == 0
+  }
+
+  /// Chooses the lessons to build, each with the lessons to check against that build. A build includes the lesson's
+  /// dependencies, so the one with the most dependencies comes first.
+  static func builds(for lessons: [Lesson]) -> [(built: Lesson, lessons: [Lesson])] {
+    guard let built = lessons.max(by: { $0.stack.count < $1.stack.count }) else { return [] }
+    return [(built, lessons.filter(built.stack.contains))] + builds(for: lessons.filter { !built.stack.contains($0) })
   }
 
   private static func summary(of document: Document) -> String {
