@@ -15,7 +15,7 @@ extension CourseMap {
     let (lesson, standing) = place
     let title = "\(lesson.number)  \(lesson.title)"
     let state = state(of: place)
-    let cells = standing.flatMap { state == .given ? nil : Self.cells($0) } ?? ["", "", ""]
+    let cells = standing.flatMap { isAssigned(place) ? Self.cells($0) : nil } ?? ["", "", ""]
     let first = Self.row(title, cells)
     let painted = terminal.paint(String(first.prefix(Self.titleWidth)), .bold) + first.dropFirst(Self.titleWidth)
     let rest = terminal.paint("     \(lesson.teaches)", .faint)

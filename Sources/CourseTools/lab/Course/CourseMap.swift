@@ -22,21 +22,30 @@ struct CourseMap {
   }
 
   /// The status of the first assigned lesson that is not done.
-  var current: LessonStatus? { places.filter { !isGiven($0) }.compactMap(\.standing).first { !$0.isDone } }
+  var current: LessonStatus? { places.filter(isAssigned).compactMap(\.standing).first { !$0.isDone } }
 
   /// The next step for the student.
   var next: String {
-    for (lesson, standing) in places.filter({ !isGiven($0) }) {
+    for (lesson, standing) in places.filter(isAssigned) {
       guard let standing else {
         return "restore the files for lesson \(lesson.number) with `swift run lab start \(lesson.number)`"
       }
       if let step = standing.next { return step }
     }
-    return "all lessons are complete"
+    guard let step = places.first(where: isOptional)?.standing?.next else { return "all lessons are complete" }
+    return "all required lessons are complete; optionally, \(step)"
   }
 
-  /// Whether a lesson is not assigned: the student repository includes its solution, and the student has not started it
-  /// anyway.
+  /// Whether a lesson counts toward the student's progress.
+  func isAssigned(_ place: Place) -> Bool { !isGiven(place) && !isOptional(place) }
+
+  /// Whether a lesson is an elective that the student has not started, unless all Raft lessons are given.
+  private func isOptional(_ place: Place) -> Bool {
+    place.lesson.isElective && place.standing?.hasBegun == false
+      && places.contains { !$0.lesson.isElective && !isGiven($0) }
+  }
+
+  /// Whether the student repository includes a lesson's solution, and the student has not started the lesson anyway.
   private func isGiven(_ place: Place) -> Bool {
     checkout.gives(place.lesson) && place.standing?.hasBegun != true
   }
@@ -48,7 +57,7 @@ struct CourseMap {
   }
 
   /// The totals of all assigned lessons.
-  var totals: Totals { Totals(of: places.filter { !isGiven($0) }.compactMap(\.standing)) }
+  var totals: Totals { Totals(of: places.filter(isAssigned).compactMap(\.standing)) }
 
   /// Holes, tests and points, summed over several lessons.
   struct Totals: Encodable, Equatable {

@@ -109,6 +109,41 @@ struct CourseMapTests {
     }
   }
 
+  private func addElective(to checkout: Checkout) throws {
+    try checkout.write("hole(\"9.1\")\nhole(\"9.2\")\n", to: "Labs/9-QuorumJournal/A.swift")
+    try checkout.write("| 9.1 | a |\n| 9.2 | b |\n", to: "Labs/9-QuorumJournal/README.md")
+  }
+
+  @Test("an elective counts only after the student starts it")
+  func leavesElectiveOut() throws {
+    try withLesson("") { checkout in
+      try addElective(to: checkout)
+      var progress = Progress()
+      progress.record(
+        ["A/a", "A/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }, of: Lesson.all[0],
+        areAll: true, files: try checkout.checksum(of: Lesson.all[0]),
+        suite: try checkout.suiteChecksum(of: Lesson.all[0]))
+      try checkout.save(progress)
+      let before = try CourseMap(of: checkout)
+      #expect(before.current == nil)
+      #expect((before.totals.filled, before.totals.holes) == (2, 2))
+      #expect(before.next.hasPrefix("all required lessons are complete; optionally, start lesson 9"))
+
+      try checkout.write("hole(\"9.2\")\n", to: "Labs/9-QuorumJournal/A.swift")
+      let after = try CourseMap(of: checkout)
+      #expect(after.current?.lesson.number == 9)
+      #expect((after.totals.filled, after.totals.holes) == (3, 4))
+    }
+  }
+
+  @Test("an elective is assigned if it is the only lab without a solution")
+  func assignsLoneElective() throws {
+    try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOthers: true) { checkout in
+      try addElective(to: checkout)
+      #expect(try CourseMap(of: checkout).next == "start lesson 9 with `swift run lab start 9`")
+    }
+  }
+
   @Test("holes, tests and points are counted and totaled")
   func counts() throws {
     try withLesson("hole(\"1.2\")\n") { checkout in
