@@ -19,7 +19,9 @@ step "The elective, whose clients and rules differ from Raft's, earns all points
 mkdir -p "$CI_WORK/elective/whole/Labs/9-QuorumJournal"
 cp Sources/9-QuorumJournal/*.swift "$CI_WORK/elective/whole/Labs/9-QuorumJournal"
 swift run lab grade "$CI_WORK/elective" --labs 9 --seeds 5 --output "$CI_WORK/elective-grades"
-grep '^whole,.*,100.00,graded' "$CI_WORK/elective-grades/grades.csv"
+maximum=$(sed -n 's/^whole,\([0-9]*\),.*,100.00,graded.*/\1/p' "$CI_WORK/elective-grades/grades.csv")
+[ -n "$maximum" ] || fail "the elective's solution did not earn all points"
+grep -q "^| Maximum .* $maximum |$" Notes/reference/gradebook.md || fail "gradebook.md states another maximum for lab 9"
 
 step "A sample of broken and hostile submissions gets the right grades"
 hostile=claims-a-full-disk,traps,exits-at-once,memory,hides-in-an-interpolation,reads-the-reference,imports-the-suite,bomb

@@ -24,8 +24,8 @@ struct FrontPage {
       <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
       step through, and has a lab in which you write the code until the tests pass.</p>
       <p>Start with <a href="tour.html">the tour</a>, then <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson
-      names a few sections of <a href="https://raft.github.io/raft.pdf">the Raft paper</a> to read with it, such as
-      §5.2.</p>
+      names what to read with it, usually a few sections of
+      <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, such as §5.2.</p>
       <ol>\(chapters)</ol>
       </div>
       \(Layers(lessons: lessons).markup)

@@ -46,7 +46,10 @@ struct HandoutReadme {
   private var startingPoint: String {
     switch through {
     case 0:
-      "Start with lesson 1: `swift run lab start 1`. Each lab builds on your earlier ones, so finish them in order."
+      """
+      Start with lesson 1: `swift run lab start 1`. Each lab builds on your earlier ones, so finish them in order. The
+      exception is lab 9, an elective that needs only labs 1 to 3.
+      """
     case Lesson.all.count:
       "The reference solutions for all lessons are in `Sources/`."
     default:
