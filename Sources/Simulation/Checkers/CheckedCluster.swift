@@ -20,6 +20,8 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   var raft: RaftRules
   /// The rule sets that replace `raft`, if there are any.
   private var groups: [RuleGroup<Server>] = []
+  /// Whether `groups` is empty. It is stored because asking a generic array costs a metadata lookup on every event.
+  private var usesDefaultRules = true
   /// How traces and reports describe the servers and their clients' messages.
   public private(set) var wording = Wording()
   /// The additional checks of a mixed run, or nil if they are disabled.
@@ -64,6 +66,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     self.init(of: count, settings: settings, link: link, seed: seed, trace: trace)
     precondition(servers.allSatisfy { id in rules.contains { $0.servers.contains(id) } }, "a server has no rules")
     groups = rules
+    usesDefaultRules = rules.isEmpty
     self.wording = wording
     simulation.world.trace?.use(wording)
   }
@@ -86,7 +89,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Returns a server's log, including compacted entries. If the server is down, returns its log at the time of the
   /// crash. A cluster with its own rules returns only the entries in `state(_:)`.
   public func log(_ id: ServerID) -> [Entry] {
-    groups.isEmpty ? raft.logs.logs[id.number - 1] : state(id)?.entries ?? []
+    usesDefaultRules ? raft.logs.logs[id.number - 1] : state(id)?.entries ?? []
   }
 
   /// Returns a server's persistent state, or nil if it is down. The state excludes compacted entries.
@@ -120,7 +123,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Advances to the next server event and checks it. If there is none by `end`, advances to `end` and returns nil.
   @discardableResult
   public mutating func step(until end: Instant) throws(Violation) -> Step? {
-    guard let step = groups.isEmpty ? simulation.step(until: end) : try nextStep(until: end) else { return nil }
+    guard let step = usesDefaultRules ? simulation.step(until: end) : try nextStep(until: end) else { return nil }
     try checkPace(at: step.time)
     return try check(step)
   }
@@ -180,7 +183,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   private mutating func checkRules(for step: Step) throws(Violation) {
     simulation.world.coverage.note(step)
-    guard groups.isEmpty else {
+    guard usesDefaultRules else {
       for place in groups.indices { try groups[place].check(step, in: simulation) }
       return
     }
