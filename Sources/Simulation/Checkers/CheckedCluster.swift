@@ -20,7 +20,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   var raft: RaftRules
   /// The rule sets that replace `raft`, if there are any.
   private var groups: [RuleGroup<Server>] = []
-  /// Whether `groups` is empty. It is stored because asking a generic array costs a metadata lookup on every event.
+  /// Caches `groups.isEmpty`, which would otherwise cost a generic metadata lookup on every event.
   private var usesDefaultRules = true
   /// How traces and reports describe the servers and their clients' messages.
   public private(set) var wording = Wording()
