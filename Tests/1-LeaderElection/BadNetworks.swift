@@ -15,7 +15,7 @@ struct BadNetworks {
       try cluster.run(for: .seconds(1))
       let leader = try cluster.awaitLeader()
       try require(
-        leader != old, .liveness,
+        leader != old, .progress(.liveness),
         "Expected a new leader after all messages from \(old) were dropped, but the servers still follow \(old).")
     }
   }
@@ -51,7 +51,7 @@ struct BadNetworks {
       let hasLeader = try cluster.run(
         until: { cluster in cluster.agree([1, 2]) || cluster.agree([2, 3]) }, within: .seconds(5))
       try require(
-        hasLeader, .liveness,
+        hasLeader, .progress(.liveness),
         """
         Only the link between S1 and S3 is down. Expected S2 and either S1 or S3 to agree on a leader within 5 \
         seconds, but they did not.
@@ -87,7 +87,7 @@ struct BadNetworks {
       }
       let elected = try cluster.run(until: { $0.leader != nil }, within: .seconds(10))
       try require(
-        elected, .liveness,
+        elected, .progress(.liveness),
         "Expected a leader within 10 seconds with a third of all messages dropped, but none was elected.")
       try cluster.run(for: .seconds(3))
       try cluster.heal()

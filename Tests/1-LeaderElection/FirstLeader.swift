@@ -13,7 +13,7 @@ struct FirstLeader {
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .seconds(1))
       try require(
-        cluster.agree(cluster.servers), .stability,
+        cluster.agree(cluster.servers), .progress(.stability),
         """
         Expected all servers to still agree on a leader one second after electing \(leader), but \
         \(cluster.summary(of: cluster.servers)).
@@ -26,7 +26,7 @@ struct FirstLeader {
     lab.examine(servers: 1, covering: .electedLeader) { cluster in
       try cluster.awaitLeader(within: cluster.simulation.settings.election.timeout.upperBound)
       try require(
-        cluster.term(1) == 1, .stability,
+        cluster.term(1) == 1, .progress(.stability),
         "Expected S1, the only server, to become leader in term 1, but it is in term \(cluster.term(1)).",
         advice: "Check that S1 starts only one election, and that an election increments the term by exactly one.")
     }
@@ -38,11 +38,11 @@ struct FirstLeader {
       for term: Term in [1, 2] {
         let receivers = try cluster.campaign(1).receivers(of: .requestVote)
         try require(
-          receivers == [2, 3, 4, 5], .liveness,
+          receivers == [2, 3, 4, 5], .progress(.liveness),
           "Expected candidate S1 to request votes from {S2, S3, S4, S5}, but it sent requests to \(receivers).",
           advice: "Check which servers a candidate sends RequestVote to.")
         try require(
-          cluster.term(1) == term, .roles,
+          cluster.term(1) == term, .safety(.roles),
           """
           Expected S1 to be in term \(term) after starting election number \(term), but it is in term \
           \(cluster.term(1)).
@@ -59,12 +59,12 @@ struct FirstLeader {
       let needed = servers / 2
       for (votes, voter) in cluster.servers.subtracting([1]).enumerated() where votes < needed {
         try require(
-          !cluster.leads(1), .electionSafety,
+          !cluster.leads(1), .safety(.electionSafety),
           "Expected S1 to remain a candidate with \(votes + 1) of \(servers) votes, but it became leader.")
         try cluster.exchange(.requestVote, from: 1, to: voter)
       }
       try require(
-        cluster.leads(1), .liveness,
+        cluster.leads(1), .progress(.liveness),
         "Expected S1 to become leader with \(needed + 1) of \(servers) votes, but it did not.")
     }
   }
@@ -89,14 +89,14 @@ struct FirstLeader {
       guard cluster.leads(1) else { continue }
       let receivers = step.receivers(of: .appendEntries)
       try require(
-        receivers == others, .stability,
+        receivers == others, .progress(.stability),
         """
         Expected S1 to send heartbeats to \(others) as soon as it won term \(cluster.term(1)), but it sent them to \
         \(receivers).
         """)
       for case (.appendEntries(let heartbeat), _) in step.sent {
         try require(
-          heartbeat.previous == .origin && heartbeat.entries.isEmpty && heartbeat.commitIndex == .zero, .roles,
+          heartbeat.previous == .origin && heartbeat.entries.isEmpty && heartbeat.commitIndex == .zero, .safety(.roles),
           """
           Expected a heartbeat with no entries, the origin as its previous position, and commit index 0, but got \
           "\(heartbeat)".
@@ -105,7 +105,7 @@ struct FirstLeader {
       }
       return
     }
-    throw Violation(.liveness, "Expected S1 to become leader after receiving every vote, but it did not.")
+    throw Violation(.progress(.liveness), "Expected S1 to become leader after receiving every vote, but it did not.")
   }
 
   @Test("The first heartbeat arrives before another server starts an election", .graded("§5.2"))
@@ -113,7 +113,7 @@ struct FirstLeader {
     let rare = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(140)))
     lab.examine(servers: 5, seeds: 20, settings: rare, covering: .electedLeader) { cluster in
       let elected = try cluster.run(until: { $0.leader != nil }, within: .seconds(5))
-      try require(elected, .liveness, "Expected a leader within 5 seconds, but none was elected.")
+      try require(elected, .progress(.liveness), "Expected a leader within 5 seconds, but none was elected.")
       // Vote replies and the first heartbeats each take at most 5 ms to arrive.
       try cluster.run(for: .milliseconds(20))
       try cluster.expectNoElection(for: .seconds(2))
@@ -129,10 +129,12 @@ struct FirstLeader {
       try cluster.deliverAll(.requestVote)
       try cluster.deliverAll(.requestVoteReply)
       try require(
-        cluster.leads(1), .liveness, "Expected S1 to become leader after receiving every vote, but it did not.")
+        cluster.leads(1), .progress(.liveness),
+        "Expected S1 to become leader after receiving every vote, but it did not.")
       let expected = 3 * (servers - 1)
       try require(
-        cluster.coverage[.message] == expected, cluster.coverage[.message] > expected ? .cost : .stability,
+        cluster.coverage[.message] == expected,
+        cluster.coverage[.message] > expected ? .convention(.cost) : .progress(.stability),
         """
         Expected an election among \(servers) servers to take \(expected) messages, but it took \
         \(cluster.coverage[.message]).

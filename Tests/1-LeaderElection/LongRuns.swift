@@ -42,7 +42,7 @@ struct LongRuns {
       try copy.run(for: .seconds(5), under: faults)
       for id in cluster.servers {
         try require(
-          cluster.simulation.server(id) == copy.simulation.server(id), .determinism,
+          cluster.simulation.server(id) == copy.simulation.server(id), .progress(.determinism),
           """
           Expected two runs with the same seed to leave \(id) in the same state, but the states differ. In the first \
           run, \(cluster.summary(of: [id])). In the second, \(copy.summary(of: [id])).

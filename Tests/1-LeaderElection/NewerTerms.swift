@@ -22,15 +22,15 @@ struct NewerTerms {
   private func expectReply(in step: Step, to kind: Message.Kind) throws {
     if kind == .requestVote {
       try require(
-        step.vote?.granted == true, .voteRule,
+        step.vote?.granted == true, .safety(.voteRule),
         "Expected \(step.server) to vote for S3, since it has not voted in the new term, but it \(step.verdict).")
     }
     if kind == .appendEntries {
       try require(
-        step.after?.role == .follower(of: 3), .roles,
+        step.after?.role == .follower(of: 3), .safety(.roles),
         "Expected \(step.server) to follow S3 after a heartbeat from S3 with a higher term, but it did not.")
       try require(
-        step.answer?.outcome == .matched(through: 0), .roles,
+        step.answer?.outcome == .matched(through: 0), .safety(.roles),
         """
         Expected \(step.server) to answer its leader's heartbeat with "matched through 0", but got \
         \(step.answer?.outcome.description ?? "no reply").
@@ -46,13 +46,13 @@ struct NewerTerms {
       try cluster.elect(1, with: [2, 3])
       let step = try cluster.hand(message(kind, of: 5), from: 3, to: 1)
       try require(
-        !cluster.leads(1) && cluster.term(1) == 5, .termRule,
+        !cluster.leads(1) && cluster.term(1) == 5, .safety(.termRule),
         """
         Expected S1, the leader of term 1, to step down and adopt term 5 from \(kind.withArticle), but \
         \(cluster.summary(of: [1])).
         """)
       try require(
-        step.arms(.election), .liveness,
+        step.arms(.election), .progress(.liveness),
         "Expected S1 to arm its election timer when it stepped down, but it did not.",
         advice: Property.electionTimer.advice)
       try expectReply(in: step, to: kind)
@@ -68,10 +68,11 @@ struct NewerTerms {
         try expectReply(in: step, to: kind)
         let received = "\(id) received \(kind.withArticle) from term \(term)"
         try require(
-          cluster.term(id) == term, .termRule,
+          cluster.term(id) == term, .safety(.termRule),
           "\(received). Expected it to adopt that term, but it is in term \(cluster.term(id)).")
         if case .follower = cluster.role(id) { continue }
-        throw Violation(.termRule, "\(received). Expected it to become a follower, but \(cluster.summary(of: [id])).")
+        throw Violation(
+          .safety(.termRule), "\(received). Expected it to become a follower, but \(cluster.summary(of: [id])).")
       }
     }
   }
@@ -84,13 +85,13 @@ struct NewerTerms {
       try cluster.elect(1, with: [2])
       let step = try cluster.deliver(.appendEntries, from: 1, to: 3)
       try require(
-        cluster.role(3) == .follower(of: 1), .roles,
+        cluster.role(3) == .follower(of: 1), .safety(.roles),
         """
         Expected S3, a candidate in term 1, to follow S1 after a heartbeat from that term, but \
         \(cluster.summary(of: [3])).
         """)
       try require(
-        step.arms(.election), .electionTimer,
+        step.arms(.election), .convention(.electionTimer),
         "Expected S3 to restart its election timer on a heartbeat from the current leader, but it did not.")
       try cluster.expectNoElection(for: .seconds(2))
     }
@@ -102,10 +103,10 @@ struct NewerTerms {
       for _ in 1...3 { try cluster.campaign(1) }
       let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
       try require(
-        cluster.role(1) == .candidate(votes: [1]), .staleTerm,
+        cluster.role(1) == .candidate(votes: [1]), .safety(.staleTerm),
         "Expected S1 to remain a candidate in term 3 after a heartbeat from term 2, but \(cluster.summary(of: [1])).")
       try require(
-        step.answer?.term == 3, step.answer == nil ? .staleTerm : .currentTerm,
+        step.answer?.term == 3, step.answer == nil ? .safety(.staleTerm) : .safety(.currentTerm),
         """
         Expected S1 to reply to the stale leader with term 3, but got \
         \(step.answer.map { "term \($0.term)" } ?? "no reply").
@@ -122,13 +123,14 @@ struct NewerTerms {
       try cluster.elect(1, with: [3])
       let step = try cluster.deliver(late)
       try require(
-        cluster.leads(1), .stability,
+        cluster.leads(1), .progress(.stability),
         "Expected S1 to remain the leader after a delayed vote request from its own term, but it stepped down.")
       guard let reply = step.vote else {
-        throw Violation(.voteRule, "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
+        throw Violation(
+          .safety(.voteRule), "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
       }
       try require(
-        !reply.granted, .oneVote,
+        !reply.granted, .safety(.oneVote),
         "Expected S1 to refuse S2 because it voted for itself in term 1, but it granted the vote.")
     }
   }
@@ -144,19 +146,19 @@ struct NewerTerms {
         let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
         let step = try cluster.hand(.installSnapshot(chunk), from: 2, to: 1)
         try require(
-          step.sent.isEmpty, .roles,
+          step.sent.isEmpty, .safety(.roles),
           """
           Expected S1 to send no messages in response to InstallSnapshot, which this lesson ignores, but it sent \
           \(step.sent.count).
           """)
         try require(
-          cluster.term(1) == max(2, term), term > 2 ? .termRule : .roles,
+          cluster.term(1) == max(2, term), term > 2 ? .safety(.termRule) : .safety(.roles),
           """
           S1 was in term 2 and received InstallSnapshot from term \(term). Expected it to be in term \(max(2, term)), \
           but it is in term \(cluster.term(1)).
           """)
         try require(
-          term > 2 || !step.arms(.election), .electionTimer,
+          term > 2 || !step.arms(.election), .convention(.electionTimer),
           "Expected S1 to ignore InstallSnapshot in this lesson, but it restarted its election timer.")
       }
       var server = try #require(cluster.simulation.server(1))
@@ -164,9 +166,9 @@ struct NewerTerms {
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
         let story = "The \"\(timer)\" timer expired on follower S1"
-        try require(effects.isEmpty, .roles, "\(story). Expected no effects, but got \(effects.count).")
+        try require(effects.isEmpty, .safety(.roles), "\(story). Expected no effects, but got \(effects.count).")
         try require(
-          server.status == before.status && server.persistent == before.persistent, .roles,
+          server.status == before.status && server.persistent == before.persistent, .safety(.roles),
           "\(story). Expected its state to stay the same, but it changed.")
       }
     }
@@ -178,10 +180,11 @@ struct NewerTerms {
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
         let step = try cluster.hand(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
         try require(
-          step.answer != nil, .roles, "Expected S1 to reply to an AppendEntries request, but it sent no reply.",
+          step.answer != nil, .safety(.roles),
+          "Expected S1 to reply to an AppendEntries request, but it sent no reply.",
           advice: "Check that every path through the handler sends a reply.")
         try require(
-          step.answer?.number == number, .requestNumbers,
+          step.answer?.number == number, .convention(.requestNumbers),
           """
           Expected S1's reply to echo request number \(number), but got \
           \(step.answer.map { "\($0.number)" } ?? "none").
@@ -205,7 +208,7 @@ struct NewerTerms {
       }
       try cluster.run(for: .milliseconds(65))
       try require(
-        !cluster.leads(old), .termRule,
+        !cluster.leads(old), .safety(.termRule),
         """
         Expected the stale leader \(old) to step down within 65 ms of reconnecting to a server with a higher term, but \
         it is still the leader.

@@ -16,7 +16,7 @@ struct Restarts {
       try cluster.restart(3)
       let step = try cluster.deliver(.requestVote, from: 5, to: 3)
       try require(
-        step.vote?.granted == false, .oneVote,
+        step.vote?.granted == false, .safety(.oneVote),
         """
         S3 voted for S1 in term 1 and then restarted. Expected it to refuse S5 in the same term, but it \
         \(step.verdict).
@@ -32,13 +32,13 @@ struct Restarts {
       try cluster.restart(1)
       let step = try cluster.deliver(.requestVote, from: 2, to: 1)
       try require(
-        step.vote?.granted == false, .oneVote,
+        step.vote?.granted == false, .safety(.oneVote),
         """
         S1 voted for itself in term 1 and then restarted. Expected it to refuse S2 in the same term, but it \
         \(step.verdict).
         """)
       try require(
-        step.vote?.term == 1, .monotonicTerms,
+        step.vote?.term == 1, .safety(.monotonicTerms),
         "Expected S1 to still be in term 1 after its restart, but it replied with term \(step.vote?.term ?? 0).")
     }
   }
@@ -50,10 +50,10 @@ struct Restarts {
       let term = cluster.term(leader)
       try cluster.restart(leader)
       try require(
-        !cluster.leads(leader), .roles,
+        !cluster.leads(leader), .safety(.roles),
         "Expected \(leader) to restart as a follower, but it is the leader without a new election.")
       try require(
-        cluster.term(leader) == term, .monotonicTerms,
+        cluster.term(leader) == term, .safety(.monotonicTerms),
         "Expected \(leader) to restart in term \(term), but it is in term \(cluster.term(leader)).")
       try cluster.awaitLeader()
     }
@@ -71,7 +71,7 @@ struct Restarts {
         let successor = try cluster.awaitLeader()
         let next = cluster.term(successor)
         try require(
-          next > term, .electionSafety,
+          next > term, .safety(.electionSafety),
           """
           Expected the leader elected after all servers crashed to have a term above \(term), but its term is \(next).
           """)

@@ -15,7 +15,7 @@ struct SplitVotes {
       try cluster.deliverAll(.requestVote)
       try cluster.deliverAll(.requestVoteReply)
       try require(
-        cluster.leader == nil, .electionSafety,
+        cluster.leader == nil, .safety(.electionSafety),
         "Expected no leader after every server voted for itself, but \(cluster.summary(of: cluster.servers)).")
       try cluster.awaitLeader(within: .seconds(4))
     }
@@ -28,7 +28,7 @@ struct SplitVotes {
       cluster.dropAll()
       try cluster.campaign(2)
       try require(
-        cluster.role(2) == .candidate(votes: [2]), .roles,
+        cluster.role(2) == .candidate(votes: [2]), .safety(.roles),
         """
         Expected S2 to start its second election as a candidate with only its own vote, but \
         \(cluster.summary(of: [2])).
@@ -36,7 +36,7 @@ struct SplitVotes {
       for voter: ServerID in [1, 3] {
         let reply = try cluster.deliver(.requestVote, from: 2, to: voter).vote
         try require(
-          reply?.granted == true, .voteRule,
+          reply?.granted == true, .safety(.voteRule),
           "Expected \(voter) to vote for S2 in term 2, since its only vote so far was in term 1, but it did not.",
           advice: "Check that the vote is cleared when the term changes.")
       }

@@ -12,15 +12,15 @@ struct Timers {
     lab.examine(servers: 5, absent: [2, 3, 4, 5], covering: .refusedVote) { cluster in
       let granted = try cluster.hand(cluster.request(of: 1), from: 2, to: 1)
       try require(
-        granted.vote?.granted == true, .voteRule,
+        granted.vote?.granted == true, .safety(.voteRule),
         "Expected S1 to vote for S2, since it has not voted in term 1, but it \(granted.verdict).")
       try require(
-        granted.arms(.election), .electionTimer,
+        granted.arms(.election), .convention(.electionTimer),
         "Expected S1 to restart its election timer when it voted for S2, but it did not.")
       for (candidate, term): (ServerID, Term) in [(3, 1), (4, 1), (5, 0)] {
         let refused = try cluster.hand(cluster.request(of: term), from: candidate, to: 1)
         try require(
-          !refused.arms(.election), .electionTimer,
+          !refused.arms(.election), .convention(.electionTimer),
           """
           S1 voted for S2 in term 1, and then \(candidate) requested a vote in term \(term). Expected S1 to refuse and \
           leave its election timer unchanged, but the timer restarted and S1 \(refused.verdict).
@@ -38,7 +38,7 @@ struct Timers {
         try cluster.hand(cluster.request(of: 4), from: 3, to: 1)
       }
       try require(
-        cluster.term(1) > 9, .liveness,
+        cluster.term(1) > 9, .progress(.liveness),
         "Expected S1 to start an election within 600 ms, since it received only stale vote requests, but it did not.")
     }
   }
@@ -49,21 +49,21 @@ struct Timers {
       for number in 1...2 {
         let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
         try require(
-          step.arms(.election), .electionTimer,
+          step.arms(.election), .convention(.electionTimer),
           "Expected S1 to restart its election timer on heartbeat \(number) from the current leader, but it did not.")
       }
       let old = try cluster.hand(cluster.heartbeat(of: 1), from: 3, to: 1)
       try require(
-        !old.arms(.election), .electionTimer,
+        !old.arms(.election), .convention(.electionTimer),
         """
         S1 is in term 2. Expected a heartbeat from term 1 to leave its election timer unchanged, but the timer \
         restarted.
         """)
       try require(
-        old.answer?.outcome == .refused, .staleTerm,
+        old.answer?.outcome == .refused, .safety(.staleTerm),
         "Expected S1, which is in term 2, to refuse a heartbeat from term 1, but it sent no refusal.")
       try require(
-        old.answer?.term == 2, .currentTerm,
+        old.answer?.term == 2, .safety(.currentTerm),
         "Expected S1's refusal to carry its own term, 2, but got term \(old.answer?.term ?? 0).")
     }
   }
@@ -79,12 +79,12 @@ struct Timers {
       for message in late {
         let step = try cluster.hand(message, from: 3, to: 1)
         try require(
-          !step.arms(.election), .electionTimer,
+          !step.arms(.election), .convention(.electionTimer),
           "Expected a delayed \(message.kind) to leave S1's election timer unchanged, but the timer restarted.")
       }
       let newer = try cluster.hand(cluster.vote(false, of: 3), from: 3, to: 1)
       try require(
-        !newer.arms(.election), .electionTimer,
+        !newer.arms(.election), .convention(.electionTimer),
         """
         Expected a vote reply with a higher term to leave follower S1's election timer unchanged, but the timer \
         restarted.
@@ -113,19 +113,20 @@ struct Timers {
     lab.examine(servers: 3, covering: .electedLeader) { cluster in
       let step = try cluster.campaign(1)
       try require(
-        step.arms(.election), .liveness,
+        step.arms(.election), .progress(.liveness),
         "Expected S1 to restart its election timer when it started an election, but it did not.",
         advice: Property.electionTimer.advice)
       try cluster.exchange(.requestVote, from: 1, to: 2)
       cluster.dropAll()
       try require(
-        cluster.leads(1), .liveness, "Expected S1 to become leader with a majority of the votes, but it did not.")
+        cluster.leads(1), .progress(.liveness),
+        "Expected S1 to become leader with a majority of the votes, but it did not.")
       try cluster.run(for: .milliseconds(49))
       let elections = cluster.coverage[.election]
       for id: ServerID in [2, 3] { try cluster.crash(id) }
       try cluster.run(for: .seconds(2))
       try require(
-        cluster.leads(1) && cluster.coverage[.election] == elections, .stability,
+        cluster.leads(1) && cluster.coverage[.election] == elections, .progress(.stability),
         """
         S1 won term 1 and then received no messages for 2 seconds. Expected it to remain the leader with no new \
         election, but \(cluster.summary(of: [1])).
@@ -146,7 +147,7 @@ struct Timers {
       ]
       for step in steps {
         try require(
-          !step.arms(.election), .electionTimer,
+          !step.arms(.election), .convention(.electionTimer),
           """
           Expected candidate S1 to leave its election timer unchanged, but it restarted the timer without starting a \
           new election.
@@ -166,7 +167,7 @@ struct Timers {
       let sent = cluster.coverage[.message] - before
       let expected = 10_000 / milliseconds * 4
       try require(
-        abs(sent - expected) <= 8, sent < expected ? .stability : .cost,
+        abs(sent - expected) <= 8, sent < expected ? .progress(.stability) : .convention(.cost),
         """
         With two followers and a heartbeat interval of \(milliseconds) ms, expected about \(expected) heartbeats and \
         replies in 10 seconds, but got \(sent).
@@ -182,10 +183,10 @@ struct Timers {
       cluster.dropAll()
       let step = try cluster.hand(cluster.heartbeat(of: 7), from: 2, to: 1)
       try require(
-        step.arms(.election), .electionTimer,
+        step.arms(.election), .convention(.electionTimer),
         "Expected S1 to arm its election timer when it was deposed, but it did not.")
       try require(
-        cluster.simulation.world.deadline(of: .heartbeat, at: 1) == nil, .roles,
+        cluster.simulation.world.deadline(of: .heartbeat, at: 1) == nil, .safety(.roles),
         "Expected S1 to cancel its heartbeat timer when it was deposed, but the timer is still running.",
         advice: "Check every place that arms or cancels the heartbeat timer.")
       cluster.isolate(1)
@@ -194,7 +195,8 @@ struct Timers {
       try cluster.run(for: .milliseconds(149))
       let after = cluster.coverage[.message] - sent
       try require(
-        after == 0, .roles, "Expected S1 to send no messages for 149 ms after it was deposed, but it sent \(after).")
+        after == 0, .safety(.roles),
+        "Expected S1 to send no messages for 149 ms after it was deposed, but it sent \(after).")
     }
   }
 }

@@ -15,7 +15,7 @@ struct Votes {
       let reply = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
       for _ in 1...3 { try cluster.deliver(reply) }
       try require(
-        !cluster.leads(1), .electionSafety,
+        !cluster.leads(1), .safety(.electionSafety),
         """
         Expected S1 to remain a candidate with two of five votes (its own and a duplicated vote from S2), but it \
         became leader.
@@ -33,19 +33,20 @@ struct Votes {
       for _ in 1...3 {
         let reply = try cluster.deliver(request).vote
         try require(
-          reply?.granted == true, .voteRule,
+          reply?.granted == true, .safety(.voteRule),
           "Expected S2 to grant every copy of the request from S1, the only candidate, but it did not.")
         try cluster.deliver(.requestVoteReply, from: 2, to: 1)
       }
       try require(
-        !cluster.leads(1), .electionSafety,
+        !cluster.leads(1), .safety(.electionSafety),
         """
         Expected S1 to remain a candidate with two of five votes (its own and a repeated vote from S2), but it became \
         leader.
         """)
       try cluster.exchange(.requestVote, from: 1, to: 3)
       try require(
-        cluster.leads(1), .liveness, "Expected S1 to become leader with votes from S1, S2 and S3, but it did not.")
+        cluster.leads(1), .progress(.liveness),
+        "Expected S1 to become leader with votes from S1, S2 and S3, but it did not.")
     }
   }
 
@@ -58,13 +59,14 @@ struct Votes {
       try cluster.campaign(1)
       try cluster.deliver(late)
       try require(
-        !cluster.leads(1), .electionSafety,
+        !cluster.leads(1), .safety(.electionSafety),
         "Expected S1 to ignore a vote from term 1, but it counted the vote and became leader in term 2.")
       try cluster.campaign(2)
       cluster.drop(.requestVote, of: [1])
       try cluster.exchange(.requestVote, from: 2, to: 3)
       try require(
-        cluster.leads(2), .liveness, "Expected S2 to become leader in term 2 with votes from S2 and S3, but it did not."
+        cluster.leads(2), .progress(.liveness),
+        "Expected S2 to become leader in term 2 with votes from S2 and S3, but it did not."
       )
     }
   }
@@ -78,14 +80,15 @@ struct Votes {
       let replies = try [2, 3, 4, 5].map { try cluster.intercept(.requestVoteReply, from: $0, to: 1) }
       for reply in replies.reversed() { try cluster.deliver(reply) }
       try require(
-        cluster.leads(1), .liveness, "Expected S1 to become leader after receiving every vote, but it did not.")
+        cluster.leads(1), .progress(.liveness),
+        "Expected S1 to become leader after receiving every vote, but it did not.")
       let sent = cluster.coverage[.message]
       for reply in replies + replies { try cluster.deliver(reply) }
       try require(
-        cluster.leads(1), .roles,
+        cluster.leads(1), .safety(.roles),
         "Expected S1 to remain the leader when more votes arrived after the election, but it did not.")
       try require(
-        cluster.coverage[.message] == sent, .cost,
+        cluster.coverage[.message] == sent, .convention(.cost),
         """
         Expected S1 to send no messages in response to votes that arrived after the election, but it sent \
         \(cluster.coverage[.message] - sent).
@@ -96,7 +99,7 @@ struct Votes {
       try cluster.deliver(.appendEntries, from: 1, to: 2)
       try cluster.deliver(early)
       try require(
-        cluster.role(2) == .follower(of: 1), .roles,
+        cluster.role(2) == .follower(of: 1), .safety(.roles),
         "Expected S2 to follow S1 after receiving its heartbeats out of order, but \(cluster.summary(of: [2])).")
     }
   }
@@ -109,14 +112,15 @@ struct Votes {
       try cluster.exchange(.requestVote, from: 1, to: 3)
       let second = try cluster.deliver(.requestVote, from: 2, to: 3)
       try require(
-        second.vote?.granted == false, .oneVote,
+        second.vote?.granted == false, .safety(.oneVote),
         "S3 has voted for S1. Expected it to refuse S2 in the same term, but it \(second.verdict).")
       let crossed = try cluster.deliver(.requestVote, from: 1, to: 2)
       try require(
-        crossed.vote?.granted == false, .oneVote,
+        crossed.vote?.granted == false, .safety(.oneVote),
         "S2 has voted for itself. Expected it to refuse S1 in the same term, but it \(crossed.verdict).")
       try require(
-        cluster.leads(1), .liveness, "Expected S1 to become leader with votes from S1 and S3, but it did not.")
+        cluster.leads(1), .progress(.liveness),
+        "Expected S1 to become leader with votes from S1 and S3, but it did not.")
     }
   }
 
@@ -131,7 +135,7 @@ struct Votes {
       for request in late {
         let step = try cluster.deliver(request)
         try require(
-          step.vote?.granted == false, .oneVote,
+          step.vote?.granted == false, .safety(.oneVote),
           """
           \(request.receiver) voted for S1 in term 1 and then received a heartbeat from S1. Expected it to refuse S4 \
           in the same term, but it \(step.verdict).
@@ -146,20 +150,21 @@ struct Votes {
       try cluster.hand(cluster.heartbeat(of: 5), from: 2, to: 1)
       let reply = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
-        reply?.granted == false, .staleTerm,
+        reply?.granted == false, .safety(.staleTerm),
         "Expected S1, which is in term 5, to refuse a candidate from term 3, but it sent no refusal.")
       try require(
-        reply?.term == 5, .currentTerm,
+        reply?.term == 5, .safety(.currentTerm),
         "Expected S1's refusal to carry its own term, 5, but got term \(reply?.term ?? 0).")
       let next = try cluster.hand(cluster.request(of: 6), from: 3, to: 1).vote
       try require(
-        next?.granted == true, .voteRule, "Expected S1 to vote for S3, the only candidate in term 6, but it did not.")
+        next?.granted == true, .safety(.voteRule),
+        "Expected S1 to vote for S3, the only candidate in term 6, but it did not.")
       try require(
-        next?.term == 6, .currentTerm,
+        next?.term == 6, .safety(.currentTerm),
         "Expected S1's vote to carry term 6, but got term \(next?.term ?? 0).")
       let late = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
-        late?.granted == false, .staleTerm,
+        late?.granted == false, .safety(.staleTerm),
         "S1 voted for S3 in term 6. Expected it to refuse S3's stale request from term 3, but it sent no refusal.")
     }
   }
@@ -171,7 +176,7 @@ struct Votes {
         try cluster.campaign(1)
         cluster.dropAll()
         try require(
-          cluster.term(1) == round, .roles,
+          cluster.term(1) == round, .safety(.roles),
           """
           Expected S1 to be in term \(round) after starting election number \(round), but it is in term \
           \(cluster.term(1)).

@@ -13,7 +13,7 @@ struct Agreement {
       let leader = try cluster.awaitLeader()
       let position = at(cluster.term(leader), 1)
       try require(
-        cluster.log(leader).map(\.content) == [.noop], .replication,
+        cluster.log(leader).map(\.content) == [.noop], .progress(.replication),
         """
         Expected \(leader)'s log to contain one no-op entry after its election, but it contains \
         \(cluster.log(leader).map { "\($0.content)" }).
@@ -35,7 +35,7 @@ struct Agreement {
       let sent = cluster.inFlight(.appendEntries).filter { $0.sender == 1 }
       let receivers = sent.reduce(into: ServerSet()) { $0.insert($1.receiver) }
       try require(
-        receivers == others, receivers.contains(1) ? .cost : .stability,
+        receivers == others, receivers.contains(1) ? .convention(.cost) : .progress(.stability),
         """
         Expected S1 to send AppendEntries to \(others) as soon as it was elected, but it sent requests to \
         \(receivers).
@@ -44,7 +44,7 @@ struct Agreement {
       for envelope in sent {
         guard case .appendEntries(let request) = envelope.message else { continue }
         try require(
-          request.entries.count == 1 && request.previous == at(1, 3), .progress,
+          request.entries.count == 1 && request.previous == at(1, 3), .safety(.followerProgress),
           """
           S1's log ended at 1.3 when it was elected. Expected its first request to \(envelope.receiver) to carry one \
           entry after 1.3, but got "\(envelope.message)".
@@ -60,7 +60,7 @@ struct Agreement {
       for number in 1...10 { try cluster.commit(command(number)) }
       let commands = cluster.committed.compactMap { if case .command(let bytes) = $0.content { bytes } else { nil } }
       try require(
-        commands == (1...10).map { command($0) }, .stateMachineSafety,
+        commands == (1...10).map { command($0) }, .safety(.stateMachineSafety),
         """
         Expected commands 1 to 10 to be committed in the order in which they were proposed, but got \
         \(commands.map { String(decoding: $0, as: UTF8.self) }).
@@ -94,7 +94,7 @@ struct Agreement {
       try cluster.accept(command("minority"), by: leader)
       try cluster.run(for: .seconds(2))
       try require(
-        cluster.commitIndex(leader) == committed, .leaderCompleteness,
+        cluster.commitIndex(leader) == committed, .safety(.leaderCompleteness),
         """
         \(leader) can reach only \(minority) in a cluster of \(servers) servers. Expected its commit index to stay at \
         \(committed), but it is \(cluster.commitIndex(leader)).
@@ -110,14 +110,14 @@ struct Agreement {
       try cluster.accept(command("a"), by: 1)
       try cluster.hand(cluster.reply(.refused, of: 9), from: 2, to: 1)
       try require(
-        !cluster.leads(1), .termRule,
+        !cluster.leads(1), .safety(.termRule),
         "Expected S1, the leader of term 1, to step down on a reply from term 9, but it is still the leader.")
       try cluster.fire(.election, of: 1)
       try require(
-        cluster.leads(1), .liveness,
+        cluster.leads(1), .progress(.liveness),
         "Expected S1, the only voter, to become leader when its election timer expired, but it did not.")
       try require(
-        cluster.terms(1) == [1, 1, 10] && cluster.commitIndex(1) == 3, .replication,
+        cluster.terms(1) == [1, 1, 10] && cluster.commitIndex(1) == 3, .progress(.replication),
         """
         S1 is the only voter and won term 10. Expected a log with terms [1, 1, 10] and commit index 3, but got terms \
         \(cluster.terms(1)) and commit index \(cluster.commitIndex(1)).
@@ -131,13 +131,13 @@ struct Agreement {
       for story in ["a follower", "a candidate"] {
         let answer = try cluster.propose(command("early"), to: 1)
         try require(
-          answer == .refused(leader: nil), .proposals,
+          answer == .refused(leader: nil), .convention(.proposals),
           """
           S1 is \(story) with no known leader. Expected it to refuse the command without naming a leader, but it \
           returned "\(answer.map { "\($0)" } ?? "")".
           """)
         try require(
-          cluster.log(1).isEmpty, .proposals,
+          cluster.log(1).isEmpty, .convention(.proposals),
           """
           S1 is \(story) and refused a command. Expected its log to stay empty, but its length is \
           \(cluster.log(1).count).
@@ -155,7 +155,7 @@ struct Agreement {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let before = try cluster.propose(command("early"), to: 1)
       try require(
-        before == .refused(leader: nil), .proposals,
+        before == .refused(leader: nil), .convention(.proposals),
         """
         There is no leader yet. Expected S1 to refuse the command without naming a leader, but it returned \
         "\(before.map { "\($0)" } ?? "")".
@@ -165,7 +165,7 @@ struct Agreement {
       for id in cluster.servers.subtracting([leader]) {
         let answer = try cluster.propose(command("elsewhere"), to: id)
         try require(
-          answer == .refused(leader: leader), .proposals,
+          answer == .refused(leader: leader), .convention(.proposals),
           """
           Expected follower \(id) to refuse the command and name \(leader) as the leader, but it returned \
           "\(answer.map { "\($0)" } ?? "")".
@@ -176,7 +176,7 @@ struct Agreement {
       for number in 1...3 {
         let position = try cluster.accept(command(number), by: leader)
         try require(
-          position.index == last.advanced(by: number), .proposals,
+          position.index == last.advanced(by: number), .convention(.proposals),
           """
           The leader's log ended at index \(last). Expected command \(number) to be accepted at index \
           \(last.advanced(by: number)), but got index \(position.index).
@@ -196,7 +196,8 @@ struct Agreement {
       try cluster.awaitApplied(positions.last ?? .origin)
       for (number, position) in zip(1..., positions) {
         try require(
-          cluster.committed[Int(position.index.number) - 1].content == .command(command(number)), .stateMachineSafety,
+          cluster.committed[Int(position.index.number) - 1].content == .command(command(number)),
+          .safety(.stateMachineSafety),
           """
           Expected command \(number) to be committed at \(position), where it was accepted, but a different entry was \
           committed there.

@@ -53,7 +53,7 @@ struct BadNetworks {
       for number in 1...10 { try cluster.accept(command(number), by: leader) }
       try cluster.run(for: .seconds(1))
       try require(
-        cluster.commitIndex(leader) == committed || !cluster.leads(leader), .leaderCompleteness,
+        cluster.commitIndex(leader) == committed || !cluster.leads(leader), .safety(.leaderCompleteness),
         """
         \(leader) cannot receive replies. Expected its commit index to stay at \(committed), but it is \
         \(cluster.commitIndex(leader)).

@@ -11,7 +11,7 @@ extension CheckedCluster {
     let last = terms.last.map { LogPosition(term: $0, index: Index.zero.advanced(by: terms.count)) } ?? .origin
     let found = status(id)?.last ?? .origin
     try require(
-      found == last, .durability,
+      found == last, .safety(.durability),
       "Expected \(id) to recover its log from disk, ending at \(last), but its log ends at \(found).")
   }
 }

@@ -29,7 +29,7 @@ struct Elections {
       try cluster.campaign(1)
       let step = try cluster.deliver(.requestVote, from: 1, to: 2)
       try require(
-        step.vote?.granted == grants, .voteRule,
+        step.vote?.granted == grants, .safety(.voteRule),
         """
         \(why.prefix(1).uppercased() + why.dropFirst()) (voter's terms: \(voter), candidate's terms: \(candidate)). \
         Expected the voter to \(grants ? "grant" : "refuse") the vote, but it \(step.verdict).
@@ -39,7 +39,7 @@ struct Elections {
       try cluster.deliver(.requestVoteReply, from: 2, to: 1)
       _ = try cluster.converse(1, with: 2)
       try require(
-        cluster.terms(2) == candidate + [6], .replication,
+        cluster.terms(2) == candidate + [6], .progress(.replication),
         """
         S1 won term 6 with log terms \(candidate). Expected S2's log to have terms \(candidate + [6]) after \
         replication, but got \(cluster.terms(2)).
@@ -56,7 +56,7 @@ struct Elections {
       try cluster.accept(command("kept"), by: 1)
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       try require(
-        cluster.commitIndex(1) == 2, .replication,
+        cluster.commitIndex(1) == 2, .progress(.replication),
         "Expected commit index 2 once S1 and S2 both stored two entries, but got \(cluster.commitIndex(1)).")
       // S2 does not yet know that the command is committed. S3 is missing the command and must not be elected.
       cluster.dropAll()
@@ -64,12 +64,12 @@ struct Elections {
       try cluster.campaign(3)
       let step = try cluster.deliver(.requestVote, from: 3, to: 2)
       try require(
-        step.vote?.granted == false, .leaderCompleteness,
+        step.vote?.granted == false, .safety(.leaderCompleteness),
         "Expected S2 to refuse S3, which is missing a committed entry, but it \(step.verdict).")
       try cluster.elect(2, with: [3])
       try cluster.run(for: .milliseconds(200))
       try require(
-        cluster.log(3) == cluster.log(2), .replication,
+        cluster.log(3) == cluster.log(2), .progress(.replication),
         """
         Expected S3's log to match the log of its leader S2, with terms \(cluster.terms(2)), but got \
         \(cluster.terms(3)).
@@ -97,7 +97,7 @@ struct Elections {
       try cluster.recover()
       let lost = cluster.committed.filter { $0.content == .command(command("lost 1")) }
       try require(
-        lost.isEmpty, .leaderCompleteness,
+        lost.isEmpty, .safety(.leaderCompleteness),
         """
         \(old) accepted a command while partitioned, and a new leader then committed other entries. Expected that \
         command to be discarded, but it was committed.
@@ -117,7 +117,8 @@ struct Elections {
         try cluster.crash(leader)
         try cluster.awaitLeader()
         try require(
-          cluster.committed[Int(position.index.number) - 1].content == .command(command(round)), .leaderCompleteness,
+          cluster.committed[Int(position.index.number) - 1].content == .command(command(round)),
+          .safety(.leaderCompleteness),
           """
           Expected command \(round) to remain committed at \(position), but a different entry is now committed there.
           """)

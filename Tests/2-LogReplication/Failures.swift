@@ -27,7 +27,7 @@ struct Failures {
       if cluster.leads(leader) { try cluster.accept(command("never"), by: leader) }
       try cluster.run(for: .seconds(1))
       try require(
-        cluster.commitIndex(leader) == committed, .leaderCompleteness,
+        cluster.commitIndex(leader) == committed, .safety(.leaderCompleteness),
         """
         \(leader) cannot reach a majority. Expected its commit index to stay at \(committed), but it is \
         \(cluster.commitIndex(leader)).
@@ -82,7 +82,7 @@ struct Failures {
       try cluster.awaitApplied(last, within: .seconds(1))
       let commands = cluster.committed.count { if case .command = $0.content { true } else { false } }
       try require(
-        commands == 9, .durability,
+        commands == 9, .safety(.durability),
         "Expected 9 committed commands after all servers crashed and restarted, but got \(commands).")
     }
   }
@@ -115,7 +115,7 @@ struct Failures {
       let last = positions.last ?? .origin
       for id in cluster.servers {
         try require(
-          cluster.commitIndex(id) == last.index, .replication,
+          cluster.commitIndex(id) == last.index, .progress(.replication),
           """
           Expected \(id)'s commit index to reach \(last.index) within 120 ms of 50 proposals, but it is \
           \(cluster.commitIndex(id)). Committing must not wait for the state machine.

@@ -31,13 +31,13 @@ struct Figures {
       cluster.drop(.requestVote)
       let conflicts = try cluster.converse(1, with: 2)
       try require(
-        cluster.log(2) == cluster.log(1), .replication,
+        cluster.log(2) == cluster.log(1), .progress(.replication),
         """
         Expected the log of follower (\(name)) to have terms \(cluster.terms(1)) after all messages were delivered, \
         but got \(cluster.terms(2)).
         """)
       try require(
-        conflicts <= 3, .cost,
+        conflicts <= 3, .convention(.cost),
         """
         Expected at most 3 conflicts while repairing follower (\(name)), whose log diverges in at most two terms, but \
         got \(conflicts).
@@ -84,7 +84,7 @@ struct Figures {
       try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
     }
     try require(
-      cluster.terms(3) == [1, 2], .logMatching,
+      cluster.terms(3) == [1, 2], .safety(.logMatching),
       """
       S1 sends one entry per request. Expected S3's log to have terms [1, 2] at this point, but got \
       \(cluster.terms(3)).
@@ -108,7 +108,7 @@ struct Figures {
       cluster in
       try upToC(&cluster)
       try require(
-        cluster.commitIndex(1) < 2, .leaderCompleteness,
+        cluster.commitIndex(1) < 2, .safety(.leaderCompleteness),
         """
         Expected S1, the leader of term \(cluster.term(1)), to leave the entry from term 2 uncommitted, but it \
         committed the entry by counting the replicas on S1, S2 and S3.
@@ -123,7 +123,7 @@ struct Figures {
       try cluster.run(for: .seconds(1))
       for id in cluster.servers {
         try require(
-          cluster.terms(id).prefix(2) == [1, 3], .logMatching,
+          cluster.terms(id).prefix(2) == [1, 3], .safety(.logMatching),
           """
           Expected \(id)'s log to start with terms [1, 3] after the new leader S5 overwrote S1's entry, but got \
           \(cluster.terms(id)).
@@ -143,7 +143,7 @@ struct Figures {
       _ = try cluster.converse(1, with: 2)
       _ = try cluster.converse(1, with: 3)
       try require(
-        cluster.commitIndex(1) == 3, .replication,
+        cluster.commitIndex(1) == 3, .progress(.replication),
         """
         Expected commit index 3 once S1, S2 and S3 stored the entry from S1's current term, but got \
         \(cluster.commitIndex(1)).
@@ -156,7 +156,7 @@ struct Figures {
       try cluster.campaign(5)
       for voter in [2, 3, 4] as [ServerID] { try cluster.exchange(.requestVote, from: 5, to: voter) }
       try require(
-        !cluster.leads(5), .leaderCompleteness,
+        !cluster.leads(5), .safety(.leaderCompleteness),
         "Expected S5 to lose the election because it is missing a committed entry, but it became leader.")
     }
   }

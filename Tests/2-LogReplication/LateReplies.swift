@@ -18,14 +18,15 @@ struct LateReplies {
       try cluster.accept(command("b"), by: 1)
       try cluster.deliver(.appendEntriesReply, from: 2, to: 1)
       try require(
-        cluster.progress(of: 2, at: 1)?.matchIndex == 2, .progress,
+        cluster.progress(of: 2, at: 1)?.matchIndex == 2, .safety(.followerProgress),
         """
         S2 acknowledged index 2, and S1 has since appended a third entry. Expected matchIndex 2, but got \
         \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
         """
       )
       try require(
-        cluster.commitIndex(1) == 2, cluster.commitIndex(1) > 2 ? .leaderCompleteness : .replication,
+        cluster.commitIndex(1) == 2,
+        cluster.commitIndex(1) > 2 ? .safety(.leaderCompleteness) : .progress(.replication),
         "Expected commit index 2 after S2 acknowledged index 2, but got \(cluster.commitIndex(1)).")
     }
   }
@@ -42,13 +43,13 @@ struct LateReplies {
       }
       for reply in replies.reversed() + replies { try cluster.deliver(reply) }
       try require(
-        cluster.progress(of: 2, at: 1)?.matchIndex == 4, .progress,
+        cluster.progress(of: 2, at: 1)?.matchIndex == 4, .safety(.followerProgress),
         """
         Expected matchIndex 4 after S2 acknowledged 4 entries, but got \
         \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
         """)
       try require(
-        cluster.commitIndex(1) == 4, .replication,
+        cluster.commitIndex(1) == 4, .progress(.replication),
         "Expected commit index 4 after S2 acknowledged 4 entries, but got \(cluster.commitIndex(1)).")
     }
   }
@@ -67,7 +68,7 @@ struct LateReplies {
       for _ in 1...3 { _ = try cluster.converse(1, with: 2) }
       try cluster.run(for: .milliseconds(120))
       try require(
-        cluster.log(2) == cluster.log(1), .replication,
+        cluster.log(2) == cluster.log(1), .progress(.replication),
         """
         S2 received every request twice and out of order. Expected its log to match S1's, with terms \
         \(cluster.terms(1)), but got \(cluster.terms(2)).
@@ -90,11 +91,11 @@ struct LateReplies {
       try cluster.run(for: .milliseconds(120))
       let before = cluster.progress(of: 2, at: 1)
       try require(
-        before?.matchIndex == 4, .replication,
+        before?.matchIndex == 4, .progress(.replication),
         "Expected matchIndex 4 once S2 had stored 4 entries, but got \(before?.matchIndex ?? 0).")
       try cluster.deliver(conflict)
       try require(
-        cluster.progress(of: 2, at: 1) == before, .progress,
+        cluster.progress(of: 2, at: 1) == before, .safety(.followerProgress),
         """
         Expected a stale conflict from S2 to leave matchIndex at \(before?.matchIndex ?? 0) and nextIndex at \
         \(before?.nextIndex ?? 0), but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
@@ -119,7 +120,8 @@ struct LateReplies {
         }
       }
       let next = cluster.progress(of: 2, at: 1)?.nextIndex
-      try require(next == 1, .progress, "Expected nextIndex 1 for S2, whose log is empty, but got \(next ?? 0).")
+      try require(
+        next == 1, .safety(.followerProgress), "Expected nextIndex 1 for S2, whose log is empty, but got \(next ?? 0).")
     }
   }
 
@@ -130,10 +132,10 @@ struct LateReplies {
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
-        cluster.role(1) == .follower(of: nil) && cluster.term(1) == 9, .termRule,
+        cluster.role(1) == .follower(of: nil) && cluster.term(1) == 9, .safety(.termRule),
         "Expected S1 to become a follower in term 9 after a refusal from that term, but \(cluster.summary(of: [1])).")
       try require(
-        step.receivers(of: .appendEntries).isEmpty, .roles,
+        step.receivers(of: .appendEntries).isEmpty, .safety(.roles),
         "Expected S1 to stop replicating after it stepped down, but it sent an AppendEntries request.")
     }
   }
@@ -145,14 +147,14 @@ struct LateReplies {
       let before = cluster.progress(of: 2, at: 1)
       let step = try cluster.hand(cluster.reply(.refused, of: 1), from: 2, to: 1)
       try require(
-        cluster.progress(of: 2, at: 1) == before, .progress,
+        cluster.progress(of: 2, at: 1) == before, .safety(.followerProgress),
         """
         Expected a refusal from S1's own term to leave S2's matchIndex at \(before?.matchIndex ?? 0) and nextIndex at \
         \(before?.nextIndex ?? 0), but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
         \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
         """)
       try require(
-        step.receivers(of: .appendEntries).isEmpty, .progress,
+        step.receivers(of: .appendEntries).isEmpty, .safety(.followerProgress),
         """
         Expected S1 to send nothing in response to a refusal from its own term, but it sent requests to \
         \(step.receivers(of: .appendEntries)).
@@ -174,7 +176,7 @@ struct LateReplies {
       try cluster.elect(1, with: [2])
       let known = cluster.progress(of: 2, at: 1)
       try require(
-        known?.matchIndex == 0, .progress,
+        known?.matchIndex == 0, .safety(.followerProgress),
         """
         S1 was reelected, and no follower has replied yet. Expected matchIndex 0 for S2, but got \
         \(known?.matchIndex ?? 0).
@@ -182,7 +184,7 @@ struct LateReplies {
       )
       let followers = try #require(cluster.status(1)?.followers)
       try require(
-        followers.map(\.id) == [2, 3], .progress,
+        followers.map(\.id) == [2, 3], .safety(.followerProgress),
         "Expected S1's status to list the followers [S2, S3], but got \(followers.map(\.id)).")
     }
   }
@@ -203,7 +205,7 @@ struct LateReplies {
       try cluster.elect(1, with: [2, 3])
       for reply in late { try cluster.deliver(reply) }
       try require(
-        cluster.progress(of: 2, at: 1)?.matchIndex == 0, .progress,
+        cluster.progress(of: 2, at: 1)?.matchIndex == 0, .safety(.followerProgress),
         """
         S1 is the leader of term \(cluster.term(1)) and received delayed replies from term 1. Expected S2's matchIndex \
         to stay at 0, but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
@@ -228,7 +230,7 @@ struct LateReplies {
       for message in old { try cluster.deliver(message) }
       _ = try cluster.converse(3, with: 2)
       try require(
-        cluster.log(2) == cluster.log(3), .logMatching,
+        cluster.log(2) == cluster.log(3), .safety(.logMatching),
         """
         Expected S2's log to match the log of its leader S3 after stale requests from S1 arrived, but the logs differ.
         """)

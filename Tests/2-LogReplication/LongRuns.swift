@@ -53,14 +53,14 @@ struct LongRuns {
         try propose(number, &cluster)
         try propose(number, &copy)
         try require(
-          cluster.simulation.world.inFlight == copy.simulation.world.inFlight, .determinism,
+          cluster.simulation.world.inFlight == copy.simulation.world.inFlight, .progress(.determinism),
           "Expected two runs with the same seed to send the same messages in the same order, but they differ.")
         try cluster.run(for: .milliseconds(50))
         try copy.run(for: .milliseconds(50))
       }
       for id in cluster.servers {
         try require(
-          cluster.simulation.server(id) == copy.simulation.server(id), .determinism,
+          cluster.simulation.server(id) == copy.simulation.server(id), .progress(.determinism),
           "Expected two runs with the same seed to leave \(id) in the same state, but the states differ.")
       }
     }

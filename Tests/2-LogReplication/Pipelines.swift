@@ -25,7 +25,7 @@ struct Pipelines {
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
       let sent = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
-        sent.count == width, sent.count < width ? .replication : .cost,
+        sent.count == width, sent.count < width ? .progress(.replication) : .convention(.cost),
         """
         S1 accepted ten proposals with a window size of \(width). Expected \(width) request(s) in flight to S2, but \
         got \(sent.count).
@@ -33,7 +33,7 @@ struct Pipelines {
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       let then = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
-        then.count == width && then.reduce(0, +) == 9, .replication,
+        then.count == width && then.reduce(0, +) == 9, .progress(.replication),
         """
         After the first reply, expected the remaining 9 entries to be in flight in \
         \(width == 1 ? "1 request" : "\(width) requests"), but got requests with entry counts \(then).
@@ -53,19 +53,19 @@ struct Pipelines {
         guard case .appendEntries(let request) = envelope.message else { continue }
         let bytes = request.entries.reduce(0) { $0 + $1.size }
         try require(
-          request.entries.count <= entries, .cost,
+          request.entries.count <= entries, .convention(.cost),
           "Expected the number of entries in a request to be at most \(entries), but got \(request.entries.count).")
         try require(
-          bytes <= 2000 || request.entries.count == 1, .cost,
+          bytes <= 2000 || request.entries.count == 1, .convention(.cost),
           "Expected a request with several entries to carry at most 2000 bytes, but it carries \(bytes).")
         try cluster.exchange(.appendEntries, from: 1, to: 2)
       }
       try require(
-        cluster.log(2) == cluster.log(1), .replication,
+        cluster.log(2) == cluster.log(1), .progress(.replication),
         "Expected S2's log to match S1's after all messages were delivered, but the logs differ."
       )
       try require(
-        cluster.commitIndex(1) == 41, .replication,
+        cluster.commitIndex(1) == 41, .progress(.replication),
         "Expected commit index 41 once S1 and S2 both stored 41 entries, but got \(cluster.commitIndex(1))."
       )
     }
@@ -83,7 +83,7 @@ struct Pipelines {
       for (id, earlier) in zip(others, before) {
         let bytes = cluster.simulation.world.traffic(from: leader, to: id).bytes - earlier
         try require(
-          bytes < 20 * size * 13 / 10, .cost,
+          bytes < 20 * size * 13 / 10, .convention(.cost),
           """
           Expected \(leader) to send \(id) fewer than \(20 * size * 13 / 10) bytes for 20 commands of \(size) bytes \
           each, but it sent \(bytes).
@@ -104,7 +104,8 @@ struct Pipelines {
         if case .appendEntries(let request) = envelope.message { request.number } else { nil }
       }
       try require(
-        numbers.count > 2 && Set(numbers).count == numbers.count, numbers.count > 2 ? .requestNumbers : .replication,
+        numbers.count > 2 && Set(numbers).count == numbers.count,
+        numbers.count > 2 ? .convention(.requestNumbers) : .progress(.replication),
         "Expected at least three requests in flight, each with a unique number, but got the numbers \(numbers).")
     }
   }
@@ -118,7 +119,8 @@ struct Pipelines {
       try cluster.commit(command("end"))
       let messages = cluster.coverage[.message] - before
       try require(
-        messages < 120, .cost, "Expected 1001 commands to take fewer than 120 messages, but they took \(messages).")
+        messages < 120, .convention(.cost),
+        "Expected 1001 commands to take fewer than 120 messages, but they took \(messages).")
     }
   }
 
@@ -133,14 +135,14 @@ struct Pipelines {
       try cluster.accept(command("a"), by: 1)
       for id in others { _ = try cluster.converse(1, with: id) }
       try require(
-        cluster.commitIndex(1) == 2, .replication,
+        cluster.commitIndex(1) == 2, .progress(.replication),
         """
         Expected commit index 2 after S1 appended two entries and all messages were delivered, but got \
         \(cluster.commitIndex(1)).
         """)
       let messages = cluster.coverage[.message] - before
       try require(
-        messages == 2 * (servers - 1), messages > 2 * (servers - 1) ? .cost : .replication,
+        messages == 2 * (servers - 1), messages > 2 * (servers - 1) ? .convention(.cost) : .progress(.replication),
         """
         Expected one command in a cluster of \(servers) servers to take \(2 * (servers - 1)) messages, but it took \
         \(messages).
@@ -158,14 +160,14 @@ struct Pipelines {
       let (sent, size) = (cluster.coverage[.message] - messages, cluster.coverage.bytes - bytes)
       let expected = 2 * (servers - 1) * 40
       try require(
-        sent <= expected + 2 * servers, .cost,
+        sent <= expected + 2 * servers, .convention(.cost),
         """
         Expected about \(expected) messages in two idle seconds (40 heartbeats and 40 replies per follower), but got \
         \(sent).
         """
       )
       try require(
-        size < sent * 60, sent == 0 ? .stability : .cost,
+        size < sent * 60, sent == 0 ? .progress(.stability) : .convention(.cost),
         """
         Expected an idle cluster to send heartbeats and replies averaging under 60 bytes, but it sent \(size) bytes in \
         \(sent) messages.

@@ -18,7 +18,7 @@ struct Receiver {
 
   private func expect(_ terms: [Term], _ cluster: Cluster, _ story: String) throws {
     try require(
-      cluster.terms(2) == terms, .logMatching,
+      cluster.terms(2) == terms, .safety(.logMatching),
       "\(story). Expected S2's log to have terms \(terms), but got \(cluster.terms(2)).")
   }
 
@@ -32,7 +32,7 @@ struct Receiver {
           cluster.append(entries([2], after: previous.index), after: previous, of: 2), from: 1, to: 2)
         guard case .conflict(at: previous, _)? = step.answer?.outcome else {
           throw Violation(
-            .logMatching,
+            .safety(.logMatching),
             """
             S2's log contains only 1.1 and 1.2. Expected it to report a conflict at \(previous) for an entry after \
             that position, but it did not.
@@ -53,11 +53,11 @@ struct Receiver {
         let step = try cluster.hand(cluster.append([], after: previous, of: 4), from: 1, to: 2)
         guard case .conflict(_, let hint)? = step.answer?.outcome else {
           throw Violation(
-            .logMatching,
+            .safety(.logMatching),
             "Expected S2 to report a conflict because its log does not contain \(previous), but it did not.")
         }
         try require(
-          hint == expected, .cost,
+          hint == expected, .convention(.cost),
           """
           S2's log has terms [1, 1, 2, 2, 3, 3]. Expected the hint \(expected) for a conflict at \(previous), but got \
           \(hint).
@@ -96,7 +96,7 @@ struct Receiver {
       let step = try cluster.hand(
         cluster.append(entries([2], after: 2), after: at(1, 2), of: 2, committed: 2), from: 1, to: 2)
       try require(
-        step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .staleTerm,
+        step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .safety(.staleTerm),
         """
         Expected S2 to refuse a request from term 2 and reply with term 3, but got \
         \(step.answer.map { "\($0.outcome) in term \($0.term)" } ?? "no reply").
@@ -104,7 +104,7 @@ struct Receiver {
       )
       try expect([1, 1], cluster, "S2 is in term 3 and received an entry from the leader of term 2")
       try require(
-        cluster.commitIndex(2) == 0, .staleTerm,
+        cluster.commitIndex(2) == 0, .safety(.staleTerm),
         """
         Expected S2, which is in term 3, to ignore the commit index in a request from term 2, but it committed \
         entries.
@@ -128,7 +128,8 @@ struct Receiver {
       for (message, committed) in stages {
         try cluster.hand(message, from: 1, to: 2)
         try require(
-          cluster.commitIndex(2) == committed, cluster.commitIndex(2) > committed ? .stateMachineSafety : .replication,
+          cluster.commitIndex(2) == committed,
+          cluster.commitIndex(2) > committed ? .safety(.stateMachineSafety) : .progress(.replication),
           """
           Expected commit index \(committed) after S2 received "\(message)" from its leader, but got \
           \(cluster.commitIndex(2)).
@@ -146,10 +147,10 @@ struct Receiver {
           term: term, number: RequestNumber(number), previous: previous, entries: [], commitIndex: 0)
         let reply = try cluster.hand(.appendEntries(request), from: 1, to: 2).answer
         try require(
-          reply != nil, .roles, "Expected S2 to reply to an AppendEntries request, but it sent no reply.",
+          reply != nil, .safety(.roles), "Expected S2 to reply to an AppendEntries request, but it sent no reply.",
           advice: "Check that every path through the handler sends a reply.")
         try require(
-          reply?.number == request.number, .requestNumbers,
+          reply?.number == request.number, .convention(.requestNumbers),
           """
           Expected S2's reply "\(reply.map { "\($0.outcome)" } ?? "")" to echo request number \(number), but got \
           \(reply.map { "\($0.number)" } ?? "none").
@@ -179,9 +180,9 @@ struct Receiver {
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
         let story = "The \"\(timer)\" timer expired on follower S2"
-        try require(effects.isEmpty, .roles, "\(story). Expected no effects, but got \(effects.count).")
+        try require(effects.isEmpty, .safety(.roles), "\(story). Expected no effects, but got \(effects.count).")
         try require(
-          server.status == before.status && server.persistent == before.persistent, .roles,
+          server.status == before.status && server.persistent == before.persistent, .safety(.roles),
           "\(story). Expected its state to stay the same, but it changed.")
       }
     }

@@ -26,13 +26,13 @@ struct Repair {
       cluster.drop(.requestVote)
       let conflicts = try cluster.converse(1, with: 2)
       try require(
-        cluster.log(2) == cluster.log(1), .replication,
+        cluster.log(2) == cluster.log(1), .progress(.replication),
         """
         Expected S2's log to match S1's, which ends at \(cluster.status(1)?.last ?? .origin), after all messages were \
         delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
-        conflicts <= 2 * terms + 1, .cost,
+        conflicts <= 2 * terms + 1, .convention(.cost),
         """
         Each log has \(terms) divergent term(s). Expected at most \(2 * terms + 1) conflicts, but got \(conflicts).
         """,
@@ -49,18 +49,19 @@ struct Repair {
       try cluster.elect(1, with: [2])
       let conflicts = try cluster.converse(1, with: 2)
       try require(
-        cluster.log(2) == cluster.log(1), .replication,
+        cluster.log(2) == cluster.log(1), .progress(.replication),
         """
         Expected S2's log to match S1's, which ends at \(cluster.status(1)?.last ?? .origin), after all messages were \
         delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
-        conflicts <= 1, .cost,
+        conflicts <= 1, .convention(.cost),
         "Expected at most one conflict, since S2's log is a prefix of S1's, but got \(conflicts).",
         advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
       let messages = cluster.simulation.world.traffic(from: 1, to: 2).messages
       try require(
-        messages <= 10, .cost, "Expected S1 to send 998 entries in at most 10 messages, but it used \(messages).")
+        messages <= 10, .convention(.cost),
+        "Expected S1 to send 998 entries in at most 10 messages, but it used \(messages).")
     }
   }
 
@@ -75,7 +76,7 @@ struct Repair {
       try cluster.run(for: .milliseconds(200))
       for id in others {
         try require(
-          cluster.log(id) == cluster.log(leader), .replication,
+          cluster.log(id) == cluster.log(leader), .progress(.replication),
           """
           Requests with entries for \(id) were dropped. Expected its log to catch up to \
           \(cluster.status(leader)?.last ?? .origin) within 200 ms, but it ends at \

@@ -82,7 +82,7 @@ struct Crashes {
           for left in try remains(of: next.effects, on: left, endsInZeros) { _ = try start(from: left, voters) }
           let found = try start(from: next.files, voters).server.status.term
           try require(
-            found >= 5, .recovery,
+            found >= 5, .safety(.recovery),
             """
             S1 crashed during a write, restarted, saved term 5, and crashed again. Expected it to restart in term 5, \
             but it is in term \(found).
@@ -91,7 +91,8 @@ struct Crashes {
         files = life.files
       }
       let operations = try start(from: files, [1, 2, 3]).effects.filter { $0 == .sync }.count
-      try require(operations == 0, .cost, "Expected no sync when S1 starts with nothing to save, but it synced.")
+      try require(
+        operations == 0, .convention(.cost), "Expected no sync when S1 starts with nothing to save, but it synced.")
     }
   }
 
@@ -114,7 +115,7 @@ struct Crashes {
     } catch {
       let left = files.sorted { $0.key < $1.key }.map { "\($0.value.count) bytes of \($0.key)" }
       throw Violation(
-        .recovery,
+        .safety(.recovery),
         """
         A crash left \(left.isEmpty ? "no files" : left.joined(separator: ", ")) on S1's disk. Expected S1 to restart, \
         but it failed: \(error)
@@ -155,7 +156,7 @@ struct Crashes {
         try play(&copy)
         let disk = copy.simulation.world.disk(of: 1)
         try require(
-          !copy.running.contains(1) || disk.writes + disk.syncs <= operations, .durability,
+          !copy.running.contains(1) || disk.writes + disk.syncs <= operations, .safety(.durability),
           "Expected S1 to stop when its disk failed at operation \(operations + 1), but it is still running.")
         try copy.recover()
         cluster.simulation.world.coverage = copy.coverage
@@ -170,14 +171,15 @@ struct Crashes {
       try cluster.crash(2)
       let files = cluster.simulation.world.disk(of: 2).files()
       try require(
-        !files.isEmpty, .durability, "Expected S2 to have saved the three committed entries, but it wrote no file.")
+        !files.isEmpty, .safety(.durability),
+        "Expected S2 to have saved the three committed entries, but it wrote no file.")
       for (file, bytes) in files.sorted(by: { $0.key < $1.key }) {
         for place in stride(from: 0, to: bytes.count, by: 3) {
           var copy = cluster
           copy.world { $0.changeDisk(of: 2) { $0.damage(file) { $0[place] ^= 0x10 } } }
           guard (try? copy.simulation.boot(2)) == nil else {
             throw Violation(
-              .recovery,
+              .safety(.recovery),
               """
               Expected S2 to refuse to start because byte \(place) of its file \"\(file)\" is damaged, but it started.
               """)

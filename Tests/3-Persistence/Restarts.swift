@@ -17,10 +17,10 @@ struct Restarts {
         let (log, term) = (cluster.log(id), cluster.term(id))
         try cluster.restart(id)
         try require(
-          cluster.log(id) == log, .durability,
+          cluster.log(id) == log, .safety(.durability),
           "After \(id) restarted: \(difference(of: cluster.log(id), from: log)).")
         try require(
-          cluster.term(id) >= term, .monotonicTerms,
+          cluster.term(id) >= term, .safety(.monotonicTerms),
           "Expected \(id) to restart in term \(term) or higher, but it is in term \(cluster.term(id)).")
         try cluster.commit(command("after \(id)"))
       }
@@ -59,7 +59,7 @@ struct Restarts {
       try cluster.awaitApplied(cluster.status(leader)?.last ?? .origin, within: .seconds(1))
       let commands = cluster.committed.filter { if case .command = $0.content { true } else { false } }
       try require(
-        commands.count == 9, .durability,
+        commands.count == 9, .safety(.durability),
         "Expected 9 committed commands after the whole cluster crashed three times, but found \(commands.count).")
     }
   }
@@ -84,11 +84,11 @@ struct Restarts {
       try cluster.restart(2)
       let step = try cluster.hand(cluster.request(of: 1, last: .origin), from: 3, to: 2)
       try require(
-        step.vote?.granted == false, .oneVote,
+        step.vote?.granted == false, .safety(.oneVote),
         "S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
       let again = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try require(
-        again.vote?.granted == true, .oneVote,
+        again.vote?.granted == true, .safety(.oneVote),
         "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(again.verdict).")
     }
   }
@@ -100,11 +100,11 @@ struct Restarts {
       try cluster.hand(cluster.reply(.refused, of: 5), from: 3, to: 2)
       try cluster.restart(2)
       try require(
-        cluster.term(2) == 5, .monotonicTerms,
+        cluster.term(2) == 5, .safety(.monotonicTerms),
         "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
       let step = try cluster.hand(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
       try require(
-        step.answer?.outcome == .refused, .staleTerm,
+        step.answer?.outcome == .refused, .safety(.staleTerm),
         "S2 crashed in term 5 and restarted. Expected it to refuse AppendEntries from term 4, but it did not.")
     }
   }
@@ -117,14 +117,14 @@ struct Restarts {
       for _ in 1...2 {
         try cluster.restart(2)
         try require(
-          cluster.terms(2) == [1, 1, 2], .durability,
+          cluster.terms(2) == [1, 1, 2], .safety(.durability),
           "Expected S2's log to have terms [1, 1, 2] after a restart, but it has \(cluster.terms(2))."
         )
       }
       // The candidate's log is longer, but its last term is older.
       let step = try cluster.hand(cluster.request(of: 3, last: at(1, 5)), from: 1, to: 2)
       try require(
-        step.vote?.granted == false, .voteRule,
+        step.vote?.granted == false, .safety(.voteRule),
         """
         S2 restarted with an entry from term 2. Expected it to refuse a candidate whose log ends in term 1, but it \
         \(step.verdict).

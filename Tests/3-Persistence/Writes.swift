@@ -22,14 +22,14 @@ struct Writes {
     }
     try require(
       (writes.count, syncs.count) == (records ? (1, 1) : (0, 0)),
-      records && (writes.isEmpty || syncs.isEmpty) ? .persistBeforeReply : .cost,
+      records && (writes.isEmpty || syncs.isEmpty) ? .safety(.persistBeforeReply) : .convention(.cost),
       """
       \(story): expected \(records ? "one write and one sync" : "no write and no sync"), got \(writes.count) write(s) \
       and \(syncs.count) sync(s).
       """)
     guard let write = writes.last, let sync = syncs.last else { return }
     try require(
-      write < sync && (messages.first.map { sync < $0 } ?? true), .persistBeforeReply,
+      write < sync && (messages.first.map { sync < $0 } ?? true), .safety(.persistBeforeReply),
       """
       \(story): expected a write and then a sync before any message is sent or entry applied, got these effects: \
       \(step.effects.map(\.kind).joined(separator: ", ")).
@@ -87,21 +87,21 @@ struct Writes {
       try cluster.accept([UInt8](repeating: 1, count: 10_000), by: 1)
       let before = cluster.simulation.world.disk(of: 1)
       guard let (answer, step) = cluster.simulation.propose(command("a"), to: 1), case .accepted = answer else {
-        throw Violation(.proposals, "Expected the leader, S1, to accept a command, but it refused.")
+        throw Violation(.convention(.proposals), "Expected the leader, S1, to accept a command, but it refused.")
       }
       try expectWrittenFirst(step, "The leader accepts a command", records: true)
       let size = step.effects.reduce(0) { size, effect in
         if case .write(.bytes(let bytes, _, _)) = effect { size + bytes.count } else { size }
       }
       try require(
-        size < 1000, .cost,
+        size < 1000, .convention(.cost),
         """
         A leader with a 10,000-byte log accepted a one-byte command. Expected it to write only the new entry, but it \
         wrote \(size) bytes.
         """)
       let after = cluster.simulation.world.disk(of: 1)
       try require(
-        after.writes == before.writes + 1 && after.syncs == before.syncs + 1, .cost,
+        after.writes == before.writes + 1 && after.syncs == before.syncs + 1, .convention(.cost),
         """
         Expected one write and one sync for a command, but got \(after.writes - before.writes) write(s) and \
         \(after.syncs - before.syncs) sync(s).
@@ -117,12 +117,12 @@ struct Writes {
       try cluster.run(for: .milliseconds(300))
       let before = cluster.servers.map { cluster.simulation.world.disk(of: $0).writes }
       try require(
-        !before.contains(0), .persistBeforeReply,
+        !before.contains(0), .safety(.persistBeforeReply),
         "Expected every server to save the committed entry, but at least one wrote nothing.")
       try cluster.run(for: .seconds(2))
       let after = cluster.servers.map { cluster.simulation.world.disk(of: $0).writes }
       try require(
-        before == after, .cost,
+        before == after, .convention(.cost),
         """
         Expected no writes during two idle seconds, but the write counts per server were \
         \(zip(after, before).map { $0 - $1 }).

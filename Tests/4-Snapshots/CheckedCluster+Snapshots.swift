@@ -68,7 +68,7 @@ extension CheckedCluster where Server: CompactedLog {
   /// Splits a server's snapshot into the chunks that a leader in `term` would send.
   func chunks(of id: ServerID, in term: Term, size: Int = 16) throws -> [Message] {
     guard let snapshot = state(id)?.snapshot else {
-      throw Violation(.coverage, "Expected \(id) to have a snapshot, but it has none.")
+      throw Violation(.progress(.coverage), "Expected \(id) to have a snapshot, but it has none.")
     }
     return stride(from: 0, to: snapshot.data.count, by: size).map { start in
       .installSnapshot(chunk(start..<min(start + size, snapshot.data.count), of: snapshot, in: term))
@@ -86,7 +86,7 @@ extension CheckedCluster where Server: CompactedLog {
   /// Requires that the server's log has the given base, followed by entries with the given terms.
   func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
     try require(
-      self.base(id) == base && held(id) == terms, .compaction,
+      self.base(id) == base && held(id) == terms, .safety(.compaction),
       """
       \(story). Expected \(id)'s log to have base \(base) and entries with terms \(terms), but it has base \
       \(self.base(id)) and terms \(held(id)).

@@ -20,7 +20,7 @@ struct Compacting {
             id, base: cluster.status(id)?.last ?? .origin, holding: [],
             after: "\(id) applied its whole log and compacted it")
           try require(
-            cluster.log(id) == before, .compaction,
+            cluster.log(id) == before, .safety(.compaction),
             "Expected \(id)'s snapshot and log to represent the same entries after compaction, but they changed.")
         }
       }
@@ -46,7 +46,7 @@ struct Compacting {
       for (index, expected, base) in cases {
         let (answer, _) = server.compact(through: index, [1, 2, 3])
         try require(
-          answer == expected && server.base.index == base, .compaction,
+          answer == expected && server.base.index == base, .safety(.compaction),
           """
           S1's log ends at 1.5 and is committed through index 4. Expected compaction through index \(index) to return \
           "\(expected)" and leave the base at index \(base), but it returned "\(answer)" and the base is \
@@ -65,7 +65,7 @@ struct Compacting {
         try cluster.run(for: .milliseconds(1))
         for id in cluster.servers {
           try require(
-            cluster.size(id) <= 250, .compaction,
+            cluster.size(id) <= 250, .safety(.compaction),
             """
             With a snapshot interval of 150 bytes, expected at most 250 bytes in \(id)'s log, but found \
             \(cluster.size(id)).
@@ -75,7 +75,7 @@ struct Compacting {
       }
       for id in cluster.servers {
         try require(
-          cluster.base(id).index > 100, .compaction,
+          cluster.base(id).index > 100, .safety(.compaction),
           """
           With \(cluster.committed.count) committed entries, expected \(id)'s log to be compacted beyond index 100, \
           but its base is \(cluster.base(id)).
@@ -103,7 +103,7 @@ struct Compacting {
       let found = zip(asked, asked.dropFirst()).map { $0.distance(to: $1) }
       let expected = (max(160, snapshot) + entry - 1) / entry
       try require(
-        !found.isEmpty && found.allSatisfy { $0 == expected }, .compaction,
+        !found.isEmpty && found.allSatisfy { $0 == expected }, .safety(.compaction),
         """
         The snapshot interval is 160 bytes, each snapshot has \(snapshot) bytes, and each entry has \(entry) bytes. \
         Expected a snapshot request every \(expected) entries, but the gaps between requests were \(found).
@@ -124,7 +124,7 @@ struct Compacting {
           case .apply(_, let index): applied = index
           case .takeSnapshot(let index):
             try require(
-              index == applied, .compaction,
+              index == applied, .safety(.compaction),
               """
               Expected a snapshot request through the last applied index, \(applied), but got one through index \
               \(index).
@@ -136,7 +136,7 @@ struct Compacting {
         }
       }
       throw Violation(
-        .compaction,
+        .safety(.compaction),
         "Expected a snapshot request within 40 committed entries at an interval of 150 bytes, but got none.")
     }
   }
@@ -151,7 +151,7 @@ struct Compacting {
       let heartbeat = AppendEntries(term: 1, previous: at(1, 8), commitIndex: 8)
       let effects = server.receive(.appendEntries(heartbeat), from: 1)
       try require(
-        effects.contains(.takeSnapshot(through: 8)), .compaction,
+        effects.contains(.takeSnapshot(through: 8)), .safety(.compaction),
         """
         A server restarted with 8 entries of 20 bytes each and learned that they are committed. With an interval of \
         150 bytes, expected a snapshot request through index 8, but got none.
@@ -166,7 +166,7 @@ struct Compacting {
       for number in 1...30 { try cluster.commit(command(number)) }
       let found = cluster.coverage[.snapshot]
       try require(
-        found == 0, .compaction,
+        found == 0, .safety(.compaction),
         "Expected no snapshots because the interval is nil, but the servers took \(found).",
         advice: "Never request a snapshot if `settings.snapshots.interval` is nil.")
     }
@@ -188,7 +188,7 @@ struct Compacting {
         }
       }
       try require(
-        asked.count >= 5, .compaction,
+        asked.count >= 5, .safety(.compaction),
         """
         The leader committed 60 entries with a snapshot interval of 150 bytes, and the host ignored its snapshot \
         requests. Expected at least five requests, but got requests only at indexes \(asked).
@@ -209,7 +209,7 @@ struct Compacting {
         try cluster.run(for: .milliseconds(10))
         for id in cluster.servers where cluster.applied(id) > .zero {
           try require(
-            cluster.base(id).index <= cluster.applied(id), .compaction,
+            cluster.base(id).index <= cluster.applied(id), .safety(.compaction),
             """
             Expected \(id)'s log to be compacted at most through its last applied index, \(cluster.applied(id)), but \
             its base is \(cluster.base(id)).
@@ -253,13 +253,13 @@ struct Compacting {
           let sent = count(number, "entry", "entries")
           let story = "S2, whose log has base 1.3 and ends at 1.6, received \(sent) after \(position)"
           try require(
-            step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 }, .compaction,
+            step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 }, .safety(.compaction),
             "\(story). Expected the reply \"\(expected)\", but got \"\(step.answer?.outcome.description ?? "none")\".",
             advice: """
               Check how you look up the previous position. Entries through the base are committed, so they always match.
               """)
           try require(
-            step.answer?.number == 7, .requestNumbers,
+            step.answer?.number == 7, .convention(.requestNumbers),
             "\(story). Expected the reply to echo request number 7, but got \(step.answer?.number ?? .zero).")
           try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: story)
         }
@@ -280,7 +280,7 @@ struct Compacting {
       let request = cluster.append(entries([1], after: 1), after: at(1, 1), of: 2, committed: 5)
       try cluster.hand(request, from: 3, to: 2)
       try require(
-        cluster.commitIndex(2) == 3, .stateMachineSafety,
+        cluster.commitIndex(2) == 3, .safety(.stateMachineSafety),
         """
         S2's log has base 1.3 and ends at 1.5. S3, the leader of term 2, sent entry 1.2 with commit index 5. Expected \
         S2's commit index to stay at 3, because its entries 4 and 5 may differ from S3's, but it is \
@@ -297,7 +297,7 @@ struct Compacting {
       try cluster.expect(
         2, base: at(1, 3), holding: [1, 1, 2], after: "S2 received entries 2 to 6, the last one from term 2")
       try require(
-        cluster.commitIndex(2) == 6, .replication,
+        cluster.commitIndex(2) == 6, .progress(.replication),
         """
         S2 received entries 2 to 6 with commit index 6. Expected its commit index to be 6, but it is \
         \(cluster.commitIndex(2)).
@@ -319,7 +319,7 @@ struct Compacting {
         let term = cluster.term(2).next
         let step = try cluster.hand(cluster.request(of: term, last: last), from: 3, to: 2)
         try require(
-          step.vote?.granted == isGranted, .voteRule,
+          step.vote?.granted == isGranted, .safety(.voteRule),
           """
           S2 compacted its whole log, which ended at 2.3. Expected it to \(isGranted ? "grant" : "refuse") its vote to \
           a candidate whose log ends at \(last), but it \(step.verdict).

@@ -27,7 +27,7 @@ struct Installing {
 
   private func expect(_ step: Step, _ outcome: InstallSnapshot.Reply.Outcome, _ story: String) throws {
     try require(
-      step.installation == outcome, outcome == .refused ? .staleTerm : .installation,
+      step.installation == outcome, outcome == .refused ? .safety(.staleTerm) : .safety(.installation),
       "\(story). Expected S2 to reply \"\(outcome)\", but got \"\(step.installation?.description ?? "no reply")\".")
   }
 
@@ -42,7 +42,7 @@ struct Installing {
       try expect(try cluster.hand(chunks[2], from: 1, to: 2), .installed(through: 5), "The last chunk arrived")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
       try require(
-        cluster.applied(2) == 5, .installation,
+        cluster.applied(2) == 5, .safety(.installation),
         """
         Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
         \(cluster.applied(2)).
@@ -75,7 +75,7 @@ struct Installing {
         let step = try cluster.hand(chunk, from: 1, to: 2)
         try expect(step, .refused, "S2 is in term 2 and received a chunk from term 1")
         try require(
-          !step.arms(.election), .electionTimer,
+          !step.arms(.election), .convention(.electionTimer),
           """
           S2 is in term 2. Expected it to leave its election timer alone on a chunk from term 1, but it restarted the \
           timer.
@@ -90,7 +90,7 @@ struct Installing {
     examine { cluster, _ in
       try cluster.hand(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
       try require(
-        cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .termRule,
+        cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .safety(.termRule),
         """
         Expected S2 to follow S1 in term 4 after receiving its chunk, but S2 is \
         \(cluster.role(2)?.description ?? "down") in term \(cluster.term(2)).
@@ -104,7 +104,7 @@ struct Installing {
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.hand(chunk, from: 1, to: 2)
         try require(
-          step.arms(.election), .electionTimer,
+          step.arms(.election), .convention(.electionTimer),
           "Expected S2 to restart its election timer on a chunk from its leader, but it did not.")
       }
     }
@@ -118,13 +118,13 @@ struct Installing {
         step, .installed(through: 5), "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
       try require(
-        cluster.terms(2) == [1, 1, 1, 1, 1, 1, 1], .durability,
+        cluster.terms(2) == [1, 1, 1, 1, 1, 1, 1], .safety(.durability),
         """
         S2 acknowledged 7 entries and then received a snapshot through 1.5. Expected it to keep all 7, but it has \
         \(cluster.terms(2).count).
         """)
       try require(
-        cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .replication,
+        cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .progress(.replication),
         """
         S2 has 7 entries and received a snapshot through 1.5. Expected it to commit and apply through index 5, but it \
         committed through \(cluster.commitIndex(2)) and applied through \(cluster.applied(2)).
@@ -142,7 +142,7 @@ struct Installing {
       }
       try require(
         cluster.commitIndex(2) == Index(UInt64(committed)) && cluster.applied(2) == Index(UInt64(committed)),
-        .stateMachineSafety,
+        .safety(.stateMachineSafety),
         """
         S2 received a snapshot through 1.5. Expected its commit index and last applied index to stay at \(committed), \
         but they are \(cluster.commitIndex(2)) and \(cluster.applied(2)).
@@ -150,7 +150,7 @@ struct Installing {
       try cluster.compact(2)
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
       try require(
-        cluster.base(2).index.place == committed, .compaction,
+        cluster.base(2).index.place == committed, .safety(.compaction),
         """
         S2 received a snapshot through 1.5. Expected the base of its log to stay at index \(committed), but it is \
         \(cluster.base(2)).
@@ -225,7 +225,7 @@ struct Installing {
         try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 2)
       }
       try require(
-        cluster.applied(2) == 5, .installation,
+        cluster.applied(2) == 5, .safety(.installation),
         """
         Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
         \(cluster.applied(2)).
@@ -251,7 +251,7 @@ struct Installing {
         return server
       }
       try require(
-        servers[0] == servers[1], .installation,
+        servers[0] == servers[1], .safety(.installation),
         """
         S2 received two of three chunks in term 1, and then a heartbeat from the leader of term 2. Expected S2 to drop \
         the chunks, but they are still part of its state.

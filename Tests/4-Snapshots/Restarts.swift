@@ -18,13 +18,13 @@ struct Restarts {
       let log = cluster.log(id)
       try cluster.start(id)
       try require(
-        cluster.log(id).starts(with: log), .durability,
+        cluster.log(id).starts(with: log), .safety(.durability),
         """
         \(id) restarted \(story). Expected it to recover its \(log.count) entries unchanged, but its log of \
         \(cluster.log(id).count) entries differs.
         """)
       try require(
-        cluster.applied(id) >= cluster.base(id).index, .compaction,
+        cluster.applied(id) >= cluster.base(id).index, .safety(.compaction),
         """
         \(id) restarted \(story). Expected its state machine to have reached the log's base, \(cluster.base(id)), but \
         it is at index \(cluster.applied(id)).
@@ -41,7 +41,7 @@ struct Restarts {
         let disk = DiskImage(kept: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
         var (server, effects) = try lab.start(1, in: configuration, settings: onRequest, from: disk)
         try require(
-          effects.first == .restore(kept) && server.base == at(1, 5), .compaction,
+          effects.first == .restore(kept) && server.base == at(1, 5), .safety(.compaction),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
           entries. Expected its first effect to restore the snapshot and its base to be 1.5, but the first effect is \
@@ -50,7 +50,7 @@ struct Restarts {
         // A sole voter becomes leader immediately and appends a no-op.
         let last: Index = voters == [1] ? 8 : 7
         try require(
-          server.status.last.index == last, .replication,
+          server.status.last.index == last, .progress(.replication),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a log that ends at 1.7. Expected the log \
           to end at index \(last) after startup, but it ends at \(server.status.last).
@@ -59,7 +59,7 @@ struct Restarts {
         _ = server.timerFired(.election)
         let isCommitted = server.status.commitIndex == server.status.last.index
         try require(
-          isCommitted == (voters == [1]), isCommitted ? .leaderCompleteness : .replication,
+          isCommitted == (voters == [1]), isCommitted ? .safety(.leaderCompleteness) : .progress(.replication),
           """
           In a cluster with \(count(voters.count, "voter")), S1's election timer expired in term 9. Expected it to \
           \(voters == [1] ? "become leader and commit its whole log" : "commit nothing"), but it is \
@@ -69,7 +69,7 @@ struct Restarts {
         let (_, others) = try lab.start(1, in: configuration, settings: onRequest)
         let isRestored = others.contains { if case .restore = $0 { true } else { false } }
         try require(
-          !isRestored, .compaction,
+          !isRestored, .safety(.compaction),
           "Expected no `.restore` effect when a server starts without a snapshot, but got one.")
       }
     }
@@ -86,7 +86,7 @@ struct Restarts {
         try restartAll(&cluster, "two commands after snapshot \(round)")
         for id in cluster.servers {
           try require(
-            cluster.base(id).index > .zero, .compaction,
+            cluster.base(id).index > .zero, .safety(.compaction),
             "Expected \(id) to recover its snapshot after a restart, but it has none.")
         }
       }
@@ -104,11 +104,11 @@ struct Restarts {
       try cluster.restart(2)
       let story = "S2 voted for S1 in term 5, compacted its log, and restarted"
       try require(
-        cluster.term(2) == 5, .monotonicTerms,
+        cluster.term(2) == 5, .safety(.monotonicTerms),
         "\(story). Expected it to be in term 5, but it is in term \(cluster.term(2)).",
         advice: "Check that the rewritten journal includes the term and the vote.")
       try require(
-        cluster.status(2)?.vote == 1, .oneVote,
+        cluster.status(2)?.vote == 1, .safety(.oneVote),
         """
         \(story). Expected it to remember that vote, but it has \
         \(cluster.status(2)?.vote.map { "a vote for \($0)" } ?? "no vote").
@@ -116,7 +116,7 @@ struct Restarts {
         advice: "Check that the rewritten journal includes the term and the vote.")
       let step = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
       try require(
-        step.vote?.granted == false, .oneVote,
+        step.vote?.granted == false, .safety(.oneVote),
         "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it did not.")
     }
   }
@@ -179,7 +179,7 @@ struct Restarts {
           try cluster.crash(id)
           try cluster.start(id)
           try require(
-            cluster.log(id) == log && cluster.term(id) >= term, .durability,
+            cluster.log(id) == log && cluster.term(id) >= term, .safety(.durability),
             """
             \(id) crashed after \(count(effects, "effect")) of a compaction. Expected it to restart with the same \
             \(log.count) entries in term \(term) or higher, but it has \(cluster.log(id).count) entries in term \
@@ -217,7 +217,7 @@ struct Restarts {
         try copy.crash(2)
         try copy.start(2)
         try require(
-          copy.base(2) == at(1, 5) || step.installation == nil, .durability,
+          copy.base(2) == at(1, 5) || step.installation == nil, .safety(.durability),
           """
           S2 acknowledged a snapshot through 1.5 and crashed. Expected it to restart with base 1.5, but its base is \
           \(copy.base(2)).
@@ -239,12 +239,12 @@ struct Restarts {
       let before = writes(cluster)
       try cluster.run(for: .seconds(1))
       try require(
-        writes(cluster) == before, .cost,
+        writes(cluster) == before, .convention(.cost),
         "Expected no writes while the cluster was idle after compaction, but got \(writes(cluster) - before).")
       try cluster.commit(command("one"))
       try cluster.run(for: .milliseconds(200))
       try require(
-        writes(cluster) == before + 3, writes(cluster) > before + 3 ? .cost : .persistBeforeReply,
+        writes(cluster) == before + 3, writes(cluster) > before + 3 ? .convention(.cost) : .safety(.persistBeforeReply),
         "Expected 3 writes when three servers store one entry, but got \(writes(cluster) - before).")
     }
   }

@@ -30,7 +30,7 @@ struct Sending {
       for number in 6...9 { try cluster.commit(command(number)) }
       try cluster.run(for: .seconds(1))
       try require(
-        cluster.coverage[.installedSnapshot] == 0, .snapshotSending,
+        cluster.coverage[.installedSnapshot] == 0, .convention(.snapshotSending),
         """
         Expected no snapshot to be installed, because every server already has the entries, but the servers installed \
         \(cluster.coverage[.installedSnapshot]).
@@ -55,7 +55,7 @@ struct Sending {
         try cluster.run(for: .milliseconds(400))
         try cluster.expectSameLogs(of: cluster.servers)
         try require(
-          cluster.base(3).index > .zero, .snapshotSending,
+          cluster.base(3).index > .zero, .convention(.snapshotSending),
           "Expected S3 to install S1's snapshot, because it lacks entries that S1 has compacted, but it did not.")
       }
     }
@@ -90,11 +90,11 @@ struct Sending {
         let expected = min(max(1, setting), size - start)
         guard case .installSnapshot(let chunk)? = chunks(from: 1, cluster).first?.message else {
           throw Violation(
-            .installation,
+            .safety(.installation),
             "S3 has \(start) of \(size) snapshot bytes. Expected S1 to send the next chunk, but it sent none.")
         }
         try require(
-          chunk.offset == start && chunk.data.count == expected, .installation,
+          chunk.offset == start && chunk.data.count == expected, .safety(.installation),
           """
           S3 has \(start) of \(size) snapshot bytes, and the chunk size is set to \(setting). Expected a chunk of \
           \(count(expected, "byte")) at offset \(start), but S1 sent \(count(chunk.data.count, "byte")) at offset \
@@ -141,7 +141,7 @@ struct Sending {
       try cluster.compact(1)
       let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
-        !step.sent.contains { $0.message.kind == .installSnapshot }, .roles,
+        !step.sent.contains { $0.message.kind == .installSnapshot }, .safety(.roles),
         """
         S3 needs a snapshot, but its reply has a higher term. Expected S1 to step down without sending a chunk, but it \
         sent one.
@@ -155,15 +155,15 @@ struct Sending {
       for _ in 1...3 { try sendChunk(&cluster) }
       let match = cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero
       try require(
-        match == 5, .snapshotSending,
+        match == 5, .convention(.snapshotSending),
         "Expected matchIndex 5 for S3 after it installed a snapshot through 1.5, but it is \(match)."
       )
       try require(
-        chunks(from: 1, cluster).isEmpty, .snapshotSending,
+        chunks(from: 1, cluster).isEmpty, .convention(.snapshotSending),
         "Expected no more chunks after S3 installed the snapshot, but S1 sent another.")
       let next = cluster.inFlight(.appendEntries).first { $0.receiver == 3 }
       try require(
-        next != nil, .snapshotSending,
+        next != nil, .convention(.snapshotSending),
         "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
       try cluster.deliver(.appendEntries, from: 1, to: 3)
       try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
@@ -180,7 +180,7 @@ struct Sending {
       cluster.dropAll()
       for _ in 1...5 { try cluster.fire(.heartbeat, of: 1) }
       try require(
-        chunks(from: 1, cluster).isEmpty, .snapshotSending,
+        chunks(from: 1, cluster).isEmpty, .convention(.snapshotSending),
         "S1 was reelected and has not heard from S3 yet. Expected it to send no chunk, but it sent one.")
     }
   }
@@ -204,7 +204,7 @@ struct Sending {
         until: { cluster in away.allSatisfy { cluster.inFlight(.installSnapshot).map(\.receiver).contains($0) } },
         within: .seconds(1))
       try require(
-        isServed, .snapshotSending,
+        isServed, .convention(.snapshotSending),
         "Expected concurrent snapshot transfers to \(away), but chunks were never in flight to all of them at once.")
       try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting(away))
       try cluster.expectNoElection(for: .seconds(2))
@@ -286,14 +286,14 @@ struct Sending {
         try cluster.compact(leader)
         let progress = cluster.progress(of: last, at: leader)?.matchIndex ?? .zero
         try require(
-          progress <= cluster.status(last)?.last.index ?? .zero, .progress,
+          progress <= cluster.status(last)?.last.index ?? .zero, .safety(.followerProgress),
           """
           \(last)'s log ends at \(cluster.status(last)?.last ?? .origin). Expected \(leader)'s matchIndex for it to be \
           no higher than that, but it is \(progress).
           """)
       }
       try require(
-        cluster.base(last).index > .zero, .snapshotSending,
+        cluster.base(last).index > .zero, .convention(.snapshotSending),
         """
         \(leader) took 15 newer snapshots during a transfer to \(last). Expected \(last) to have installed a snapshot, \
         but it has not. Check that a new snapshot does not restart the transfer.
@@ -346,13 +346,13 @@ struct Sending {
       let elections = cluster.coverage[.election]
       let isDone = try cluster.run(until: { $0.base(last).index > .zero }, within: .seconds(60))
       try require(
-        isDone, .snapshotSending,
+        isDone, .convention(.snapshotSending),
         """
         Sending 64 MiB at 4 MiB/s takes 16 seconds. Expected the snapshot to be installed within 60 seconds, but it \
         was not.
         """)
       try require(
-        cluster.coverage[.election] == elections, .stability,
+        cluster.coverage[.election] == elections, .progress(.stability),
         "Expected no elections during the snapshot transfer, but \(cluster.coverage[.election] - elections) started.")
       try cluster.commit(command("after"), within: .seconds(10))
     }

@@ -93,7 +93,7 @@ struct Changes {
         try cluster.make(.remove(victim), of: target)
         try cluster.run(for: .milliseconds(100))
         try require(
-          cluster.leader == leader, .stability,
+          cluster.leader == leader, .progress(.stability),
           "Expected \(leader) to remain the leader after follower \(victim) was removed, but it did not.")
       }
       try cluster.expectCluster(target)
@@ -107,7 +107,7 @@ struct Changes {
       try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
       _ = try cluster.run(until: { $0.configuration(leader) == voters([3, 4, 5]) }, within: .seconds(5))
       try require(
-        cluster.simulation.world.outcomes.isEmpty, .changesComplete,
+        cluster.simulation.world.outcomes.isEmpty, .progress(.changesComplete),
         """
         Expected \(leader) to announce no outcome before C_new is committed, but it announced \
         \(cluster.simulation.world.outcomes) while the committed configuration was \(cluster.committedConfiguration).
@@ -118,7 +118,7 @@ struct Changes {
       }
       let expected = [voters([1, 2, 3]), joint([1, 2, 3], [3, 4, 5]), voters([3, 4, 5])]
       try require(
-        seen == expected, .succession,
+        seen == expected, .safety(.succession),
         """
         Expected the change from {S1, S2, S3} to {S3, S4, S5} to commit the configurations \(expected), but got \
         \(seen).
@@ -126,7 +126,7 @@ struct Changes {
       try cluster.expectOutcome(.done(voters([3, 4, 5])))
       let snapshots = cluster.coverage[.snapshot]
       try require(
-        snapshots == 0, .compaction,
+        snapshots == 0, .safety(.compaction),
         "Expected no snapshots, because the log has only a few entries, but the servers took \(snapshots).")
     }
   }
@@ -140,7 +140,7 @@ struct Changes {
       _ = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(5))
       let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
       try require(
-        count == 2, .succession,
+        count == 2, .safety(.succession),
         """
         Expected adding one server with the single-server method to commit 1 new configuration, but it committed \
         \(count - 1).
@@ -148,7 +148,7 @@ struct Changes {
       try cluster.run(for: .seconds(1))
       let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadiness())
       try require(
-        answer == .refused(.moreThanOne), .succession,
+        answer == .refused(.moreThanOne), .safety(.succession),
         """
         The leader was asked to remove two servers with the single-server method. Expected the answer \
         "\(ChangeAnswer.refused(.moreThanOne))", but got "\(answer?.description ?? "nothing")".

@@ -35,7 +35,7 @@ func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(
 func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
   try require(
-    found == expected, mustWait && found == .accepted ? .oneChange : .changesComplete,
+    found == expected, mustWait && found == .accepted ? .safety(.oneChange) : .progress(.changesComplete),
     "\(story). Expected the answer \"\(expected)\", but got \"\(found?.description ?? "nothing")\".",
     advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
 }
@@ -73,7 +73,7 @@ extension CheckedCluster where Server: Reconfigurable {
       }, within: limit)
     guard isReady, let leader else {
       throw Violation(
-        .liveness,
+        .progress(.liveness),
         """
         Expected a leader to commit an entry from its own term within \(limit), but none did. Current state: \
         \(summary(of: running)).
@@ -98,7 +98,7 @@ extension CheckedCluster where Server: Reconfigurable {
       if committedConfiguration == Configuration(voters: target) { return }
     }
     throw Violation(
-      .changesComplete,
+      .progress(.changesComplete),
       """
       Expected the voters to be \(target) after retrying the change for \(limit), but they are \
       \(committedConfiguration). Current state: \(summary(of: running)).
@@ -114,7 +114,7 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Checks that `voters` is the committed configuration, then waits for it to elect a leader and commit a command.
   mutating func expectCluster(_ voters: ServerSet, within limit: Duration = .seconds(5)) throws {
     try require(
-      committedConfiguration == Configuration(voters: voters), .changesComplete,
+      committedConfiguration == Configuration(voters: voters), .progress(.changesComplete),
       "Expected the committed configuration to be \(voters), but it is \(committedConfiguration).")
     let group = voters.intersection(running)
     try awaitLeader(of: group, within: limit)
@@ -125,7 +125,7 @@ extension CheckedCluster where Server: Reconfigurable {
   func expectOutcome(_ outcome: ChangeOutcome) throws {
     let last = simulation.world.outcomes.last
     try require(
-      last == outcome, .changesComplete,
+      last == outcome, .progress(.changesComplete),
       "Expected the last announced outcome to be \"\(outcome)\", but it is \"\(last?.description ?? "none")\".")
   }
 
@@ -133,7 +133,7 @@ extension CheckedCluster where Server: Reconfigurable {
   func expect(_ id: ServerID, inForce expected: Configuration, _ story: String) throws {
     let found = configuration(id)
     try require(
-      found == expected, .latestConfiguration,
+      found == expected, .safety(.latestConfiguration),
       "\(story). Expected \(id)'s current configuration to be \(expected), but it is \(found).")
   }
 }

@@ -28,7 +28,7 @@ struct Interruptions {
         try copy.run(for: .seconds(1))
         let found = copy.committedConfiguration
         try require(
-          found == voters(from) || found == voters(to), .changesComplete,
+          found == voters(from) || found == voters(to), .progress(.changesComplete),
           """
           The leader crashed after \(count(effects, "effect")). Expected the voters to be \(from) or \(to) two seconds \
           later, but they are \(found).
@@ -59,7 +59,7 @@ struct Interruptions {
       try cluster.expectCluster([3, 4, 5])
       let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
       try require(
-        count == 3, .succession,
+        count == 3, .safety(.succession),
         "Expected 3 committed configurations (the initial one, C_old,new and C_new), but found \(count).")
     }
   }
@@ -78,14 +78,14 @@ struct Interruptions {
       cluster.dropAll()
       try cluster.elect(2, with: [3])
       try require(
-        cluster.log(2).count == 3, .oneChange,
+        cluster.log(2).count == 3, .safety(.oneChange),
         """
         S2 was just elected with 2 entries in its log. Expected it to append only a no-op, but its log has \
         \(count(cluster.log(2).count, "entry", "entries")).
         """)
       try cluster.exchange(.appendEntries, from: 2, to: 3)
       try require(
-        cluster.configuration(2) == voters([2, 3]), .changesComplete,
+        cluster.configuration(2) == voters([2, 3]), .progress(.changesComplete),
         """
         S2 inherited C_old,new and has committed an entry from its own term. Expected it to append C_new, {S2, S3}, \
         but its current configuration is \(cluster.configuration(2)).
@@ -99,7 +99,7 @@ struct Interruptions {
       func expect(_ expected: ChangeAnswer, _ story: String) throws {
         let answer = try cluster.change(.add(1), at: 2)
         try require(
-          answer == expected, .oneChange,
+          answer == expected, .safety(.oneChange),
           """
           S2 inherited C_old,new from an earlier leader\(story). It was then asked to add S1. Expected the answer \
           "\(expected)", but got "\(answer?.description ?? "nothing")".
@@ -131,7 +131,7 @@ struct Interruptions {
         try cluster.begin(.add(4), at: leader)
         try cluster.run(for: .milliseconds(400))
         try require(
-          cluster.configuration(leader).voters == [1, 2, 3, 4], .latestConfiguration,
+          cluster.configuration(leader).voters == [1, 2, 3, 4], .safety(.latestConfiguration),
           """
           \(leader) was asked to add S4 and can reach it. Expected its current configuration to include S4, but it is \
           \(cluster.configuration(leader)).
@@ -143,7 +143,7 @@ struct Interruptions {
         try cluster.run(for: .seconds(1))
         for id: ServerID in [1, 2, 3] {
           try require(
-            cluster.configuration(id) == voters([1, 2, 3]), .latestConfiguration,
+            cluster.configuration(id) == voters([1, 2, 3]), .safety(.latestConfiguration),
             """
             The change was overwritten. Expected \(id)'s current configuration to be {S1, S2, S3}, but it is \
             \(cluster.configuration(id)).
@@ -158,7 +158,7 @@ struct Interruptions {
       try cluster.hand(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
       try cluster.compact(3)
       guard let snapshot = cluster.state(3)?.snapshot else {
-        throw Violation(.compaction, "Expected S3 to have a snapshot, but it has none.")
+        throw Violation(.safety(.compaction), "Expected S3 to have a snapshot, but it has none.")
       }
       return .installSnapshot(
         InstallSnapshot(term: 2, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true))
@@ -187,7 +187,7 @@ struct Interruptions {
       for id: ServerID in [1, 2] { try cluster.crash(id) }
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(2))
       try require(
-        isMade, .changesComplete,
+        isMade, .progress(.changesComplete),
         """
         S1 and S2 crashed while they were being removed. Expected C_old,new to be committed before the crash and C_new \
         to be committed without them, but the committed configuration is \(cluster.committedConfiguration).
@@ -211,7 +211,7 @@ struct Interruptions {
         cluster.drop(.appendEntries, of: [2, 3, 4])
       }
       try require(
-        cluster.configuration(1).voters.contains(5), .changesComplete,
+        cluster.configuration(1).voters.contains(5), .progress(.changesComplete),
         "Expected S5 to be a voter in S1's configuration after 10 heartbeats of catching up, but it is not.")
       _ = try cluster.converse(1, with: 5)
       cluster.partition([1, 5], from: [2, 3, 4])

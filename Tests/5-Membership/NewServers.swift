@@ -28,7 +28,8 @@ struct NewServers {
       try cluster.fire(.heartbeat, of: 1)
       let isSent = cluster.inFlight(.appendEntries).contains { $0.receiver == 4 }
       try require(
-        isSent, .changesComplete, "Expected S1 to send AppendEntries to S4, which is being added, but it did not.")
+        isSent, .progress(.changesComplete),
+        "Expected S1 to send AppendEntries to S4, which is being added, but it did not.")
     }
   }
 
@@ -76,7 +77,7 @@ struct NewServers {
         try cluster.exchange(.appendEntries, from: 1, to: 4)
         let match = cluster.progress(of: 4, at: 1)?.matchIndex ?? .zero
         try require(
-          match >= 4 || !cluster.configuration(1).isJoint, .changesComplete,
+          match >= 4 || !cluster.configuration(1).isJoint, .progress(.changesComplete),
           """
           S1's log ends at index 4 and is committed through index 1. S4 has the entries through index \(match). \
           Expected S1 to wait for S4 to catch up, but it has already appended \(cluster.configuration(1)).
@@ -130,7 +131,7 @@ struct NewServers {
         }
         cluster.dropAll()
         try require(
-          heartbeat < 45, .changesComplete,
+          heartbeat < 45, .progress(.changesComplete),
           """
           S4 has replied to 45 heartbeats without ever storing more than \(count(held.place, "entry", "entries")). \
           Expected S1 to abort the change, because `patience` is 20 heartbeats, but it did not.
@@ -160,10 +161,10 @@ struct NewServers {
       }
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(30))
       try require(
-        isMade, .changesComplete,
+        isMade, .progress(.changesComplete),
         "Expected S4 to catch up on 2,000 entries and be added within 30 seconds, but it was not.")
       try require(
-        cluster.log(4).count > 2000, .changesComplete,
+        cluster.log(4).count > 2000, .progress(.changesComplete),
         "Expected S4 to have more than 2,000 entries once it is a voter, but it has \(cluster.log(4).count).")
     }
   }
@@ -182,7 +183,7 @@ struct NewServers {
       try cluster.propose(command("alone"), to: leader)
       try cluster.run(for: .milliseconds(400))
       try require(
-        cluster.commitIndex(leader) == before, .leaderCompleteness,
+        cluster.commitIndex(leader) == before, .safety(.leaderCompleteness),
         """
         \(leader) is partitioned from \(others), and S4 and S5 are not voters yet. Expected its commit index to stay \
         at \(before), but it advanced to \(cluster.commitIndex(leader)).
@@ -214,7 +215,7 @@ struct NewServers {
       try cluster.begin(.remove(3), at: 1)
       for _ in 1...5 { _ = try cluster.converse(1, with: 2) }
       try require(
-        cluster.committedConfiguration == voters([1, 2]), .changesComplete,
+        cluster.committedConfiguration == voters([1, 2]), .progress(.changesComplete),
         """
         Expected {S1, S2} to be committed after S1 and S2 exchanged all messages, but the committed configuration is \
         \(cluster.committedConfiguration).
@@ -227,7 +228,7 @@ struct NewServers {
       for envelope in cluster.inFlight(.installSnapshot) {
         guard case .installSnapshot(let chunk) = envelope.message else { continue }
         try require(
-          chunk.offset == 0, .snapshotSending,
+          chunk.offset == 0, .convention(.snapshotSending),
           """
           S3 is being added again, so its state is unknown to S1. Expected any snapshot transfer to start at offset 0, \
           but S1 sent "\(chunk)".
@@ -267,7 +268,7 @@ struct NewServers {
       try cluster.begin(.add(4), at: leader)
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(10))
       try require(
-        isMade, .changesComplete,
+        isMade, .progress(.changesComplete),
         """
         S4 needs a snapshot of 50 chunks, which takes more than `patience` heartbeats to send. Expected S4 to be \
         added, but it was not. The last announced outcome is \
@@ -293,7 +294,7 @@ struct NewServers {
         if cluster.committedConfiguration == voters([1, 2, 3, 4]) { return }
       }
       throw Violation(
-        .changesComplete,
+        .progress(.changesComplete),
         """
         S4 needs a snapshot that takes 640 ms to send. A command arrives every 3 ms, and \(leader) compacts its log \
         every 90 ms. Expected S4 to be added within two seconds, but it was not.

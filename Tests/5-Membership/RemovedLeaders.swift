@@ -19,7 +19,7 @@ struct RemovedLeaders {
         try cluster.begin(.remove(leader), at: leader)
         let isMade = try cluster.run(until: { $0.committedConfiguration == voters(target) }, within: .seconds(2))
         try require(
-          isMade, .changesComplete,
+          isMade, .progress(.changesComplete),
           """
           \(leader) was asked to remove itself. Expected \(target) to be committed within 2 seconds, but the committed \
           configuration is \(cluster.committedConfiguration).
@@ -27,7 +27,7 @@ struct RemovedLeaders {
         try cluster.run(for: .seconds(1))
         try cluster.expectCluster(target)
         try require(
-          !cluster.leads(leader), .removedLeader,
+          !cluster.leads(leader), .convention(.removedLeader),
           """
           Expected \(leader) to step down within a second after its removal was committed, but it is still the leader.
           """)
@@ -48,7 +48,7 @@ struct RemovedLeaders {
           for id: ServerID in [2, 3] { _ = try cluster.converse(1, with: id) }
         }
         try require(
-          cluster.role(1) == .follower(of: nil) && cluster.term(1) == 1, .removedLeader,
+          cluster.role(1) == .follower(of: nil) && cluster.term(1) == 1, .convention(.removedLeader),
           """
           S1, the leader of term 1, was asked to remove itself. Expected it to commit {S2, S3} and become a follower \
           in term 1 with no known leader, but it is \(cluster.role(1)?.description ?? "down") in term \
@@ -83,7 +83,7 @@ struct RemovedLeaders {
       _ = try cluster.converse(1, with: 4)
       let found = cluster.commitIndex(1)
       try require(
-        found < index, .leaderCompleteness,
+        found < index, .safety(.leaderCompleteness),
         """
         Only S1 and S4 have C_new, {S4, S5, S6}, at index \(index). Expected S1 not to commit it, because S1 is not a \
         voter in C_new, but its commit index is \(found).

@@ -24,7 +24,7 @@ struct RemovedServers {
       try cluster.run(for: .seconds(3))
       try require(
         cluster.leader == leader && cluster.term(leader) == cluster.term(target.first { $0 != leader } ?? leader),
-        .stickiness,
+        .convention(.stickiness),
         """
         \(victim) is unaware that it was removed. Expected \(leader) to remain the leader, with the other voters in \
         its term, but the state is: \(cluster.summary(of: cluster.running)).
@@ -37,7 +37,8 @@ struct RemovedServers {
   private func expectKnowledge(of victim: ServerID, _ cluster: Cluster) throws {
     let (index, committed) = (cluster.committedConfigurationIndex, cluster.commitIndex(victim))
     try require(
-      cluster.configuration(victim) == cluster.committedConfiguration && committed >= index, .changesComplete,
+      cluster.configuration(victim) == cluster.committedConfiguration && committed >= index,
+      .progress(.changesComplete),
       """
       \(victim) was removed half a second ago by the configuration \(cluster.committedConfiguration) at index \
       \(index). Expected it to have stored and committed that entry, but its configuration is \
@@ -59,7 +60,7 @@ struct RemovedServers {
       let elections = cluster.coverage[.election]
       try cluster.run(for: .seconds(5))
       try require(
-        cluster.coverage[.election] == elections, .candidacy,
+        cluster.coverage[.election] == elections, .convention(.candidacy),
         """
         Expected no elections, because \(victim) knows that it was removed, but counted \
         \(cluster.coverage[.election] - elections).
@@ -113,7 +114,7 @@ struct RemovedServers {
       try cluster.run(for: .seconds(1))
       let after = cluster.simulation.world.traffic(from: leader, to: victim).messages
       try require(
-        after == before, .cost,
+        after == before, .convention(.cost),
         """
         Expected no messages to \(victim) three seconds after its removal, but \(leader) sent it \(after - before) in \
         one second.
@@ -137,7 +138,7 @@ struct RemovedServers {
       try cluster.run(for: .milliseconds(300))
       let after = cluster.simulation.world.traffic(from: leader, to: first).messages
       try require(
-        after == before, .cost,
+        after == before, .convention(.cost),
         """
         \(leader) compacted \(first)'s removal into a snapshot and then removed \(second). Expected it to send no \
         messages to \(first), but it sent \(after - before).

@@ -28,19 +28,20 @@ struct Requests {
       let (answer, _) = leader.change(.add(2))
       try expect(answer, .accepted, .add(2), 1)
       try require(
-        leader.configuration == voters([1]), .changesComplete,
+        leader.configuration == voters([1]), .progress(.changesComplete),
         "Expected S1's configuration to remain {S1} until S2 has caught up, but it is \(leader.configuration).")
       let isSent = leader.timerFired(.heartbeat).contains {
         if case .send(.appendEntries, to: 2) = $0 { true } else { false }
       }
       try require(
-        isSent, .changesComplete, "Expected S1 to send a heartbeat to S2, which is being added, but it did not.")
+        isSent, .progress(.changesComplete),
+        "Expected S1 to send a heartbeat to S2, which is being added, but it did not.")
       try expect(leader.change(.add(3)).0, .refused(.anotherChange), .add(3), 1)
       var follower = try server(2, voters([1, 2]))
       let log = follower.persistent.entries
       try expect(follower.change(.add(3)).0, .refused(.notLeader(nil)), .add(3), 2)
       try require(
-        follower.persistent.entries == log, .changesComplete,
+        follower.persistent.entries == log, .progress(.changesComplete),
         "Expected S2's log to be unchanged after it refused a change, but the log changed.",
         advice: "Validate the request before appending anything.")
     }
@@ -60,7 +61,7 @@ struct Requests {
         try expect(try cluster.change(change, at: leader), .refused(refusal), change, leader)
       }
       try require(
-        cluster.log(leader) == log, .changesComplete,
+        cluster.log(leader) == log, .progress(.changesComplete),
         "Expected \(leader)'s log to be unchanged after it refused the requests, but the log changed.",
         advice: "Validate the request before appending anything.")
       let follower = ServerID(leader.number % 3 + 1)
@@ -135,7 +136,7 @@ struct Requests {
       guard try cluster.awaitReadiness() == leader else { return }
       let outcomes = cluster.simulation.world.outcomes
       try require(
-        outcomes.count == 1, .changesComplete,
+        outcomes.count == 1, .progress(.changesComplete),
         """
         \(leader) accepted one change, was deposed, and was elected again. Expected it to announce one outcome, but it \
         announced \(outcomes.map(\.description)).

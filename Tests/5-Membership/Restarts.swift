@@ -22,7 +22,7 @@ struct Restarts {
       let before = cluster.configuration(id)
       try cluster.restart(id)
       try require(
-        cluster.configuration(id) == before, .latestConfiguration,
+        cluster.configuration(id) == before, .safety(.latestConfiguration),
         """
         \(story), \(id) restarted. Expected its configuration to be \(before), but it is \(cluster.configuration(id)).
         """)
@@ -127,7 +127,7 @@ struct Restarts {
       try cluster.expectNoLeader(among: survivors, for: .seconds(seconds))
       let answer = try cluster.resetPeers(to: survivors.subtracting([first]), at: first)
       try require(
-        answer == .refused(.notMember(first)), .changesComplete,
+        answer == .refused(.notMember(first)), .progress(.changesComplete),
         """
         resetPeers was called on \(first) with a set of voters that does not include \(first). Expected the answer \
         "\(ChangeAnswer.refused(.notMember(first)))", but got "\(answer?.description ?? "nothing")".
@@ -137,7 +137,7 @@ struct Restarts {
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster(survivors)
       try require(
-        cluster.committed.count > 5, .changesComplete,
+        cluster.committed.count > 5, .progress(.changesComplete),
         """
         Expected the 5 commands from before resetPeers to stay committed along with later entries, but the number of \
         committed entries is \(cluster.committed.count).
@@ -187,7 +187,7 @@ struct Restarts {
       for (state, expected, story) in cases {
         let server = try lab.start(2, in: given, from: DiskImage(kept: state)).server
         try require(
-          server.configuration == expected, .latestConfiguration,
+          server.configuration == expected, .safety(.latestConfiguration),
           """
           S2 was started with \(given). \(story). Expected its configuration to be \(expected), but it is \
           \(server.configuration).
@@ -204,7 +204,7 @@ struct Restarts {
       var server = started
       let (refusal, _) = server.resetPeers(to: [2, 3])
       try require(
-        refusal == .refused(.notMember(1)) && server == started, .changesComplete,
+        refusal == .refused(.notMember(1)) && server == started, .progress(.changesComplete),
         """
         resetPeers was called on S1 with {S2, S3}. Expected the answer "\(ChangeAnswer.refused(.notMember(1)))" and no \
         change of state, but got "\(refusal)", and the state \(server == started ? "did not change" : "changed").
@@ -213,7 +213,7 @@ struct Restarts {
       let (answer, _) = server.resetPeers(to: [1])
       let entry = server.persistent.entries.dropFirst(2).first
       try require(
-        answer == .accepted && entry == Entry(term: 5, .configuration(voters([1]))), .changesComplete,
+        answer == .accepted && entry == Entry(term: 5, .configuration(voters([1]))), .progress(.changesComplete),
         """
         resetPeers was called on S1 with {S1} in term 4. Expected S1 to accept and append {S1} in term 5, but it \
         answered "\(answer)" and appended \(entry.map { "\($0.content) from term \($0.term)" } ?? "nothing").
@@ -221,7 +221,8 @@ struct Restarts {
         advice: declaring)
       try require(
         server.status.role == .leader && server.status.term == 6 && server.configuration == voters([1])
-          && server.status.commitIndex == server.status.last.index && server.status.last.term == 6, .changesComplete,
+          && server.status.commitIndex == server.status.last.index && server.status.last.term == 6,
+        .progress(.changesComplete),
         """
         resetPeers made {S1} the configuration in term 5. Expected S1 to be the leader in term 6 with its whole log \
         committed, but it is \(server.status.role) in term \(server.status.term) with configuration \
@@ -236,7 +237,7 @@ struct Restarts {
     lab.examine(servers: 1, covering: .committedConfiguration) { cluster in
       try require(
         cluster.committed.first?.content == .configuration(voters([1])) && cluster.commitIndex(1) == 1,
-        .latestConfiguration,
+        .safety(.latestConfiguration),
         """
         S1 was started as a cluster of one. Expected it to become leader and commit its configuration at index 1, but \
         the committed entries are \(cluster.committed.map(\.content)) and its commit index is \
@@ -245,7 +246,7 @@ struct Restarts {
         advice: "The first leader appends its configuration instead of a no-op. A sole voter commits without waiting.")
       try cluster.accept(command("on"), by: 1)
       try require(
-        cluster.commitIndex(1) == 2, .replication,
+        cluster.commitIndex(1) == 2, .progress(.replication),
         """
         Expected S1, the only voter, to commit the command that it accepted at index 2, but its commit index is \
         \(cluster.commitIndex(1)).

@@ -15,7 +15,7 @@ struct Stickiness {
     lab.examine(servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
-        step.effects.isEmpty && cluster.term(2) == 0, .stickiness,
+        step.effects.isEmpty && cluster.term(2) == 0, .convention(.stickiness),
         """
         S2 has no configuration and an empty log. Expected it to ignore a RequestVote for term 4 and stay in term 0, \
         but it is in term \(cluster.term(2)) and returned the effects \(step.effects).
@@ -23,7 +23,7 @@ struct Stickiness {
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
       let heartbeat = try cluster.hand(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
       try require(
-        !heartbeat.sent.isEmpty && cluster.term(2) == 4, .roles,
+        !heartbeat.sent.isEmpty && cluster.term(2) == 4, .safety(.roles),
         """
         Expected S2, which has no configuration, to adopt term 4 from a heartbeat and reply, but it is in term \
         \(cluster.term(2)) and \(heartbeat.sent.isEmpty ? "did not reply" : "replied").
@@ -40,7 +40,7 @@ struct Stickiness {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
-        step.vote?.granted == true, .voteRule,
+        step.vote?.granted == true, .safety(.voteRule),
         "Expected S2, which has not heard from a leader, to grant its vote to S3, but it did not.",
         advice: "S2 has an empty log, but it has a configuration and no leader, so it must handle RequestVote.")
     }
@@ -59,12 +59,12 @@ struct Stickiness {
       let before = cluster.status(2)
       for term: Term in [1, 2, 9] { try cluster.hand(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2) }
       try require(
-        cluster.status(2) == before, .stickiness,
+        cluster.status(2) == before, .convention(.stickiness),
         "Expected S2 to ignore RequestVote right after receiving \(message) from its leader, but its state changed.")
       try cluster.run(for: .milliseconds(149))
       try cluster.hand(cluster.request(of: 9, last: at(9, 9)), from: 3, to: 2)
       try require(
-        cluster.term(2) == 1, .stickiness,
+        cluster.term(2) == 1, .convention(.stickiness),
         """
         S2 received \(message) from its leader 149 ms ago, and the minimum election timeout is 150 ms. Expected it to \
         ignore RequestVote and stay in term 1, but it is in term \(cluster.term(2)).
@@ -73,7 +73,7 @@ struct Stickiness {
       let term = max(cluster.term(2).next, 9)
       let step = try cluster.hand(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2)
       try require(
-        step.vote?.granted == true, .stickiness,
+        step.vote?.granted == true, .convention(.stickiness),
         """
         S2 received \(message) from its leader 150 ms ago, so the minimum election timeout has elapsed. Expected it to \
         grant its vote, but it did not.
@@ -88,7 +88,7 @@ struct Stickiness {
       try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
       let step = try cluster.hand(cluster.request(of: 5, last: at(3, 9)), from: 3, to: 2)
       try require(
-        step.vote?.granted == true, .stickiness,
+        step.vote?.granted == true, .convention(.stickiness),
         """
         S2 is in term 4 and received a stale AppendEntries from term 1. Expected it to grant its vote to S3 in term 5, \
         but it did not.
@@ -102,14 +102,14 @@ struct Stickiness {
       try cluster.elect(1, with: [2])
       try cluster.hand(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
       try require(
-        cluster.leads(1) && cluster.term(1) == 1, .stickiness,
+        cluster.leads(1) && cluster.term(1) == 1, .convention(.stickiness),
         """
         Expected S1 to ignore a RequestVote for term 7 and remain the leader of term 1, but the state is: \
         \(cluster.summary(of: [1])).
         """)
       try cluster.hand(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
-        cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .termRule,
+        cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .safety(.termRule),
         """
         S1, the leader of term 1, received a heartbeat from S3 in term 7. Expected it to follow S3 in term 7, but it \
         is \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).

@@ -19,7 +19,7 @@ struct Votes {
       _ = try cluster.run(
         until: { cluster in (1...5).allSatisfy { cluster.configuration(ServerID($0)) == both } }, within: .seconds(1))
       try require(
-        cluster.configuration(5) == both, .changesComplete,
+        cluster.configuration(5) == both, .progress(.changesComplete),
         "Expected S5's current configuration to be \(both) during the change, but it is \(cluster.configuration(5)).")
       cluster.partition([1, 2], from: [3, 4, 5])
       cluster.dropAll()
@@ -48,7 +48,7 @@ struct Votes {
       try cluster.propose(command("more"), to: 3)
       try cluster.run(for: .milliseconds(300))
       try require(
-        cluster.commitIndex(3) == before, .leaderCompleteness,
+        cluster.commitIndex(3) == before, .safety(.leaderCompleteness),
         """
         \(cut), a majority of either C_old or C_new, is partitioned from the leader, S3. Expected S3's commit index to \
         stay at \(before), but it advanced to \(cluster.commitIndex(3)).
@@ -74,7 +74,7 @@ struct Votes {
       _ = try cluster.run(until: { $0.configuration(1).voters.contains(2) }, within: .seconds(1))
       cluster.dropAll()
       try require(
-        cluster.configuration(2) == voters([1]), .latestConfiguration,
+        cluster.configuration(2) == voters([1]), .safety(.latestConfiguration),
         """
         S2 is being added to {S1}. Expected it to have learned the configuration {S1} while catching up, but its \
         configuration is \(cluster.configuration(2)).
@@ -94,7 +94,7 @@ struct Votes {
         let before = server.status.term
         _ = server.timerFired(.election)
         try require(
-          (server.status.term > before) == may, .candidacy,
+          (server.status.term > before) == may, .convention(.candidacy),
           """
           \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
           \(may ? "to start an" : "not to start an") election when its election timer expires, but it is \
@@ -105,13 +105,13 @@ struct Votes {
       var server = try lab.start(1, in: .none, from: alone).server
       let heartbeat = server.timerFired(.heartbeat)
       try require(
-        heartbeat.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }, .stability,
+        heartbeat.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }, .progress(.stability),
         "Expected S1, the leader, to restart its heartbeat timer when it expired, but it did not.",
         advice: "Restart the heartbeat timer even if there are no followers.")
       _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
       _ = server.timerFired(.election)
       try require(
-        server.status.isLeader && server.status.commitIndex == server.status.last.index, .replication,
+        server.status.isLeader && server.status.commitIndex == server.status.last.index, .progress(.replication),
         """
         S1, the only voter, was deposed, and then its election timer expired. Expected it to become leader and commit \
         its whole log, but it is \(server.status.role) with commit index \(server.status.commitIndex) and last entry \
@@ -127,7 +127,7 @@ struct Votes {
       let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
       try cluster.hand(cluster.append(change, after: .origin, of: 1, committed: 1), from: 1, to: 2)
       try require(
-        cluster.configuration(2) == voters([1, 3]), .latestConfiguration,
+        cluster.configuration(2) == voters([1, 3]), .safety(.latestConfiguration),
         """
         Expected S2's current configuration to be {S1, S3}, the latest one in its log, but it is \
         \(cluster.configuration(2)).
@@ -135,7 +135,7 @@ struct Votes {
       try cluster.run(for: .milliseconds(150))
       let step = try cluster.hand(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
       try require(
-        step.vote?.granted == true, .voteRule,
+        step.vote?.granted == true, .safety(.voteRule),
         """
         S2 is not in its own configuration, {S1, S3}. Expected it to vote for S3, whose log is up-to-date, but it did \
         not.
@@ -153,7 +153,7 @@ struct Votes {
       for (last, isGranted) in [(at(1, 1), false), (at(1, 3), true)] {
         let step = try cluster.hand(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)
         try require(
-          step.vote?.granted == isGranted, .voteRule,
+          step.vote?.granted == isGranted, .safety(.voteRule),
           """
           S2 has the configuration {S1, S2, S3} and a log that ends at 1.2. S4, which may have been added since, \
           requested its vote with a log that ends at \(last). Expected the vote to be \

@@ -26,7 +26,7 @@ struct WipedServers {
       let request = cluster.request(of: cluster.term(3).next, last: at(9, 9))
       let step = try cluster.hand(request, from: 3, to: 2)
       try require(
-        step.sent.isEmpty, .stickiness,
+        step.sent.isEmpty, .convention(.stickiness),
         "Expected S2, which has no configuration and an empty log, to ignore S3's RequestVote, but it replied.",
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
       cluster.reconnect()
@@ -61,7 +61,7 @@ struct WipedServers {
     let match = cluster.progress(of: id, at: leader)?.matchIndex ?? .zero
     let last = cluster.status(id)?.last ?? .origin
     try require(
-      match <= last.index, .progress,
+      match <= last.index, .safety(.followerProgress),
       """
       \(story). Its log ends at \(last). Expected \(leader)'s matchIndex for it not to exceed that index, but it is \
       \(match).
@@ -85,7 +85,7 @@ struct WipedServers {
       try cluster.begin(.remove(3), at: 1)
       for _ in 1...3 { _ = try cluster.converse(1, with: 2) }
       try require(
-        cluster.committedConfiguration == voters([1, 2]), .changesComplete,
+        cluster.committedConfiguration == voters([1, 2]), .progress(.changesComplete),
         """
         Expected {S1, S2} to be committed after S1 and S2 exchanged all messages, but the committed configuration is \
         \(cluster.committedConfiguration).
@@ -100,7 +100,7 @@ struct WipedServers {
         of: 3, at: 1, cluster,
         "S3 was removed, lost its disk, and was added again. Then one of its old replies reached S1")
       try require(
-        cluster.configuration(1) == voters([1, 2]), .changesComplete,
+        cluster.configuration(1) == voters([1, 2]), .progress(.changesComplete),
         "Expected S3 not to be a voter yet, because it has received nothing since losing its disk, but it is one.")
       cluster.dropAll()
       try cluster.run(for: .seconds(1))
@@ -167,7 +167,7 @@ struct WipedServers {
       try cluster.run(for: .milliseconds(500))
       try require(
         cluster.status(3)?.last == cluster.status(1)?.last && cluster.progress(of: 3, at: 1)?.matchIndex == 4,
-        .replication,
+        .progress(.replication),
         """
         S3 lost its disk and reported a conflict at an index that it had acknowledged earlier. Expected S1 to resend \
         everything through \(cluster.status(1)?.last ?? .origin), but S3's log ends at \

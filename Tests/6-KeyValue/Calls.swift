@@ -45,18 +45,19 @@ struct Calls {
   private func openCall(_ settings: ServiceSettings = ServiceSettings()) throws -> (Client, Request) {
     var client = client(settings)
     guard let first = request(in: client.call([1])) else {
-      throw Violation(.clientRequests, "Expected the client to send a request for its first call, but it sent none.")
+      throw Violation(
+        .safety(.clientRequests), "Expected the client to send a request for its first call, but it sent none.")
     }
     try require(
-      first.request.call == .open, .clientRequests,
+      first.request.call == .open, .safety(.clientRequests),
       "Expected a client without a session to request one, but it sent \(first.request).")
     let second = request(in: client.receive(response(first.request.number, .opened(7)), from: first.server))
     try require(
-      second?.request.call == .command([1], in: 7), .clientRequests,
+      second?.request.call == .command([1], in: 7), .safety(.clientRequests),
       "Expected the client to send its command in the newly opened session 7, but it sent \(words(second?.request)).")
     guard let second else { return (client, first.request) }
     try require(
-      second.request.number > first.request.number, .clientRequests,
+      second.request.number > first.request.number, .safety(.clientRequests),
       """
       Expected the second request to have a higher number than the first (\(first.request.number)), but its number is \
       \(second.request.number).
@@ -72,19 +73,20 @@ struct Calls {
       for _ in 1...6 {
         guard let (again, server) = request(in: client.retryTimerFired()) else {
           throw Violation(
-            .callsComplete, "Expected the client to resend its request when the retry timer expired, but it did not.")
+            .progress(.callsComplete),
+            "Expected the client to resend its request when the retry timer expired, but it did not.")
         }
-        try require(again == first, .clientRequests, "Expected the retry to be \(first), but it was \(again).")
+        try require(again == first, .safety(.clientRequests), "Expected the retry to be \(first), but it was \(again).")
         servers.insert(server)
       }
       try require(
-        servers.count == 3, .routes,
+        servers.count == 3, .convention(.routes),
         "Expected the client to try all 3 servers when none responds, but it tried only \(servers.sorted()).")
       var other = self.client()
       let opening = request(in: other.call([1]))?.request
       let again = request(in: other.retryTimerFired())?.request
       try require(
-        again == opening, .clientRequests,
+        again == opening, .safety(.clientRequests),
         "Expected the client to resend its session request, \(words(opening)), but it sent \(words(again)).")
     }
   }
@@ -95,37 +97,37 @@ struct Calls {
       var (client, first) = try openCall()
       let early = client.call([2])
       try require(
-        early.isEmpty, .clientRequests,
+        early.isEmpty, .safety(.clientRequests),
         "Expected the client to queue a call while another is in progress, but it started the call.")
       var waiting = client
       let again = request(in: waiting.retryTimerFired())?.request
       try require(
-        again == first, .clientRequests,
+        again == first, .safety(.clientRequests),
         "Expected the client to retry \(first) while the next call is queued, but it sent \(words(again)).")
       let effects = client.receive(response(first.number, .done([9])), from: 1)
       try require(
-        outcome(in: effects) == .done([9]), .clientRequests,
+        outcome(in: effects) == .done([9]), .safety(.clientRequests),
         """
         Expected the client to report that the call is done with result 9, but it reported \
         \(words(outcome(in: effects))).
         """)
       let second = request(in: effects)?.request
       try require(
-        second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number, .clientRequests,
+        second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number, .safety(.clientRequests),
         """
         Expected the client to send the next call in session 7 with a number above \(first.number), but it sent \
         \(words(second)).
         """)
       let late = client.receive(response(first.number, .done([9])), from: 1)
       try require(
-        outcome(in: late) == nil, .clientRequests,
+        outcome(in: late) == nil, .safety(.clientRequests),
         """
         Expected the client to ignore a second response to the first call, but it reported \
         \(words(outcome(in: late))).
         """)
       let idle = client.receive(response(second?.number ?? 0, .done([])), from: 1)
       try require(
-        idle.contains(.disarmRetry), .clientRequests,
+        idle.contains(.disarmRetry), .safety(.clientRequests),
         "Expected the client to cancel its retry timer after the last call finished, but it did not.")
     }
   }
@@ -138,7 +140,7 @@ struct Calls {
       _ = client.receive(response(first.number, .done([])), from: second)
       let next = request(in: client.call([2]))?.server
       try require(
-        next == second, .routes,
+        next == second, .convention(.routes),
         """
         Expected the next call to go to \(second), which answered the previous call after S1 timed out, but it went to \
         \(next?.description ?? "no server").
@@ -167,7 +169,7 @@ struct Calls {
       for number in 1...3 {
         let asked = round(of: &client, beginning: effects, [1: 3, 3: 1, 2: 2])
         try require(
-          asked.sorted() == [1, 2, 3], .routes,
+          asked.sorted() == [1, 2, 3], .convention(.routes),
           """
           Expected the client to try each server once in round \(number), but it tried \(asked). S1 redirects to S3, \
           S3 to S1, and S2 to itself.
@@ -179,7 +181,7 @@ struct Calls {
       _ = other.receive(response(first.number, .done([])), from: 2)
       let asked = round(of: &other, beginning: other.call([2]))
       try require(
-        asked.first == 2 && asked.sorted() == [1, 2, 3], .routes,
+        asked.first == 2 && asked.sorted() == [1, 2, 3], .convention(.routes),
         """
         Expected the client to try the former leader S2 first, and then S1 and S3 without waiting, but it tried \
         \(asked).
@@ -201,16 +203,16 @@ struct Calls {
         .milliseconds(350) ... .milliseconds(700),
       ]
       try require(
-        ranges == expected, .exponentialBackoff,
+        ranges == expected, .convention(.exponentialBackoff),
         "Expected retry timeouts of \(words(expected)), but got \(words(ranges)).")
       _ = client.call([2])
       let second = request(in: client.receive(response(first.number, .done([])), from: 1))?.request
       try require(
-        second?.call == .command([2], in: 7), .clientRequests,
+        second?.call == .command([2], in: 7), .safety(.clientRequests),
         "Expected the client to send the queued call once the first had finished, but it sent \(words(second)).")
       let next = timeout(in: client.retryTimerFired())
       try require(
-        next == expected[0], .exponentialBackoff,
+        next == expected[0], .convention(.exponentialBackoff),
         """
         Expected the backoff to reset for a new call, with a second timeout of \(words([expected[0]])), but got \
         \(words(next.map { [$0] } ?? [])).
@@ -224,26 +226,26 @@ struct Calls {
       var (client, first) = try openCall()
       let followed = request(in: client.receive(response(first.number, .redirected(to: 3)), from: 1))
       try require(
-        followed?.server == 3 && followed?.request == first, .routes,
+        followed?.server == 3 && followed?.request == first, .convention(.routes),
         "Expected the client to send \(first) to S3 as soon as S1 redirected it there, but it sent \(sent(followed)).")
       let double = client.receive(response(first.number, .redirected(to: 2)), from: 1)
       try require(
-        request(in: double) == nil, .routes,
+        request(in: double) == nil, .convention(.routes),
         """
         Expected the client to ignore a redirect from S1 while waiting for S3, but it sent \
         \(sent(request(in: double))).
         """)
       let last = request(in: client.receive(response(first.number, .redirected(to: nil)), from: 3))
       try require(
-        last?.server == 2 && last?.request == first, .routes,
+        last?.server == 2 && last?.request == first, .convention(.routes),
         "Expected the client to send \(first) to S2, the only untried server, immediately, but it sent \(sent(last)).")
       let end = client.receive(response(first.number, .redirected(to: 1)), from: 2)
       try require(
-        request(in: end) == nil, .routes,
+        request(in: end) == nil, .convention(.routes),
         "Expected the client to wait for its retry timer after trying every server, but it sent another request.")
       let next = request(in: client.retryTimerFired())?.request
       try require(
-        next == first, .routes,
+        next == first, .convention(.routes),
         "Expected the client to send \(first) when the retry timer expired, but it sent \(words(next)).")
     }
   }
@@ -257,7 +259,7 @@ struct Calls {
       let third = request(in: client.retryTimerFired())?.server
       let circle = client.receive(response(first.number, .redirected(to: second)), from: third ?? 1)
       try require(
-        request(in: circle) == nil, .routes,
+        request(in: circle) == nil, .convention(.routes),
         """
         Expected the client to wait for its retry timer after trying every server, but it sent \
         \(words(request(in: circle)?.request)). S1 and S2 timed out, and S3 redirected the client to S2.
@@ -268,7 +270,7 @@ struct Calls {
         let effects = client.receive(response(current.number - 1, answer), from: 1)
         let retry = request(in: client.retryTimerFired())?.request
         try require(
-          outcome(in: effects) == nil && retry == current, .clientRequests,
+          outcome(in: effects) == nil && retry == current, .safety(.clientRequests),
           """
           A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
           to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
@@ -285,17 +287,17 @@ struct Calls {
       _ = client.retryTimerFired()
       let effects = client.retryTimerFired()
       try require(
-        outcome(in: effects) == .unknown, .clientRequests,
+        outcome(in: effects) == .unknown, .safety(.clientRequests),
         """
         Expected the outcome to be unknown after three unanswered attempts, but the client reported \
         \(words(outcome(in: effects))).
         """)
       try require(
-        request(in: effects) == nil, .clientRequests,
+        request(in: effects) == nil, .safety(.clientRequests),
         "Expected the client to stop sending a call after reporting it as unknown, but it sent another request.")
       let late = client.receive(response(first.number, .done([1])), from: 1)
       try require(
-        outcome(in: late) == nil, .clientRequests,
+        outcome(in: late) == nil, .safety(.clientRequests),
         """
         Expected the client to ignore a late response to an abandoned call, but it reported \
         \(words(outcome(in: late))).
@@ -305,7 +307,7 @@ struct Calls {
       _ = patient.receive(response(only.number, .busy), from: 2)
       let last = outcome(in: patient.retryTimerFired())
       try require(
-        last == .unknown, .clientRequests,
+        last == .unknown, .safety(.clientRequests),
         """
         The first attempt got no response, and the last one got "busy". Expected the outcome to be unknown, because \
         the first attempt may have been executed, but the client reported \(words(last)).
@@ -316,14 +318,14 @@ struct Calls {
       _ = other.call([5])
       let expired = other.receive(response(request.number, .expired), from: 1)
       try require(
-        outcome(in: expired) == .unknown, .clientRequests,
+        outcome(in: expired) == .unknown, .safety(.clientRequests),
         """
         Expected the outcome to be unknown, but the client reported \(words(outcome(in: expired))). The command may \
         have been executed before the session expired.
         """)
       let next = self.request(in: expired)?.request
       try require(
-        next?.call == .open && (next?.number ?? 0) > request.number, .sessions,
+        next?.call == .open && (next?.number ?? 0) > request.number, .safety(.sessions),
         """
         Expected the client to request a new session, with a new request number, after its session expired, but it \
         sent \(words(next)).
@@ -337,14 +339,14 @@ struct Calls {
       var (client, first) = try openCall()
       let effects = client.receive(response(first.number, .resultNotKept), from: 1)
       try require(
-        outcome(in: effects) == .unknown, .clientRequests,
+        outcome(in: effects) == .unknown, .safety(.clientRequests),
         """
         Expected the outcome to be unknown, because the command's result was not cached, but the client reported \
         \(words(outcome(in: effects))).
         """)
       let next = request(in: client.call([2]))?.request
       try require(
-        next?.call == .command([2], in: 7), .clientRequests,
+        next?.call == .command([2], in: 7), .safety(.clientRequests),
         "Expected the client to send the next call in the existing session, but it sent \(words(next)).")
     }
   }
@@ -357,7 +359,7 @@ struct Calls {
       let outcome = outcome(in: client.retryTimerFired())
       guard case .refused? = outcome else {
         throw Violation(
-          .clientRequests,
+          .safety(.clientRequests),
           """
           Expected the call to be refused, but the client reported \(words(outcome)). No session was opened, so the \
           command was never sent.
@@ -372,24 +374,24 @@ struct Calls {
       var (client, first) = try openCall()
       let busy = client.receive(response(first.number, .busy), from: 1)
       try require(
-        outcome(in: busy) == nil, .limits,
+        outcome(in: busy) == nil, .convention(.limits),
         "Expected the call to continue after a \"busy\" response, but the client reported \(words(outcome(in: busy))).")
       try require(
-        request(in: busy) == nil, .limits,
+        request(in: busy) == nil, .convention(.limits),
         """
         Expected the client to wait for its retry timer after a \"busy\" response, but it sent a request \
         immediately.
         """)
       let again = request(in: client.retryTimerFired())
       try require(
-        again?.request == first, .limits,
+        again?.request == first, .convention(.limits),
         "Expected the client to resend \(first) after a \"busy\" response, but it sent \(words(again?.request)).")
       try require(
-        again?.server == 1, .routes,
+        again?.server == 1, .convention(.routes),
         "Expected the retry to go to S1, the leader that responded \"busy\", but it went to \(again?.server ?? 1).")
       let refused = client.receive(response(first.number, .refused("too long")), from: 1)
       try require(
-        outcome(in: refused) == .refused("too long"), .limits,
+        outcome(in: refused) == .refused("too long"), .convention(.limits),
         """
         Expected the client to report a refusal with the reason \"too long\", but it reported \
         \(words(outcome(in: refused))).
@@ -403,7 +405,7 @@ struct Calls {
       var newcomer = Client(of: [1])
       _ = newcomer.receive(response(request(in: newcomer.call([1]))?.request.number ?? 0, .opened(7)), from: 1)
       try require(
-        newcomer.members == [1, 2, 3], .routes,
+        newcomer.members == [1, 2, 3], .convention(.routes),
         """
         Expected the client to learn the members {S1, S2, S3} from a response, but its members are \
         \(newcomer.members). Servers with no configuration entry in their logs report their initial members at index \
@@ -418,7 +420,7 @@ struct Calls {
         // A late response only updates the members.
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
         try require(
-          client.members == expected, .routes,
+          client.members == expected, .convention(.routes),
           """
           Expected the client's members to be \(expected) after a response that lists \(members) at index \(index), \
           but they are \(client.members).
@@ -427,7 +429,7 @@ struct Calls {
       let effects = client.receive(response(call.number, .redirected(to: nil)), from: 1)
       let servers = [request(in: effects)?.server] + (1...2).map { _ in request(in: client.retryTimerFired())?.server }
       try require(
-        Set(servers) == [4, 5, 6], .routes,
+        Set(servers) == [4, 5, 6], .convention(.routes),
         "Expected the client to try the current members {S4, S5, S6}, but it tried \(servers.compactMap { $0 }).")
     }
   }
@@ -441,7 +443,7 @@ struct Calls {
       }
       let servers = (1...5).compactMap { _ in request(in: client.retryTimerFired())?.server }
       try require(
-        servers.sorted() == [2, 3, 4, 5, 6], .routes,
+        servers.sorted() == [2, 3, 4, 5, 6], .convention(.routes),
         """
         Expected the client to try S2 through S6 after S1 timed out, but it tried \(servers). The members were {S1, \
         S2, S3}, then {S4, S5}, and finally {S6}, and no server responds.

@@ -37,17 +37,18 @@ struct ClientStories {
       _ = try cluster.run(
         until: { $0.calls.count == 96 && $0.calls.allSatisfy { $0.outcome != nil } }, within: .seconds(20))
       guard case .value(let value?) = try cluster.result(of: .get("a")) else {
-        throw Violation(.store, "Expected key \"a\" to contain the appended text, but it has no value.")
+        throw Violation(.convention(.store), "Expected key \"a\" to contain the appended text, but it has no value.")
       }
       let parts = String(decoding: value, as: UTF8.self).split(separator: " ")
       for client in 1...8 {
         let own = parts.filter { $0.hasPrefix("\(client).") }
         try require(
-          own.map { String($0) } == (0..<6).map { "\(client).\(2 * $0)" }, .exactlyOnce,
+          own.map { String($0) } == (0..<6).map { "\(client).\(2 * $0)" }, .safety(.exactlyOnce),
           "Expected C\(client)'s appends to appear as \(client).0, \(client).2 … \(client).10, but found \(own).")
       }
       try require(
-        parts.count == 48, .exactlyOnce, "Expected the value to contain 48 appends, but it contains \(parts.count).")
+        parts.count == 48, .safety(.exactlyOnce),
+        "Expected the value to contain 48 appends, but it contains \(parts.count).")
       try cluster.expectLinearizable()
     }
   }
@@ -63,7 +64,7 @@ struct ClientStories {
       // A call takes four messages: the request, a round trip between servers, and the response.
       let rate = cluster.calls.count - before
       try require(
-        rate >= 60, .callsComplete,
+        rate >= 60, .progress(.callsComplete),
         "Expected a client to complete at least 60 calls per second without faults, but it completed \(rate).",
         advice: "Check that you do not wait for a timer to replicate an entry, respond, or start the next call.")
     }
@@ -79,7 +80,7 @@ struct ClientStories {
       try cluster.run(for: .milliseconds(500))
       let rate = (cluster.simulation.clients.ended - before) * 2
       try require(
-        rate >= 1000, .callsComplete,
+        rate >= 1000, .progress(.callsComplete),
         "Expected 20 clients to complete at least 1,000 calls per second without faults, but they completed \(rate).",
         advice: "Check whether a request waits for a timer or for another client's request.")
       try cluster.expectLinearizable()
@@ -97,7 +98,7 @@ struct ClientStories {
       try cluster.run(for: .milliseconds(200))
       let late = cluster.calls.filter { $0.outcome == nil }.map { $0.client }
       try require(
-        late.isEmpty, .routes,
+        late.isEmpty, .convention(.routes),
         """
         Expected every call to complete within 200 ms, since all servers know that \(leader) is the leader, but the \
         calls from \(late) did not.
@@ -108,7 +109,7 @@ struct ClientStories {
         }
       }
       try require(
-        requests.allSatisfy { $0 <= 4 }, .routes,
+        requests.allSatisfy { $0 <= 4 }, .convention(.routes),
         """
         Expected each client to need at most 4 requests to open a session and make one call, but the clients sent \
         \(requests).

@@ -59,7 +59,8 @@ extension CheckedCluster where Server: Service {
       _ = try run(until: { $0.members == target }, within: .milliseconds(500))
     }
     try require(
-      members == target, .changesComplete, "Expected the voters to change to \(target), but they are \(members).")
+      members == target, .progress(.changesComplete),
+      "Expected the voters to change to \(target), but they are \(members).")
     _ = try run(
       until: { cluster in
         guard let leader = cluster.leader else { return false }

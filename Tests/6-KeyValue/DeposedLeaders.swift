@@ -23,17 +23,17 @@ struct DeposedLeaders {
         _ = try cluster.answer(to: .put("a", [UInt8(number)]), number: number, in: second, of: new, by: 2)
       }
       try require(
-        cluster.answers(to: 2).isEmpty, .linearizability,
+        cluster.answers(to: 2).isEmpty, .safety(.linearizability),
         "Expected the isolated leader \(old) not to answer, but it answered \(words(cluster.answers(to: 2))).")
       cluster.reconnect()
       try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(300))
       let answers = cluster.answers(to: 2)
       try require(
-        !answers.isEmpty, .callsComplete,
+        !answers.isEmpty, .progress(.callsComplete),
         "Expected \(old) to fail C1's pending request after being deposed, but it sent no response.")
       try require(
-        answers.allSatisfy { if case .redirected = $0 { true } else { false } }, .ownEntry,
+        answers.allSatisfy { if case .redirected = $0 { true } else { false } }, .safety(.ownEntry),
         "Expected \"not leader\", because C1's entry was overwritten, but the answer was \(words(answers)).")
     }
   }
@@ -45,7 +45,7 @@ struct DeposedLeaders {
     for _ in 1...2 { _ = server.timerFired(.election) }
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 2, granted: true)), from: 2)
     try require(
-      server.status.isLeader, .coverage,
+      server.status.isLeader, .progress(.coverage),
       "Expected S1 to become leader with a majority of the votes, but it did not.",
       advice: "Check that the service passes every timer and message on to the wrapped server.")
     for client in 1...8 { _ = server.receive(Request(number: UInt64(client) + 4, .open), from: ClientID(client)) }
@@ -63,7 +63,7 @@ struct DeposedLeaders {
     let responses = server.receive(.appendEntries(message), from: 2).responses
     let clients = responses.map { $0.client }
     try require(
-      clients == (1...8).map { ClientID($0) }, Set(clients).count < 8 ? .callsComplete : .ownEntry,
+      clients == (1...8).map { ClientID($0) }, Set(clients).count < 8 ? .progress(.callsComplete) : .safety(.ownEntry),
       """
       Expected the deposed leader S1 to answer its pending requests from C1 to C8 in order, but it answered \
       \(clients).
@@ -119,10 +119,10 @@ struct DeposedLeaders {
       try cluster.run(for: .milliseconds(500))
       let failed = (2...9).filter { !cluster.answers(to: UInt64($0)).isEmpty }
       try require(
-        failed == Array(2...9), .callsComplete,
+        failed == Array(2...9), .progress(.callsComplete),
         "Expected \(old) to fail pending requests 2 to 9 after being deposed, but it answered only \(failed).")
       try require(
-        !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: old)) }, .routes,
+        !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: old)) }, .convention(.routes),
         "Expected the deposed leader \(old) not to redirect clients to itself, but it did.")
       // A client may retry the same request after the server becomes leader again.
       let again = try cluster.makeLead(old)
@@ -146,7 +146,7 @@ struct DeposedLeaders {
       try cluster.expect(done(.done), to: .append("a", [2]), number: 3, in: session, of: again, .ownEntry)
       let late = cluster.answers(to: 2).filter { if case .done = $0 { true } else { false } }
       try require(
-        late.isEmpty, .ownEntry,
+        late.isEmpty, .safety(.ownEntry),
         "Expected no result for request 2, whose entry was overwritten, but the answer was \(words(late)).")
       try cluster.expect(done(.value([2])), to: .get("a"), number: 4, in: session, of: leader, .exactlyOnce)
     }
@@ -168,7 +168,7 @@ struct DeposedLeaders {
       try cluster.run(for: .milliseconds(400))
       let answered = cluster.answers(to: 3).filter { if case .done = $0 { true } else { false } }
       try require(
-        answered.isEmpty, .linearizability,
+        answered.isEmpty, .safety(.linearizability),
         """
         Expected \(old) and \(companion) not to answer a read from the minority partition, but got \(words(answered)). \
         The majority has since set \"a\" to [2].

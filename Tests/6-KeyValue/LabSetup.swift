@@ -48,7 +48,7 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   func result(of place: Int) throws -> StoreResult {
     guard case .done(let bytes)? = calls[place].outcome, let result = try? StoreResult(bytes) else {
       throw Violation(
-        .callsComplete,
+        .progress(.callsComplete),
         """
         Expected \(calls[place].client)'s call to return a result, but its outcome is \
         \(calls[place].outcome?.description ?? "pending").
@@ -91,7 +91,8 @@ extension CheckedCluster where Server: Service {
       _ = try run(until: { $0.leads(id) }, within: .seconds(1))
       reconnect()
     }
-    throw Violation(.liveness, "Expected \(id) to be elected while other leaders were isolated, but it never was.")
+    throw Violation(
+      .progress(.liveness), "Expected \(id) to be elected while other leaders were isolated, but it never was.")
   }
 }
 

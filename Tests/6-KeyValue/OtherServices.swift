@@ -51,7 +51,7 @@ struct OtherServices {
       try cluster.awaitEnd()
       let owners = Set(cluster.calls.map { $0.outcome })
       try require(
-        owners.count == 1, .linearizability,
+        owners.count == 1, .safety(.linearizability),
         """
         Expected the four clients competing for the lock to see the same owner, but they saw \(owners.count) different \
         outcomes.
@@ -62,7 +62,7 @@ struct OtherServices {
       cluster.call(bytes("much too long"), by: 2)
       try cluster.awaitEnd()
       try require(
-        cluster.calls[4].outcome == cluster.calls[0].outcome, .serviceSnapshot,
+        cluster.calls[4].outcome == cluster.calls[0].outcome, .safety(.serviceSnapshot),
         """
         Expected the lock to keep its owner after all servers crashed, with the outcome \
         \(cluster.calls[0].outcome?.description ?? "none"), but got \
@@ -70,7 +70,7 @@ struct OtherServices {
         """)
       guard case .refused? = cluster.calls[5].outcome else {
         throw Violation(
-          .limits,
+          .convention(.limits),
           """
           Expected a command with a validation error to be refused, but its outcome is \
           \(cluster.calls[5].outcome?.description ?? "pending").
@@ -90,7 +90,7 @@ struct OtherServices {
         .leadershipGained(term), .configurationCommitted(Configuration(voters: [1, 2, 3])),
       ]
       try require(
-        beginning == expected, .notifications,
+        beginning == expected, .convention(.notifications),
         """
         Expected \(old)'s state machine to observe \(expected), but it observed \(beginning). \(old) became leader in \
         term \(term) and committed its configuration.
@@ -106,7 +106,7 @@ struct OtherServices {
         .leadershipLost(term), .followingStarted(FollowedLeader(new, in: cluster.term(new))),
       ]
       try require(
-        later == end, .notifications,
+        later == end, .convention(.notifications),
         """
         Expected \(old)'s state machine to observe \(end), but it observed \(later). \(old) was deposed before its \
         membership change was committed.
@@ -129,7 +129,7 @@ struct OtherServices {
     let place = events(cluster).firstIndex { if case .snapshotSaved = $0 { true } else { false } }
     try require(
       place.map { events(cluster)[$0...].contains(.followingEnded(former)) } == true
-        && events(cluster).count { $0 == .followingEnded(former) } == 1, .notifications,
+        && events(cluster).count { $0 == .followingEnded(former) } == 1, .convention(.notifications),
       """
       Expected \(id)'s state machine to be notified of a saved snapshot and then of exactly one \
       \(ServerEvent.followingEnded(former)), but it observed \(events(cluster)). \(id) saved a snapshot before its \
@@ -138,7 +138,7 @@ struct OtherServices {
     try cluster.restart(id)
     guard case .snapshotLoaded? = events(cluster).first else {
       throw Violation(
-        .notifications,
+        .convention(.notifications),
         """
         Expected \(id)'s state machine to be notified first of a loaded snapshot after the restart, but it observed \
         \(events(cluster)).
@@ -158,7 +158,7 @@ struct OtherServices {
       _ = server.receive(.installSnapshot(chunk), from: 2)
       guard case .failed? = server.machine.events.first else {
         throw Violation(
-          .notifications,
+          .convention(.notifications),
           """
           The snapshot is unreadable. Expected the state machine's first event to be a failure, but it observed \
           \(server.machine.events).
@@ -169,7 +169,7 @@ struct OtherServices {
       let request = AppendEntries(term: 2, previous: last, entries: entries, commitIndex: 7)
       _ = server.receive(.appendEntries(request), from: 2)
       try require(
-        server.machine.value == [0], .serviceSnapshot,
+        server.machine.value == [0], .safety(.serviceSnapshot),
         "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
         advice: failing)
       try expectNoService(of: server)
@@ -185,7 +185,7 @@ struct OtherServices {
     _ = server.timerFired(Timer("stickiness"))
     _ = server.receive(.requestVote(RequestVote(term: 3, last: chunk.snapshot.last)), from: 2)
     try require(
-      server.status.vote == 2, .liveness,
+      server.status.vote == 2, .progress(.liveness),
       "Expected the failed server to grant a vote after its stickiness timer had expired, but it did not.",
       advice: "A failed server ignores only its election timer.")
   }
@@ -195,19 +195,19 @@ struct OtherServices {
     var server = server
     _ = server.timerFired(.election)
     try require(
-      !server.status.isLeader, .notifications,
+      !server.status.isLeader, .convention(.notifications),
       "Expected the failed server not to start an election, but it did.",
       advice: failing)
     // A server can be elected without its own election timer expiring, for example by a leadership transfer.
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 2)
     try require(
-      server.status.isLeader, .coverage,
+      server.status.isLeader, .progress(.coverage),
       "Expected the scripted server to become leader on receiving a vote, but it did not.",
       advice: "Check that a failed service still passes messages on to the wrapped server.")
     let answer = server.receive(Request(number: 1, .open), from: 1).responses.first?.response.answer
     let isRefused = if case .redirected? = answer { true } else { answer == nil }
     try require(
-      answer == .redirected(to: nil), isRefused ? .routes : .notifications,
+      answer == .redirected(to: nil), isRefused ? .convention(.routes) : .convention(.notifications),
       """
       Expected the failed server to answer a request with \(words(.redirected(to: nil))), but it answered \
       \(words(answer)).
@@ -222,7 +222,7 @@ struct OtherServices {
       _ = server.receive(Request(number: 1, .open), from: 7)
       let opened = server.commit(through: 1).responses
       try require(
-        opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1), .callsComplete,
+        opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1), .progress(.callsComplete),
         """
         Expected the answer "session 1" for [C7] once index 1 was committed, but got \
         \(words(opened.map { $0.response.answer })) for \(opened.map { $0.client }).
@@ -232,17 +232,17 @@ struct OtherServices {
       let answered = effects.responses
       if case .respond? = effects.first {
         throw Violation(
-          .callsComplete, "Expected the response to follow its entry's `.apply` effect, but it came first.")
+          .progress(.callsComplete), "Expected the response to follow its entry's `.apply` effect, but it came first.")
       }
       try require(
-        answered.map { $0.response.answer } == [.done([0])], .callsComplete,
+        answered.map { $0.response.answer } == [.done([0])], .progress(.callsComplete),
         "Expected the answer [0], but got \(words(answered.map { $0.response.answer })).")
       try require(
-        answered.first?.response.members == [1, 2], .routes,
+        answered.first?.response.members == [1, 2], .convention(.routes),
         "Expected the response to list the members {S1, S2}, but it lists \(answered.first?.response.members ?? []).")
       try require(
         server.stateMachineSnapshot?.last == 2 && server.status.commitIndex == 2 && server.machine.value == [5],
-        .stateMachineSafety,
+        .safety(.stateMachineSafety),
         """
         Expected the log to be committed and applied through index 2, with the value [5], but the commit index is \
         \(server.status.commitIndex), `stateMachineSnapshot` ends at \(server.stateMachineSnapshot?.last ?? .zero), \
@@ -258,20 +258,20 @@ struct OtherServices {
     _ = server.resetPeers(to: [1, 3])
     let postponed = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
     try require(
-      postponed.map { $0.response.answer } == [.busy], .callsComplete,
+      postponed.map { $0.response.answer } == [.busy], .progress(.callsComplete),
       """
       Expected the answer \(words(.busy)) when the wrapped server postpones a command, but got \
       \(words(postponed.map { $0.response.answer })).
       """)
     try require(
-      postponed.first?.response.members == [1, 3], .routes,
+      postponed.first?.response.members == [1, 3], .convention(.routes),
       """
       Expected the response to list the members {S1, S3} after `resetPeers`, but it lists \
       \(postponed.first?.response.members ?? []).
       """)
     try require(
       ScriptedService.holdsStateMachine && ScriptedService.compactsLog && ScriptedService.writesToDisk
-        && !StoreServer.writesToDisk, .notifications,
+        && !StoreServer.writesToDisk, .convention(.notifications),
       """
       Expected the service's static properties to reflect the wrapped server and its own state machine, but they do \
       not.
@@ -292,7 +292,7 @@ struct OtherServices {
         _ = server.receive(Request(number: number, .open), from: 7)
         let answers = events[place].event(&server).responses.map { $0.response.answer }
         try require(
-          answers == [.opened(Index(number))], .callsComplete,
+          answers == [.opened(Index(number))], .progress(.callsComplete),
           """
           Expected the answer \(words(.opened(Index(number)))) when \(story) commits the request's entry, but got \
           \(words(answers)).
@@ -300,7 +300,7 @@ struct OtherServices {
       }
       let saved = server.machine.events.filter { if case .snapshotSaved = $0 { true } else { false } }
       try require(
-        saved.isEmpty, .notifications,
+        saved.isEmpty, .convention(.notifications),
         """
         Expected no snapshot event, because the wrapped server saved no snapshot, but the state machine observed \
         \(saved).
@@ -319,13 +319,13 @@ struct OtherServices {
         term: 4, snapshot: metadata, offset: 0, data: try ScriptedService.snapshot(of: [5]), isLast: true)
       let answers = server.receive(.installSnapshot(chunk), from: 2).responses.map { $0.response.answer }
       try require(
-        answers == [.opened(1)], .callsComplete,
+        answers == [.opened(1)], .progress(.callsComplete),
         """
         Expected the answer \(words(.opened(1))), because index 1 was committed before the snapshot was restored, but \
         got \(words(answers)).
         """)
       try require(
-        server.stateMachineSnapshot?.last == 5 && server.machine.value == [5], .serviceSnapshot,
+        server.stateMachineSnapshot?.last == 5 && server.machine.value == [5], .safety(.serviceSnapshot),
         """
         Expected the snapshot's state, with index 5 and the value [5], but the state has index \
         \(server.stateMachineSnapshot?.last ?? .zero) and the value \(server.machine.value).
@@ -336,7 +336,7 @@ struct OtherServices {
         .followingStarted(FollowedLeader(2, in: 4)),
       ]
       try require(
-        events == expected, .notifications,
+        events == expected, .convention(.notifications),
         "Expected the restored state machine to observe \(expected), but it observed \(events).")
     }
   }

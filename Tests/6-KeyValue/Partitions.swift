@@ -29,7 +29,7 @@ struct Partitions {
       try cluster.run(for: .seconds(2))
       let outcome = cluster.calls[place].outcome
       try require(
-        outcome == nil, .linearizability,
+        outcome == nil, .safety(.linearizability),
         """
         Expected C1's call to stay pending while C1 can reach only the minority, but its outcome is \
         \(outcome?.description ?? "").
@@ -53,7 +53,7 @@ struct Partitions {
       let place = cluster.call(.put("a", [1]), by: 1)
       try cluster.run(for: .seconds(3))
       try require(
-        cluster.calls[place].outcome == nil, .routes,
+        cluster.calls[place].outcome == nil, .convention(.routes),
         "Expected C1's call to stay pending while C1 can reach only a follower, but it finished.")
       try cluster.heal()
       try cluster.awaitEnd(of: [place], within: .seconds(3))
@@ -89,7 +89,7 @@ struct Partitions {
         let place = cluster.call(.append("a", bytes("\(number) ")), by: 1)
         try cluster.run(for: .milliseconds(500))
         try require(
-          cluster.calls[place].outcome == nil, .coverage,
+          cluster.calls[place].outcome == nil, .progress(.coverage),
           "Expected the call to stay pending while all responses were dropped, but it finished.")
         for server in cluster.servers { cluster.world { $0.network[responsesOf: server, to: 1].isCut = false } }
         try cluster.awaitEnd(of: [place], within: .seconds(5))
@@ -137,7 +137,7 @@ struct Partitions {
       try cluster.awaitEnd()
       let ended = cluster.simulation.clients.ended
       try require(
-        ended >= 4, .callsComplete,
+        ended >= 4, .progress(.callsComplete),
         "Expected five clients to complete at least 4 calls in two seconds, but they completed \(ended).")
       try cluster.expectLinearizable()
     }

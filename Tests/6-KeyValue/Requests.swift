@@ -21,18 +21,18 @@ struct Requests {
       let early = cluster.answers(to: 2) + cluster.answers(to: 9)
       if servers == 1 {
         try require(
-          early.count == 2, .callsComplete,
+          early.count == 2, .progress(.callsComplete),
           "Expected \(leader), the only server, to answer each of the two requests once, but got \(words(early)).")
       } else {
         try require(
-          early.isEmpty, .linearizability,
+          early.isEmpty, .safety(.linearizability),
           "Expected \(leader) not to answer before the entries were replicated, but it answered \(words(early)).")
       }
       cluster.reconnect()
       _ = try cluster.run(until: { !$0.answers(to: 2).isEmpty }, within: .seconds(2))
       let answers = cluster.answers(to: 2)
       try require(
-        answers == [done(.done)], .callsComplete,
+        answers == [done(.done)], .progress(.callsComplete),
         "Expected the answer \(words(done(.done))) once the leader was reconnected, but got \(words(answers)).")
       try cluster.expect(done(.value([1])), to: .get("a"), number: 3, in: session, of: leader, .linearizability)
     }
@@ -50,7 +50,7 @@ struct Requests {
       _ = try cluster.run(until: { !$0.answers(to: 4).isEmpty }, within: .seconds(2))
       let answers = cluster.answers(to: 4)
       try require(
-        answers == [done(.value([1, 2]))], .linearizability,
+        answers == [done(.value([1, 2]))], .safety(.linearizability),
         """
         Expected a get that follows a put of [1] and an append of [2] in the log to return \
         \(words(done(.value([1, 2])))), but got \(words(answers)).
@@ -70,7 +70,7 @@ struct Requests {
       try expect(cluster.answers(to: 1), .redirected(to: nil), "S2 knew no leader")
       try expect(cluster.answers(to: 2), .redirected(to: leader), "\(follower) was following \(leader)")
       try require(
-        cluster.log(follower).count == length, .proposals,
+        cluster.log(follower).count == length, .convention(.proposals),
         """
         Expected the follower's log to still have \(length) entries after a request, but it has \
         \(cluster.log(follower).count).
@@ -85,7 +85,7 @@ struct Requests {
 
   private func expect(_ answers: [Response.Answer], _ expected: Response.Answer, _ story: String) throws {
     try require(
-      answers == [expected], .routes,
+      answers == [expected], .convention(.routes),
       "Expected the answer \(words(expected)) because \(story), but got \(words(answers)).")
   }
 
@@ -99,10 +99,10 @@ struct Requests {
       for number in [3, 4] as [UInt64] {
         let response = cluster.responses(to: 1).last { $0.response.number == number }?.response
         try require(
-          response?.members == [1, 2, 3], .routes,
+          response?.members == [1, 2, 3], .convention(.routes),
           "Expected response \(number) to list the members {S1, S2, S3}, but it lists \(response?.members ?? []).")
         try require(
-          response?.membersIndex == 1, .routes,
+          response?.membersIndex == 1, .convention(.routes),
           """
           Expected response \(number) to have the configuration index 1, but it has \
           \(response?.membersIndex ?? .zero).
@@ -130,7 +130,7 @@ struct Requests {
         try cluster.run(for: .milliseconds(20))
         guard case .refused? = cluster.answers(to: number).first else {
           throw Violation(
-            .limits,
+            .convention(.limits),
             """
             Expected an oversized or malformed command of \(command.count) bytes to be refused, but got \
             \(words(cluster.answers(to: number))).
@@ -138,7 +138,7 @@ struct Requests {
         }
       }
       try require(
-        cluster.log(leader).count == length, .limits,
+        cluster.log(leader).count == length, .convention(.limits),
         """
         Expected the log to still have \(length) entries after every request was refused, but it has \
         \(cluster.log(leader).count).
@@ -159,13 +159,13 @@ struct Requests {
       try cluster.run(for: .milliseconds(20))
       let busy = clients.filter { cluster.answers(to: 1, of: $0) == [.busy] }
       try require(
-        busy == [4, 5], .limits,
+        busy == [4, 5], .convention(.limits),
         """
         Expected \"busy\" for C4 and C5, because only three requests may be pending, but the server sent it to \
         \(busy).
         """)
       try require(
-        cluster.log(leader).count == length + 3, .limits,
+        cluster.log(leader).count == length + 3, .convention(.limits),
         """
         Expected 3 new log entries for three pending requests and two \"busy\" responses, but found \
         \(cluster.log(leader).count - length).
@@ -178,7 +178,7 @@ struct Requests {
       try cluster.run(for: .milliseconds(100))
       let answers = cluster.answers(to: 2, of: 4)
       try require(
-        answers.count == 1 && answers != [.busy], .limits,
+        answers.count == 1 && answers != [.busy], .convention(.limits),
         "Expected a new request to be accepted once none were pending, but got \(words(answers)).")
       try expectRetrySucceeds(at: leader, in: &cluster)
     }
@@ -198,7 +198,7 @@ struct Requests {
     _ = try cluster.answer(to: put, number: 2, in: session, of: leader, by: 6)
     let answer = try cluster.answer(to: .get("a"), number: 3, in: session, of: leader, by: 6)
     try require(
-      answer == done(.value(bytes("x"))), .exactlyOnce,
+      answer == done(.value(bytes("x"))), .safety(.exactlyOnce),
       """
       C6's put was answered with "busy", and C6 retried it with the same number. Expected the retry to store "x", but \
       a get then returned \(words(answer)).
@@ -214,14 +214,14 @@ struct Requests {
       for _ in 1...3 { try cluster.send(.append("a", [1]), number: 2, in: session, to: leader) }
       try cluster.run(for: .milliseconds(200))
       try require(
-        cluster.log(leader).count == length + 1, .exactlyOnce,
+        cluster.log(leader).count == length + 1, .safety(.exactlyOnce),
         """
         Expected 1 log entry for a request that arrived three times while pending, but found \
         \(cluster.log(leader).count - length).
         """, advice: "Before proposing a request, check whether it is already pending.")
       let answers = cluster.answers(to: 2)
       try require(
-        answers == [done(.done)], .exactlyOnce,
+        answers == [done(.done)], .safety(.exactlyOnce),
         "Expected exactly one answer, \(words(done(.done))), but got \(words(answers)).")
       // The next two requests arrive a millisecond apart, so the first is answered while the second is pending.
       try cluster.send(.append("a", [2]), number: 3, in: session, to: leader)
@@ -230,7 +230,7 @@ struct Requests {
         try cluster.send(.get("a"), number: 4, in: session, to: leader)
       }
       try require(
-        cluster.log(leader).count == length + 3, .exactlyOnce,
+        cluster.log(leader).count == length + 3, .safety(.exactlyOnce),
         """
         Expected 3 new log entries in total, but found \(cluster.log(leader).count - length). A duplicate of request 4 \
         arrived while request 4 was pending and after request 3 was answered.
@@ -264,7 +264,7 @@ struct Requests {
         try pair.openSessions(count, at: leader)
         let found = pair.usableSessions(at: leader)
         try require(
-          found == expected, .sessions,
+          found == expected, .safety(.sessions),
           """
           Expected \(expected) usable sessions under the limits in the log, but found \(found). S1's settings allow \
           two sessions and S2's allow seven. \(leader) is the leader and has just opened \(count) new sessions.

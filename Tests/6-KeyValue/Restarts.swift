@@ -174,7 +174,7 @@ struct Restarts {
           guard let state = cluster.state(id) else { continue }
           let size = state.entries.reduce(0) { $0 + $1.size }
           try require(
-            size <= 20_000, .compaction,
+            size <= 20_000, .safety(.compaction),
             """
             The snapshot interval is 1,500 bytes. Expected \(id)'s log to contain at most 20,000 bytes, but it \
             contains \(size).
@@ -182,7 +182,7 @@ struct Restarts {
             advice: "Check that the service passes `.takeSnapshot` on to the host, and check `stateMachineSnapshot`.")
           let snapshot = state.snapshot?.data.count ?? 0
           try require(
-            snapshot <= 600, .compaction,
+            snapshot <= 600, .safety(.compaction),
             """
             Expected a snapshot of four short values and four sessions to take at most 600 bytes, but \(id)'s takes \
             \(snapshot).
@@ -206,12 +206,12 @@ struct Restarts {
         _ = try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk)
       } catch {
         return try require(
-          error.description.contains("1.4"), .serviceSnapshot,
+          error.description.contains("1.4"), .safety(.serviceSnapshot),
           "Expected the error to mention the snapshot's position, 1.4, but it is: \(error).",
           advice: "Include the snapshot's last position in the `BootFailure` that `boot` throws.")
       }
       throw Violation(
-        .serviceSnapshot,
+        .safety(.serviceSnapshot),
         "Expected the server to refuse to start with a malformed two-byte snapshot, but it started.",
         advice: "`boot` must throw `BootFailure` if the snapshot on disk cannot be decoded.")
     }

@@ -32,7 +32,7 @@ extension CheckedCluster where Server: Service {
     let isAnswered = try run(until: { !$0.answers(to: number, of: client).isEmpty }, within: .seconds(2))
     guard isAnswered, case .opened(let session) = answers(to: number, of: client)[0] else {
       throw Violation(
-        .sessions,
+        .safety(.sessions),
         """
         Expected \(leader) to open a session within two seconds, but it answered \
         \(words(answers(to: number, of: client))).
@@ -51,7 +51,7 @@ extension CheckedCluster where Server: Service {
     try send(command, number: number, in: session, to: leader, by: client)
     let isAnswered = try run(until: { $0.answers(to: number, of: client).count > count }, within: limit)
     try require(
-      isAnswered, .callsComplete,
+      isAnswered, .progress(.callsComplete),
       "Expected the leader \(leader) to answer \(client)'s \(command) within \(limit), but it sent no response.")
     return answers(to: number, of: client)[count]
   }
@@ -63,7 +63,7 @@ extension CheckedCluster where Server: Service {
   ) throws {
     let answer = try answer(to: command, number: number, in: session, of: leader)
     try require(
-      answer == expected, answer == .expired && property == .exactlyOnce ? .sessions : property,
+      answer == expected, answer == .expired && property == .safety(.exactlyOnce) ? .safety(.sessions) : property,
       """
       Expected \(leader) to answer request \(number) in session \(session), \(command), with \(words(expected)), but \
       it answered \(words(answer)).

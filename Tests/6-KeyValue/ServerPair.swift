@@ -45,7 +45,7 @@ struct ServerPair {
     try start(id == 1 ? 2 : 1)
     perform(servers[id]?.timerFired(.election), of: id)
     try require(
-      servers[id]?.status.isLeader == true, .coverage,
+      servers[id]?.status.isLeader == true, .progress(.coverage),
       "Expected \(id) to be elected, but it was not, so the test cannot continue.",
       advice: "Check that the service passes every event to the wrapped server and every effect to the host.")
   }
@@ -60,7 +60,8 @@ struct ServerPair {
   mutating func openSessions(_ count: Int, at leader: ServerID) throws {
     for _ in 0..<count {
       guard case .opened(let session)? = request(.open, at: leader) else {
-        throw Violation(.sessions, "Expected the leader \(leader) to open a session, but it answered \(words(answer)).")
+        throw Violation(
+          .safety(.sessions), "Expected the leader \(leader) to open a session, but it answered \(words(answer)).")
       }
       sessions.append(session)
     }
@@ -81,7 +82,7 @@ struct ServerPair {
       perform(servers[id]?.timerFired(.heartbeat), of: id)
     }
     try require(
-      servers[1]?.stateMachineSnapshot?.data == servers[2]?.stateMachineSnapshot?.data, .stateMachineSafety,
+      servers[1]?.stateMachineSnapshot?.data == servers[2]?.stateMachineSnapshot?.data, .safety(.stateMachineSafety),
       "Expected S1 and S2 to have the same replicated state after applying the same entries, but their states differ.")
   }
 }

@@ -28,7 +28,7 @@ struct SessionStories {
       try cluster.send(.append("a", [3]), number: 8, in: session, to: leader)
       try cluster.run(for: .milliseconds(20))
       try require(
-        cluster.answers(to: 8).isEmpty, .exactlyOnce,
+        cluster.answers(to: 8).isEmpty, .safety(.exactlyOnce),
         "Expected no answer to request 8 after request 9 was executed, but got \(words(cluster.answers(to: 8))).")
       let other = try cluster.openSession(at: leader, number: 10)
       for (number, session) in [(11, session), (2, other)] as [(UInt64, Request.Session)] {
@@ -72,7 +72,7 @@ struct SessionStories {
       cluster.drop(.appendEntries)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
       guard let next = cluster.leader else {
-        throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
+        throw Violation(.progress(.liveness), "Expected the two remaining servers to elect a leader, but they did not.")
       }
       try cluster.send(.open, number: 2, to: next)
       try cluster.run(for: lifetime + .milliseconds(200))
@@ -103,7 +103,8 @@ struct SessionStories {
       try cluster.run(for: .milliseconds(20))
       for number in numbers {
         guard case .opened(let session)? = cluster.answers(to: number).first else {
-          throw Violation(.sessions, "Expected all nine requests to open a session, but request \(number) did not.")
+          throw Violation(
+            .safety(.sessions), "Expected all nine requests to open a session, but request \(number) did not.")
         }
         let expected = number < 16 ? .expired : done(.done)
         try cluster.expect(expected, to: .put("a", [1]), number: 20, in: session, of: leader, .sessions)

@@ -24,7 +24,8 @@ struct Stalls {
         waiting = calls.map { cluster.calls[$0] }.filter { $0.outcome == .unknown }.map(\.client)
       }
       try require(
-        waiting.isEmpty, .callsComplete, "Expected every client to reach the new leader, but \(waiting) never did.")
+        waiting.isEmpty, .progress(.callsComplete),
+        "Expected every client to reach the new leader, but \(waiting) never did.")
     }
   }
 }

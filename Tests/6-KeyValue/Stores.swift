@@ -12,7 +12,7 @@ struct Stores {
       let (command, expected) = story[place]
       let found = try result(of: command, in: &store)
       try require(
-        found == expected, .store,
+        found == expected, .convention(.store),
         "Expected \(name) to return \(words(expected)), but got \(words(found)).")
     }
   }
@@ -20,7 +20,8 @@ struct Stores {
   private func result(of command: StoreCommand, in store: inout Store) throws -> StoreResult {
     let results = store.apply([command.bytes])
     guard results.count == 1, let result = try? StoreResult(results[0]) else {
-      throw Violation(.store, "Expected one valid result for \(words(command)), but the store returned \(results).")
+      throw Violation(
+        .convention(.store), "Expected one valid result for \(words(command)), but the store returned \(results).")
     }
     return result
   }
@@ -54,7 +55,7 @@ struct Stores {
         ], in: &store)
       // A get whose key is the single byte 0xFF, which is not valid UTF-8.
       try require(
-        (try? StoreCommand([1, 1, 0, 0, 0, 0xFF])) == nil, .store,
+        (try? StoreCommand([1, 1, 0, 0, 0, 0xFF])) == nil, .convention(.store),
         "Expected a command whose key is not valid UTF-8 to be rejected, but it was decoded.")
     }
   }
@@ -88,13 +89,13 @@ struct Stores {
         ], in: &store)
       let error = store.validationError(for: StoreCommand.put("a", longest).bytes)
       try require(
-        error == nil, .limits,
+        error == nil, .convention(.limits),
         "Expected a value of the maximum size to be accepted, but it was refused: \(error ?? "").")
       // A refusal promises that the command was never executed, but a retry is validated after its first execution.
       for command in noted([StoreCommand.append("a", [1]), .compareAndSwap("a", nil, [1]), .delete("b")]) {
         let error = store.validationError(for: command.bytes)
         try require(
-          error == nil, .limits,
+          error == nil, .convention(.limits),
           "Expected validation not to depend on the stored values, but \(command) was refused: \(error ?? "").")
       }
     }
@@ -111,17 +112,17 @@ struct Stores {
       _ = store.apply(commands)
       _ = other.apply(commands.reversed())
       try require(
-        store.serialized == other.serialized, .serviceSnapshot,
+        store.serialized == other.serialized, .safety(.serviceSnapshot),
         "Expected two equal stores to serialize to the same bytes, but the bytes differ.",
         advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
       let restored = try Store(serialized: store.serialized)
       try require(
-        restored.serialized == store.serialized, .serviceSnapshot,
+        restored.serialized == store.serialized, .safety(.serviceSnapshot),
         "Expected a restored store to serialize to the same bytes as the original, but the bytes differ.",
         advice:
           "Check that every key and value is decoded as it was encoded, and that keys are written in a fixed order.")
       try require(
-        (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .serviceSnapshot,
+        (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .safety(.serviceSnapshot),
         "Expected `init(serialized:)` to throw on truncated bytes, but it returned a store.",
         advice: "Throw if the bytes end in the middle of a key or value.")
     }
@@ -143,33 +144,36 @@ struct Stores {
       ]
       for (command, bytes) in noted(zip(commands, known)) {
         try require(
-          command.bytes == bytes, .store, "Expected \(command) to be encoded as \(bytes), but got \(command.bytes).")
+          command.bytes == bytes, .convention(.store),
+          "Expected \(command) to be encoded as \(bytes), but got \(command.bytes).")
         try require(
-          (try? StoreCommand(command.bytes)) == command, .store,
+          (try? StoreCommand(command.bytes)) == command, .convention(.store),
           "Expected \(command) to survive encoding and decoding, but it did not.")
         try require(
           (try? StoreCommand(command.bytes + [0])) == nil && (try? StoreCommand(command.bytes.dropLast())) == nil,
-          .store, "Expected the encoding of \(command) to be rejected with a byte added or removed, but it was decoded."
+          .convention(.store),
+          "Expected the encoding of \(command) to be rejected with a byte added or removed, but it was decoded."
         )
       }
       var store = Store()
       let answers = store.apply([StoreCommand.put("a", [1]).bytes, [99], StoreCommand.get("a").bytes])
       let expected: [StoreResult] = [.done, .notUnderstood, .value([1])]
       try require(
-        answers == expected.map { $0.bytes }, .store,
+        answers == expected.map { $0.bytes }, .convention(.store),
         "Expected a put, a malformed command and a get to return \(expected.map { $0.bytes }), but got \(answers).")
       let results: [StoreResult] = [
         .value(nil), .value([]), .value([1]), .done, .swapped(true), .swapped(false), .tooLong, .notUnderstood,
       ]
       for (result, bytes) in noted(zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]])) {
         try require(
-          result.bytes == bytes, .store, "Expected \(result) to be encoded as \(bytes), but got \(result.bytes).")
+          result.bytes == bytes, .convention(.store),
+          "Expected \(result) to be encoded as \(bytes), but got \(result.bytes).")
         try require(
-          (try? StoreResult(result.bytes)) == result, .store,
+          (try? StoreResult(result.bytes)) == result, .convention(.store),
           "Expected \(result) to survive encoding and decoding, but it did not.")
         let longer = try? StoreResult(result.bytes + [0])
         try require(
-          longer != result, .store,
+          longer != result, .convention(.store),
           "Expected an extra byte after the encoding of \(result) to be detected, but it was ignored.")
       }
     }

@@ -30,7 +30,7 @@ extension CheckedCluster where Server: LeadershipTransferring {
     try fire(.election, of: candidate)
     for voter in voters where self.term(candidate) == term { try ask(voter, by: candidate) }
     try require(
-      self.term(candidate) == term.next, .preVote,
+      self.term(candidate) == term.next, .convention(.preVote),
       """
       Expected \(candidate) to start an election in term \(term.next) after \(voters) granted its PreVote in term \
       \(term), but it is in term \(self.term(candidate)).
@@ -48,7 +48,7 @@ extension CheckedCluster where Server: LeadershipTransferring {
     try campaign(candidate, with: voters)
     for voter in voters { try exchange(.requestVote, from: candidate, to: voter) }
     try require(
-      leads(candidate), .liveness,
+      leads(candidate), .progress(.liveness),
       "Expected \(candidate) to become leader with its own vote and those of \(voters), but it did not.")
   }
 }
@@ -74,7 +74,7 @@ extension CheckedCluster where Server: Reconfigurable {
       }, within: limit)
     guard isReady, let leader else {
       throw Violation(
-        .liveness,
+        .progress(.liveness),
         """
         Expected a leader to commit its whole log within \(limit), but none did. Current state: \
         \(summary(of: running)).
@@ -89,7 +89,7 @@ extension CheckedCluster where Server: Reconfigurable {
   ) throws {
     let answer = try self.change(change, at: leader)
     try require(
-      answer == .accepted, .changesComplete,
+      answer == .accepted, .progress(.changesComplete),
       """
       Expected the leader, \(leader), to accept the request to \(change), but got the answer \
       "\(answer?.description ?? "nothing")".
@@ -97,7 +97,7 @@ extension CheckedCluster where Server: Reconfigurable {
       advice: "Check which reasons for refusing a change apply in this state.")
     let isMade = try run(until: { $0.committedConfiguration == expected }, within: limit)
     try require(
-      isMade, .changesComplete,
+      isMade, .progress(.changesComplete),
       """
       \(leader) was asked to \(change). Expected \(expected) to be committed within \(limit), but the committed \
       configuration is \(committedConfiguration).

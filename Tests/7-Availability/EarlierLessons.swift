@@ -13,7 +13,7 @@ struct EarlierLessons {
     lab.examine(servers: 3, voters: [1]) { cluster in
       let first = cluster.committed.first?.content
       try require(
-        cluster.leads(1) && first == .configuration(voters([1])), .latestConfiguration,
+        cluster.leads(1) && first == .configuration(voters([1])), .safety(.latestConfiguration),
         """
         S1 was started as the only voter. Expected it to become leader immediately and commit its configuration as the \
         first entry, but \(cluster.summary(of: [1])) and has committed \(first.map { "\($0)" } ?? "nothing").
@@ -27,16 +27,17 @@ struct EarlierLessons {
       let stale = AppendEntries(term: 0, previous: .origin, commitIndex: .zero)
       try require(
         server.receive(.appendEntries(stale), from: 1).contains(
-          .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .staleTerm,
+          .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .safety(.staleTerm),
         "Expected S3 to refuse a heartbeat from an earlier term, but it sent no refusal."
       )
       var asked = server
       for case .send(.preVote, _) in asked.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2) {
-        throw Violation(.leadershipTransfer, "Expected S3 to start an election on TimeoutNow, but it sent a PreVote.")
+        throw Violation(
+          .convention(.leadershipTransfer), "Expected S3 to start an election on TimeoutNow, but it sent a PreVote.")
       }
       let asks = server.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
-        asks && asked.status.term > 1, .candidacy,
+        asks && asked.status.term > 1, .convention(.candidacy),
         """
         S3's log contains the uncommitted configurations {S2, S3} and {S1, S2}. Its removal is not committed, so it \
         may be the only server that can win. Expected it to react to both an election timeout and S2's TimeoutNow, but \
@@ -47,7 +48,7 @@ struct EarlierLessons {
         .server
       let sends = learner.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
-        !sends, .learners,
+        !sends, .safety(.learners),
         """
         S4 is a learner in the latest configuration in its log, which is uncommitted. Expected it to send nothing when \
         its election timer expired, but it sent a message.
@@ -66,7 +67,7 @@ struct EarlierLessons {
       try cluster.run(for: electionTimeout * 3)
       let outcome = cluster.simulation.world.outcomes.last
       try require(
-        outcome == .undecided, .changesComplete,
+        outcome == .undecided, .progress(.changesComplete),
         """
         \(leader) lost its quorum while removing a server. Expected it to report the change as undecided, because the \
         next leader may still finish it, but it reported: \(outcome.map { "\($0)" } ?? "nothing").
@@ -91,7 +92,7 @@ struct EarlierLessons {
       let isSent = try cluster.run(
         until: { cluster in !cluster.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
       try require(
-        isSent, .snapshotSending,
+        isSent, .convention(.snapshotSending),
         """
         \(follower) restarted and needs entries that \(leader) has compacted. Expected it to receive a snapshot, but \
         it did not.
@@ -101,7 +102,7 @@ struct EarlierLessons {
       let base = cluster.status(leader)?.base
       try cluster.compact(leader)
       try require(
-        cluster.status(leader)?.base == base, .compaction,
+        cluster.status(leader)?.base == base, .safety(.compaction),
         """
         \(leader) is sending a snapshot to \(follower) when its state machine produces a newer one. Expected \(leader) \
         to postpone compaction, because \(follower) will need the entries after the first snapshot, but it compacted \
@@ -120,7 +121,7 @@ struct EarlierLessons {
     let heartbeat = AppendEntries(term: 1, previous: at(1, 10), commitIndex: 8)
     let isDue = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))
     try require(
-      isDue, .compaction,
+      isDue, .safety(.compaction),
       """
       S1 has committed 8 of its 10 entries of 25 bytes each, and the snapshot interval is 200 bytes. Expected it to \
       request a snapshot through index 8, but it did not.

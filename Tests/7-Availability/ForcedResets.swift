@@ -23,7 +23,7 @@ struct ForcedResets {
       for id in cluster.servers {
         let answer = try cluster.resetPeers(to: [id], at: id)
         try require(
-          answer == .refused(.leaderIsAlive), .latestConfiguration,
+          answer == .refused(.leaderIsAlive), .safety(.latestConfiguration),
           """
           resetPeers was called on \(id) while \(leader) is the leader. Expected the answer \
           "\(ChangeAnswer.refused(.leaderIsAlive))", but got "\(answer?.description ?? "nothing")".
@@ -32,7 +32,7 @@ struct ForcedResets {
         let other = ServerID(id.number % 3 + 1)
         let second = try cluster.resetPeers(to: [other], at: id)
         try require(
-          second == .refused(.notMember(id)), .latestConfiguration,
+          second == .refused(.notMember(id)), .safety(.latestConfiguration),
           """
           resetPeers was called on \(id) with \(other) as the only voter. Expected a refusal, because \(id) is not \
           among the voters, but got the answer "\(second?.description ?? "nothing")".
@@ -55,7 +55,7 @@ struct ForcedResets {
       let term = cluster.term(survivor)
       let answer = try cluster.resetPeers(to: [survivor, second], at: survivor)
       try require(
-        answer == .accepted && cluster.term(survivor) > term.next, .latestConfiguration,
+        answer == .accepted && cluster.term(survivor) > term.next, .safety(.latestConfiguration),
         """
         After \(lost) were lost, resetPeers was called on \(survivor) in term \(term) to form a cluster with \
         \(second). Expected it to accept and advance two terms, one for the configuration and one for the election, \
@@ -86,7 +86,7 @@ struct ForcedResets {
       _ = server.resetPeers(to: [4, 5])
       let entry = server.persistent.entries.dropFirst().first
       try require(
-        entry == Entry(term: 5, .configuration(voters([4, 5]))), .latestConfiguration,
+        entry == Entry(term: 5, .configuration(voters([4, 5]))), .safety(.latestConfiguration),
         """
         S4 is in term 4, and its log ends with the configuration \(configuration) from term 1. Expected resetPeers to \
         append {S4, S5} in term 5, but it appended \
@@ -104,7 +104,7 @@ struct ForcedResets {
       try cluster.resetPeers(to: [leader], at: leader)
       try require(
         cluster.leads(leader) && cluster.commitIndex(leader) == cluster.status(leader)?.last.index,
-        .latestConfiguration,
+        .safety(.latestConfiguration),
         """
         resetPeers made \(leader) the only voter. Expected it to become leader immediately and commit its whole log, \
         but \(cluster.summary(of: [leader])) and has committed \(cluster.commitIndex(leader)) of \

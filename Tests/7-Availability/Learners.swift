@@ -21,7 +21,7 @@ struct Learners {
       try cluster.run(for: .milliseconds(50))
       let transfer = try cluster.transferLeadership(to: nil, at: leader)
       try require(
-        [1, 2, 3].contains { transfer == .accepted(to: $0) }, .learners,
+        [1, 2, 3].contains { transfer == .accepted(to: $0) }, .safety(.learners),
         """
         \(leader) was asked to transfer leadership without a target, while the learners had more of its log than any \
         voter. Expected it to choose a voter, but got the answer "\(transfer?.description ?? "nothing")".
@@ -29,7 +29,7 @@ struct Learners {
         advice: "Choose the successor only among the voters.")
       try cluster.run(for: .milliseconds(200))
       try require(
-        cluster.commitIndex(leader) < position.index, .learners,
+        cluster.commitIndex(leader) < position.index, .safety(.learners),
         """
         Only learners received \(leader)'s entry at \(position). Expected the entry to stay uncommitted, but \
         \(leader)'s commit index is \(cluster.commitIndex(leader)).
@@ -45,14 +45,14 @@ struct Learners {
   private func expectRefusals(at leader: ServerID, _ cluster: inout Cluster) throws {
     let answer = try cluster.change(.setLearners([4, 5]), at: leader)
     try require(
-      answer == .refused(.unchanged), .learners,
+      answer == .refused(.unchanged), .safety(.learners),
       """
       The leader was asked to make S4 and S5 the learners, which they already are. Expected the answer \
       "\(ChangeAnswer.refused(.unchanged))", but got "\(answer?.description ?? "none")".
       """)
     let removal = try cluster.change(.remove(4), at: leader)
     try require(
-      removal == .refused(.notMember(4)), .learners,
+      removal == .refused(.notMember(4)), .safety(.learners),
       """
       Expected \(leader) to refuse to remove S4 with `notMember`, because S4 is a learner, but got the answer \
       "\(removal?.description ?? "none")".
@@ -72,7 +72,7 @@ struct Learners {
       try cluster.change(.add(4), at: leader)
       try cluster.run(for: .milliseconds(300))
       try require(
-        cluster.status(leader)?.configuration?.voters.contains(4) == false, .learners,
+        cluster.status(leader)?.configuration?.voters.contains(4) == false, .safety(.learners),
         """
         The learner S4 is down and is being promoted. Expected it not to be a voter until it has caught up, but it is \
         one.
@@ -88,7 +88,7 @@ struct Learners {
       try cluster.make(.setLearners([demoted]), at: leader, voters(rest, learners: [demoted]))
       let outcome = cluster.simulation.world.outcomes.last
       try require(
-        outcome == .done(voters(rest, learners: [demoted])), .learners,
+        outcome == .done(voters(rest, learners: [demoted])), .safety(.learners),
         """
         Expected the leader to announce that \(demoted)'s demotion to learner is done, but the last outcome is \
         "\(outcome.map { "\($0)" } ?? "none")".
@@ -97,7 +97,7 @@ struct Learners {
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"), by: cluster.servers)
       try require(
-        !cluster.leads(demoted), .learners,
+        !cluster.leads(demoted), .safety(.learners),
         "Expected \(demoted) not to be the leader after it became a learner, but it is.")
     }
   }
@@ -109,7 +109,7 @@ struct Learners {
     try cluster.start(4)
     try cluster.run(for: .milliseconds(300))
     try require(
-      cluster.status(4)?.configuration == voters([1, 2, 3]), .learners,
+      cluster.status(4)?.configuration == voters([1, 2, 3]), .safety(.learners),
       """
       The learner S4 was removed while it was down. Expected its configuration to become {S1, S2, S3} after it \
       restarted, but it is \(cluster.status(4)?.configuration ?? Configuration.none).
@@ -136,7 +136,7 @@ struct Learners {
       for id in cluster.servers {
         let found = cluster.status(id)?.configuration ?? .none
         try require(
-          found == voters([1, 2, 3], learners: [4, 5]), .learners,
+          found == voters([1, 2, 3], learners: [4, 5]), .safety(.learners),
           """
           All servers restarted after a snapshot recorded S4 and S5 as learners. Expected \(id)'s configuration to \
           have the voters {S1, S2, S3} and those learners, but it is \(found).

@@ -20,7 +20,7 @@ struct Limits {
         var accepted = 0
         while case .accepted? = try cluster.propose(command("12345678"), to: leader), accepted < 20 { accepted += 1 }
         try require(
-          accepted == 8, .flowControl,
+          accepted == 8, .convention(.flowControl),
           """
           \(leader) is partitioned and cannot commit (round \(round) of the test). Expected it to accept 8 commands of \
           25 bytes under the limit of 200 bytes, but it accepted \(accepted).
@@ -46,7 +46,7 @@ struct Limits {
       try cluster.elect(1, with: [2])
       let answer = try cluster.propose(command("12345678"), to: 1)
       try require(
-        answer == .postponed(.tooMuchUncommitted), .flowControl,
+        answer == .postponed(.tooMuchUncommitted), .convention(.flowControl),
         """
         S1 became leader with 8 uncommitted entries of 25 bytes each, and the limit is 200 bytes. Expected it to \
         postpone a command, but got the answer "\(answer?.description ?? "none")".
@@ -75,7 +75,7 @@ struct Limits {
         try cluster.run(for: .milliseconds(10))
       }
       try require(
-        requests <= 3 && entries <= 30, .flowControl,
+        requests <= 3 && entries <= 30, .convention(.flowControl),
         """
         Expected S1 to send at most 3 requests and 30 entries to S3, which does not reply, but it sent \(requests) \
         requests and \(entries) entries.
@@ -120,7 +120,7 @@ struct Limits {
       for number in 3...4 { try cluster.accept(command(number), by: 1) }
       let requests = cluster.inFlight(.appendEntries).count { $0.receiver == 3 }
       try require(
-        requests == 2, .flowControl,
+        requests == 2, .convention(.flowControl),
         """
         S3's replies to two requests were dropped, but its reply to a later heartbeat arrived. The replication window \
         is 2. Expected S1 to send 2 requests to S3 for the next two commands, but it sent \(requests).

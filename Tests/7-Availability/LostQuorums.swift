@@ -13,7 +13,7 @@ struct LostQuorums {
     let term = cluster.term(leader)
     let isOver = try cluster.run(until: { !$0.leads(leader) }, within: electionTimeout * 2)
     try require(
-      isOver && cluster.term(leader) == term, .quorumCheck,
+      isOver && cluster.term(leader) == term, .convention(.quorumCheck),
       """
       \(story). Expected \(leader) to step down within two election timeouts and stay in term \(term), but it is \
       \(cluster.role(leader)?.description ?? "down") in term \(cluster.term(leader)).
@@ -30,7 +30,7 @@ struct LostQuorums {
       try expectStepDown(of: leader, &cluster, "\(leader) was partitioned after two seconds as the leader")
       let answer = try cluster.propose(command("lost"), to: leader)
       try require(
-        answer == .refused(leader: nil), .quorumCheck,
+        answer == .refused(leader: nil), .convention(.quorumCheck),
         """
         Expected \(leader), which has stepped down, to refuse a command without naming a leader, but got the answer \
         "\(answer.map { "\($0)" } ?? "nothing")".
@@ -103,7 +103,8 @@ struct LostQuorums {
       _ = try cluster.converse(1, with: 3)
       guard case .installSnapshot(let chunk)? = cluster.inFlight(.installSnapshot).first?.message else {
         throw Violation(
-          .snapshotSending, "Expected S1 to send a snapshot to S3, which needs compacted entries, but it did not.")
+          .convention(.snapshotSending),
+          "Expected S1 to send a snapshot to S3, which needs compacted entries, but it did not.")
       }
       try cluster.fire(Timer("quorum check"), of: 1)
       cluster.isolate(1)
@@ -116,7 +117,7 @@ struct LostQuorums {
       try cluster.hand(cluster.reply(.matched(through: 1), of: 0), from: 2, to: 1)
       try cluster.fire(Timer("quorum check"), of: 1)
       try require(
-        !cluster.leads(1), .quorumCheck,
+        !cluster.leads(1), .convention(.quorumCheck),
         """
         Expected S1 to step down, because the only reply in its last CheckQuorum period was from an earlier term, but \
         it is still the leader.

@@ -37,7 +37,7 @@ struct MixedClusters {
       cluster.reconnect()
       let isElected = try cluster.run(until: { $0.leads(1) }, within: .seconds(5))
       try require(
-        isElected, .liveness,
+        isElected, .progress(.liveness),
         """
         Only S1 and S2 of three voters are running. S2 lacks an entry and does not implement PreVote. Expected S1 to \
         become leader, but the state is: \(cluster.summary(of: [1, 2])).

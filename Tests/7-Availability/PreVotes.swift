@@ -22,13 +22,13 @@ struct PreVotes {
       try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting([victim]))
       try cluster.run(for: .seconds(3))
       try require(
-        cluster.term(victim) == term, .preVote,
+        cluster.term(victim) == term, .convention(.preVote),
         """
         Expected \(victim) to stay in term \(term) while it was partitioned for ten election timeouts, but it is in \
         term \(cluster.term(victim)).
         """)
       try require(
-        cluster.role(victim) == .follower(of: nil), .roles,
+        cluster.role(victim) == .follower(of: nil), .safety(.roles),
         """
         Expected \(victim) to be a follower with no known leader after its election timer expired, but it is \
         \(cluster.role(victim)?.description ?? "down").
@@ -65,7 +65,7 @@ struct PreVotes {
       for candidate: ServerID in [1, 2] {
         try require(
           cluster.role(candidate) == .candidate(votes: [candidate]),
-          cluster.role(candidate) == .follower(of: nil) ? .preVote : .electionSafety,
+          cluster.role(candidate) == .follower(of: nil) ? .convention(.preVote) : .safety(.electionSafety),
           """
           S3 granted the PreVotes of both S1 and S2, but has not voted. Expected \(candidate) to be a candidate with \
           only its own vote, but it is \(cluster.role(candidate)?.description ?? "down").
@@ -75,7 +75,7 @@ struct PreVotes {
       try cluster.exchange(.requestVote, from: 1, to: 3)
       try cluster.exchange(.requestVote, from: 2, to: 3)
       try require(
-        cluster.leads(1) && !cluster.leads(2), .electionSafety,
+        cluster.leads(1) && !cluster.leads(2), .safety(.electionSafety),
         """
         Expected only S1 to be the leader after S3 voted for it, but the state is: \
         \(cluster.summary(of: cluster.servers)).
@@ -102,7 +102,7 @@ struct PreVotes {
       try cluster.run(for: .milliseconds(100))
       try cluster.deliver(reply)
       try require(
-        cluster.term(3) == 1, .preVote,
+        cluster.term(3) == 1, .convention(.preVote),
         """
         S2 granted S3's PreVote, but the reply arrived only after both were following S1 again. Expected S3 to ignore \
         the reply and stay in term 1, but it is in term \(cluster.term(3)).
@@ -111,7 +111,7 @@ struct PreVotes {
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
       try require(
-        cluster.term(3) == 1, .preVote,
+        cluster.term(3) == 1, .convention(.preVote),
         """
         S3 started a new PreVote round and then received S2's grant from an earlier round. Expected S3 to ignore the \
         reply and stay in term 1, but it is in term \(cluster.term(3)).
@@ -122,7 +122,7 @@ struct PreVotes {
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
       try require(
-        cluster.term(3) == 2, .preVote,
+        cluster.term(3) == 2, .convention(.preVote),
         """
         S3 started its first PreVote round of term 2, and then received S2's grant for its first round of term 1. \
         Expected S3 to ignore the reply and stay in term 2, but it is in term \(cluster.term(3)).
@@ -142,7 +142,7 @@ struct PreVotes {
       for message in [question, .requestVoteInTransfer(request)] { try cluster.hand(message, from: 2, to: 4) }
       let step = try cluster.hand(.requestVoteInTransfer(request), from: 2, to: 3)
       try require(
-        step.vote?.granted == true, .leadershipTransfer,
+        step.vote?.granted == true, .convention(.leadershipTransfer),
         "Expected S3, a follower of S1, to grant its vote to S2 in a transfer election, but it did not.",
         advice: "Leader stickiness does not apply to `.requestVoteInTransfer`.")
       // S4 learns a term but receives no entries, so it must keep ignoring all candidates.
@@ -169,7 +169,7 @@ struct PreVotes {
       _ = server.receive(request, from: 2)
       for _ in 1...3 { _ = server.timerFired(.election) }
       try require(
-        server.status.term == 2, .preVote,
+        server.status.term == 2, .convention(.preVote),
         """
         S3 refused S2's RequestVote and then followed S2 in that term. Later it received a duplicate of the request, \
         and its election timer expired three times. Expected it to use PreVote each time and stay in term 2, but it is \
@@ -196,7 +196,7 @@ struct PreVotes {
       guard cluster.leads(1) || !asksAgain else { return }
       try cluster.deliver(late)
       try require(
-        cluster.leads(1), .preVote,
+        cluster.leads(1), .convention(.preVote),
         """
         Expected S1 to remain the leader when S3's PreVote grant arrived after the election, but it is \
         \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
@@ -216,7 +216,7 @@ struct PreVotes {
           if case .preVoteReply(let reply) = message { reply.granted } else { nil }
         }
         try require(
-          replies == [expected], .preVote,
+          replies == [expected], .convention(.preVote),
           """
           S3, whose log ends at 2.2, received a PreVote from S1, whose log ends at \(last). Expected the reply to be \
           \(expected ? "a grant" : "a refusal"), but got \
@@ -250,7 +250,7 @@ struct PreVotes {
           }
         }
         try require(
-          isGranted, request.kind == .preVote ? .preVote : .voteRule,
+          isGranted, request.kind == .convention(.preVote) ? .convention(.preVote) : .safety(.voteRule),
           """
           S3 has the configuration \(configuration). S1, whose longer log may contain a newer configuration, sent it \
           \(request.kind.withArticle). Expected S3 to grant it, but it did not.
@@ -270,11 +270,12 @@ struct PreVotes {
         guard case .preVote(let question)? = cluster.inFlight(.preVote).first(where: { $0.receiver == voter })?.message
         else {
           throw Violation(
-            .preVote, "Expected S3 to send \(voter) a PreVote when its election timer expired, but it did not.")
+            .convention(.preVote),
+            "Expected S3 to send \(voter) a PreVote when its election timer expired, but it did not.")
         }
         try cluster.hand(.preVoteReply(question.reply(granted: answer, in: 1)), from: voter, to: 3)
         try require(
-          cluster.term(3) == (voter == 5 ? 2 : 1), .preVote,
+          cluster.term(3) == (voter == 5 ? 2 : 1), .convention(.preVote),
           """
           S3 has a joint configuration of {S1, S2, S3} and {S3, S4, S5}. S1 and S2 grant its PreVote, S4 refuses, and \
           then S5 grants it. Expected S3 to move from term 1 to term 2 exactly at S5's reply, but after \(voter)'s \
@@ -295,7 +296,7 @@ struct PreVotes {
       try cluster.fire(.election, of: 3)
       let vote = try cluster.deliver(.requestVote, from: 2, to: 3).vote
       try require(
-        vote?.granted == false, .oneVote,
+        vote?.granted == false, .safety(.oneVote),
         """
         S3 voted for S1 in term 1 and then started a PreVote round. Expected it to refuse S2's RequestVote for term 1, \
         but \(vote == nil ? "it did not reply" : "it granted its vote").
@@ -313,7 +314,7 @@ struct PreVotes {
       try cluster.awaitLeader(within: .seconds(2))
       let terms = cluster.term(cluster.leader ?? leader).number - term.number
       try require(
-        terms <= 3, .liveness,
+        terms <= 3, .progress(.liveness),
         "Expected at most 3 elections after the leader of term \(term) crashed, but there were \(terms).")
     }
   }
@@ -326,7 +327,7 @@ struct PreVotes {
       try cluster.hand(cluster.request(of: 5, last: .origin), from: 3, to: 2)
       let isElected = try cluster.run(until: { $0.leads(1) }, within: .seconds(2))
       try require(
-        isElected, .preVote,
+        isElected, .convention(.preVote),
         """
         S1 is in term 1 and has an entry that S2 lacks. S2 is in term 5. Expected S1 to become leader within two \
         seconds, but the state is: \(cluster.summary(of: [1, 2])).
@@ -349,7 +350,7 @@ struct PreVotes {
       try cluster.crash(leader)
       let isElected = try cluster.run(until: { $0.leads(other) }, within: .seconds(2))
       try require(
-        isElected, .liveness,
+        isElected, .progress(.liveness),
         """
         The leader \(leader) crashed. \(behind) lacks an entry and keeps sending PreVotes. Expected \(other) to become \
         leader within two seconds, but the state is: \(cluster.summary(of: cluster.running)).

@@ -15,7 +15,7 @@ struct Priorities {
   private func awaitBest(_ best: ServerID, _ story: String, _ cluster: inout Cluster) throws {
     let leads = try cluster.run(until: { $0.leader == best }, within: limit)
     try require(
-      leads, .leadershipTransfer,
+      leads, .convention(.leadershipTransfer),
       """
       \(story). Expected \(best), the available server with the highest priority, to become leader within \(limit), \
       but the state is: \(cluster.summary(of: cluster.running)).

@@ -25,7 +25,7 @@ struct Stalls {
       for change in unsafe {
         let answer = try cluster.change(change, at: leader)
         try require(
-          answer == .refused(.noVoterLeft), .changesComplete,
+          answer == .refused(.noVoterLeft), .progress(.changesComplete),
           """
           \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, but \
           got "\(answer?.description ?? "nothing")".

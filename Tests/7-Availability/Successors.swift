@@ -24,7 +24,7 @@ struct Successors {
       let isElected = try cluster.run(
         until: { others.contains($0.leader ?? leader) }, within: .milliseconds(100))
       try require(
-        isElected, .leadershipTransfer,
+        isElected, .convention(.leadershipTransfer),
         """
         Expected one of \(others) to become leader within 100 ms after \(leader)'s removal was committed, but the \
         state is: \(cluster.summary(of: cluster.running)).
@@ -41,19 +41,19 @@ struct Successors {
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.remove(1), at: 1)
       try require(
-        cluster.status(1)?.configuration?.isJoint == true, .changesComplete,
+        cluster.status(1)?.configuration?.isJoint == true, .progress(.changesComplete),
         """
         Expected S1 to append C_old,new immediately when asked to remove itself, because no server has to catch up, \
         but it did not.
         """)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([2]) }, within: .seconds(1))
       try require(
-        !cluster.inFlight(.timeoutNow).isEmpty, .leadershipTransfer,
+        !cluster.inFlight(.timeoutNow).isEmpty, .convention(.leadershipTransfer),
         "Expected S1 to commit its own removal and send TimeoutNow to S2, but no TimeoutNow is in flight.")
       cluster.drop(.timeoutNow)
       let isElected = try cluster.run(until: { $0.leads(2) }, within: .seconds(1))
       try require(
-        isElected, .liveness,
+        isElected, .progress(.liveness),
         """
         S1 was removed, and its TimeoutNow was dropped. Expected S2, the only voter, to become leader, but it did not.
         """)

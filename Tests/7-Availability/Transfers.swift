@@ -13,7 +13,7 @@ struct Transfers {
     let answer = try cluster.transferLeadership(to: target, at: leader)
     guard case .accepted(let found)? = answer, target ?? found == found else {
       throw Violation(
-        .leadershipTransfer,
+        .convention(.leadershipTransfer),
         """
         Expected the leader, \(leader), to accept a transfer to \(target?.description ?? "the best server"), but got \
         the answer "\(answer?.description ?? "nothing")".
@@ -24,7 +24,7 @@ struct Transfers {
   private func expectOutcome(_ expected: TransferOutcome, _ cluster: Cluster) throws {
     let found = cluster.simulation.world.transferOutcomes.last
     try require(
-      found == expected, .leadershipTransfer,
+      found == expected, .convention(.leadershipTransfer),
       "Expected the last transfer outcome to be \"\(expected)\", but it is \"\(found?.description ?? "none")\".")
   }
 
@@ -63,7 +63,7 @@ struct Transfers {
       try begin(to: nil, at: leader, &cluster)
       let isDone = try cluster.run(until: { $0.leader != leader && $0.leader != nil }, within: .milliseconds(100))
       try require(
-        isDone && cluster.term(cluster.leader ?? leader) == term.next, .leadershipTransfer,
+        isDone && cluster.term(cluster.leader ?? leader) == term.next, .convention(.leadershipTransfer),
         """
         \(leader) started a transfer without a target while \(first) was down. Expected another server to become the \
         leader of term \(term.next) within 100 ms, but the state is: \(cluster.summary(of: cluster.running)).
@@ -79,7 +79,7 @@ struct Transfers {
       try cluster.fire(Timer("quorum check"), of: 1)
       let answer = try cluster.transferLeadership(to: nil, at: 1)
       try require(
-        answer == .accepted(to: 3), .leadershipTransfer,
+        answer == .accepted(to: 3), .convention(.leadershipTransfer),
         """
         Expected S1 to choose S3 as its successor, because S3 has the whole log and S2 lacks an entry, but got the \
         answer "\(answer?.description ?? "nothing")".
@@ -103,7 +103,7 @@ struct Transfers {
       try begin(to: target, at: leader, &cluster)
       let answer = try cluster.propose(command("too late"), to: leader)
       try require(
-        answer == .postponed(.leadershipTransfer(to: target)), .leadershipTransfer,
+        answer == .postponed(.leadershipTransfer(to: target)), .convention(.leadershipTransfer),
         """
         Expected \(leader) to postpone a command during the transfer to \(target), but got the answer \
         "\(answer?.description ?? "nothing")".
@@ -126,7 +126,7 @@ struct Transfers {
       try begin(to: target, at: leader, &cluster)
       try cluster.run(for: electionTimeout - .milliseconds(1))
       try require(
-        cluster.simulation.world.transferOutcomes.isEmpty, .leadershipTransfer,
+        cluster.simulation.world.transferOutcomes.isEmpty, .convention(.leadershipTransfer),
         """
         Expected the transfer to \(target), which is down, to time out after the maximum election timeout, but it \
         ended earlier.
@@ -164,7 +164,7 @@ struct Transfers {
       let before = cluster.inFlight(.timeoutNow).count
       try cluster.exchange(.appendEntries, from: 1, to: 3)
       try require(
-        cluster.inFlight(.timeoutNow).count == before, .leadershipTransfer,
+        cluster.inFlight(.timeoutNow).count == before, .convention(.leadershipTransfer),
         "Expected S1 not to resend TimeoutNow to the target, S2, when S3 replied to a heartbeat, but it did.")
       cluster.drop(.timeoutNow)
       _ = try cluster.run(until: { $0.leads(2) }, within: .milliseconds(100))
@@ -215,7 +215,7 @@ struct Transfers {
       try begin(to: 3, at: 1, &cluster)
       try cluster.run(for: .milliseconds(250))
       try require(
-        cluster.simulation.world.transferOutcomes.last == .steppedDown(for: 1), .leadershipTransfer,
+        cluster.simulation.world.transferOutcomes.last == .steppedDown(for: 1), .convention(.leadershipTransfer),
         """
         S1 started a transfer to S3 250 ms ago, and the timeout is 300 ms. Expected that transfer to still be in \
         progress, with no outcome reported since S2's earlier transfer to S1, but the last outcome is \
@@ -230,7 +230,7 @@ struct Transfers {
       func expect(_ target: ServerID?, at id: ServerID, _ expected: TransferAnswer) throws {
         let answer = try cluster.transferLeadership(to: target, at: id)
         try require(
-          answer == expected, .leadershipTransfer,
+          answer == expected, .convention(.leadershipTransfer),
           """
           \(id) was asked to transfer leadership to \(target?.description ?? "the best server"). Expected the answer \
           "\(expected)", but got "\(answer?.description ?? "nothing")".
@@ -255,7 +255,7 @@ struct Transfers {
       try expect(2, at: 1, .refused(.anotherTransfer(to: 4)))
       let answer = try cluster.change(.remove(4), at: 1)
       try require(
-        answer == .refused(.leadershipTransfer), .leadershipTransfer,
+        answer == .refused(.leadershipTransfer), .convention(.leadershipTransfer),
         """
         S1 was asked to remove S4 during a transfer to S4. Expected the answer \
         "\(ChangeAnswer.refused(.leadershipTransfer))", but got "\(answer?.description ?? "nothing")".

@@ -121,7 +121,7 @@ extension Cluster {
       try transferLeadership(to: next, at: former)
       try run(for: .milliseconds(200))
       try require(
-        leads(next), .leadershipTransfer,
+        leads(next), .convention(.leadershipTransfer),
         "Expected \(next) to become leader after a transfer from \(former), but \(summary(of: running)).")
     }
   }

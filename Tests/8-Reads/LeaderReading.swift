@@ -23,7 +23,7 @@ struct LeaderReading {
       for (number, consistency) in [(1, nil), (2, .linearizable)] as [(UInt64, ReadConsistency?)] {
         let step = try cluster.read(as: number, at: leader, consistency)
         try require(
-          step.responses.isEmpty || servers == 1, .readIndex,
+          step.responses.isEmpty || servers == 1, .safety(.readIndex),
           """
           Expected \(leader) to confirm its leadership with a quorum before answering a read, but it answered \
           immediately. The cluster has \(servers) servers.
@@ -33,7 +33,7 @@ struct LeaderReading {
           "\(leader) is the leader and has stored \"old\"")
       }
       try require(
-        cluster.status(leader)?.last == last, .readIndex,
+        cluster.status(leader)?.last == last, .safety(.readIndex),
         "Expected \(leader)'s log to be unchanged after two reads, but it grew.")
       guard servers == 1 else { return }
       try cluster.restart(leader)
@@ -55,13 +55,13 @@ struct LeaderReading {
         "old", as: 100, at: leader, .readIndex, within: .milliseconds(40), "100 reads arrived at the same time")
       let rounds = cluster.coverage[.readRound] - before
       try require(
-        rounds <= 3, .cost,
+        rounds <= 3, .convention(.cost),
         "Expected 100 simultaneous reads to need two rounds and at most one resend, but counted \(rounds) rounds.",
         advice: "Confirm all waiting reads in a single round.")
       try cluster.run(for: .milliseconds(200))
       let answers = cluster.answers(to: 1).count
       try require(
-        answers == 1, .readIndex,
+        answers == 1, .safety(.readIndex),
         "Expected one answer to a read that arrived twice while it was waiting, but got \(answers).",
         advice: "Before queuing a read, check whether it is already waiting.")
     }
@@ -97,7 +97,7 @@ struct LeaderReading {
         "on a heartbeat after both reads were answered")
       for number in [1, 2] as [UInt64] {
         let count = cluster.answers(to: number).count
-        try require(count == 1, .readIndex, "Expected one answer to read \(number), but got \(count).")
+        try require(count == 1, .safety(.readIndex), "Expected one answer to read \(number), but got \(count).")
       }
       try cluster.read(as: 3, at: leader)
       for voter in voters[1...] {
@@ -115,7 +115,7 @@ struct LeaderReading {
   ) throws {
     let (found, asked) = (step.responses.map(\.response.number), step.receivers(of: .confirmLeadership))
     try require(
-      found == reads && asked == ServerSet(voters), .readIndex,
+      found == reads && asked == ServerSet(voters), .safety(.readIndex),
       """
       Expected the leader \(step.server) to answer the reads \(reads) and send ConfirmLeadership to \
       \(ServerSet(voters)) \(situation), but it answered \(found) and sent it to \(asked).
@@ -139,7 +139,7 @@ struct LeaderReading {
         as: 1, at: leader, .readIndex,
         "\(leader) was isolated while it was the leader, and its successor stored \"new\"")
       try require(
-        cluster.answers(to: 1) == [.redirected(to: nil)], .callsComplete,
+        cluster.answers(to: 1) == [.redirected(to: nil)], .progress(.callsComplete),
         """
         Expected \(leader) to step down after a second of isolation and redirect the waiting read once, without a \
         leader hint, but its answers were [\(cluster.answers(to: 1).map { words($0) }.joined(separator: ", "))].
@@ -224,7 +224,7 @@ struct LeaderReading {
       try cluster.read(as: 2, at: leader)
       let responses = try replies.flatMap { try cluster.deliver($0).responses }
       try require(
-        responses.isEmpty, .readIndex,
+        responses.isEmpty, .safety(.readIndex),
         """
         Expected the read to keep waiting, but \(leader) answered it. \(leader) was reelected and then isolated, and \
         the only confirmation was \(follower)'s reply to a ConfirmLeadership from \(leader)'s earlier term.
@@ -242,7 +242,7 @@ struct LeaderReading {
       try cluster.crash(leader)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
       guard let next = cluster.leader else {
-        throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
+        throw Violation(.progress(.liveness), "Expected the two remaining servers to elect a leader, but they did not.")
       }
       cluster.drop(.appendEntries)
       let question = ReadIndex(term: cluster.term(next), read: ReadID(client: reader, number: 2))
@@ -251,7 +251,7 @@ struct LeaderReading {
       while let current = step {
         for case (.readIndexReply(let reply), _) in current.sent {
           try require(
-            reply.index.place >= cluster.committed.count, .readIndex,
+            reply.index.place >= cluster.committed.count, .safety(.readIndex),
             """
             \(leader) committed index \(cluster.committed.count) and crashed. Expected its successor, \(next), to \
             send a read index that covers that entry, but it sent \(reply.index).
@@ -298,7 +298,7 @@ struct LeaderReading {
         let write = Request(number: number, .command(put("new"), in: 1), consistency: consistency)
         try cluster.send(write, from: reader, to: leader)
         try require(
-          cluster.status(leader)?.last.index == last.next, .readIndex,
+          cluster.status(leader)?.last.index == last.next, .safety(.readIndex),
           "Expected the leader \(leader) to append one entry for a put, but it did not.",
           advice: kinds)
       }
@@ -314,7 +314,7 @@ struct LeaderReading {
       try cluster.awaitEnd(of: [place])
       try cluster.read(as: 1, at: leader, nil)
       try require(
-        cluster.status(leader)?.last.index == last.next, .readIndex,
+        cluster.status(leader)?.last.index == last.next, .safety(.readIndex),
         """
         Expected the log to end at \(last.next), but it ends at \(cluster.status(leader)?.last.index ?? .zero). When \
         `settings.reads.way` is `.log`, a read goes through the log unless it specifies a consistency level. The test \
@@ -337,7 +337,8 @@ struct LeaderReading {
         let answers = [first, first + 1, first + 2].map { cluster.answers(to: $0) }
         let isRead = answers.joined().contains { if case .done = $0 { true } else { false } }
         try require(
-          answers == [[], [], [.busy]], !isRead ? .limits : server == leader ? .readIndex : .followerReads,
+          answers == [[], [], [.busy]],
+          !isRead ? .convention(.limits) : server == leader ? .safety(.readIndex) : .safety(.followerReads),
           """
           Expected \(server) to keep two reads waiting and answer the third with \"busy\", because the limit is two, \
           but got \(answers.map { words($0.first) }.joined(separator: ", ")).

@@ -16,7 +16,7 @@ struct Leases {
       for number in 1...20 {
         let step = try cluster.read(as: UInt64(number), at: leader)
         try require(
-          step.effects.count == 1 && step.responses.count == 1, .lease,
+          step.effects.count == 1 && step.responses.count == 1, .safety(.lease),
           """
           Expected \(leader) to answer a read immediately and do nothing else after 200 ms as leader without faults, \
           but its effects were \(step.effects).
@@ -56,7 +56,7 @@ struct Leases {
           number += 1
           let step = try cluster.read(as: number, at: leader)
           try require(
-            step.responses.isEmpty != isValid, .lease,
+            step.responses.isEmpty != isValid, .safety(.lease),
             """
             Expected \(leader) \(isValid ? "" : "not ")to answer a read immediately, but it \
             \(isValid ? "did not" : "did"). The lease lasts \(lease). The last acknowledged heartbeat was sent \(age) \
@@ -171,7 +171,7 @@ struct Leases {
       try cluster.crash(leader)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
       guard let next = cluster.leader else {
-        throw Violation(.liveness, "Expected the two remaining servers to elect a leader, but they did not.")
+        throw Violation(.progress(.liveness), "Expected the two remaining servers to elect a leader, but they did not.")
       }
       // The follower receives a heartbeat before the leader's first entry.
       cluster.drop(.appendEntries)
@@ -207,7 +207,7 @@ struct Leases {
       let step = try cluster.read(as: 1, at: leader)
       let what = isRefusal ? "a rejection of a request" : "a reply"
       try require(
-        step.responses.isEmpty, .lease,
+        step.responses.isEmpty, .safety(.lease),
         """
         Expected a read to wait because \(leader) has no lease, but it was answered immediately. \(leader) has been \
         isolated for 200 ms, and since then has received only \(what) from an older term.
@@ -228,7 +228,7 @@ struct Leases {
         try cluster.run(for: .milliseconds(moment) - cluster.now.duration(since: .start))
         let step = try cluster.hand(cluster.request(of: 9, last: .origin), from: 1, to: server)
         try require(
-          (step.vote?.granted == true) == expected, .lease,
+          (step.vote?.granted == true) == expected, .safety(.lease),
           """
           Expected \(server) to \(expected ? "grant" : "ignore") S1's vote request \(moment) ms after starting, but it \
           \(step.vote.map { $0.granted ? "granted it" : "refused it" } ?? "did not reply"). S2 started with an empty \
@@ -256,7 +256,7 @@ struct Leases {
       cluster.world { $0.cutOff(1, from: [leader]) }
       let isElected = try cluster.run(until: { $0.leads(candidate) }, within: .milliseconds(60))
       try require(
-        !isElected, .lease,
+        !isElected, .safety(.lease),
         """
         Expected \(voter) to ignore candidates for the minimum election timeout after restarting, but \(candidate) was \
         elected within 60 ms. \(voter) had acknowledged a heartbeat from \(leader) just before the restart.
@@ -304,7 +304,7 @@ extension Cluster {
     let question = ReadIndex(term: status.term, read: ReadID(client: reader, number: 99))
     let effects = server.receive(.readIndex(question), from: ServerID(leader.number % servers.count + 1))
     try require(
-      !effects.contains { if case .send(.readIndexReply, _) = $0 { true } else { false } }, .lease,
+      !effects.contains { if case .send(.readIndexReply, _) = $0 { true } else { false } }, .safety(.lease),
       "\(story). Expected it not to answer a follower's ReadIndex immediately, but it did.",
       advice: "A follower's read needs the same checks as a read from the leader's own client.")
   }

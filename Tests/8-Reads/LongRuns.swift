@@ -67,7 +67,8 @@ private struct Probes {
     }
     guard case .done = answer else {
       throw Violation(
-        .followerReads, "Expected \(id), a member of a healthy cluster, to serve a read, but got \(words(answer)).")
+        .safety(.followerReads),
+        "Expected \(id), a member of a healthy cluster, to serve a read, but got \(words(answer)).")
     }
   }
 

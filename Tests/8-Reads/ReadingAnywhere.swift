@@ -23,22 +23,22 @@ struct ReadingAnywhere {
       }
       let isAsked = try cluster.run(until: { !$0.inFlight(.readIndex).isEmpty }, within: .milliseconds(200))
       try require(
-        !isAsked, .followerReads,
+        !isAsked, .safety(.followerReads),
         "Expected no more ReadIndex requests to \(leader) after every read was answered, but one was sent.")
       for server in cluster.servers {
         try require(
-          cluster.simulation.world.deadline(of: Timer("read retry"), at: server) == nil, .cost,
+          cluster.simulation.world.deadline(of: Timer("read retry"), at: server) == nil, .convention(.cost),
           "Expected \(server)'s read retry timer to stop after every read was answered, but it is still armed.")
       }
       for number in 1...4 as ClosedRange<UInt64> {
         let count = cluster.answers(to: number).count
-        try require(count == 1, .followerReads, "Expected one answer to read \(number), but got \(count).")
+        try require(count == 1, .safety(.followerReads), "Expected one answer to read \(number), but got \(count).")
       }
       try cluster.send(Request(number: 9, .open), from: reader, to: leader)
       _ = try cluster.run(until: { !$0.answers(to: 9).isEmpty }, within: .milliseconds(200))
       for (response, server) in cluster.responses(to: reader) {
         try require(
-          response.members == [1, 2, 3], .routes,
+          response.members == [1, 2, 3], .convention(.routes),
           "Expected \(server)'s response to list only the voters, {S1, S2, S3}, but it lists \(response.members).")
       }
     }
@@ -56,7 +56,7 @@ struct ReadingAnywhere {
       let end = cluster.now + .milliseconds(80)
       while let step = try cluster.step(until: end) {
         try require(
-          step.receivers(of: .readIndex).isEmpty, .followerReads,
+          step.receivers(of: .readIndex).isEmpty, .safety(.followerReads),
           "Expected \(follower) not to resend ReadIndex to \(leader) when no request or reply was lost, but it did.",
           advice: "Check that the leader replies, and do not resend ReadIndex once a read has a read index.")
         cluster.dropEntries(to: follower)
@@ -76,7 +76,7 @@ struct ReadingAnywhere {
       try cluster.read(as: 1, at: follower)
       let hasReply = try cluster.run(until: { !$0.inFlight(.readIndexReply).isEmpty }, within: .milliseconds(50))
       try require(
-        hasReply, .followerReads,
+        hasReply, .safety(.followerReads),
         "Expected \(follower) to send ReadIndex for a read and \(leader) to reply within 50 ms, but no reply was sent.",
         advice: "Check that the follower sends ReadIndex, and that the leader confirms the read and replies.")
       let reply = try cluster.intercept(.readIndexReply, from: leader, to: follower)
@@ -162,7 +162,7 @@ struct ReadingAnywhere {
       try cluster.read(as: 1, at: 2)
       try cluster.run(for: .milliseconds(20))
       try require(
-        cluster.answers(to: 1) == [.redirected(to: nil)], .followerReads,
+        cluster.answers(to: 1) == [.redirected(to: nil)], .safety(.followerReads),
         """
         Expected S2 to redirect the client because no leader has been elected, but got \
         \(words(cluster.answers(to: 1).first)).
@@ -179,7 +179,7 @@ struct ReadingAnywhere {
       let reads = cluster.requests(since: before)
       for (server, count) in zip(cluster.servers, reads) {
         try require(
-          count > 0, .followerReads,
+          count > 0, .safety(.followerReads),
           "Expected \(server) to receive some of C1's six reads, but it received none.", advice: memory)
       }
       try cluster.expect(6, in: reads, "for six reads, each answered on the first attempt")
@@ -240,7 +240,7 @@ struct ReadingAnywhere {
       try cluster.run(for: .milliseconds(190))
       let others = zip(cluster.servers, cluster.requests(since: before)).filter { $0.0 != leader }
       try require(
-        others.contains { $0.1 > 0 }, .callsComplete,
+        others.contains { $0.1 > 0 }, .progress(.callsComplete),
         """
         Expected C1 to try another server after its 100 ms timeout because \(leader) is down, but it had not after 190 \
         ms.
@@ -283,7 +283,7 @@ extension CheckedCluster where Server: Service {
   fileprivate func expect(_ count: Int, in requests: [Int], _ situation: String) throws(Violation) {
     let total = requests.reduce(0, +)
     try require(
-      total == count, .followerReads,
+      total == count, .safety(.followerReads),
       "Expected C1 to send \(count) request\(count == 1 ? "" : "s") \(situation), but it sent \(total).", advice: memory
     )
   }

@@ -19,7 +19,7 @@ struct StaleReads {
       for (number, server, value) in [(1, follower, "old"), (2, leader, "new")] as [(UInt64, ServerID, String)] {
         let step = try cluster.read(as: number, at: server, .stale)
         try require(
-          step.effects.count == 1 && step.responses.count == 1, .followerReads,
+          step.effects.count == 1 && step.responses.count == 1, .safety(.followerReads),
           """
           Expected \(server) to answer a stale read immediately and do nothing else, but its effects were \
           \(step.effects).

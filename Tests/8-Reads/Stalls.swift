@@ -46,7 +46,7 @@ struct Stalls {
       }
       let other = cluster.responses(to: reader).first { if case .done = $0.response.answer { false } else { true } }
       try require(
-        other == nil, .followerReads,
+        other == nil, .safety(.followerReads),
         "Expected every read at \(follower) to return a value, but one got \(words(other?.response.answer)).")
     }
   }
@@ -77,7 +77,7 @@ struct Stalls {
         replies += step.sent.count { $0.message.kind == .readIndexReply }
       }
       try require(
-        replies == 6, .limits,
+        replies == 6, .convention(.limits),
         "Expected \(leader) to keep 6 of 20 ReadIndex requests, two for each member, but it answered \(replies).")
     }
   }
@@ -86,7 +86,7 @@ struct Stalls {
 extension Cluster {
   fileprivate func expectRedirected(_ number: UInt64, _ story: String) throws {
     try require(
-      answers(to: number) == [.redirected(to: nil)], .callsComplete,
+      answers(to: number) == [.redirected(to: nil)], .progress(.callsComplete),
       "\(story). Expected it to redirect read \(number), but got \(words(answers(to: number).first)).")
   }
 }

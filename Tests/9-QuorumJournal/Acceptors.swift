@@ -65,7 +65,7 @@ struct Acceptors {
       try cluster.crashEverywhere(in: .segment(1, .accept(new.edits), in: 2)) { cluster, hasReplied in
         let copies = try cluster.segments(of: 1) ?? []
         try require(
-          copies == [new] || (copies == [old] && !hasReplied), .segmentRecovery,
+          copies == [new] || (copies == [old] && !hasReplied), .safety(.segmentRecovery),
           "Expected S1 to restart with \(hasReplied ? "" : "\(old), or with ")\(new), but it has \(copies.inWords).",
           advice: "Which writes does Accept make, and what is on the disk if only some of them happen?")
         // The torn write must not damage what the node saves next.

@@ -50,7 +50,8 @@ extension Cluster {
     while calls.contains(where: { $0.outcome == nil }), now < end { try run(for: .milliseconds(10)) }
     guard let call = calls.first(where: { $0.outcome == nil }) else { return }
     throw Violation(
-      .writerProgress, "Expected \(call.client)'s command to succeed or fail within \(limit), but it is still pending.")
+      .progress(.writerProgress),
+      "Expected \(call.client)'s command to succeed or fail within \(limit), but it is still pending.")
   }
 
   /// Runs a command that must succeed, and returns its result.
@@ -59,7 +60,8 @@ extension Cluster {
     let outcome = try attempt(command, by: client)
     if let result = outcome.flatMap({ JournalResult($0) }) { return result }
     throw Violation(
-      .writerProgress, "Expected \(client)'s \"\(command)\" to succeed, but it reported: \(describe(outcome)).")
+      .progress(.writerProgress),
+      "Expected \(client)'s \"\(command)\" to succeed, but it reported: \(describe(outcome)).")
   }
 
   /// Runs a command, and checks its outcome.
@@ -81,7 +83,7 @@ extension Cluster {
     let outcome = try attempt(command, by: client)
     if case .refused? = outcome, coverage[.message] == messages { return }
     throw Violation(
-      .writerProgress,
+      .progress(.writerProgress),
       """
       Expected \(client) to refuse "\(command)" without contacting a node, but \(coverage[.message] - messages) \
       messages were sent and it reported "\(describe(outcome))".
@@ -161,7 +163,7 @@ extension Cluster {
     try write("last", by: client)
     let logs = try [majorities[0], majorities[majorities.count - 1]].map { try read(through: $0).flatMap(\.edits) }
     try require(
-      logs[0] == logs[1], .journalReads,
+      logs[0] == logs[1], .safety(.journalReads),
       "Expected all majorities to show the same journal, but C4 read \(logs[0].inWords) and then \(logs[1].inWords).")
   }
 

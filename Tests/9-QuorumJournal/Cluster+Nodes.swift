@@ -72,7 +72,8 @@ extension Cluster {
       expected.filter { !$0.edits.isEmpty }, try segments(of: 1)?.filter { !$0.edits.isEmpty } ?? []
     )
     try require(
-      actual == expected, .nodeReplies, "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
+      actual == expected, .convention(.nodeReplies),
+      "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
   }
 
   /// Checks the node's copies.

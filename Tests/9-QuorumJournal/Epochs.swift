@@ -25,7 +25,7 @@ struct Epochs {
         return false
       }
       try require(
-        !asked.isEmpty && asked.allSatisfy { $0 == 8 }, .oneWriter,
+        !asked.isEmpty && asked.allSatisfy { $0 == 8 }, .safety(.oneWriter),
         "S1 has promised epoch 7 and the other nodes nothing. Expected C1 to ask for epoch 8, but it asked for \(asked)."
       )
     }

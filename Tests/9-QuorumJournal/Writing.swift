@@ -35,7 +35,7 @@ struct Writing {
       try cluster.run(for: .milliseconds(30))
       let written = cluster.calls.suffix(3).compactMap { $0.outcome.flatMap { JournalResult($0) } }
       try require(
-        written.count == 3, .writerProgress,
+        written.count == 3, .progress(.writerProgress),
         "Expected three writes to succeed within 30 ms while only S3 is paused, but \(written.count) did.")
     }
   }
@@ -53,7 +53,7 @@ struct Writing {
       let sent = cluster.simulation.world.traffic(ofRequestsFrom: 1, to: 1).messages
       try cluster.write("c", by: 1)
       try require(
-        cluster.simulation.world.traffic(ofRequestsFrom: 1, to: 1).messages == sent, .writerProgress,
+        cluster.simulation.world.traffic(ofRequestsFrom: 1, to: 1).messages == sent, .progress(.writerProgress),
         "S1 has replied that it is out of sync. Expected C1 to send it no more batches of this segment, but it did.")
       // S1 still counts toward a majority for other requests.
       for command in [JournalCommand.read, .takeOver] {
@@ -102,7 +102,7 @@ struct Writing {
       for response in responses { try cluster.deliver(response) }
       try cluster.finishCalls(within: .seconds(10))
       try require(
-        cluster.calls.last?.outcome == .unknown, .writerProgress,
+        cluster.calls.last?.outcome == .unknown, .progress(.writerProgress),
         "Only S1 received the last batch. Expected C1 to report that its outcome is unknown, but it did not.")
     }
   }

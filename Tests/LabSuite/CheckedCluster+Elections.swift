@@ -10,7 +10,7 @@ extension CheckedCluster {
     try campaign(candidate)
     for voter in voters { try exchange(.requestVote, from: candidate, to: voter) }
     try require(
-      leads(candidate), .liveness,
+      leads(candidate), .progress(.liveness),
       """
       Expected \(candidate) to become the leader with its own vote and votes from \(voters), but it did not.
       """)
@@ -20,14 +20,31 @@ extension CheckedCluster {
   @discardableResult
   public mutating func campaign(_ candidate: ServerID) throws -> Step {
     let term = status(candidate)?.term ?? .zero
-    let step = try fire(.election, of: candidate)
+    var step = try fire(.election, of: candidate)
+    // A design with PreVote asks before it starts an election. The test answers in place of the other servers.
+    for case (.preVote(let request), let voter) in step.sent where conventions != .all && self.term(candidate) == term {
+      drop(.preVote)
+      let grant = PreVote.Reply(term: term, number: request.number, granted: true)
+      step = try hand(.preVoteReply(grant), from: voter, to: candidate)
+    }
     try require(
-      status(candidate)?.term == term.next, .roles,
+      status(candidate)?.term == term.next, .progress(.roles),
       """
       \(candidate)'s election timer expired in term \(term). Expected it to move to term \(term.next), but it is in \
       term \(status(candidate)?.term ?? .zero).
       """)
     return step
+  }
+
+  /// Checks the reply to a RequestVote. Only granting a vote can be unsafe, and not replying counts as a refusal.
+  ///
+  /// - Parameter rule: the rule that forbids the vote.
+  public func expectVote(
+    _ isGranted: Bool, in step: Step, by rule: Property = .voteRule, _ explanation: @autoclosure () -> String,
+    advice: String? = nil
+  ) throws {
+    let check: Check = isGranted ? .progress(rule) : step.vote == nil ? .convention(rule) : .safety(rule)
+    try conventions.require(step.vote?.granted == isGranted, check, explanation(), advice: advice)
   }
 
   /// Restores all cut links between servers.

@@ -39,9 +39,12 @@ extension CheckedCluster {
         let step = try deliver(.appendEntries, from: leader, to: follower)
         if case .conflict? = step.answer?.outcome { refusals += 1 }
       }
-      for _ in requests { try deliver(.appendEntriesReply, from: follower, to: leader) }
+      for reply in inFlight(.appendEntriesReply).filter({ $0.sender == follower && $0.receiver == leader }) {
+        try deliver(reply.message.kind, from: follower, to: leader)
+      }
     }
-    throw Violation(.cost, "\(leader) and \(follower) exchanged more than 10,000 messages without converging.")
+    throw Violation(
+      .progress(.cost), "\(leader) and \(follower) exchanged more than 10,000 messages without converging.")
   }
 
   /// Throws unless all of these servers have identical, fully committed logs.
@@ -49,18 +52,25 @@ extension CheckedCluster {
     guard let first = group.first(where: { _ in true }) else { return }
     for id in group {
       try require(
-        log(id) == log(first), .replication,
+        log(id) == log(first), .progress(.replication),
         """
         Expected \(first) and \(id) to have identical logs, but they differ. \(first)'s log ends at \(end(of: first)), \
         and \(id)'s log ends at \(end(of: id)).
         """)
       try require(
-        commitIndex(id) == status(id)?.last.index, .replication,
+        commitIndex(id) == status(id)?.last.index, .progress(.replication),
         """
         Expected \(id) to have committed its whole log, which ends at \(end(of: id)), but its commit index is \
         \(commitIndex(id)).
         """)
     }
+  }
+
+  /// Runs until all of these servers have identical, fully committed logs.
+  public mutating func awaitSameLogs(of group: ServerSet, within limit: Duration = .seconds(5)) throws {
+    let end = now + limit
+    while now < end, (try? expectSameLogs(of: group)) == nil { try run(for: .milliseconds(50)) }
+    try expectSameLogs(of: group)
   }
 
   private func end(of id: ServerID) -> LogPosition { status(id)?.last ?? .origin }
@@ -92,7 +102,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     try run(for: .seconds(1))
     try commit(command("end"))
     try run(for: .milliseconds(300))
-    try expectSameLogs(of: servers)
+    try awaitSameLogs(of: servers)
   }
 }
 

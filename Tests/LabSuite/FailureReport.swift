@@ -43,7 +43,8 @@ struct FailureReport {
   var failure: Failure {
     var failure = Failure(
       run: run.isSimulated ? run : nil, failing: seedsFailing, played: seedsPlayed, property: violation.property.name,
-      section: violation.property.section, holes: holes, headline: violation.explanation, report: text,
+      section: violation.property.section, category: Failure.Category(violation.category), holes: holes,
+      headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)
     if !TestedCode.isRemote { failure.diagnosis = diagnosis }
     return failure
@@ -52,7 +53,6 @@ struct FailureReport {
   private var diagnosis: Diagnosis {
     var parts = Diagnosis()
     (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, violation.advice, violation.drawing)
-    parts.isSafety = violation.property.kind.map { $0 == .safety }
     (parts.events, parts.logs) = (evidence.timeline, evidence.logs)
     parts.printed = evidence.timeline.isEmpty ? evidence.printed : ""
     (parts.canShrink, parts.shrinking) = (evidence.canShrink, evidence.shrinking)
@@ -68,7 +68,7 @@ struct FailureReport {
         .joined(separator: "\n\n")
     }
     let rule = violation.property
-    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, rule.classification.wrapped]
+    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, violation.category.explanation.wrapped]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
     if let drawing = violation.drawing { parts.append(drawing) }
     if let chart = evidence.chart { parts.append("The last events, with \(circumstances):\n\n\(chart)") }
@@ -105,6 +105,16 @@ struct FailureReport {
     let command = "swift run lab replay \(lesson) \(test)"
     let which = " --servers \(run.servers) --seed \(run.seed)"
     return command + which + SuiteOptions.current.sourceOption(of: lesson)
+  }
+}
+
+extension Failure.Category {
+  fileprivate init(_ category: Check.Category) {
+    switch category {
+    case .safety: self = .safety
+    case .progress: self = .progress
+    case .convention: self = .convention
+    }
   }
 }
 

@@ -18,13 +18,13 @@ extension Lab {
       return server
     }
     try require(
-      servers[0].status.role == .follower(of: 3), .termRule,
+      servers[0].status.role == .follower(of: 3), .progress(.termRule),
       """
       \(id) received a heartbeat from S3, the leader of term 2. Expected it to follow S3, but it is \
       \(servers[0].status.role).
       """)
     try require(
-      servers[0] == servers[1], .installation,
+      servers[0] == servers[1], .convention(.installation),
       """
       \(id) received part of a snapshot from the leader of term 1, and then a heartbeat from the leader of term 2. \
       Expected it to discard the partial snapshot, but its state still depends on that data.

@@ -27,6 +27,8 @@ public struct Lab<Server: RaftServer>: Sendable {
   package private(set) var schedules: ScheduleSupport<Server>
   /// Creates the cluster of a run, if the servers do not follow Raft's rules.
   private var makeCluster: ClusterFactory?
+  /// The conventions that end a run. The reference solution is held to all of them.
+  package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
 
   /// Creates a cluster with the given number of servers, settings, links, seed and trace.
   package typealias ClusterFactory = @Sendable (Int, Settings, Link, UInt64, Trace?) -> CheckedCluster<Server>
@@ -57,6 +59,13 @@ public struct Lab<Server: RaftServer>: Sendable {
   package func usingClusters(from make: @escaping ClusterFactory) -> Lab {
     var lab = self
     lab.makeCluster = make
+    return lab
+  }
+
+  /// Returns a harness that also enforces the conventions of these rules, for the tests that are about them.
+  public func enforcing(_ rules: Property...) -> Lab {
+    var lab = self
+    if case .only(let others) = conventions { lab.conventions = .only(others + rules) }
     return lab
   }
 
@@ -101,7 +110,7 @@ public struct Lab<Server: RaftServer>: Sendable {
         let setup = MixSetup(servers: run.servers, lesson: lesson, seed: run.seed)
         var cluster = CheckedCluster<Server>(
           of: run.servers, voters: setup.voters, settings: setup.settings, seed: run.seed, trace: trace)
-        cluster.audit = Audit(lesson: lesson, servers: run.servers, settings: setup.settings)
+        cluster.startAudit(lesson: lesson)
         return cluster
       }, story: story)
     let pairs = CodeOrigin.isReference ? RequiredPairs(lesson: lesson) : nil
@@ -116,6 +125,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
     let runs = options.runs(servers: servers, seeds: seeds)
+    let scenario = scenario.enforcing(conventions)
     if let player = options.player {
       return runs.prefix(1).forEach { open(scenario, $0, isRandom: seeds > 1, for: player) }
     }
@@ -142,10 +152,19 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in runs where failed.count < Self.enoughFailures && !failed.contains(where: \.violation.endsTest) {
       play(run)
     }
+    // A run that ends at a convention must not hide a safety failure, later in that run or on another seed.
+    if !failed.isEmpty, failed.allSatisfy({ $0.violation.category == .convention }), conventions != .ignored,
+      runs.contains(where: scenario.isUnsafeWithoutConventions)
+    {
+      var lenient = self
+      lenient.conventions = .ignored
+      return lenient.examine(scenario, servers: servers, seeds: seeds, covering: counters, pairs, at: location)
+    }
     for run in options.furtherRuns(after: runs) where failed.isEmpty && openHole == nil && gap != nil { play(run) }
     EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
-    if let (run, found, _) = failed.min(by: { $0.events < $1.events }) {
+    if let (run, found, _) = failed.min(by: { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) })
+    {
       let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)
       fail(scenario.test, run, violation, failed.map(\.run.seed), of: played, leaving: evidence, at: location)
     } else if let run = runs.first, let violation = openHole ?? gap {
@@ -254,12 +273,13 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   /// A test that reached an unfilled hole cannot pass, even if it found no violation.
   private var openHole: Violation? {
-    Holes.reached.isEmpty ? nil : Violation(.unjudged, "Not judged yet: this test also needs \(Holes.reached.holes).")
+    Holes.reached.isEmpty
+      ? nil : Violation(.progress(.unjudged), "Not judged yet: this test also needs \(Holes.reached.holes).")
   }
 
   private func unseen(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
     guard let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
-    return Violation(.coverage, "Expected \(missing) in at least one run of this test, but none occurred.")
+    return Violation(.progress(.coverage), "Expected \(missing) in at least one run of this test, but none occurred.")
   }
 
   private func fail(

@@ -23,7 +23,8 @@ extension CheckedCluster where Server: Reconfigurable {
       if isAccepted { return }
     }
     throw Violation(
-      .changesComplete, "Expected a membership change to succeed after all faults had healed, but ten attempts failed.")
+      .progress(.changesComplete),
+      "Expected a membership change to succeed after all faults had healed, but ten attempts failed.")
   }
 
   /// Picks random survivors. Unless they are none or a majority, shuts down all other servers and requires that
@@ -40,8 +41,8 @@ extension CheckedCluster where Server: Reconfigurable {
     let term = term(id)
     let answer = try resetPeers(to: survivors, at: id)
     let entry = log(id).last { $0.content == .configuration(Configuration(voters: survivors)) }
-    try require(
-      answer == .accepted && entry?.term == term.next, .latestConfiguration,
+    try conventions.require(
+      answer == .accepted && entry?.term == term.next, .convention(.latestConfiguration),
       """
       Only \(survivors) survived, and resetPeers was called on \(id) in term \(term). Expected it to accept and to \
       append the configuration in term \(term.next), but it answered "\(answer?.description ?? "nothing")" and its \
@@ -52,17 +53,23 @@ extension CheckedCluster where Server: Reconfigurable {
 
   private mutating func awaitStability() throws {
     let end = now + patience
-    while !isStable, now < end { try run(for: .milliseconds(50)) }
+    while !isStable, now < end {
+      try ensureEntryInTerm()
+      try run(for: .milliseconds(50))
+    }
     let owing = owingOutcome
     try require(
-      owing.isEmpty, .changesComplete,
+      owing.isEmpty, .progress(.changesComplete),
       """
       Expected every accepted change or transfer to have an outcome \(patience) after all faults had healed, but \
       \(owing) reported none.
       """)
     let leading = leader.flatMap { status($0) }
     try require(
-      isStable, leading == nil ? .liveness : leading?.configuration?.isJoint == true ? .changesComplete : .replication,
+      isStable,
+      leading == nil
+        ? .progress(.liveness)
+        : leading?.configuration?.isJoint == true ? .progress(.changesComplete) : .progress(.replication),
       """
       Expected all members to follow one leader and commit its whole log \(patience) after all faults had healed, but \
       they did not. Current state: \(summary(of: servers)).
@@ -114,7 +121,7 @@ extension CheckedCluster where Server: Service {
     for id in running {
       while let read = audit?.unansweredReads(at: id).first {
         try require(
-          now < end, .callsComplete,
+          now < end, .progress(.callsComplete),
           "Expected \(id) to answer or redirect the read \(read) within \(patience), but the read is still waiting.")
         try run(for: .milliseconds(100))
       }

@@ -13,7 +13,8 @@ struct RequiredPairs {
       let required = feature.situations.filter { lesson >= 7 || ![.learner, .hasLearners, .transfer].contains($0) }
       guard let missing = required.first(where: { !combinations.contains(feature, in: $0) }) else { continue }
       return Violation(
-        .coverage, "Expected a run in which a server \(feature.rawValue) while \(missing.rawValue), but none occurred.",
+        .progress(.coverage),
+        "Expected a run in which a server \(feature.rawValue) while \(missing.rawValue), but none occurred.",
         advice: "Check the actions and the settings of the mixed runs, in Tests/LabSuite/Mix.swift.")
     }
     return nil

@@ -95,8 +95,7 @@ struct RunPlayer<Server: RaftServer> {
     let chart = cluster.trace?.chart(last: known == 0 ? 8 : 24, after: known, columns: columns) ?? ""
     let servers = ServerTable(of: cluster, columns: columns).lines.map(\.text).joined(separator: "\n")
     let verdict = broken.map { violation in
-      let property = "\(violation.property.name) (\(violation.property.section))"
-      return [property + "\n" + violation.explanation.wrapped, "Where to look: \(violation.advice)".wrapped]
+      [violation.title + "\n" + violation.explanation.wrapped, "Where to look: \(violation.advice)".wrapped]
     }
     return ([chart, servers] + (verdict ?? [])).joined(separator: "\n\n")
   }
@@ -189,7 +188,7 @@ extension RunPlayer: Playable {
     func lines(_ text: String) -> [Line] { text.split(separator: "\n").map { Line(String($0)) } }
     let title = Line(" \(scenario.test): \(whereabouts), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .strong)
     let top = [title] + ServerTable(of: cluster, columns: size.columns).lines + [Line()]
-    let verdict = broken.map { [Line(), Line($0.property.name, .bad)] + lines($0.explanation.wrapped) } ?? []
+    let verdict = broken.map { [Line(), Line($0.title, .bad)] + lines($0.explanation.wrapped) } ?? []
     let bottom = verdict + keys(at: pace)
     let room = max(1, size.lines - top.count - bottom.count)
     // The player uses two columns for an arrow.

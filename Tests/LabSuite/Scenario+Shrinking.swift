@@ -30,7 +30,7 @@ extension Scenario {
       var fresh = makeCluster(run, nil)
       fresh.simulation.adoptSetup(of: original.simulation)
       let schedule = Shrinker.shrink(
-        original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.property,
+        original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.check,
         from: ScheduleRunner(fresh, requests: support.requests), finalCheck: support.checkHistory
       ) { [test] replay in
         Watchdog.shared.watch(test, replay)
@@ -38,7 +38,7 @@ extension Scenario {
       }
       guard var short = schedule.map({ following($0, setup: original.simulation, support) }),
         case (let cluster, let found?) = short.watch(run, trace: nil, isRepetition: true),
-        found.property == violation.property
+        found.check == violation.check
       else { return nil }
       short.shrinking = Shrinking(from: original.length, to: cluster.length)
       return (short, found)

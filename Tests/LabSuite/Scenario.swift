@@ -17,12 +17,28 @@ struct Scenario<Server: RaftServer> {
   /// The result of a run.
   typealias Played = (cluster: CheckedCluster<Server>, violation: Violation?)
 
+  /// Returns the same scenario on a cluster that enforces other conventions.
+  func enforcing(_ conventions: Conventions) -> Scenario {
+    Scenario(
+      test: test, absent: absent,
+      makeCluster: { run, trace in
+        var cluster = makeCluster(run, trace)
+        cluster.conventions = conventions
+        return cluster
+      }, story: story)
+  }
+
   /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
   func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: Played, printed: String) {
     EventStream.write(.run(run), of: test)
     var trace = trace
     if trace?.observer == nil { trace?.observer = { _ in Printout.takeLines() } }
     return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
+  }
+
+  /// Returns whether a run is unsafe if it continues past all conventions.
+  func isUnsafeWithoutConventions(_ run: Run) -> Bool {
+    enforcing(.ignored).play(run, trace: nil).result.violation?.category == .safety
   }
 
   /// Runs the scenario with tracing for the interactive player, optionally stopping after `end` events.
@@ -76,7 +92,7 @@ struct Scenario<Server: RaftServer> {
     let explanation = """
       The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
       """
-    return (Violation(.determinism, explanation), evidence)
+    return (Violation(.progress(.determinism), explanation), evidence)
   }
 
   /// Repeats a passing run, and returns a determinism violation if it behaves differently.
@@ -85,7 +101,8 @@ struct Scenario<Server: RaftServer> {
     guard violation != nil || cluster.outline != outline else { return nil }
     let difference = violation.map { "it failed: \($0.explanation)" } ?? "the servers behaved differently."
     return Violation(
-      .determinism, "The run passed. Expected the same behavior when the run was repeated, but \(difference)")
+      .progress(.determinism), "The run passed. Expected the same behavior when the run was repeated, but \(difference)"
+    )
   }
 }
 
@@ -93,7 +110,8 @@ extension Property {
   /// Whether the servers' logs help to explain a violation of this property.
   fileprivate var isAboutLogs: Bool {
     [
-      .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .progress, .durability,
+      .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .followerProgress,
+      .durability,
       .replication, .compaction, .installation,
     ].contains(self)
   }
@@ -133,6 +151,6 @@ extension Violation {
   /// Converts any error to a violation.
   package init(_ error: any Error) {
     let what = error is BootFailure ? "A server failed to start" : "Unexpected error"
-    self = error as? Violation ?? Violation(.recovery, "\(what): \(error)")
+    self = error as? Violation ?? Violation(.progress(.recovery), "\(what): \(error)")
   }
 }

@@ -23,7 +23,8 @@ enum TestedCode {
     /// The reason to skip all further runs, or nil.
     static var refusal: Violation? {
       guard Submission.isGivenUp else { return nil }
-      return Violation(.termination, "This test was skipped, because three earlier tests ran out of time or memory.")
+      return Violation(
+        .progress(.termination), "This test was skipped, because three earlier tests ran out of time or memory.")
     }
 
     /// Executes a run and returns a violation if the servers' process failed. A repetition uses a different process.
@@ -79,7 +80,7 @@ extension Property {
         case .endless, .memory: .termination
         case .ended, .silent, .nonsense: .process
         }
-      self.init(property, "The run \(failure.words)")
+      self.init(.progress(property), "The run \(failure.words)")
     }
   }
 #endif

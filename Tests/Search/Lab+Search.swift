@@ -26,7 +26,8 @@ extension Lab {
     bounds.maxStates = options.maxStates ?? (options.ledger == nil ? 50_000 : bounds.maxStates)
     bounds.faults = options.maxFaults ?? bounds.faults
     var blank = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
-    if lesson >= 5 { blank.audit = Audit(lesson: lesson, servers: servers, settings: settings) }
+    blank.conventions = conventions
+    if lesson >= 5 { blank.startAudit(lesson: lesson) }
     if !bounds.checksReactions { blank.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
@@ -35,7 +36,8 @@ extension Lab {
       // Run the scenario as a normal test, which reports why it fails.
       return examine(servers: servers, voters: voters, settings: settings, at: location) { cluster in
         try scenario?(&cluster)
-        throw Violation(.determinism, "The search's initial scenario failed, but it passed when it was repeated.")
+        throw Violation(
+          .progress(.determinism), "The search's initial scenario failed, but it passed when it was repeated.")
       }
     }
     let tracer = { [self, blank] in

@@ -29,18 +29,19 @@ struct SearchResult {
   /// Throws if a search without a finding proves nothing.
   func requireConclusive(commits: Bool) throws {
     try require(
-      !coverage.hasContradiction, .determinism,
+      !coverage.hasContradiction, .progress(.determinism),
       "A schedule violated Raft's safety during the search. Expected the same when it was replayed, but it passed.")
     try require(
-      coverage.cutOff != .messages, .cost,
+      coverage.cutOff != .messages, .progress(.cost),
       "Expected at most \(SearchBounds.maxMessages) messages in flight, but the servers keep multiplying them.")
     try require(
-      coverage.faults != nil, .coverage,
+      coverage.faults != nil, .progress(.coverage),
       "Expected the search to cover all schedules without faults, but it reached its limit first.",
       advice:
         "Raise the limit with --states. If that does not help, check whether the servers exchange messages forever.")
-    try require(coverage.hasLeader, .coverage, "Expected some schedule to elect a leader, but none did.")
-    try require(coverage.hasCommit || !commits, .coverage, "Expected some schedule to commit an entry, but none did.")
+    try require(coverage.hasLeader, .progress(.coverage), "Expected some schedule to elect a leader, but none did.")
+    try require(
+      coverage.hasCommit || !commits, .progress(.coverage), "Expected some schedule to commit an entry, but none did.")
   }
 
   /// The number of faults in the schedules that are being explored.

@@ -9,6 +9,8 @@ import Vocabulary
 /// 3. A leader that is not stepping down sends TimeoutNow only to a server that has acknowledged its whole log.
 /// 4. A server starts a leadership-transfer election only on a TimeoutNow from its current leader.
 struct AvailabilityRules: Sendable {
+  var conventions = Conventions.all
+
   /// For each leader, the servers that have replied in the current period.
   private var active = [ServerSet](repeating: [], count: ServerID.allowedNumbers.upperBound)
 
@@ -35,16 +37,16 @@ struct AvailabilityRules: Sendable {
   ) throws(Violation) {
     let id = step.server
     let replies = step.sent.compactMap { if case .preVoteReply(let reply) = $0.message { reply } else { nil } }
-    try require(
-      !step.isChange && replies.count == step.effects.count, .preVote,
+    try conventions.require(
+      !step.isChange && replies.count == step.effects.count, .convention(.preVote),
       """
       Expected \(id) to reply to the PreVote from \(sender) and do nothing else, but it changed its state, changed a \
       timer, or produced another effect.
       """)
     let expected = question.term > receiver.term && question.last >= receiver.last
     for reply in replies {
-      try require(
-        reply.granted == expected && reply.number == question.number, .preVote,
+      try conventions.require(
+        reply.granted == expected && reply.number == question.number, .convention(.preVote),
         """
         \(id) is in term \(receiver.term), and its log ends at \(receiver.last). \(sender), whose log ends at \
         \(question.last), sent it PreVote number \(question.number) for term \(question.term). Expected a reply with \
@@ -60,8 +62,8 @@ struct AvailabilityRules: Sendable {
     let (id, others) = (step.server, active[place])
     active[place] = []
     let hasQuorum = leader.configuration?.isQuorum(others.union([id])) ?? true
-    try require(
-      step.after?.isLeader == hasQuorum, .quorumCheck,
+    try conventions.require(
+      step.after?.isLeader == hasQuorum, .convention(.quorumCheck),
       """
       \(id) is the leader of \(leader.configuration ?? .none), and received replies from \(others) in the last quorum \
       check period. Expected it to \(hasQuorum ? "remain the leader" : "step down"), but it \
@@ -75,20 +77,20 @@ struct AvailabilityRules: Sendable {
       switch effect {
       case .send(.timeoutNow, let target) where after.isLeader:
         let match = after.followers.first { $0.id == target }?.matchIndex
-        try require(
-          match == after.last.index, .leadershipTransfer,
+        try conventions.require(
+          match == after.last.index, .convention(.leadershipTransfer),
           """
           Expected leader \(step.server) to send TimeoutNow only after \(target) has acknowledged the whole log, which \
           ends at \(after.last), but \(target)'s matchIndex is \(match.map { "\($0)" } ?? "unknown").
           """)
       case .send(.requestVoteInTransfer, _):
-        if case .message(.timeoutNow(let request), let leader) = step.event, request.term == before.term,
-          before.role == .follower(of: leader)
-        {
-          return
+        var isInvited = false
+        if case .message(.timeoutNow(let request), let leader) = step.event {
+          isInvited = request.term == before.term && before.role == .follower(of: leader)
         }
-        throw Violation(
-          .leadershipTransfer,
+        try conventions.require(
+          isInvited,
+          .convention(.leadershipTransfer),
           "\(step.server) started a leadership-transfer election without a TimeoutNow from its current leader.")
       default: break
       }

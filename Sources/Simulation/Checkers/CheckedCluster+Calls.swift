@@ -39,7 +39,7 @@ extension CheckedCluster where Server: Service {
       until: { cluster in places.allSatisfy { cluster.calls[$0].outcome != nil } }, within: limit)
     let open = places.filter { calls[$0].outcome == nil }.prefix(3).map { "\(calls[$0].client)'s call \($0 + 1)" }
     try require(
-      isDone, .callsComplete,
+      isDone, .progress(.callsComplete),
       """
       Expected all calls to complete within \(limit) of simulated time, but some are still pending: \
       \(open.joined(separator: ", ")). \(summary(of: running)).
@@ -78,11 +78,11 @@ extension CheckedCluster where Server: Service {
     case .linearizable: break
     case .unknown(let reason):
       throw Violation(
-        .coverage, "The checker could not decide whether the calls are linearizable: \(reason).",
+        .progress(.coverage), "The checker could not decide whether the calls are linearizable: \(reason).",
         advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
     case .notLinearizable(let found):
       throw Violation(
-        .linearizability, "\(found)", drawing: found.timeline(last: 16), at: end(of: found))
+        .safety(.linearizability), "\(found)", drawing: found.timeline(last: 16), at: end(of: found))
     }
   }
 

@@ -7,7 +7,7 @@ extension CheckedCluster where Server: CompactedLog {
   @discardableResult
   public mutating func compact(_ id: ServerID) throws(Violation) -> Step {
     guard let step = simulation.compact(id) else {
-      throw Violation(.coverage, "\(id) cannot compact its log, because it is down or paused.")
+      throw Violation(.progress(.coverage), "\(id) cannot compact its log, because it is down or paused.")
     }
     return try check(step)
   }
@@ -91,7 +91,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     let answer = try propose(command, to: leader)
     guard case .accepted(let position)? = answer else {
       throw Violation(
-        .proposals,
+        .progress(.proposals),
         """
         Expected \(leader) to be the leader and accept a proposed command, but \
         \(answer.map { "it replied: \($0)." } ?? "it is down or paused.")
@@ -112,7 +112,7 @@ extension CheckedCluster where Server: ReplicatedLog {
       within: limit)
     let late = group.filter { simulation.world.applied(by: $0) < position.index }
     try require(
-      isDone, .replication,
+      isDone, .progress(.replication),
       """
       Expected \(group) to apply entry \(position) within \(limit) of simulated time, but \(ServerSet(late)) did not. \
       \(summary(of: group)).
@@ -120,7 +120,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     guard position != .origin else { return }
     let place = Int(position.index.number) - 1
     try require(
-      committed[place].term == position.term, .replication,
+      committed[place].term == position.term, .progress(.replication),
       """
       Expected the entry accepted at \(position) to be committed, but the entry committed at that index is \
       \(committed[place].content) from term \(committed[place].term).
@@ -146,7 +146,7 @@ extension CheckedCluster where Server: ReplicatedLog {
       if isSettled, !lost(position) { return position }
     }
     throw Violation(
-      .replication,
+      .progress(.replication),
       """
       Expected \(group ?? running) to commit and apply a command within \(limit) of simulated time, but they did not. \
       \(summary(of: group ?? running)).
@@ -167,27 +167,29 @@ extension CheckedCluster {
     switch answer {
     case .accepted(let position):
       try require(
-        before.isLeader && position == after.last && log(step.server).last?.content == .command(command), .proposals,
+        before.isLeader && position == after.last && log(step.server).last?.content == .command(command),
+        .safety(.proposals),
         """
         \(step.server) accepted a command at \(position). Expected it to be the leader and its log to end with that \
         command at that position, but it is \(before.role) and its log ends at \(after.last).
         """)
     case .refused(let leader):
-      try require(
-        !before.isLeader, .proposals, "Expected leader \(step.server) to accept the command, but it refused.")
-      try require(
-        leader == before.role.followed, .proposals,
+      try conventions.require(
+        !before.isLeader, .convention(.proposals),
+        "Expected leader \(step.server) to accept the command, but it refused.")
+      try conventions.require(
+        leader == before.role.followed, .convention(.proposals),
         """
         \(step.server) is \(before.role) and refused a command. Expected its reply to name \
         \(before.role.followed.map { "\($0)" } ?? "no server") as the leader, but it names \
         \(leader.map { "\($0)" } ?? "no server").
         """)
     case .postponed(let reason):
-      try require(
-        before.isLeader, .proposals,
+      try conventions.require(
+        before.isLeader, .convention(.proposals),
         "Expected \(step.server), \(before.role), to refuse the command, but it postponed it: \(reason).")
       try require(
-        before.last == after.last, .proposals,
+        before.last == after.last, .safety(.proposals),
         """
         \(step.server) postponed a command. Expected its log to still end at \(before.last), but it ends at \
         \(after.last).

@@ -10,7 +10,7 @@ extension CheckedCluster {
       step = try simulation.boot(id)
     } catch {
       throw Violation(
-        .durability, "\(id) failed to start: \(error)",
+        .progress(.durability), "\(id) failed to start: \(error)",
         advice: "Compare what \(id) wrote to its disk, and in which order, with what it expects to read at startup.")
     }
     if let step { try check(step) }
@@ -101,7 +101,7 @@ extension CheckedCluster {
     let isSettled = try run(until: { $0.agree(group) }, within: limit)
     guard isSettled, let leader else {
       throw Violation(
-        .liveness,
+        .progress(.liveness),
         """
         Expected \(group) to agree on one of them as the leader within \(limit) of simulated time, but \
         \(summary(of: group)).
@@ -115,7 +115,7 @@ extension CheckedCluster {
     let (before, leaderBefore) = (coverage[.election], leader)
     try run(for: duration)
     try require(
-      coverage[.election] == before && leader == leaderBefore, .stability,
+      coverage[.election] == before && leader == leaderBefore, .progress(.stability),
       """
       Expected no elections and no change of leader during \(duration) without faults, but the number of elections was \
       \(coverage[.election] - before). \(summary(of: running)).
@@ -127,7 +127,7 @@ extension CheckedCluster {
     let isElected = try run(
       until: { cluster in group.contains { cluster.status($0)?.isLeader == true } }, within: duration)
     try require(
-      !isElected, .electionSafety,
+      !isElected, .safety(.electionSafety),
       "Expected \(group) to elect no leader, because they are not a quorum, but \(summary(of: group)).")
   }
 

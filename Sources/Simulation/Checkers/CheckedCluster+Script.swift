@@ -9,7 +9,7 @@ extension CheckedCluster {
   @discardableResult
   public mutating func fire(_ timer: Timer, of id: ServerID) throws(Violation) -> Step {
     guard let step = simulation.fire(timer, of: id) else {
-      throw Violation(.running(timer), "Expected \(id)'s \(timer) timer to be armed, but it is not.")
+      throw Violation(.progress(.running(timer)), "Expected \(id)'s \(timer) timer to be armed, but it is not.")
     }
     return try check(step)
   }
@@ -23,7 +23,7 @@ extension CheckedCluster {
   {
     let envelope = try oldest(kind, from: sender, to: receiver)
     guard let step = simulation.deliver(envelope) else {
-      throw Violation(.coverage, "\(receiver) cannot receive the \(kind), because it is down.")
+      throw Violation(.progress(.coverage), "\(receiver) cannot receive the \(kind), because it is down.")
     }
     return try check(step)
   }
@@ -74,7 +74,7 @@ extension CheckedCluster {
   public mutating func deliver(_ envelope: Envelope) throws(Violation) -> Step {
     guard let step = simulation.deliverCopy(of: envelope) else {
       throw Violation(
-        .coverage, "\(envelope.receiver) cannot receive the \(envelope.message.kind), because it is down.")
+        .progress(.coverage), "\(envelope.receiver) cannot receive the \(envelope.message.kind), because it is down.")
     }
     return try check(step)
   }
@@ -89,7 +89,7 @@ extension CheckedCluster {
   public mutating func hand(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) -> Step
   {
     guard let step = simulation.hand(message, from: sender, to: receiver) else {
-      throw Violation(.coverage, "\(receiver) cannot receive the \(message.kind), because it is down.")
+      throw Violation(.progress(.coverage), "\(receiver) cannot receive the \(message.kind), because it is down.")
     }
     return try check(step)
   }
@@ -103,7 +103,7 @@ extension CheckedCluster {
   {
     guard let envelope = inFlight(kind).first(where: { $0.sender == sender && $0.receiver == receiver }) else {
       throw Violation(
-        .sending(kind),
+        .progress(.sending(kind)),
         "Expected \(kind.withArticle) from \(sender) to \(receiver) to be in flight, but there is none.",
         advice: "Which event should have made \(sender) send it?")
     }
@@ -117,7 +117,8 @@ extension CheckedCluster {
   @discardableResult
   public mutating func send(_ request: Request, from client: ClientID, to server: ServerID) throws(Violation) -> Step {
     guard let step = simulation.send(request, from: client, to: server) else {
-      throw Violation(.coverage, "\(server) cannot handle \(client)'s request, because it is down or paused.")
+      throw Violation(
+        .progress(.coverage), "\(server) cannot handle \(client)'s request, because it is down or paused.")
     }
     return try check(step)
   }

@@ -2,8 +2,9 @@
 // it.
 //
 // `CheckedCluster` wraps a `Simulation` and passes every `Step` to a `RuleSet`, which is `RaftRules` by default. Each
-// invariant is a named `Property`, and the first check that fails throws a `Violation`. The extensions of
-// `CheckedCluster` let a test script a scenario and check its clients' history for linearizability.
+// invariant is a named `Property`, and each `Check` of it concerns safety, progress or a convention. The first check
+// that fails throws a `Violation`, unless `Conventions` exempts it. The extensions of `CheckedCluster` let a test
+// script a scenario and check its clients' history for linearizability.
 //
 // Start with `checkRules(for:)` below, then read RaftRules.swift and ElectionRules.swift.
 
@@ -25,7 +26,15 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// How traces and reports describe the servers and their clients' messages.
   public private(set) var wording = Wording()
   /// The additional checks of a mixed run, or nil if they are disabled.
-  package var audit: Audit?
+  package private(set) var audit: Audit?
+  /// The conventions that end the run if a server breaks them. Set it to `.ignored` to check only safety and progress.
+  public var conventions = Conventions.all {
+    didSet {
+      raft.enforce(conventions)
+      audit?.enforce(conventions)
+      for place in groups.indices { groups[place].enforce(conventions) }
+    }
+  }
   /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
   /// runs to completion.
   public var end: Int?
@@ -145,7 +154,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     if time > second.began + .seconds(1) { second = (time, 0) }
     second.events += 1
     try require(
-      second.events < Self.busiestSecond, .cost,
+      second.events < Self.busiestSecond, .progress(.cost),
       """
       More than \(Self.busiestSecond) events occurred in one second of simulated time. Either a timer expires as soon \
       as it is armed, or every message triggers another message.
@@ -153,6 +162,12 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   }
 
   // MARK: Checks
+
+  /// Enables the additional checks of a mixed run of `lesson`'s servers.
+  package mutating func startAudit(lesson: Int) {
+    audit = Audit(lesson: lesson, servers: servers.count, settings: simulation.settings)
+    audit?.enforce(conventions)
+  }
 
   /// Stops checking that a leader commits only entries from its own term (§5.4.2). A run with that mistake then
   /// continues until a committed entry is actually lost, as in Figure 8.
@@ -168,7 +183,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     do throws(Violation) {
       try checkRules(for: step)
       try audit?.check(step, reply, logs: raft.logs, in: simulation.world)
-      if let failure = step.failure { throw Violation(.stateMachineSafety, "\(step.server) stopped: \(failure)") }
+      if let failure = step.failure {
+        throw Violation(.safety(.stateMachineSafety), "\(step.server) stopped: \(failure)")
+      }
       if case .proposal(let command) = step.event, case .proposal(let answer) = reply {
         try checkAnswer(answer, to: command, in: step)
       }
@@ -176,7 +193,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
       throw error.caused(by: step)
     }
     if let end, coverage.events >= end {
-      throw Violation(.coverage, "The run was stopped after \(end) events, as requested.")
+      throw Violation(.progress(.coverage), "The run was stopped after \(end) events, as requested.")
     }
     return step
   }

@@ -22,6 +22,8 @@ import Vocabulary
 /// 10. A server ignores RequestVote while it is sticky, or if it has neither a configuration nor log entries (lesson 5
 ///     and later).
 struct ElectionRules: Sendable {
+  var conventions = Conventions.all
+
   private struct Ballot: Hashable {
     let term: Term
     let server: ServerID
@@ -65,7 +67,7 @@ struct ElectionRules: Sendable {
       try cast(Ballot(term: request.term, server: sender), for: sender)
     case .requestVoteReply(let reply) where reply.granted:
       try require(
-        candidates.contains(Ballot(term: reply.term, server: receiver)), .voteRule,
+        candidates.contains(Ballot(term: reply.term, server: receiver)), .safety(.voteRule),
         """
         \(sender) granted its vote to \(receiver) in term \(reply.term), but \(receiver) sent no RequestVote in that \
         term.
@@ -79,7 +81,7 @@ struct ElectionRules: Sendable {
   private mutating func cast(_ ballot: Ballot, for candidate: ServerID) throws(Violation) {
     let earlier = votes.updateValue(candidate, forKey: ballot) ?? candidate
     try require(
-      earlier == candidate, .oneVote, after: .vote(by: ballot.server, in: ballot.term),
+      earlier == candidate, .safety(.oneVote), after: .vote(by: ballot.server, in: ballot.term),
       """
       \(ballot.server) voted for \(candidate) in term \(ballot.term), but it had already voted for \(earlier) in that \
       term.
@@ -90,11 +92,11 @@ struct ElectionRules: Sendable {
   private mutating func checkSending(_ message: Message, to receiver: ServerID, in step: Step) throws(Violation) {
     let sender = step.server
     try note(message, from: sender, to: receiver)
-    acted(sender, in: message.term)
+    acted(sender, in: min(message.term, step.after?.term ?? message.term))
     guard let after = step.after else { return }
     if case .preVote(let question) = message {
-      return try require(
-        question.term == after.term.next && question.last == after.last, .preVote,
+      return try conventions.require(
+        question.term == after.term.next && question.last == after.last, .convention(.preVote),
         """
         \(sender) is in term \(after.term). Expected its PreVote to carry the next term and its last log position, \
         \(after.last), but it carries term \(question.term) and position \(question.last).
@@ -102,25 +104,27 @@ struct ElectionRules: Sendable {
     }
     // A removed leader may send messages just before it steps down.
     if let before = step.before, step.isResignation, message.term == before.term, message.isFromLeader { return }
-    try require(
-      message.term == after.term, .currentTerm,
+    try conventions.require(
+      message.term == after.term, message.isBinding ? .safety(.currentTerm) : .convention(.currentTerm),
       """
       Expected \(sender)'s \(message.kind) to \(receiver) to carry its current term, \(after.term), but it carries \
       term \(message.term).
       """)
     switch message {
     case .requestVote(let request), .requestVoteInTransfer(let request):
-      try require(
-        request.last == after.last, .voteRule,
+      try conventions.require(
+        request.last == after.last, request.last > after.last ? .safety(.voteRule) : .convention(.voteRule),
         """
         Expected \(sender)'s RequestVote to carry its last log position, \(after.last), but it carries \
         \(request.last).
         """)
-      if case .candidate = after.role { return }
-      throw Violation(.roles, "\(sender) sent a RequestVote to \(receiver), but it is \(after.role), not a candidate.")
+      let isCandidate = if case .candidate = after.role { true } else { false }
+      try conventions.require(
+        isCandidate, .convention(.roles),
+        "\(sender) sent a RequestVote to \(receiver), but it is \(after.role), not a candidate.")
     case .appendEntries, .installSnapshot:
-      try require(
-        after.isLeader, .roles,
+      try conventions.require(
+        after.isLeader, leaders[message.term] == sender ? .convention(.roles) : .safety(.roles),
         "\(sender) sent \(message.kind.withArticle) to \(receiver), but it is \(after.role), not the leader.")
     case .requestVoteReply(let reply): try checkGrant(reply, to: receiver, in: step)
     default: break
@@ -131,7 +135,7 @@ struct ElectionRules: Sendable {
   private func checkGrant(_ reply: RequestVote.Reply, to candidate: ServerID, in step: Step) throws(Violation) {
     guard reply.granted, let request = step.event.requestForVote, let before = step.before else { return }
     try require(
-      request.last >= before.last, .voteRule,
+      request.last >= before.last, .safety(.voteRule),
       """
       \(candidate)'s log ends at \(request.last), so it is less up-to-date than \(step.server)'s log, which ends at \
       \(before.last). Expected \(step.server) to refuse, but it granted the vote.
@@ -150,14 +154,18 @@ struct ElectionRules: Sendable {
     let id = step.server
     let least = step.before?.term ?? actedTerm[id.number]
     try require(
-      after.term >= least, .monotonicTerms,
+      after.term >= least, .safety(.monotonicTerms),
       step.before == nil
         ? "\(id) sent a message or applied an entry in term \(least), but restarted in term \(after.term)."
         : "\(id)'s term decreased from \(least) to \(after.term).")
     if case .message(let message, _) = step.event {
       if step.isIgnoredCandidate { return try checkIsIgnored(message, in: step) }
-      try require(
-        after.term >= message.term, .termRule,
+      // Ignoring a message is as safe as losing it, but acting on it in an older term is not.
+      var isActedOn: Bool {
+        (after.vote, after.last, after.commitIndex) != (step.before?.vote, step.before?.last, step.before?.commitIndex)
+      }
+      try conventions.require(
+        after.term >= message.term, isActedOn ? .safety(.termRule) : .convention(.termRule),
         """
         \(id) received \(message.kind.withArticle) with term \(message.term). Expected it to adopt that term, but it \
         stayed in term \(after.term).
@@ -171,8 +179,8 @@ struct ElectionRules: Sendable {
       step.before?.isSticky == true
       ? "is the leader, heard from its leader within the minimum election timeout, or has just restarted"
       : "has no configuration and an empty log"
-    try require(
-      !step.isChange && step.effects.isEmpty, .stickiness,
+    try conventions.require(
+      !step.isChange && step.effects.isEmpty, .convention(.stickiness),
       """
       \(step.server) \(reason). Expected it to ignore \(message.kind.withArticle), but it changed its state or \
       produced an effect.
@@ -194,26 +202,26 @@ struct ElectionRules: Sendable {
     if let before = step.before, before.term == after.term, let vote = before.vote {
       let now = after.vote.map { "changed its vote to \($0)" } ?? "cleared its vote"
       try require(
-        after.vote == vote, .oneVote, after: .vote(by: id, in: after.term),
+        after.vote == vote, .safety(.oneVote), after: .vote(by: id, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but then \(now) in the same term.")
     }
     if step.event == .boot, let vote = votes[Ballot(term: after.term, server: id)] {
       let now = after.vote.map { "a vote for \($0)" } ?? "no vote"
       try require(
-        after.vote == vote, .oneVote, after: .vote(by: id, in: after.term),
+        after.vote == vote, .safety(.oneVote), after: .vote(by: id, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but after a crash it restarted in that term with \(now).")
     }
     if case .follower(let leader) = after.role { return try checkFollowed(leader, of: id, in: after.term) }
     try require(
-      after.vote == id, .oneVote,
+      after.vote == id, .safety(.oneVote),
       "\(id) is \(after.role) in term \(after.term), but has not voted for itself.")
   }
 
   /// Rule 9.
   private func checkFollowed(_ leader: ServerID?, of id: ServerID, in term: Term) throws(Violation) {
     guard let leader else { return }
-    try require(
-      senders.contains(Ballot(term: term, server: leader)), .roles,
+    try conventions.require(
+      senders.contains(Ballot(term: term, server: leader)), .convention(.roles),
       "\(id) follows \(leader) in term \(term), but \(leader) sent no AppendEntries in that term.")
   }
 
@@ -221,14 +229,14 @@ struct ElectionRules: Sendable {
   private func checkStepDown(_ after: ServerView, in step: Step) throws(Violation) {
     let isReset = if case .reset = step.event { true } else { false }
     let isRemoval = after.configuration != nil && after.role == .follower(of: nil) && after.term == step.before?.term
-    try require(
+    try conventions.requireIfStrict(
       !step.isResignation || isRemoval || isReset, .roles,
       """
       Expected \(step.server) to remain the leader of term \(step.before?.term ?? .zero) until it sees a higher term, \
       but it became \(after.role) in term \(after.term).
       """)
     guard let before = step.before, before.term == after.term, case .candidate = before.role else { return }
-    try require(
+    try conventions.requireIfStrict(
       after.role != .follower(of: nil) || step.asksForElection, .roles,
       """
       Expected \(step.server) to remain a candidate in term \(after.term) until it wins, hears from a leader or sees a \
@@ -252,7 +260,7 @@ struct ElectionRules: Sendable {
     // A leader that crashed before it sent or applied anything may be elected again in the same term.
     if let other = leaders.updateValue(id, forKey: term) {
       try require(
-        other == id && knownTerm < term, .electionSafety, after: .election(term),
+        other == id && knownTerm < term, .safety(.electionSafety), after: .election(term),
         other == id
           ? "\(id) became the leader of term \(term) a second time."
           : "\(id) became the leader of term \(term), but \(other) was already elected in that term.")
@@ -260,11 +268,12 @@ struct ElectionRules: Sendable {
     let voters = configuration.voters.reduce(into: ServerSet([id])) {
       if votes[Ballot(term: term, server: $1)] == id { $0.insert($1) }
     }
-    try require(!configuration.groups.isEmpty, .electionSafety, "\(id) became the leader, but it has no configuration.")
+    try require(
+      !configuration.groups.isEmpty, .safety(.electionSafety), "\(id) became the leader, but it has no configuration.")
     for group in configuration.groups {
       let (count, needed) = (group.intersection(voters).count, group.count / 2 + 1)
       try require(
-        count >= needed, .electionSafety,
+        count >= needed, .safety(.electionSafety),
         """
         \(id) became the leader of term \(term). Expected it to have votes from at least \(needed) of \(group), but it \
         has only \(count), from \(group.intersection(voters)).\(otherVotes(for: id, in: term))
@@ -296,6 +305,19 @@ extension Step {
     case .requestVote, .preVote: return isBlank || before.isSticky
     case .requestVoteInTransfer: return isBlank
     default: return false
+    }
+  }
+}
+
+extension Message {
+  /// Whether the receiver may store entries, or count a vote or an acknowledgment, because of the message's term.
+  fileprivate var isBinding: Bool {
+    switch self {
+    case .appendEntries, .installSnapshot, .requestVote, .requestVoteInTransfer, .confirmLeadershipReply: true
+    case .requestVoteReply(let reply): reply.granted
+    case .appendEntriesReply(let reply): if case .matched = reply.outcome { true } else { false }
+    case .installSnapshotReply(let reply): if case .installed = reply.outcome { true } else { false }
+    default: false
     }
   }
 }

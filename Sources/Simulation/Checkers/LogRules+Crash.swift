@@ -10,7 +10,7 @@ extension LogRules {
     let leads = step.after?.isLeader == true
     let recovered = change.added.prefix { !leads || $0.term != step.after?.term }
     try require(
-      recovered.isEmpty || unknown.contains(id), .logMatching,
+      recovered.isEmpty || unknown.contains(id), .safety(.logMatching),
       """
       \(id) recovered \(count(recovered.count)) after index \(change.kept), but that part of its log was different or \
       absent before the crash.
@@ -18,7 +18,7 @@ extension LogRules {
     )
     let found = Index(UInt64(change.kept + recovered.count))
     try require(
-      found >= acknowledged[id.number - 1], .durability,
+      found >= acknowledged[id.number - 1], .safety(.durability),
       """
       \(id) acknowledged all entries through index \(acknowledged[id.number - 1]) and then crashed. Expected its log \
       to still contain them, but it ends at index \(found).
@@ -53,7 +53,13 @@ extension LogRules {
       if case .installed(let index) = reply.outcome { install(index, at: place) }
     }
     if case .message(.appendEntries(let request), _) = step.event, request.term >= terms[place] {
-      store(request, at: place, isAnswered: step.sent.contains { $0.message.kind == .appendEntriesReply })
+      let isAcknowledged = step.sent.contains {
+        guard case .appendEntriesReply(let reply) = $0.message, case .matched(let index) = reply.outcome else {
+          return false
+        }
+        return request.previous.index.distance(to: index) >= request.entries.count
+      }
+      store(request, at: place, isAcknowledged: isAcknowledged)
     }
     for case .apply(let entry, let index) in step.effects where index == Index(UInt64(committed.count)).next {
       noteCommitted(entry, in: terms[place])
@@ -68,14 +74,18 @@ extension LogRules {
     if !logs[place].holds(log.lastPosition) { logs[place] = log }
   }
 
-  /// Adds a request's entries to the copy of a server's log. They are known to be stored only if the server replied.
-  private mutating func store(_ request: AppendEntries, at place: Int, isAnswered: Bool) {
-    guard logs[place].holds(request.previous) else { return }
+  /// Adds a request's entries to the copy of a server's log. They are known to be stored only if acknowledged.
+  private mutating func store(_ request: AppendEntries, at place: Int, isAcknowledged: Bool) {
+    guard logs[place].holds(request.previous) else {
+      // The server may have removed the entry that conflicts with the previous position.
+      acknowledged[place] = min(acknowledged[place], Index(max(1, request.previous.index.number) - 1))
+      return
+    }
     let start = Int(request.previous.index.number)
     let matching = zip(logs[place][start...], request.entries).prefix { $0.term == $1.term }.count
     guard matching < request.entries.count else { return }
     acknowledged[place] = min(acknowledged[place], Index(UInt64(start + matching)))
-    guard isAnswered else { return }
+    guard isAcknowledged else { return }
     logs[place].removeSubrange((start + matching)...)
     logs[place] += request.entries[matching...]
   }

@@ -7,15 +7,15 @@ extension LogRules {
   mutating func checkLeader(_ step: Step) throws(Violation) {
     guard let after = step.after else { return }
     let leader = step.server
-    try require(
-      after.isLeader || after.followers.isEmpty, .progress,
+    try conventions.require(
+      after.isLeader || after.followers.isEmpty, .convention(.followerProgress),
       """
       \(leader) is not the leader, but its status still reports nextIndex and matchIndex. These values are valid only \
       while it is the leader.
       """)
     guard after.isLeader else { return }
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
-    for follower in after.followers {
+    for follower in after.followers where follower.id != leader {
       let before = wasLeader ? step.before?.followers.first { $0.id == follower.id } : nil
       // The leader resets its progress for a server that is added again.
       let isSteady = step.before?.configuration?.voters.contains(follower.id) != false
@@ -38,7 +38,7 @@ extension LogRules {
       let log = logs[step.server.number - 1]
       let start = request.previous.index.place
       try require(
-        log.holds(request.previous), .logMatching,
+        log.holds(request.previous), .safety(.logMatching),
         """
         \(step.server) sent \(receiver) an AppendEntries whose previous position is \(request.previous), but its own \
         log has no entry at that position.
@@ -46,18 +46,28 @@ extension LogRules {
       try require(
         log.count >= start + request.entries.count
           && log[start..<(start + request.entries.count)].elementsEqual(request.entries),
-        .logMatching,
+        .safety(.logMatching),
         """
         \(step.server) sent \(receiver) \(count(request.entries.count)) after \(request.previous). Expected the \
         request to match its own log from that position, but it differs.
         """)
-      try require(
-        request.commitIndex == after.commitIndex || mayCommitAfterwards(step, after), .replication,
-        """
-        Expected \(step.server)'s AppendEntries to \(receiver) to carry its commit index, \(after.commitIndex), as \
-        leaderCommit, but it carries \(request.commitIndex).
-        """)
+      try checkLeaderCommit(of: request, to: receiver, after, in: step)
     }
+  }
+
+  /// A lower commit index is safe, and etcd sends one in its heartbeats.
+  private func checkLeaderCommit(
+    of request: AppendEntries, to receiver: ServerID, _ leader: ServerView, in step: Step
+  ) throws(Violation) {
+    guard request.commitIndex != leader.commitIndex else { return }
+    var explanation: String {
+      """
+      Expected \(step.server)'s AppendEntries to \(receiver) to carry its commit index, \(leader.commitIndex), as \
+      leaderCommit, but it carries \(request.commitIndex).
+      """
+    }
+    try require(request.commitIndex < leader.commitIndex, .safety(.stateMachineSafety), explanation)
+    try conventions.requireIfStrict(mayCommitAfterwards(step, leader), .replication, explanation)
   }
 
   /// Returns whether the commit index may advance after a request is sent in the same step. This can happen if the
@@ -73,13 +83,13 @@ extension LogRules {
   ) throws(Violation) {
     let (leader, id, match) = (step.server, follower.id, follower.matchIndex)
     try require(
-      !isNew || match == .zero, .progress,
+      !isNew || match == .zero, .safety(.followerProgress),
       """
       \(leader) was just elected and knows nothing about \(id)'s log. Expected its matchIndex for \(id) to be 0, but \
       it is \(match).
       """)
-    try require(
-      match >= earlier || startsOver(follower, of: leader, from: earlier, in: step), .progress,
+    try conventions.require(
+      match >= earlier || startsOver(follower, of: leader, from: earlier, in: step), .convention(.followerProgress),
       "Expected \(leader)'s matchIndex for \(id) not to decrease, but it went from \(earlier) to \(match).")
   }
 
@@ -88,8 +98,9 @@ extension LogRules {
     _ follower: Status.Follower, of leader: ServerID, _ view: ServerView
   ) throws(Violation) {
     let (id, match, next) = (follower.id, follower.matchIndex, follower.nextIndex)
-    try require(
-      match < next && next <= view.last.index.next, .progress,
+    try conventions.require(
+      match < next && next <= view.last.index.next,
+      match > view.last.index ? .safety(.followerProgress) : .convention(.followerProgress),
       """
       \(leader)'s log ends at \(view.last). Expected matchIndex < nextIndex ≤ \(view.last.index.next) for \(id), but \
       matchIndex is \(match) and nextIndex is \(next).
@@ -99,7 +110,7 @@ extension LogRules {
     let log = logs[leader.number - 1]
     let position = LogPosition(term: log[Int(match.number) - 1].term, index: match)
     try require(
-      logs[id.number - 1].holds(position), .progress,
+      logs[id.number - 1].holds(position), .safety(.followerProgress),
       """
       \(leader)'s matchIndex for \(id) is \(match). Expected \(id)'s log to contain entry \(position), but it does \
       not. That log ends at \(logs[id.number - 1].lastPosition).
@@ -109,29 +120,40 @@ extension LogRules {
   /// Rule 7.
   private func checkCommitment(by id: ServerID, _ view: ServerView, before: ServerView?) throws(Violation) {
     let log = logs[id.number - 1]
-    if view.commitIndex > before?.commitIndex ?? .zero {
+    if view.commitIndex > before?.commitIndex ?? view.base.index {
       let position = LogPosition(term: log[Int(view.commitIndex.number) - 1].term, index: view.commitIndex)
-      try require(
-        position.term == view.term || toleratesOldTermCommits, .leaderCompleteness,
-        """
-        \(id), the leader of term \(view.term), advanced its commit index to \(position), an entry from an earlier \
-        term. Even if a majority stores such an entry, a server without it can still be elected and overwrite it.
-        """)
+      if position.term != view.term, !toleratesOldTermCommits { try checkOldTermCommit(of: position, by: id, view) }
       // A leader may commit, and then append another configuration in the same step.
       let former = before.flatMap { $0.last.index >= position.index ? $0.configuration : nil }
       if former.map({ lackOfQuorum(for: position, in: $0) != nil }) ?? true,
         let lack = lackOfQuorum(for: position, in: view.configuration ?? configuration)
       {
-        throw Violation(.leaderCompleteness, "\(id) committed entry \(position). \(lack)")
+        throw Violation(.safety(.leaderCompleteness), "\(id) committed entry \(position). \(lack)")
       }
     }
     let decided = decidedIndex(id, view)
-    try require(
-      decided <= view.commitIndex || log[Int(decided.number) - 1].term != view.term, .replication,
+    try conventions.require(
+      decided <= view.commitIndex || log[Int(decided.number) - 1].term != view.term, .convention(.replication),
       """
       According to matchIndex, a majority stores \(id)'s log through index \(decided), and that entry is from \(id)'s \
       current term. Expected its commit index to be \(decided), but it is \(view.commitIndex).
       """)
+  }
+
+  /// Committing an entry from an earlier term is safe only if every voter is known to store it (§5.4.2).
+  private func checkOldTermCommit(of position: LogPosition, by id: ServerID, _ view: ServerView) throws(Violation) {
+    let holders = ServerSet(view.followers.filter { $0.matchIndex >= position.index }.map { $0.id } + [id])
+    let others = (view.configuration ?? configuration).voters.subtracting(holders)
+    let observation =
+      "\(id), the leader of term \(view.term), advanced its commit index to \(position), an entry from an earlier term"
+    try require(
+      others.isEmpty, .safety(.leaderCompleteness),
+      """
+      \(observation), without knowing that \(others) stored it. Even if a majority stores such an entry, a server \
+      without it can still be elected and overwrite it.
+      """)
+    try conventions.requireIfStrict(
+      false, .leaderCompleteness, "\(observation). Every voter stores it, but Figure 2 does not use that exception.")
   }
 
   /// Describes the first voter group in which no majority stores the entry. Returns nil if a quorum stores it.

@@ -21,7 +21,8 @@ extension LogRules {
     guard let after = step.after, let found = after.configuration else { return }
     let (configuration, index) = configuration(of: step.server, base: after.base)
     try require(
-      found == configuration, .latestConfiguration,
+      found == configuration,
+      found == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
       """
       Expected \(step.server) to use \(configuration), \
       \(index == .zero ? "its initial or snapshot configuration" : "the configuration at log index \(index)"), but it \
@@ -44,21 +45,30 @@ extension LogRules {
         previousIndex = index
         continue
       }
-      try require(
-        previousIndex <= after.commitIndex, .oneChange,
+      // A configuration that leaves the quorums as they are is harmless, whenever it is appended.
+      let changesQuorums = configuration.groups != previous.groups
+      var isOverlap: Bool {
+        changesQuorums
+          && previous.groups != self.configuration(of: step.server, at: after.commitIndex, base: after.base).groups
+      }
+      let isSingleStep = changesQuorums && !previous.isJoint && !configuration.isJoint
+      try conventions.require(
+        previousIndex <= after.commitIndex, isOverlap ? .safety(.oneChange) : .convention(.oneChange),
         """
         \(step.server) appended configuration \(configuration) at index \(index) while the configuration at index \
-        \(previousIndex) was still uncommitted. With two changes pending, the old and new majorities may not overlap.
+        \(previousIndex) was still uncommitted.
         """)
       let decided = after.commitIndex.place
-      try require(
-        decided > 0 && logs[step.server.number - 1][decided - 1].term == entry.term, .oneChange,
+      try conventions.require(
+        decided > 0 && logs[step.server.number - 1][decided - 1].term == entry.term,
+        isSingleStep ? .safety(.oneChange) : .convention(.oneChange),
         """
         \(step.server) appended configuration \(configuration) before committing an entry from its own term, \
-        \(entry.term). An earlier leader may have committed a different configuration.
+        \(entry.term).
         """)
-      try require(
-        previous.isFollowed(by: configuration), .succession,
+      try conventions.require(
+        previous.isFollowed(by: configuration),
+        previous.sharesQuorums(with: configuration) ? .convention(.succession) : .safety(.succession),
         """
         Expected configurations in the order C_old, C_old,new, C_new, but \(step.server) appended \(configuration) \
         after \(previous).
@@ -83,8 +93,8 @@ extension LogRules {
       for entry in logs[id.number - 1].dropFirst(after.commitIndex.place) {
         if case .configuration(let configuration) = entry.content { open.append(configuration) }
       }
-      try require(
-        open.contains { $0.voters.contains(id) }, .candidacy,
+      try conventions.require(
+        open.contains { $0.voters.contains(id) }, .convention(.candidacy),
         """
         \(id) started an election, but it is not a voter in \(current) or in any other configuration that may still be \
         in effect.
@@ -92,21 +102,22 @@ extension LogRules {
     }
     let (_, index) = configuration(of: id, base: after.base)
     let isOutside = !current.voters.contains(id) && !current.isJoint && index <= after.commitIndex
-    try require(
-      !after.isLeader || !isOutside, .removedLeader,
+    try conventions.require(
+      !after.isLeader || !isOutside, .convention(.removedLeader),
       """
       Configuration \(current) is committed, and \(id) is not a voter in it. Expected \(id) to step down, but it is \
       still the leader.
       """)
     guard step.isResignation, !step.isQuorumLoss else { return }
     if case .reset = step.event { return }
-    try require(
+    try conventions.requireIfStrict(
       current.isJoint || !current.voters.contains(id), .roles,
       """
       \(id) is a voter in \(current). Expected it to remain the leader of term \(before.term), but it stepped down.
       """)
-    try require(
-      isOutside && after.term == before.term && after.role == .follower(of: nil), .removedLeader,
+    guard current.isJoint || !current.voters.contains(id) else { return }
+    try conventions.require(
+      isOutside && after.term == before.term && after.role == .follower(of: nil), .convention(.removedLeader),
       isOutside
         ? """
         \(id) was removed. Expected it to become a follower in term \(before.term), but it is \(after.role) in term \
@@ -136,6 +147,9 @@ extension LogRules {
 }
 
 extension Configuration {
+  /// Returns whether both configurations require a majority of the same group, so that their quorums overlap.
+  fileprivate func sharesQuorums(with other: Configuration) -> Bool { groups.contains { other.groups.contains($0) } }
+
   /// Returns whether a leader may append `next` after this configuration.
   fileprivate func isFollowed(by next: Configuration) -> Bool {
     if isJoint { return next.groups == groups.suffix(1) }

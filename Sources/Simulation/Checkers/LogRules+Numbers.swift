@@ -27,8 +27,8 @@ extension LogRules {
     _ reply: Message, _ number: RequestNumber, to receiver: ServerID, in step: Step
   ) throws(Violation) {
     guard case .message(let request, receiver) = step.event, let expected = request.requestNumber else { return }
-    try require(
-      number == expected, .requestNumbers,
+    try conventions.require(
+      number == expected, .convention(.requestNumbers),
       """
       Expected \(step.server)'s reply to \(receiver)'s \(request.kind) to echo request number \(expected), but it has \
       number \(number).
@@ -43,8 +43,8 @@ extension LogRules {
     let place = pair(step.server, receiver)
     if numbers[place].term != after.term { numbers[place] = Numbers(term: after.term) }
     if let last = numbers[place].last {
-      try require(
-        number > last, .requestNumbers,
+      try conventions.require(
+        number > last, .convention(.requestNumbers),
         """
         \(step.server), the leader of term \(after.term), already sent request number \(last) to \(receiver). Expected \
         its next \(request.kind) to have a higher number, but it has number \(number).

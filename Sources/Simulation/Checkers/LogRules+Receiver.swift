@@ -12,16 +12,38 @@ extension LogRules {
     if isStored {
       try checkStored(request, change, over: log, by: step.server)
     } else {
-      let reason = isCurrent ? "has no entry at the previous position, \(request.previous)" : "is in a higher term"
-      try require(
-        change.isEmpty, isCurrent ? .logMatching : .staleTerm,
+      var reason: String {
+        isCurrent ? "has no entry at the previous position, \(request.previous)" : "is in a higher term"
+      }
+      var explanation: String {
         """
         \(step.server) received \(count(request.entries.count)) from the leader of term \(request.term), and \
         \(reason). Expected its log to stay unchanged, but it changed starting at index \(change.kept + 1).
-        """)
+        """
+      }
+      // An entry that conflicts with the leader's previous position is uncommitted, so removing it early is safe.
+      let removesConflict = isCurrent && change.added.isEmpty && change.kept + 1 >= request.previous.index.place
+      try require(change.isEmpty || removesConflict, .safety(isCurrent ? .logMatching : .staleTerm), explanation)
+      try conventions.requireIfStrict(change.isEmpty, .logMatching, explanation)
     }
-    try checkReply(to: request, isStored, in: step)
-    try checkCommitted(by: request, isStored, from: before.commitIndex, to: after.commitIndex, at: step.server)
+    let verified = verifiedIndex(after: request, isStored, change, in: step)
+    try checkReply(to: request, isStored, verified, in: step)
+    try checkCommitted(
+      by: request, isStored, verified, from: before.commitIndex, to: after.commitIndex, at: step.server)
+  }
+
+  /// Returns the index through which the follower can know that its log matches the sender's. It is safe to acknowledge
+  /// or commit entries up to that index.
+  private func verifiedIndex(after request: AppendEntries, _ isStored: Bool, _ change: LogChange, in step: Step)
+    -> Index
+  {
+    guard let before = step.before, let after = step.after, request.term == after.term else { return .zero }
+    // Only the sender creates entries in its term, and committed entries match every leader's log.
+    if after.last.term == request.term { return after.last.index }
+    guard isStored else { return before.commitIndex }
+    let start = request.previous.index.place
+    let matching = zip(logs[step.server.number - 1][start...], request.entries).prefix { $0.term == $1.term }.count
+    return max(before.commitIndex, Index(UInt64(start + matching + change.added.count)))
   }
 
   /// Steps 3 and 4 in Figure 2: the follower deletes the first conflicting entry and all that follow it, appends the
@@ -34,15 +56,18 @@ extension LogRules {
     let isComplete = matching == request.entries.count
     let removed = isComplete ? 0 : log.count - start - matching
     try require(
-      change.removed.isEmpty || !isComplete, .durability,
+      change.removed.isEmpty || !isComplete, .safety(.durability),
       """
       \(id) already has every entry in the request, which may be stale. Expected its log to stay unchanged, but it \
       removed the entries starting at index \(change.kept + 1), which it may have acknowledged.
       """)
     let expected = request.entries[matching...]
     let areOthers = change.removed.count == removed && change.added.count == expected.count
-    try require(
-      change.removed.count == removed && change.added.elementsEqual(expected), .logMatching,
+    // A follower may safely store less than it was sent, provided that it does not acknowledge the rest.
+    var isPartial: Bool { change.isEmpty || change.removed.count == removed && expected.starts(with: change.added) }
+    try conventions.require(
+      change.removed.count == removed && change.added.elementsEqual(expected),
+      isPartial ? .convention(.logMatching) : .safety(.logMatching),
       """
       \(id) received \(count(request.entries.count)) after \(request.previous). Expected it to keep \
       \(count(start + matching)), remove \(removed) that conflict and append \(expected.count), but it kept \
@@ -51,66 +76,70 @@ extension LogRules {
       """)
   }
 
-  private func checkReply(to request: AppendEntries, _ isStored: Bool, in step: Step) throws(Violation) {
+  private func checkReply(to request: AppendEntries, _ isStored: Bool, _ verified: Index, in step: Step)
+    throws(Violation)
+  {
     let id = step.server
     for case .send(.appendEntriesReply(let reply), _) in step.effects {
       switch reply.outcome {
       case .matched(let index):
-        try checkMatch(through: index, request, isStored, in: step, reply.term)
+        try checkMatch(through: index, request, isStored, verified, in: step, reply.term)
       case .conflict(let position, let hint):
-        try require(
-          !isStored, .replication,
+        try conventions.require(
+          !isStored, .convention(.replication),
           """
           \(id) has the request's previous entry, \(request.previous). Expected it to report a match, but it reported \
           a conflict.
           """,
           advice:
             "Check how you look up that position. Entries before the log's base are committed, so they always match.")
-        try require(
-          position == request.previous, .progress,
+        try conventions.require(
+          position == request.previous, .convention(.followerProgress),
           """
           \(id) has no entry at \(request.previous). Expected it to report a conflict at that position, but it \
           reported one at \(position).
           """)
-        try require(
-          hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .progress,
+        try conventions.require(
+          hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .convention(.followerProgress),
           """
           \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
           log, but \(hint) is \(hintFault(hint, of: id)).
           """)
       case .refused:
-        try require(
-          request.term < reply.term, .replication,
+        try conventions.require(
+          request.term < reply.term, .convention(.replication),
           "Expected \(id) to accept a request from the leader of its own term, \(reply.term), but it refused.")
       }
     }
   }
 
   private func checkMatch(
-    through index: Index, _ request: AppendEntries, _ isStored: Bool, in step: Step, _ term: Term
+    through index: Index, _ request: AppendEntries, _ isStored: Bool, _ verified: Index, in step: Step, _ term: Term
   ) throws(Violation) {
     let id = step.server
-    try require(
-      request.term >= term, .staleTerm,
+    try conventions.require(
+      request.term >= term, index > .zero ? .safety(.staleTerm) : .convention(.staleTerm),
       """
       \(id) is in term \(term). Expected it to refuse a request from the leader of term \(request.term), but it \
       accepted the request.
       """)
-    try require(
-      isStored, .logMatching,
+    try conventions.require(
+      isStored, index > verified ? .safety(.logMatching) : .convention(.logMatching),
       """
       \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
       through index \(index).
       """)
-    try require(
+    guard isStored else { return }
+    try conventions.require(
       // Committed entries match every leader's log.
-      index <= max(request.lastIndex, step.before?.commitIndex ?? .zero), .progress,
+      index <= max(request.lastIndex, step.before?.commitIndex ?? .zero),
+      index > verified ? .safety(.followerProgress) : .convention(.followerProgress),
       """
       Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
-      index \(index). Entries beyond the request may come from another leader.
+      index \(index).\(index > verified ? " Entries beyond the request may come from another leader." : "")
       """)
-    try require(
-      index >= request.lastIndex, .replication,
+    try conventions.require(
+      index >= request.lastIndex, .convention(.replication),
       """
       Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
       only index \(index).
@@ -123,11 +152,13 @@ extension LogRules {
 
   /// Step 5 in Figure 2: the commit index advances to the minimum of leaderCommit and the request's last index.
   private func checkCommitted(
-    by request: AppendEntries, _ isStored: Bool, from before: Index, to after: Index, at id: ServerID
+    by request: AppendEntries, _ isStored: Bool, _ verified: Index, from before: Index, to after: Index, at id: ServerID
   ) throws(Violation) {
     let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex)) : before
-    try require(
-      after == expected, after > expected ? .stateMachineSafety : .replication,
+    try conventions.require(
+      after == expected,
+      after > max(before, min(request.commitIndex, verified))
+        ? .safety(.stateMachineSafety) : .convention(.replication),
       """
       \(id) had commit index \(before) and received a request that ends at index \(request.lastIndex), with \
       leaderCommit \(request.commitIndex).\(isStored ? "" : " The request must be rejected.") Expected its commit \

@@ -18,7 +18,7 @@ extension LogRules {
     let applied = applied[step.server.number - 1]
     let (last, data) = state
     try require(
-      last == applied, .stateMachineSafety,
+      last == applied, .safety(.stateMachineSafety),
       """
       Expected \(step.server)'s state machine to have applied all entries through index \(applied), but its snapshot \
       reports index \(last).
@@ -28,7 +28,7 @@ extension LogRules {
       return
     }
     try require(
-      expected[...].hasSameBytes(as: data[...]), .stateMachineSafety,
+      expected[...].hasSameBytes(as: data[...]), .safety(.stateMachineSafety),
       "The state machines of \(owner) and \(step.server) differ after index \(applied).")
   }
 }

@@ -28,21 +28,21 @@ extension LogRules {
     guard let after = step.after else { return }
     let (id, base) = (step.server, state.base)
     try require(
-      state.snapshot != nil || after.base == .origin, .compaction,
+      state.snapshot != nil || after.base == .origin, .safety(.compaction),
       """
       \(id)'s log begins after \(after.base). Expected `persistent` to include a snapshot through that position, but \
       it has no snapshot.
       """)
-    try require(
-      after.base == base, .compaction,
+    try conventions.require(
+      after.base == base, .convention(.compaction),
       "\(id) has a snapshot through \(base). Expected its `base` to be that position, but it is \(after.base).")
     if case .snapshot(let index, _) = step.event { try checkCompaction(through: index, in: step) }
     guard base != step.before?.base ?? .origin, let snapshot = state.snapshot else { return }
     try require(
-      base.index >= step.before?.base.index ?? .zero, .compaction,
+      base.index >= step.before?.base.index ?? .zero, .safety(.compaction),
       "The base of \(id)'s log moved backward, from \(step.before?.base ?? .origin) to \(base).")
     try require(
-      committed.holds(base), .compaction,
+      committed.holds(base), .safety(.compaction),
       "\(id)'s log begins after \(base), but that is not the position of a committed entry.")
     try checkContent(of: snapshot, at: id)
   }
@@ -50,14 +50,14 @@ extension LogRules {
   private func checkContent(of snapshot: Snapshot, at id: ServerID) throws(Violation) {
     let last = snapshot.last
     try require(
-      snapshots[last.index]?.contains { $0[...].hasSameBytes(as: snapshot.data[...]) } == true, .installation,
+      snapshots[last.index]?.contains { $0[...].hasSameBytes(as: snapshot.data[...]) } == true, .safety(.installation),
       """
       \(id) has a snapshot through \(last) (\(snapshot.data.count) bytes), but no state machine has taken a snapshot \
       with these contents.
       """)
     let configuration = configuration(at: last.index)
     try require(
-      snapshot.metadata.configuration == configuration, .compaction,
+      snapshot.metadata.configuration == configuration, .safety(.compaction),
       """
       Expected \(id)'s snapshot through \(last) to contain \(configuration), the configuration as of that entry, but \
       it contains \(snapshot.metadata.configuration).
@@ -73,8 +73,9 @@ extension LogRules {
     guard let before = step.before, let after = step.after else { return }
     let isNew = index > before.base.index && index <= before.commitIndex
     if after.base == before.base, mayPostponeCompaction(step.server, in: after) { return }
-    try require(
-      after.base.index == (isNew ? index : before.base.index), .compaction,
+    try conventions.require(
+      after.base.index == (isNew ? index : before.base.index),
+      after.base.index <= index ? .convention(.compaction) : .safety(.compaction),
       """
       \(step.server)'s log began after \(before.base), its commit index was \(before.commitIndex), and its state \
       machine returned a snapshot through index \(index). Expected the log to begin after index \
@@ -100,25 +101,25 @@ extension LogRules {
   /// Rule 5: a state machine restores only snapshots of committed entries, and never moves backward.
   func checkRestoration(of snapshot: Snapshot, after applied: Index, at id: ServerID) throws(Violation) {
     try require(
-      snapshot.last.index >= applied, .stateMachineSafety,
+      snapshot.last.index >= applied, .safety(.stateMachineSafety),
       """
       \(id)'s state machine had applied index \(applied), but then restored an older snapshot, through \
       \(snapshot.last).
       """
     )
     try require(
-      committed.holds(snapshot.last), .stateMachineSafety,
+      committed.holds(snapshot.last), .safety(.stateMachineSafety),
       "\(id)'s state machine restored a snapshot through \(snapshot.last), but that entry is not committed.")
   }
 
   /// Rule 5: a state machine's state is the result of applying the committed entries.
   func check(_ machine: DigestMachine, complaint: String?, of id: ServerID) throws(Violation) {
     if let complaint {
-      throw Violation(.installation, "\(id)'s state machine cannot restore a snapshot: \(complaint).")
+      throw Violation(.safety(.installation), "\(id)'s state machine cannot restore a snapshot: \(complaint).")
     }
     guard machine.applied.place < digests.count else { return }
     try require(
-      digests[machine.applied.place] == machine.digest, .stateMachineSafety,
+      digests[machine.applied.place] == machine.digest, .safety(.stateMachineSafety),
       """
       \(id)'s state machine has applied index \(machine.applied), but its state differs from the result of applying \
       the committed entries.
@@ -135,55 +136,61 @@ extension LogRules {
     let isNeeded = isCurrent && last.index > before.commitIndex && !logs[place].holds(last)
     if isNeeded { incoming[place].take(chunk) }
     let isComplete = isNeeded && incoming[place].isComplete
-    if isComplete {
-      try require(
-        after.base == last && after.last == last && after.commitIndex == last.index, .installation,
+    let isHeld = isCurrent && !isNeeded
+    // `checkBase` has verified the contents of a new snapshot, however the follower assembled it.
+    let isInstalled = isNeeded && after.base == last
+    try require(
+      isInstalled ? after.last == last : change.isEmpty, .safety(isHeld ? .durability : .installation),
+      isInstalled
+        ? """
+        \(id) installed a snapshot through \(last), an entry that its log did not contain. Expected it to discard its \
+        log, but the log ends at \(after.last).
         """
-        \(id) received the complete snapshot through \(last), an entry that its log did not contain. Expected an empty \
-        log with base \(last) and commit index \(last.index), but the log begins after \(after.base) and ends at \
-        \(after.last), with commit index \(after.commitIndex).
-        """)
-    } else {
-      try require(
-        change.isEmpty, isCurrent ? .durability : .installation,
-        """
+        : """
         \(id) received a chunk of a snapshot that \(fault(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
         unchanged, but it changed starting at index \(change.kept + 1).
         """)
-      try require(
-        isCurrent || after.base == before.base, .installation,
-        "\(id) is in term \(after.term), but installed a snapshot from the leader of term \(chunk.term).")
-    }
-    let isHeld = isCurrent && !isNeeded
-    let expected = isHeld || isComplete ? max(before.commitIndex, last.index) : before.commitIndex
-    try require(
-      after.commitIndex == expected, after.commitIndex < expected ? .replication : .stateMachineSafety,
+    let verified = isHeld || isInstalled ? max(before.commitIndex, last.index) : before.commitIndex
+    try conventions.require(
+      after.commitIndex == verified,
+      after.commitIndex < verified ? .convention(.installation) : .safety(.stateMachineSafety),
       """
-      \(id) \(isHeld || isComplete ? "has" : "does not have") all of the state in the snapshot through \(last), and \
-      its commit index was \(before.commitIndex). Expected its commit index to be \(expected), but it is \
+      \(id) \(isHeld || isInstalled ? "has" : "does not have") all of the state in the snapshot through \(last), and \
+      its commit index was \(before.commitIndex). Expected its commit index to be \(verified), but it is \
       \(after.commitIndex).
       """)
-    try checkReply(to: chunk, isDone: isHeld || isComplete, in: step)
-    if isComplete { incoming[place] = IncomingSnapshot() }
+    try checkReply(to: chunk, isDone: isHeld || isInstalled, verified, in: step)
+    try conventions.require(
+      isInstalled == isComplete, .convention(.installation),
+      """
+      \(id) has received \(isComplete ? "all" : "only \(incoming[place].count) bytes") of the snapshot through \(last) \
+      in order from its leader. Expected it \(isComplete ? "to" : "not to") install the snapshot, but its log begins \
+      after \(after.base).
+      """)
+    try conventions.require(
+      isCurrent || after.base == before.base, .convention(.installation),
+      "\(id) is in term \(after.term), but installed a snapshot from the leader of term \(chunk.term).")
+    if isComplete || isInstalled { incoming[place] = IncomingSnapshot() }
   }
 
   private func fault(of chunk: InstallSnapshot, _ isCurrent: Bool, _ isNeeded: Bool) -> String {
     guard isCurrent else { return "was sent in an older term" }
-    return isNeeded ? "is still incomplete" : "ends at \(chunk.snapshot.last), an entry that it already has"
+    return isNeeded ? "it has not installed" : "ends at \(chunk.snapshot.last), an entry that it already has"
   }
 
-  private func checkReply(to chunk: InstallSnapshot, isDone: Bool, in step: Step) throws(Violation) {
+  private func checkReply(to chunk: InstallSnapshot, isDone: Bool, _ verified: Index, in step: Step) throws(Violation) {
     let (id, last) = (step.server, chunk.snapshot.last)
     let count = incoming[id.number - 1].count
     for case .send(.installSnapshotReply(let reply), _) in step.effects {
       switch reply.outcome {
       case .refused:
-        try require(
-          chunk.term < reply.term, .installation,
+        try conventions.require(
+          chunk.term < reply.term, .convention(.installation),
           "Expected \(id) to accept a request from the leader of its own term, \(reply.term), but it refused.")
       case .installed(let index):
-        try require(
-          isDone && index == last.index, .installation,
+        try conventions.require(
+          isDone && index == last.index,
+          index > verified ? .safety(.installation) : .convention(.installation),
           """
           \(id) received a chunk of the snapshot through \(last)\(isDone ? "" : ", which is still incomplete"). \
           Expected it to reply \
@@ -191,14 +198,14 @@ extension LogRules {
           `installed(through: \(index))`.
           """)
       case .received(let position, let bytes):
-        try require(
-          !isDone, .installation,
+        try conventions.require(
+          !isDone, .convention(.installation),
           """
           \(id) has all of the state in the snapshot through \(last). Expected it to reply `installed(through: \
           \(last.index))`, but it replied that it has received \(bytes) bytes.
           """)
-        try require(
-          position == last && bytes == count, .installation,
+        try conventions.require(
+          position == last && bytes == count, .convention(.installation),
           """
           Expected \(id) to report \(count) contiguous bytes of the snapshot through \(last), but it reported \(bytes) \
           bytes of the snapshot through \(position).
@@ -214,25 +221,28 @@ extension LogRules {
     let last = chunk.snapshot.last
     guard let made = snapshots[last.index], committed.holds(last) else {
       throw Violation(
-        .installation,
+        .safety(.installation),
         "\(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a snapshot.")
     }
     try require(
-      made.contains { $0.holds(chunk) }, .installation,
+      made.contains { $0.holds(chunk) }, .safety(.installation),
       """
       \(leader) sent \(follower) \(chunk.data.count) bytes at offset \(chunk.offset) of the snapshot through \
       \(last)\(chunk.isLast ? ", marked as the last chunk" : ""). Either the data differs from the snapshot at that \
       offset, or `isLast` is wrong.
       """)
+    try conventions.require(
+      chunk.isLast || made.contains { $0.count > chunk.offset + chunk.data.count }, .convention(.installation),
+      "\(leader) sent \(follower) the final bytes of the snapshot through \(last). Expected `isLast`, but it is false.")
     try require(
-      chunk.snapshot.configuration == configuration(at: last.index), .installation,
+      chunk.snapshot.configuration == configuration(at: last.index), .safety(.installation),
       """
       \(leader) sent \(follower) a snapshot through \(last). Expected it to contain \(configuration(at: last.index)), \
       the configuration as of that entry, but it contains \(chunk.snapshot.configuration).
       """)
     guard let progress = view.followers.first(where: { $0.id == follower }) else { return }
-    try require(
-      progress.nextIndex <= view.base.index, .snapshotSending,
+    try conventions.require(
+      progress.nextIndex <= view.base.index, .convention(.snapshotSending),
       """
       \(leader)'s log begins after \(view.base), and its nextIndex for \(follower) is \(progress.nextIndex). Expected \
       it to send entries, but it sent a snapshot.
@@ -241,10 +251,10 @@ extension LogRules {
 }
 
 extension [UInt8] {
-  /// Returns whether the chunk matches this snapshot at its offset and has the correct `isLast` flag.
+  /// Returns whether the chunk matches this snapshot at its offset and does not end it early.
   fileprivate func holds(_ chunk: InstallSnapshot) -> Bool {
     let end = chunk.offset + chunk.data.count
     return chunk.offset >= 0 && end <= count && self[chunk.offset..<end].hasSameBytes(as: chunk.data[...])
-      && chunk.isLast == (end == count)
+      && (!chunk.isLast || end == count)
   }
 }

@@ -28,6 +28,8 @@ import Vocabulary
 ///
 /// A compacted log is checked as if it were complete, with the committed entries filling in the part before its base.
 struct LogRules: Sendable {
+  var conventions = Conventions.all
+
   /// The log of each server, indexed by server number minus one.
   var logs: [[Entry]]
   /// The term of each server as of its last step.
@@ -157,14 +159,14 @@ struct LogRules: Sendable {
     if step.event == .boot { return try checkRecovery(change, in: step) }
     let id = step.server
     try require(
-      change.removed.isEmpty, step.after?.isLeader == true ? .leaderAppendOnly : .logMatching,
+      change.removed.isEmpty, step.after?.isLeader == true ? .safety(.leaderAppendOnly) : .safety(.logMatching),
       """
       \(id) is \(step.after?.role.description ?? "down"). Expected this event to remove no entries from its log, but \
       it removed the entries starting at index \(change.kept + 1).
       """)
     if case .reset = step.event { return }
     try require(
-      change.added.isEmpty || step.after?.isLeader == true || step.before?.isLeader == true, .logMatching,
+      change.added.isEmpty || step.after?.isLeader == true || step.before?.isLeader == true, .safety(.logMatching),
       """
       \(id) is not the leader and received no AppendEntries. Expected its log to stay unchanged, but it appended \
       \(count(change.added.count)).
@@ -172,7 +174,7 @@ struct LogRules: Sendable {
     let term = step.after?.isLeader == true ? step.after?.term : step.before?.term
     if let other = change.added.first(where: { $0.term != term }) {
       throw Violation(
-        .leaderAppendOnly,
+        .safety(.leaderAppendOnly),
         "\(id) is the leader of term \(term ?? .zero), but appended an entry with term \(other.term).")
     }
   }
@@ -191,7 +193,7 @@ struct LogRules: Sendable {
         continue
       }
       try require(
-        first.entry == entry && first.previous == previous, .logMatching,
+        first.entry == entry && first.previous == previous, .safety(.logMatching),
         """
         Expected S\(place + 1)'s entry at \(position) to be \(first.entry.content), preceded by \(first.previous), as \
         in another log, but it is \(entry.content), preceded by \(previous).
@@ -210,7 +212,7 @@ struct LogRules: Sendable {
     guard let place = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
     let last = LogPosition(term: committed[place].term, index: Index(UInt64(place + 1)))
     try require(
-      log.holds(last) || toleratesIncompleteLeaders, .leaderCompleteness, after: .commit(last.index),
+      log.holds(last) || toleratesIncompleteLeaders, .safety(.leaderCompleteness), after: .commit(last.index),
       "\(step.server) became the leader of term \(after.term), but its log lacks the committed entry \(last).")
   }
 
@@ -220,13 +222,13 @@ struct LogRules: Sendable {
     let id = step.server
     let before = step.before?.commitIndex ?? .zero
     try require(
-      logs[id.number - 1].lastPosition == after.last, .logMatching,
+      logs[id.number - 1].lastPosition == after.last, .safety(.logMatching),
       "\(id)'s log ends at \(logs[id.number - 1].lastPosition), but its status reports \(after.last).")
-    try require(
-      after.commitIndex >= before, .commitIndex,
+    try conventions.require(
+      after.commitIndex >= before, .convention(.commitIndex),
       "\(id)'s commit index decreased from \(before) to \(after.commitIndex).")
     try require(
-      after.commitIndex <= after.last.index, .commitIndex,
+      after.commitIndex <= after.last.index, .safety(.commitIndex),
       "\(id)'s commit index is \(after.commitIndex), but its log ends at \(after.last).")
   }
 
@@ -244,7 +246,7 @@ struct LogRules: Sendable {
         continue
       }
       try require(
-        committed[place] == log[place], .stateMachineSafety, after: .commit(index),
+        committed[place] == log[place], .safety(.stateMachineSafety), after: .commit(index),
         """
         \(id) committed \(log[place].content) from term \(log[place].term) at index \(index), but \
         \(committed[place].content) from term \(committed[place].term) was already committed at that index.
@@ -269,14 +271,14 @@ struct LogRules: Sendable {
       switch effect {
       case .apply(let entry, let index):
         try require(
-          index == applied[place].next, .stateMachineSafety,
+          index == applied[place].next, .safety(.stateMachineSafety),
           """
           Expected \(step.server) to apply index \(applied[place].next) next, but it applied index \(index).
           """
         )
         let committedPlace = Int(index.number) - 1
         try require(
-          committedPlace < committed.count && committed[committedPlace] == entry, .stateMachineSafety,
+          committedPlace < committed.count && committed[committedPlace] == entry, .safety(.stateMachineSafety),
           """
           \(step.server) applied \(entry.content) from term \(entry.term) at index \(index), but that entry is not \
           committed.
@@ -286,8 +288,8 @@ struct LogRules: Sendable {
         try checkRestoration(of: snapshot, after: applied[place], at: step.server)
         applied[place] = snapshot.last.index
       case .takeSnapshot(let index):
-        try require(
-          index == applied[place], .compaction,
+        try conventions.require(
+          index == applied[place], .convention(.compaction),
           """
           Expected \(step.server) to request a snapshot through index \(applied[place]), the last entry it applied, \
           but it requested one through index \(index).
@@ -302,8 +304,8 @@ struct LogRules: Sendable {
   private func checkAllApplied(_ step: Step) throws(Violation) {
     guard let after = step.after else { return }
     let place = step.server.number - 1
-    try require(
-      applied[place] >= after.commitIndex, .replication,
+    try conventions.require(
+      applied[place] >= after.commitIndex, .convention(.replication),
       """
       Expected \(step.server) to have applied all entries through its commit index, \(after.commitIndex), but it has \
       applied only through index \(applied[place]).

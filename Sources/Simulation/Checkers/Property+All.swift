@@ -4,7 +4,7 @@ extension Property {
     .majority, .electionSafety, .oneVote, .monotonicTerms, .termRule, .staleTerm, .currentTerm, .voteRule, .roles,
     .liveness,
     .stability, .electionTimer, .cost,
-    .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .progress,
+    .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .followerProgress,
     .requestNumbers, .replication, .proposals,
     .durability, .persistBeforeReply, .recovery, .compaction, .installation, .snapshotSending, .chunkPacing,
     .latestConfiguration, .oneChange, .succession, .candidacy, .removedLeader, .stickiness, .changesComplete,

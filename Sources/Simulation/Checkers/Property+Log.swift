@@ -56,7 +56,7 @@ extension Property {
       """)
 
   /// The leader's view of each follower is accurate.
-  public static let progress = Property(
+  public static let followerProgress = Property(
     "matchIndex and nextIndex", "§5.3, Figure 2 (volatile state on leaders)", kind: .safety,
     meaning: """
       A follower's log matches the leader's at least up to matchIndex. A new leader initializes matchIndex to zero, \
@@ -67,6 +67,10 @@ extension Property {
       Which reply caused the leader to set this value? Could that reply be stale, or from an earlier term?
       """,
     remark: "Only matchIndex affects safety; a wrong nextIndex only slows replication.")
+
+  /// The former name of `followerProgress`.
+  @available(*, deprecated, renamed: "followerProgress")
+  public static let progress = followerProgress
 
   /// Replies can be matched to requests.
   public static let requestNumbers = Property(

@@ -3,10 +3,10 @@ import Vocabulary
 
 /// Raft's invariants for one group of servers: those of elections, availability, logs and timers.
 public struct RaftRules: RuleSet {
-  private let configuration: Configuration
   var elections: ElectionRules
   var logs: LogRules
   private var availability = AvailabilityRules()
+  private var timers: TimerRules
 
   /// Creates the rules for a group.
   ///
@@ -15,9 +15,17 @@ public struct RaftRules: RuleSet {
   ///   - count: the number of servers in the whole simulation.
   ///   - compactsLog: whether the servers take snapshots.
   public init(_ configuration: Configuration, servers count: Int, compactsLog: Bool) {
-    self.configuration = configuration
+    timers = TimerRules(initial: configuration, compactsLog: compactsLog)
     elections = ElectionRules(configuration)
     logs = LogRules(configuration, servers: count, compact: compactsLog)
+  }
+
+  /// Sets the conventions to enforce.
+  public mutating func enforce(_ conventions: Conventions) {
+    elections.conventions = conventions
+    logs.conventions = conventions
+    availability.conventions = conventions
+    timers.conventions = conventions
   }
 
   /// Checks an event against all of Raft's invariants.
@@ -32,6 +40,6 @@ public struct RaftRules: RuleSet {
     } else if logs.comparesState(after: step), let state = simulation.server(id)?.stateMachineSnapshot {
       try logs.check(state, after: step)
     }
-    try simulation.checkTimers(of: step, in: configuration)
+    try timers.check(step, simulation.settings.election, in: simulation.world)
   }
 }

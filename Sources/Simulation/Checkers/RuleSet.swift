@@ -11,9 +11,15 @@ public protocol RuleSet: Sendable {
 
   /// Checks the clients' calls. It is called after every event of a client, and may also be called at other times.
   mutating func checkCalls<Server>(in simulation: borrowing Simulation<Server>) throws(Violation)
+
+  /// Sets the conventions to enforce. Until this is called, a rule set enforces all of them.
+  mutating func enforce(_ conventions: Conventions)
 }
 
 extension RuleSet {
+  /// By default, a rule set has no optional checks.
+  public mutating func enforce(_ conventions: Conventions) {}
+
   /// By default, calls are not checked.
   public mutating func checkCalls<Server>(in simulation: borrowing Simulation<Server>) throws(Violation) {}
 }
@@ -39,6 +45,8 @@ public struct RuleGroup<Server: RaftServer>: Sendable {
     try uniqueBox().checkCalls(in: simulation)
   }
 
+  mutating func enforce(_ conventions: Conventions) { uniqueBox().enforce(conventions) }
+
   private mutating func uniqueBox() -> AnyRuleBox<Server> {
     if !isKnownUniquelyReferenced(&box) { box = box.copy() }
     return box
@@ -51,6 +59,7 @@ public struct RuleGroup<Server: RaftServer>: Sendable {
 private class AnyRuleBox<Server: RaftServer>: @unchecked Sendable {
   func check(_ step: Step, in simulation: borrowing Simulation<Server>) throws(Violation) {}
   func checkCalls(in simulation: borrowing Simulation<Server>) throws(Violation) {}
+  func enforce(_ conventions: Conventions) {}
   func copy() -> AnyRuleBox { self }
 }
 
@@ -66,6 +75,8 @@ private final class RuleBox<Server: RaftServer, Rules: RuleSet>: AnyRuleBox<Serv
   override func checkCalls(in simulation: borrowing Simulation<Server>) throws(Violation) {
     try rules.checkCalls(in: simulation)
   }
+
+  override func enforce(_ conventions: Conventions) { rules.enforce(conventions) }
 
   override func copy() -> AnyRuleBox<Server> { RuleBox(rules) }
 }

@@ -2,51 +2,64 @@ import Simulator
 import Vocabulary
 
 /// The timer invariants, checked after every step.
-extension Simulation {
-  /// Checks which timers a step armed, their durations, and which timers are armed afterward. `initial` is the
-  /// initial configuration of the server's group.
-  func checkTimers(of step: Step, in initial: Configuration) throws(Violation) {
+struct TimerRules: Sendable {
+  /// The initial configuration of the servers' group.
+  let initial: Configuration
+  let compactsLog: Bool
+  var conventions = Conventions.all
+
+  /// Checks which timers a step armed, their durations, and which timers are armed afterward.
+  func check(_ step: Step, _ settings: ElectionSettings, in world: borrowing World) throws(Violation) {
     for case .arm(let timer, let range) in step.effects {
       switch timer {
-      case .election: try checkElectionTimeout(range, of: step.server)
-      case .heartbeat: try checkHeartbeatInterval(range, of: step.server)
-      case .stickiness: try checkStickiness(range, of: step.server)
-      case .quorumCheck: try checkPeriod(range, of: step.server)
+      case .election: try checkElectionTimeout(range, of: step.server, settings)
+      case .heartbeat: try checkHeartbeatInterval(range, of: step.server, settings)
+      case .stickiness: try checkStickiness(range, of: step.server, settings)
+      case .quorumCheck: try checkPeriod(range, of: step.server, settings)
       default: break
       }
     }
-    try checkReason(of: step, in: initial)
-    try checkIsWaiting(step, in: initial)
+    guard !world.isWaiting(step.server) else { return }
+    try checkReason(of: step)
+    try checkIsWaiting(step, in: world)
   }
 
-  private func checkElectionTimeout(_ range: ClosedRange<Duration>, of id: ServerID) throws(Violation) {
-    let expected = settings.election.timeout
-    try require(
-      range == expected, .electionTimer,
+  private func checkElectionTimeout(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
+    throws(Violation)
+  {
+    let expected = settings.timeout
+    try conventions.require(
+      range == expected, .convention(.electionTimer),
       """
       Expected \(id) to arm its election timer with the configured range, \(expected), but it used \(range). Servers \
       that time out at the same moment split the vote.
       """)
   }
 
-  private func checkHeartbeatInterval(_ range: ClosedRange<Duration>, of id: ServerID) throws(Violation) {
-    let interval = settings.election.heartbeatInterval
-    try require(
-      range == interval...interval, .stability,
+  private func checkHeartbeatInterval(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
+    throws(Violation)
+  {
+    let interval = settings.heartbeatInterval
+    try conventions.require(
+      range == interval...interval, .convention(.stability),
       "Expected \(id) to arm its heartbeat timer with the configured interval, \(interval), but it used \(range).")
   }
 
-  private func checkStickiness(_ range: ClosedRange<Duration>, of id: ServerID) throws(Violation) {
-    let least = settings.election.minimumTimeout
-    try require(
-      range == least...least, .stickiness,
+  private func checkStickiness(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
+    throws(Violation)
+  {
+    let least = settings.minimumTimeout
+    try conventions.require(
+      range == least...least, .convention(.stickiness),
       "Expected \(id) to arm its stickiness timer with the minimum election timeout, \(least), but it used \(range).")
   }
 
-  private func checkPeriod(_ range: ClosedRange<Duration>, of id: ServerID) throws(Violation) {
-    let period = settings.election.timeout.upperBound
-    try require(
-      range == period...period, .quorumCheck,
+  private func checkPeriod(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
+    throws(Violation)
+  {
+    let period = settings.timeout.upperBound
+    try conventions.require(
+      range == period...period, .convention(.quorumCheck),
       """
       Expected \(id) to arm its quorum check timer with the maximum election timeout, \(period), but it used \(range).
       """)
@@ -54,10 +67,8 @@ extension Simulation {
 
   /// Checks that a message restarts the election timer only when the server grants a vote, hears from the current
   /// leader, steps down or starts an election. In the first two cases a voter must restart it.
-  private func checkReason(of step: Step, in initial: Configuration) throws(Violation) {
-    guard case .message(let message, let sender) = step.event, let after = step.after, !after.isLeader,
-      !world.isWaiting(step.server)
-    else { return }
+  private func checkReason(of step: Step) throws(Violation) {
+    guard case .message(let message, let sender) = step.event, let after = step.after, !after.isLeader else { return }
     let id = step.server
     var name: String { message.kind.withArticle }
     let grants = step.effects.contains {
@@ -69,25 +80,26 @@ extension Simulation {
     let restarts = step.arms(.election)
     // A non-voter needs no election timer.
     let isVoter = (after.configuration ?? initial).voters.contains(id)
-    try require(
-      restarts || !grants || !isVoter, .electionTimer,
+    try conventions.require(
+      restarts || !grants || !isVoter, .convention(.electionTimer),
       """
       Expected \(id) to restart its election timer when it granted its vote to \(sender), but it did not. \(id) may \
       start a competing election too soon.
       """)
-    try require(
-      restarts || !isFromLeader || !isVoter || message.kind == .installSnapshot && !Server.compactsLog, .electionTimer,
+    try conventions.require(
+      restarts || !isFromLeader || !isVoter || message.kind == .installSnapshot && !compactsLog,
+      .convention(.electionTimer),
       "Expected \(id) to restart its election timer on \(name) from its leader \(sender), but it did not.")
     try checkStickiness(step, after: name, from: sender, isLeader: isFromLeader)
-    try require(
+    try conventions.require(
       isFromLeader || !message.isFromLeader || message.term != after.term
-        || message.kind == .installSnapshot && !Server.compactsLog, .roles,
+        || message.kind == .installSnapshot && !compactsLog, .convention(.roles),
       """
       \(id) received \(name) from \(sender), the leader of its term. Expected it to follow \(sender), but it is \
       \(after.role).
       """)
-    try require(
-      !restarts || grants || isFromLeader || stepsDown || startsElection, .electionTimer,
+    try conventions.require(
+      !restarts || grants || isFromLeader || stepsDown || startsElection, .convention(.electionTimer),
       """
       \(id) received \(name) from \(sender), which is not its leader. It did not grant a vote. Expected it to leave \
       its election timer alone, but it restarted the timer.
@@ -99,11 +111,11 @@ extension Simulation {
     _ step: Step, after name: String, from sender: ServerID, isLeader: Bool
   ) throws(Violation) {
     let id = step.server
-    try require(
-      step.arms(.stickiness) || !isLeader || step.after?.configuration == nil, .stickiness,
+    try conventions.require(
+      step.arms(.stickiness) || !isLeader || step.after?.configuration == nil, .convention(.stickiness),
       "Expected \(id) to restart its stickiness timer on \(name) from its leader \(sender), but it did not.")
-    try require(
-      isLeader || !step.arms(.stickiness), .stickiness,
+    try conventions.require(
+      isLeader || !step.arms(.stickiness), .convention(.stickiness),
       """
       \(id) received \(name) from \(sender), which is not its leader. Expected it to leave its stickiness timer alone, \
       but it armed the timer.
@@ -111,13 +123,13 @@ extension Simulation {
   }
 
   /// Checks that the right timers are armed. A server without an armed timer never acts on its own again.
-  private func checkIsWaiting(_ step: Step, in initial: Configuration) throws(Violation) {
+  private func checkIsWaiting(_ step: Step, in world: borrowing World) throws(Violation) {
     let id = step.server
-    guard let after = step.after, !world.isWaiting(id) else { return }
+    guard let after = step.after else { return }
     if after.configuration != nil {
-      let runs = runs(.stickiness, at: id)
-      try require(
-        after.isSticky == (runs || after.isLeader), .stickiness,
+      let runs = world.deadline(of: .stickiness, at: id) != nil
+      try conventions.require(
+        after.isSticky == (runs || after.isLeader), .convention(.stickiness),
         """
         \(id) is \(after.role), and its stickiness timer is \(runs ? "armed" : "not armed"). Expected `isSticky` to be \
         \(!after.isSticky), but it is \(after.isSticky).
@@ -126,15 +138,15 @@ extension Simulation {
     guard (after.configuration ?? initial).voters.contains(id) else { return }
     if after.isLeader {
       try require(
-        runs(.heartbeat, at: id), .liveness,
+        world.deadline(of: .heartbeat, at: id) != nil, .progress(.liveness),
         "Expected leader \(id) to have its heartbeat timer armed, but it does not, so it will stop sending heartbeats.",
         advice: "Check which events arm this timer and which cancel it.")
-      try require(
-        !runs(.election, at: id), .electionTimer,
+      try conventions.requireIfStrict(
+        world.deadline(of: .election, at: id) == nil, .electionTimer,
         "Expected leader \(id) to have canceled its election timer, but the timer is still armed.")
     } else {
       try require(
-        runs(.election, at: id), .liveness,
+        world.deadline(of: .election, at: id) != nil, .progress(.liveness),
         """
         \(id) is not the leader. Expected its election timer to be armed, but it is not, so \(id) will never start an \
         election.
@@ -143,7 +155,6 @@ extension Simulation {
     }
   }
 
-  private func runs(_ timer: Timer, at id: ServerID) -> Bool { world.deadline(of: timer, at: id) != nil }
 }
 
 extension Timer {

@@ -22,11 +22,11 @@ enum Precedent: Hashable {
 
 /// Throws a violation unless `condition` is true. The violation contradicts `precedent`.
 func require(
-  _ condition: Bool, _ property: Property, after precedent: @autoclosure () -> Precedent,
+  _ condition: Bool, _ check: @autoclosure () -> Check, after precedent: @autoclosure () -> Precedent,
   _ explanation: @autoclosure () -> String
 ) throws(Violation) {
   guard !condition else { return }
-  var violation = Violation(property, explanation())
+  var violation = Violation(check(), explanation())
   violation.precedent = precedent()
   throw violation
 }

@@ -5,6 +5,8 @@ import Vocabulary
 public struct Violation: Error, Hashable {
   /// The violated property.
   public let property: Property
+  /// What the failed check means.
+  public let category: Check.Category
   /// The expected and the actual behavior, in a sentence or two.
   public let explanation: String
   /// Advice on where to look for the bug. It starts with the offending event, if there is one.
@@ -16,21 +18,35 @@ public struct Violation: Error, Hashable {
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
   var precedent: Precedent?
 
-  /// Creates a violation. If `advice` is nil, the property's advice is used.
+  /// Creates a violation whose category is inferred from the property.
   public init(
     _ property: Property, _ explanation: String, advice: String? = nil, drawing: String? = nil,
     at moment: Instant? = nil
   ) {
-    self.property = property
+    self.init(Check(inferredFrom: property), explanation, advice: advice, drawing: drawing, at: moment)
+  }
+
+  /// Creates a violation. If `advice` is nil, the property's advice is used.
+  public init(
+    _ check: Check, _ explanation: String, advice: String? = nil, drawing: String? = nil, at moment: Instant? = nil
+  ) {
+    property = check.property
+    category = check.category
     self.explanation = explanation
     self.advice = advice ?? property.advice
     self.drawing = drawing
     self.moment = moment
   }
 
+  /// The check that failed.
+  public var check: Check { Check(property: property, category: category) }
+
+  /// The rule, its source and the category, such as "Election Safety (§5.2, Figure 3; safety)".
+  package var title: String { "\(property.name) (\(property.section); \(category))" }
+
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
-    var copy = Violation(property, explanation, advice: "\(step.deed). \(advice)", drawing: drawing, at: step.time)
+    var copy = Violation(check, explanation, advice: "\(step.deed). \(advice)", drawing: drawing, at: step.time)
     copy.precedent = precedent
     return copy
   }
@@ -56,6 +72,15 @@ extension Step {
 /// Throws a violation unless `condition` is true. If `advice` is nil, the property's advice is used.
 @inlinable
 public func require(
+  _ condition: Bool, _ check: @autoclosure () -> Check, _ explanation: @autoclosure () -> String,
+  advice: @autoclosure () -> String? = nil
+) throws(Violation) {
+  guard condition else { throw Violation(check(), explanation(), advice: advice()) }
+}
+
+/// Throws a violation unless `condition` is true. Its category is inferred from the property.
+@inlinable
+public func require(
   _ condition: Bool, _ property: @autoclosure () -> Property, _ explanation: @autoclosure () -> String,
   advice: @autoclosure () -> String? = nil
 ) throws(Violation) {
@@ -66,7 +91,8 @@ extension Recording {
   /// Records a violation after the last event.
   public func fail(with violation: Violation) {
     fail(
-      property: violation.property.name, section: violation.property.section, explanation: violation.explanation,
+      property: violation.property.name, section: violation.property.section, category: violation.category.description,
+      explanation: violation.explanation,
       drawing: violation.drawing, causedAt: violation.moment)
   }
 }

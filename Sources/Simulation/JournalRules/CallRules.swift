@@ -35,7 +35,7 @@ struct CallRules: Sendable {
       let batches = sent[call.client, default: []].filter { $0.edits == edits && $0.index == index }
       guard let batch = batches.max(by: { ($0.epoch, $0.segment) < ($1.epoch, $1.segment) }) else {
         throw Violation(
-          .acknowledgedEdits,
+          .safety(.acknowledgedEdits),
           """
           \(call.client) acknowledged \(edits.inWords) at index \(index). Expected a majority to store it, but no node \
           has received it.
@@ -46,7 +46,7 @@ struct CallRules: Sendable {
     case (.takeOver, .started?), (.roll, .started?): break
     case (_, let result):
       throw Violation(
-        .writerProgress,
+        .convention(.writerProgress),
         """
         Expected \(call.client) to report the result of "\(command)", but it reported \
         \(result.map { "\"\($0)\"" } ?? "bytes that are not a `JournalResult`").
@@ -60,13 +60,13 @@ struct CallRules: Sendable {
     var previous: Segment?
     for segment in log {
       try require(
-        segment.first == previous?.end ?? 1 && previous?.isFinalized != false, .journalReads,
+        segment.first == previous?.end ?? 1 && previous?.isFinalized != false, .safety(.journalReads),
         """
         Expected \(client) to read consecutive segments from index 1, with only the last one unfinalized, but it read \
         \(segment) \(previous.map { "after \($0)" } ?? "first").
         """)
       try require(
-        !segment.isFinalized || segments.isFinalized(segment), .journalReads,
+        !segment.isFinalized || segments.isFinalized(segment), .safety(.journalReads),
         "\(client) read \(segment). Expected some node to have finalized those edits, but none has.")
       previous = segment
     }
@@ -74,7 +74,7 @@ struct CallRules: Sendable {
       return
     }
     throw Violation(
-      .journalReads,
+      .safety(.journalReads),
       """
       Expected \(client) to read \(missing), which was acknowledged before the read began, but the segments that it \
       read end with \(Array(log.suffix(2)).inWords).

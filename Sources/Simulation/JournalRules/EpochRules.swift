@@ -28,7 +28,7 @@ struct EpochRules: Sendable {
     case .newEpoch(let epoch):
       if let earlier = grantees.updateValue(client, forKey: Grant(epoch: epoch, node: node)) {
         throw Violation(
-          .oneWriter,
+          .safety(.oneWriter),
           "Expected \(node) to grant epoch \(epoch) only once, but it granted it to \(earlier) and then to \(client).")
       }
       try raisePromise(of: node, to: epoch, for: request)
@@ -39,7 +39,7 @@ struct EpochRules: Sendable {
   {
     let promise = promises[node] ?? .zero
     try require(
-      epoch >= promise, .fencing,
+      epoch >= promise, .safety(.fencing),
       "\(node) has promised epoch \(promise). Expected it to refuse \"\(request)\", but it executed the request.")
     promises[node] = epoch
   }
@@ -48,7 +48,7 @@ struct EpochRules: Sendable {
   func checkPromise(_ shown: Epoch, of node: ServerID) throws(Violation) {
     let promise = promises[node] ?? .zero
     try require(
-      shown >= promise, .fencing,
+      shown >= promise, .safety(.fencing),
       """
       \(node) has granted or executed a request from epoch \(promise). Expected its promise to be at least that high, \
       but it is \(shown).
@@ -59,7 +59,7 @@ struct EpochRules: Sendable {
   func checkOwner(of epoch: Epoch, is client: ClientID) throws(Violation) {
     func hasGranted(_ node: ServerID) -> Bool { grantees[Grant(epoch: epoch, node: node)] == client }
     try require(
-      nodes.majoritySatisfies(hasGranted), .oneWriter,
+      nodes.majoritySatisfies(hasGranted), .safety(.oneWriter),
       """
       \(client) uses epoch \(epoch). Expected a majority to have granted it that epoch, but only \
       \(ServerSet(nodes.filter(hasGranted))) did.

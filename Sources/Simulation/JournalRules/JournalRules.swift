@@ -52,7 +52,8 @@ public struct JournalRules: RuleSet {
       return
     }
     try require(
-      progress[node]?.request == nil, .nodeReplies, "Expected \(node) to reply to the request, but it did not.")
+      progress[node]?.request == nil, .convention(.nodeReplies),
+      "Expected \(node) to reply to the request, but it did not.")
     try epochs.checkPromise(step.event == .boot ? server.persistent.term : server.status.term, of: node)
     let copies = try Self.segments(of: server, named: node)
     if step.event == .boot, !unsettled.contains(node) { try segments.checkRecovered(copies, by: node) }
@@ -92,19 +93,20 @@ public struct JournalRules: RuleSet {
       switch effect {
       case .write:
         try require(
-          !hasReplied, .persistBeforeReply, "Expected \(node) to write before it replied, but it replied first.")
+          !hasReplied, .safety(.persistBeforeReply),
+          "Expected \(node) to write before it replied, but it replied first.")
         progress[node]?.hasUnsyncedWrites = true
       case .sync: progress[node]?.hasUnsyncedWrites = false
       case .respond(let response, let client):
         try require(
-          progress[node]?.hasUnsyncedWrites != true, .persistBeforeReply,
+          progress[node]?.hasUnsyncedWrites != true, .safety(.persistBeforeReply),
           "Expected \(node) to sync its disk before it replied, but it replied first.")
         hasReplied = true
         guard let request = progress[node]?.request else { continue }
         progress[node]?.request = nil
         guard let reply = JournalReply(response), response.number == request.number, client == request.client else {
           throw Violation(
-            .nodeReplies,
+            .convention(.nodeReplies),
             "Expected \(node) to send \(request.client) a `JournalReply` to request #\(request.number), but it sent \(client) \(response)."
           )
         }
@@ -120,7 +122,8 @@ public struct JournalRules: RuleSet {
     for case .respond(let response, _) in copy.receive(Request(number: 0, journal: .read), from: 1) {
       if case .segments(let segments)? = JournalReply(response) { return segments }
     }
-    throw Violation(.nodeReplies, "Expected \(node) to answer a Read request with its segments, but it did not.")
+    throw Violation(
+      .convention(.nodeReplies), "Expected \(node) to answer a Read request with its segments, but it did not.")
   }
 }
 

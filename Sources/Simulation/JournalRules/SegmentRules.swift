@@ -45,7 +45,7 @@ struct SegmentRules: Sendable {
     guard let before = copies[node]?.filter({ !$0.edits.isEmpty }) else { return }
     let after = recovered.filter { !$0.edits.isEmpty }
     try require(
-      after == before, .durability,
+      after == before, .safety(.durability),
       "Expected \(node) to restart with \(before.inWords), but it restarted with \(after.inWords).")
   }
 
@@ -56,7 +56,7 @@ struct SegmentRules: Sendable {
     let unchanged = zip(old, new).prefix { $0 == $1 }.count
     for copy in old[unchanged...] where copy.isFinalized {
       try require(
-        new.contains { $0.first == copy.first && $0.isFinalized }, .finalizedSegments,
+        new.contains { $0.first == copy.first && $0.isFinalized }, .safety(.finalizedSegments),
         "Expected \(node) to keep \(copy), but it now has \(new.filter { $0.first == copy.first }.inWords).")
     }
     for copy in new[unchanged...] where copy.isFinalized { try add(finalized: copy, at: node) }
@@ -71,7 +71,7 @@ struct SegmentRules: Sendable {
       return finalized.append((copy, node))
     }
     try require(
-      other.copy.first == copy.first && other.copy.edits == copy.edits, .finalizedSegments,
+      other.copy.first == copy.first && other.copy.edits == copy.edits, .safety(.finalizedSegments),
       "\(other.node) has \(other.copy). Expected \(node)'s finalized copy to be equal, but it is \(copy).")
   }
 
@@ -84,7 +84,7 @@ struct SegmentRules: Sendable {
   func checkStart(_ first: Index, by client: ClientID) throws(Violation) {
     func hasFinalized(_ node: ServerID) -> Bool { copies[node]?.contains { $0.isFinalized && $0.end == first } == true }
     try require(
-      first == 1 || nodes.majoritySatisfies(hasFinalized), .segmentRecovery,
+      first == 1 || nodes.majoritySatisfies(hasFinalized), .safety(.segmentRecovery),
       """
       \(client) starts segment \(first). Expected a majority to have finalized the segment before it, but only \
       \(ServerSet(nodes.filter(hasFinalized))) did.
@@ -102,14 +102,14 @@ struct SegmentRules: Sendable {
     for node in nodes {
       guard let copy = copies[node]?.first(where: batch.isThreatened) else { continue }
       throw Violation(
-        .acknowledgedEdits,
+        .safety(.acknowledgedEdits),
         """
         The writer of epoch \(batch.epoch) acknowledged \(batch). Expected every finalized or later copy to contain it, \
         but \(node) has \(copy).
         """)
     }
     try require(
-      nodes.majoritySatisfies(stores), .acknowledgedEdits,
+      nodes.majoritySatisfies(stores), .safety(.acknowledgedEdits),
       """
       The writer of epoch \(batch.epoch) acknowledged \(batch). Expected a majority to store it, but only \
       \(ServerSet(nodes.filter(stores))) does.

@@ -14,6 +14,7 @@ package protocol AnyPlayground: Sendable {
   @discardableResult mutating func execute(_ text: String, times: Int) -> Int
   @discardableResult mutating func perform(_ command: PlaygroundCommand) throws(Violation) -> String?
   mutating func next() -> Step?
+  mutating func ignoreConventions()
 }
 
 extension Playground: AnyPlayground {}

@@ -77,8 +77,11 @@ package struct LessonServers {
     makeClient = client
   }
 
-  /// A playground with the lesson's abilities. All servers are down.
+  /// A playground with the lesson's abilities. All servers are down. They may be a student's, so a run continues past
+  /// conventions.
   package func playground(servers count: Int = 1, seed: UInt64 = 1, trace: Trace? = nil) -> any AnyPlayground {
-    make(count, seed, trace ?? Trace(servers: count))
+    var playground = make(count, seed, trace ?? Trace(servers: count))
+    playground.ignoreConventions()
+    return playground
   }
 }

@@ -82,7 +82,7 @@ extension AnyPlayground {
     guard execute(command) == 1 else { return nil }
     // When time advances, heartbeats would drown out all other events.
     let heartbeats: Trace.Details = command.hasPrefix("run") ? [] : .heartbeats
-    let failure = violation.map { ["\($0.property.name) (\($0.property.section)) is violated: \($0.explanation)"] }
+    let failure = violation.map { ["\($0.title) is violated: \($0.explanation)"] }
     return (cluster.trace?.transcript(after: before, with: [heartbeats, details]) ?? []) + (failure ?? [])
   }
 }

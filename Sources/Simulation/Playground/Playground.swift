@@ -54,6 +54,9 @@ public struct Playground<Server: RaftServer>: Sendable {
     self.abilities = abilities
   }
 
+  /// Lets the run continue if a server breaks a convention. Safety and progress are still checked.
+  public mutating func ignoreConventions() { cluster.conventions = .ignored }
+
   /// Executes a command up to `times` times, stopping when it is no longer possible. Returns the number of executions.
   ///
   /// `Notes/reference/pages.md` lists the commands.

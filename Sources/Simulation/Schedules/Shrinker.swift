@@ -4,7 +4,7 @@ import Vocabulary
 
 /// Minimizes a schedule that violates a rule, by delta debugging (Zeller and Hildebrandt, 2002).
 ///
-/// It removes a group of commands, replays the rest, and keeps the shorter schedule if it violates the same rule. The
+/// It removes a group of commands, replays the rest, and keeps the shorter schedule if it fails the same check. The
 /// groups are first large ranges, then smaller ones, and finally single commands. The effort is bounded by counting
 /// replays and commands, never by time, so the result is the same on every machine.
 package struct Shrinker<Server: RaftServer> {
@@ -14,7 +14,7 @@ package struct Shrinker<Server: RaftServer> {
   package typealias Supervisor = (_ replay: () -> Void) -> Bool
 
   private let start: ScheduleRunner<Server>
-  private let property: Property
+  private let check: Check
   private let finalCheck: FinalCheck?
   private let supervise: Supervisor
   /// The shortest schedule so far that violates the rule.
@@ -22,17 +22,17 @@ package struct Shrinker<Server: RaftServer> {
   private var replaysLeft = 4_000
   private var commandsLeft = 120_000
 
-  /// Returns a minimal schedule that violates `property`, or nil if replaying `schedule` does not violate it.
+  /// Returns a minimal schedule that fails `check`, or nil if replaying `schedule` does not fail it.
   ///
   /// - Parameters:
   ///   - start: a runner whose servers are all down.
   ///   - finalCheck: the check that detects the violation, unless the cluster detects it during a step.
   package static func shrink(
-    _ schedule: Schedule, violating property: Property, from start: ScheduleRunner<Server>,
+    _ schedule: Schedule, violating check: Check, from start: ScheduleRunner<Server>,
     finalCheck: FinalCheck?, supervise: @escaping Supervisor
   ) -> Schedule? {
     var shrinker = Shrinker(
-      start: start, property: property, finalCheck: finalCheck, supervise: supervise, best: schedule)
+      start: start, check: check, finalCheck: finalCheck, supervise: supervise, best: schedule)
     guard shrinker.attempt(schedule[...], after: start) else { return nil }
     shrinker.minimize()
     return shrinker.best
@@ -87,12 +87,12 @@ package struct Shrinker<Server: RaftServer> {
   private mutating func attempt(_ commands: ArraySlice<ScheduledCommand>, after runner: ScheduleRunner<Server>) -> Bool
   {
     var (copy, isViolated) = (runner, false)
-    let isUsable = supervise { [finalCheck, property] in
+    let isUsable = supervise { [finalCheck, check] in
       do {
         for command in commands { try copy.execute(command) }
         try finalCheck?(copy.cluster)
       } catch {
-        isViolated = (error as? Violation)?.property == property
+        isViolated = (error as? Violation)?.check == check
       }
     }
     replaysLeft -= 1

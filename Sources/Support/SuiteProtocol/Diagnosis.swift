@@ -26,8 +26,6 @@ package struct Diagnosis: Codable, Equatable, Sendable {
 
   /// What the violated rule requires.
   package var meaning = ""
-  /// Whether Raft's safety requires the rule; nil if it is unclassified.
-  package var isSafety: Bool?
   package var advice = ""
   package var drawing: String?
   /// The servers' final logs, if they are relevant.

@@ -1,5 +1,10 @@
 /// An invariant that did not hold in a run. Its encoding is part of `lab test --format json`.
 package struct Failure: Codable, Equatable, Sendable {
+  /// What a failure means, from the most severe to the least. It mirrors `Check.Category`, which `lab` cannot import.
+  package enum Category: String, Codable, CaseIterable, Sendable {
+    case safety, progress, convention
+  }
+
   /// The `property` of a test that broke no invariant, but reached an open hole.
   package static let unjudged = "Not judged yet"
 
@@ -11,6 +16,8 @@ package struct Failure: Codable, Equatable, Sendable {
   /// The name of the invariant, such as `Election Safety`.
   package let property: String
   package let section: String
+  /// Nil only in the results of an earlier release's tests.
+  package let category: Category?
   /// The holes that the run reached, lowest first.
   package var holes: [String]
   package let headline: String
@@ -23,15 +30,16 @@ package struct Failure: Codable, Equatable, Sendable {
   package var diagnosis: Diagnosis?
 
   private enum CodingKeys: CodingKey {
-    case run, failing, played, property, section, holes, headline, report, recording, events
+    case run, failing, played, property, section, category, holes, headline, report, recording, events
   }
 
   package init(
-    run: Run? = nil, failing: Int = 1, played: Int = 1, property: String, section: String, holes: [String] = [],
+    run: Run? = nil, failing: Int = 1, played: Int = 1, property: String, section: String, category: Category? = nil,
+    holes: [String] = [],
     headline: String, report: String, recording: String? = nil, events: Int = 0
   ) {
     (self.run, self.failing, self.played, self.property, self.section) = (run, failing, played, property, section)
     (self.holes, self.headline, self.report) = (holes, headline, report)
-    (self.recording, self.events) = (recording, events)
+    (self.category, self.recording, self.events) = (category, recording, events)
   }
 }

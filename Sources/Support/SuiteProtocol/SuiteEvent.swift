@@ -40,8 +40,10 @@ package struct SuiteEvent: Equatable {
     case began, run, played, printed, failed, executed, spinning, status, stopped, ended
 
     /// Whether a line from `SuiteEvent.line()` is a `began`, `run`, `failed` or `status` event of this kind, without
-    /// decoding it. In those four, `event` is the first of the sorted keys.
-    package func starts(_ line: some StringProtocol) -> Bool { line.hasPrefix(#"{"event":"\#(rawValue)""#) }
+    /// decoding it. In those four, `event` is the first of the sorted keys, apart from a failure's `category`.
+    package func starts(_ line: some StringProtocol) -> Bool {
+      line.hasPrefix(#"{"event":"\#(rawValue)""#) || self == .failed && line.hasPrefix(#"{"category":"#)
+    }
   }
 
   /// The name of the test, such as `FirstLeader/isElected`.

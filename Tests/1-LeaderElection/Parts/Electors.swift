@@ -41,7 +41,9 @@ struct Electors {
       // Canceling a heartbeat timer that is not running is harmless.
       let isFine = change == expected || (expected == .none && timer == .heartbeat && change == .stopped)
       try require(
-        isFine, timer == .election ? .electionTimer : expected == .stopped ? .roles : .stability,
+        isFine,
+        timer == .election
+          ? .convention(.electionTimer) : expected == .stopped ? .safety(.roles) : .progress(.stability),
         "\(story). Expected the \(timer) timer to be \(expected), but it was \(change).",
         advice: "Check every place that arms or cancels the \(timer) timer.")
     }
@@ -54,13 +56,13 @@ struct Electors {
       let effects = effects { elector.start(in: cluster, last: .origin, into: &$0) }
       try expect(effects, "S1 booted in a cluster with three voters", election: electionTimeout)
       try require(
-        elector.election.role == .follower(of: nil) && elector.term == 4, .roles,
+        elector.election.role == .follower(of: nil) && elector.term == 4, .safety(.roles),
         """
         Expected S1 to boot as a follower with no known leader in term 4, but it is \(elector.election.role) in term \
         \(elector.term).
         """)
       try require(
-        effects.sent.isEmpty, .roles,
+        effects.sent.isEmpty, .safety(.roles),
         "Expected S1 to send no messages when it boots as a follower, but it sent \(effects.sent.count).")
     }
   }
@@ -71,23 +73,23 @@ struct Electors {
       var elector = elector(term: 4)
       let effects = effects { elector.start(in: alone, last: .origin, into: &$0) }
       try require(
-        elector.isLeader && elector.term == 5, .liveness,
+        elector.isLeader && elector.term == 5, .progress(.liveness),
         """
         S1 is the only voter and booted in term 4. Expected it to become leader in term 5, but it is \
         \(elector.election.role) in term \(elector.term).
         """)
       try require(
-        effects.change(of: .heartbeat) == heartbeatInterval, .stability,
+        effects.change(of: .heartbeat) == heartbeatInterval, .progress(.stability),
         """
         S1 became leader. Expected the heartbeat timer to be \(heartbeatInterval), but it was \
         \(effects.change(of: .heartbeat)).
         """,
         advice: "Check every place that arms or cancels the heartbeat timer.")
       try require(
-        effects.change(of: .election) != electionTimeout, .electionTimer,
+        effects.change(of: .election) != electionTimeout, .convention(.electionTimer),
         "Expected no election timer on S1 after it became leader, but the timer is armed.")
       try require(
-        effects.sent.isEmpty, .cost,
+        effects.sent.isEmpty, .convention(.cost),
         "Expected S1, the only server, to send no messages, but it sent \(effects.sent.count).")
     }
   }
@@ -102,14 +104,15 @@ struct Electors {
         let effects = effects { elector.startElection(in: cluster, last: last, into: &$0) }
         try expect(effects, "S1 started an election", election: electionTimeout)
         try require(
-          elector.election.role == .candidate(votes: [1]) && elector.term == term, .roles,
+          elector.election.role == .candidate(votes: [1]) && elector.term == term, .safety(.roles),
           """
           S1 started an election. Expected it to be a candidate with only its own vote in term \(term), but it is \
           \(elector.election.role) in term \(elector.term).
           """
         )
         try require(
-          effects.sent.map(\.receiver).sorted() == [2, 3], effects.sent.count > 2 ? .cost : .liveness,
+          effects.sent.map(\.receiver).sorted() == [2, 3],
+          effects.sent.count > 2 ? .convention(.cost) : .progress(.liveness),
           """
           Expected vote requests to [S2, S3] only, since S4 is a learner, but got requests to \
           \(effects.sent.map(\.receiver)).
@@ -117,7 +120,7 @@ struct Electors {
           advice: "Check which servers a candidate sends RequestVote to.")
         for (message, receiver) in effects.sent {
           try require(
-            message == .requestVote(RequestVote(term: term, last: last)), .voteRule,
+            message == .requestVote(RequestVote(term: term, last: last)), .safety(.voteRule),
             """
             Expected S1 to send \(receiver) a RequestVote with term \(term) and last log position 3.7, but it sent \
             "\(message)".
@@ -134,11 +137,11 @@ struct Electors {
       let effects = effects { elector.startElection(in: cluster, last: .origin, into: &$0) }
       let story = "`startElection` was called on the leader of term 1"
       try require(
-        elector.isLeader && elector.term == 1, .stability,
+        elector.isLeader && elector.term == 1, .progress(.stability),
         "\(story). Expected no change, but it is \(elector.election.role) in term \(elector.term).",
         advice: "Check that only followers and candidates start elections.")
       try require(
-        effects.list.isEmpty, .stability,
+        effects.list.isEmpty, .progress(.stability),
         "\(story). Expected no effects, but got \(effects.list.count).",
         advice: "Check the role before emitting any effect.")
     }
@@ -151,13 +154,13 @@ struct Electors {
       let down = effects { elector.stepDown(into: &$0) }
       try expect(down, "The leader stepped down", election: electionTimeout, heartbeat: .stopped)
       try require(
-        elector.election.role == .follower(of: nil) && elector.term == 1, .roles,
+        elector.election.role == .follower(of: nil) && elector.term == 1, .safety(.roles),
         """
         The leader of term 1 stepped down. Expected it to be a follower with no known leader in term 1, but it is \
         \(elector.election.role) in term \(elector.term).
         """)
       try require(
-        elector.election.vote == 1, .oneVote,
+        elector.election.vote == 1, .safety(.oneVote),
         """
         Expected S1 to keep its vote for itself when it stepped down within its term, but it has \
         \(elector.election.vote.map { "a vote for \($0)" } ?? "no vote").
@@ -172,19 +175,19 @@ struct Electors {
       for term in noted([0, 1] as [Term]) {
         let none = effects { elector.observe(term, into: &$0) }
         try require(
-          elector.isLeader, .roles,
+          elector.isLeader, .safety(.roles),
           """
           Expected the leader of term 1 to remain the leader after observing term \(term), but it is \
           \(elector.election.role).
           """)
         try require(
-          none.list.isEmpty, .roles,
+          none.list.isEmpty, .safety(.roles),
           "Expected no effects when the leader of term 1 observed term \(term), but got \(none.list.count).")
       }
       let newer = effects { elector.observe(2, into: &$0) }
       try expect(newer, "The leader of term 1 observed term 2", election: electionTimeout, heartbeat: .stopped)
       try require(
-        elector.term == 2 && elector.election.role == .follower(of: nil), .termRule,
+        elector.term == 2 && elector.election.role == .follower(of: nil), .safety(.termRule),
         """
         The leader of term 1 observed term 2. Expected it to be a follower with no known leader in term 2, but it is \
         \(elector.election.role) in term \(elector.term).
@@ -201,7 +204,7 @@ struct Electors {
       _ = effects { candidate.startElection(in: cluster, last: .origin, into: &$0) }
       try expect(effects { candidate.observe(9, into: &$0) }, "A candidate in term 1 observed term 9")
       try require(
-        candidate.term == 9, .termRule,
+        candidate.term == 9, .safety(.termRule),
         "Expected the candidate to adopt term 9 after observing it, but it is in term \(candidate.term).")
     }
   }
@@ -222,7 +225,7 @@ struct Electors {
         }
         let expected = Message.requestVoteReply(RequestVote.Reply(term: 2, granted: granted))
         try require(
-          effects.sent.count == 1 && effects.sent[0] == (expected, candidate), .voteRule,
+          effects.sent.count == 1 && effects.sent[0] == (expected, candidate), .safety(.voteRule),
           """
           \(candidate) requested a vote, and \(why). Expected S1 to send "\(expected)" to \(candidate), but it sent \
           \(effects.sent.map { "\"\($0.message)\" to \($0.receiver)" }).
@@ -244,7 +247,7 @@ struct Electors {
       let story = "A candidate in term 3 received a RequestVote from term \(term)"
       let refusal = Message.requestVoteReply(RequestVote.Reply(term: 3, granted: false))
       try require(
-        effects.sent.map(\.message) == [refusal], term == 3 ? .voteRule : .staleTerm,
+        effects.sent.map(\.message) == [refusal], term == 3 ? .safety(.voteRule) : .safety(.staleTerm),
         "\(story). Expected it to send \([refusal]), but it sent \(effects.sent.map(\.message)).")
       try expect(effects, story)
     }
@@ -265,7 +268,7 @@ struct Electors {
           effects, "S1, one of five voters, received a vote from \(voter)", election: isDecisive ? .stopped : .none,
           heartbeat: isDecisive ? heartbeatInterval : .none)
         try require(
-          elector.isLeader == (voter >= 3), voter >= 3 ? .liveness : .electionSafety,
+          elector.isLeader == (voter >= 3), voter >= 3 ? .progress(.liveness) : .safety(.electionSafety),
           """
           Expected S1 to be \(voter >= 3 ? "the leader" : "a candidate") with \(voter.number) of 5 votes, but it is \
           \(elector.election.role).
@@ -283,7 +286,7 @@ struct Electors {
         var follows = false
         let effects = effects { follows = elector.follow(leader, in: term, into: &$0) }
         try require(
-          follows == isFollowed, isFollowed ? .roles : .staleTerm,
+          follows == isFollowed, isFollowed ? .safety(.roles) : .safety(.staleTerm),
           """
           S1 is in term 3. Expected `follow` to return \(isFollowed) for a leader from term \(term), but it returned \
           \(follows).
@@ -293,7 +296,7 @@ struct Electors {
           election: isFollowed ? electionTimeout : .none)
       }
       try require(
-        elector.election.role == .follower(of: 2), .roles,
+        elector.election.role == .follower(of: 2), .safety(.roles),
         "Expected S1 to be a follower of S2, but it is \(elector.election.role).")
     }
   }

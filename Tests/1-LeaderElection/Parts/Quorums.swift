@@ -17,7 +17,7 @@ struct Quorums {
         for count in noted(0...servers) {
           let decides = configuration.hasQuorum(ServerSet(first: count))
           try require(
-            decides == (count >= needed), .majority,
+            decides == (count >= needed), .safety(.majority),
             """
             Expected hasQuorum(\(ServerSet(first: count))) with voters \(ServerSet(first: servers)) to return \
             \(!decides), but it returned \(decides).
@@ -32,13 +32,13 @@ struct Quorums {
     lab.inspect {
       let configuration = Configuration(voters: [1, 2, 3])
       try require(
-        !configuration.hasQuorum([1, 4, 5]), .majority,
+        !configuration.hasQuorum([1, 4, 5]), .safety(.majority),
         """
         Expected hasQuorum({S1, S4, S5}) with voters {S1, S2, S3} to return false, but it returned true. S4 and S5 are \
         not voters, so they must not count.
         """)
       try require(
-        configuration.hasQuorum([1, 2, 4, 5]), .majority,
+        configuration.hasQuorum([1, 2, 4, 5]), .safety(.majority),
         """
         Expected hasQuorum({S1, S2, S4, S5}) with voters {S1, S2, S3} to return true, but it returned false. S1 and S2 \
         are a majority, regardless of any nonvoters.
@@ -64,7 +64,7 @@ struct Quorums {
       for (groups, servers, isQuorum) in noted(Self.groupCases) {
         let configuration = Configuration(groups: groups)
         try require(
-          configuration.hasQuorum(servers) == isQuorum, .majority,
+          configuration.hasQuorum(servers) == isQuorum, .safety(.majority),
           """
           Expected hasQuorum(\(servers)) with `groups` set to \(groups) to return \(isQuorum), but it returned \
           \(!isQuorum).

@@ -70,7 +70,7 @@ struct Commitment {
       for (terms, term, matching, committed, why) in noted(Self.cases) {
         let index = commitIndex(terms, of: term, matching: matching)
         try require(
-          index == committed, index > committed ? .leaderCompleteness : .replication,
+          index == committed, index > committed ? .safety(.leaderCompleteness) : .progress(.replication),
           """
           \(why.prefix(1).uppercased() + why.dropFirst()). The leader of term \(term) has log terms \(terms), and its \
           followers have matchIndex \(matching). Expected commit index \(committed), but got \(index).
@@ -79,7 +79,7 @@ struct Commitment {
       for (configuration, matching, committed) in noted(Self.configurations) {
         let index = commitIndex([1, 1, 1], of: 1, matching: matching, in: configuration)
         try require(
-          index == committed, index > committed ? .leaderCompleteness : .replication,
+          index == committed, index > committed ? .safety(.leaderCompleteness) : .progress(.replication),
           """
           The configuration is \(configuration). The log of the leader, S1, ends at index 3, and its followers have \
           matchIndex \(matching), starting with S2. Expected commit index \(committed), but got \(index).
@@ -94,7 +94,7 @@ struct Commitment {
     lab.inspect {
       let index = commitIndex([1, 1, 2], of: 2, matching: [0, 0], committed: 2)
       try require(
-        index == 2, index > 2 ? .leaderCompleteness : .commitIndex,
+        index == 2, index > 2 ? .safety(.leaderCompleteness) : .safety(.commitIndex),
         """
         Index 2 was committed before the election, and no follower has acknowledged anything since. Expected commit \
         index 2, but got \(index).
@@ -107,7 +107,7 @@ struct Commitment {
     lab.inspect {
       let beyond = commitIndex([1, 1], of: 1, matching: [7, 9])
       try require(
-        beyond == 0, .progress,
+        beyond == 0, .safety(.followerProgress),
         """
         The leader's log ends at index 2, but two followers reported matches through 7 and 9. Expected commit index 0, \
         but got \(beyond).

@@ -45,7 +45,7 @@ struct Followers {
   private func expect(_ leader: Leader, match: Index, next: Index, _ story: String) throws {
     let progress = leader.progress
     try require(
-      progress.matchIndex == match && progress.nextIndex == next, .progress,
+      progress.matchIndex == match && progress.nextIndex == next, .safety(.followerProgress),
       """
       \(story). Expected matchIndex \(match) and nextIndex \(next), but got \(progress.matchIndex) and \
       \(progress.nextIndex).
@@ -57,11 +57,11 @@ struct Followers {
   ) throws {
     guard let request else {
       throw Violation(
-        .replication, "\(story). Expected a request with entries \(indexes) after \(previous), but got nil.")
+        .progress(.replication), "\(story). Expected a request with entries \(indexes) after \(previous), but got nil.")
     }
     let areOthers = request.previous == previous && request.entries.count == indexes.count
     try require(
-      request.entries == indexes.map { log[$0] } && request.previous == previous, .progress,
+      request.entries == indexes.map { log[$0] } && request.previous == previous, .safety(.followerProgress),
       """
       \(story). Expected a request with entries \(indexes) after \(previous), but got \
       "\(request)"\(areOthers ? " with different entries" : "").
@@ -103,14 +103,14 @@ struct Followers {
       for number in noted([7, 8, 9] as [RequestNumber]) {
         let request = number == 9 ? leader.heartbeat() : leader.send()
         try require(
-          request?.term == 3, request == nil ? .replication : .currentTerm,
+          request?.term == 3, request == nil ? .progress(.replication) : .safety(.currentTerm),
           "Expected a request with term 3, but got \(request.map { "term \($0.term)" } ?? "nil").",
           advice: "Check that a request is created, and that it uses the leader's term.")
         try require(
-          request?.commitIndex == 4, .replication,
+          request?.commitIndex == 4, .progress(.replication),
           "Expected the request to carry the leader's commit index, 4, but got \(request?.commitIndex ?? 0).")
         try require(
-          request?.number == number, .requestNumbers,
+          request?.number == number, .convention(.requestNumbers),
           "Expected request number \(number), but got \(request.map { "\($0.number)" } ?? "none").")
       }
     }
@@ -135,18 +135,19 @@ struct Followers {
       try expectNothing(leader.send(), .progress, "nextIndex is 2, but the log is compacted through index 3")
       let heartbeat = leader.heartbeat()
       try require(
-        heartbeat.previous == at(2, 3), .progress,
+        heartbeat.previous == at(2, 3), .safety(.followerProgress),
         """
         nextIndex is 2, but the log is compacted through 2.3. Expected the heartbeat's previous position to be 2.3, \
         but got \(heartbeat.previous).
         """,
         advice: "Use the log's base when the position before nextIndex has been compacted.")
       try require(
-        heartbeat.entries.isEmpty, .cost, "Expected a heartbeat with no entries, but it has \(heartbeat.entries.count)."
+        heartbeat.entries.isEmpty, .convention(.cost),
+        "Expected a heartbeat with no entries, but it has \(heartbeat.entries.count)."
       )
       var next = Leader(compacted, after: at(2, 3), settings)
       try require(
-        next.send()?.entries == compacted.entries, .replication,
+        next.send()?.entries == compacted.entries, .progress(.replication),
         """
         nextIndex is the first index after the log's base. Expected a request with all remaining entries, but got a \
         different request or none.
@@ -167,7 +168,7 @@ struct Followers {
       try expect(leader, match: 4, next: 6, "The follower acknowledged the first of two requests")
       let request = leader.send(longer)
       try require(
-        request?.entries.count == 2 && request?.previous == at(2, 5), .replication,
+        request?.entries.count == 2 && request?.previous == at(2, 5), .progress(.replication),
         """
         The window has a free slot, and three entries are waiting. Expected a request with two entries after 2.5, but \
         got \(request.map { "\($0)" } ?? "nil").

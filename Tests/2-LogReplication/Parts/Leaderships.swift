@@ -42,7 +42,8 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &effects)
       let sent = requests(effects)
       try require(
-        sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 }, .replication,
+        sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 },
+        .progress(.replication),
         """
         Expected S1 to send three entries to each of S2, S3, S4 and S5, but it sent \
         \(sent.map { "\($0.request.entries.count) to \($0.receiver)" }).
@@ -51,10 +52,10 @@ struct Leaderships {
       var again = Effects()
       replication.replicate(&log, in: five, into: &again)
       try require(
-        again.list.isEmpty, .cost,
+        again.list.isEmpty, .convention(.cost),
         "Expected no effects from calling `replicate` again after all entries were sent, but got \(again.list.count).")
       try require(
-        log.commitIndex == 0, .leaderCompleteness,
+        log.commitIndex == 0, .safety(.leaderCompleteness),
         "Expected commit index 0 before any follower has replied, but got \(log.commitIndex).")
     }
   }
@@ -71,14 +72,14 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &effects)
       let numbers = requests(effects).filter { $0.receiver == 2 }.map(\.request.number)
       try require(
-        Set(numbers).count == numbers.count, .requestNumbers,
+        Set(numbers).count == numbers.count, .convention(.requestNumbers),
         "Expected each request to S2 to have a unique number, but got \(numbers).")
       // The requests to S2 are numbered 0 and 1. A single acknowledgment commits nothing in a five-server cluster.
       let answer = match(2, by: 2, to: 1, &replication, &log)
       for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
         let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
         try require(
-          toS2 == indexes, toS2.count > indexes.count ? .cost : .replication,
+          toS2 == indexes, toS2.count > indexes.count ? .convention(.cost) : .progress(.replication),
           """
           With one entry per request and a window of two, expected the requests to S2 to end at indexes \(indexes), \
           but got \(toS2).
@@ -95,10 +96,10 @@ struct Leaderships {
       var effects = Effects()
       replication.replicate(&log, in: alone, into: &effects)
       try require(
-        log.commitIndex == 4, .replication,
+        log.commitIndex == 4, .progress(.replication),
         "Expected S1, the only voter, to commit all four entries, but its commit index is \(log.commitIndex).")
       try require(
-        effects.applied == [1, 2, 3, 4], .replication,
+        effects.applied == [1, 2, 3, 4], .progress(.replication),
         "Expected S1, the only voter, to apply indexes [1, 2, 3, 4], but it applied \(effects.applied).")
     }
   }
@@ -117,14 +118,15 @@ struct Leaderships {
       let numbers = requests(effects).map(\.request.number)
       try require(
         numbers == (0..<16).map { RequestNumber($0) },
-        numbers.count == 16 ? .requestNumbers : numbers.count > 16 ? .cost : .replication,
+        numbers.count == 16
+          ? .convention(.requestNumbers) : numbers.count > 16 ? .convention(.cost) : .progress(.replication),
         """
         S1 sent two rounds of entries and heartbeats to four followers. Expected 16 requests numbered 0 to 15 in \
         order, but got \(numbers).
         """)
       let receivers = requests(effects).suffix(4).map(\.receiver)
       try require(
-        receivers == [2, 3, 4, 5], .stability,
+        receivers == [2, 3, 4, 5], .progress(.stability),
         "Expected heartbeats to [S2, S3, S4, S5], but got heartbeats to \(receivers).")
     }
   }
@@ -138,7 +140,7 @@ struct Leaderships {
       replication.replicate(&log, in: five, into: &effects)
       let first = match(4, by: 2, to: 0, &replication, &log)
       try require(
-        first.list.isEmpty, first.applied.isEmpty ? .cost : .leaderCompleteness,
+        first.list.isEmpty, first.applied.isEmpty ? .convention(.cost) : .safety(.leaderCompleteness),
         """
         Only two of five servers have the entries. Expected S2's reply to cause no effects, but got \
         \(first.list.count).
@@ -147,7 +149,8 @@ struct Leaderships {
       _ = log.append(Entry(term: 2, .noop))
       let second = match(4, by: 3, to: 1, &replication, &log)
       try require(
-        second.applied == [1, 2, 3, 4], second.applied.count > 4 ? .leaderCompleteness : .replication,
+        second.applied == [1, 2, 3, 4],
+        second.applied.count > 4 ? .safety(.leaderCompleteness) : .progress(.replication),
         """
         Three of five servers have four entries. Expected S1 to apply indexes [1, 2, 3, 4], but it applied \
         \(second.applied).
@@ -155,13 +158,13 @@ struct Leaderships {
       let sent = requests(second)
       try require(
         sent.count == 1 && sent.first?.receiver == 3 && sent.first?.request.entries.count == 1,
-        sent.count > 1 ? .cost : .replication,
+        sent.count > 1 ? .convention(.cost) : .progress(.replication),
         """
         Expected S3's reply to trigger one request, with entry 5, to S3, but S1 sent \
         \(sent.map { "\($0.request) to \($0.receiver)" }).
         """)
       try require(
-        sent.first?.request.commitIndex == 4, .replication,
+        sent.first?.request.commitIndex == 4, .progress(.replication),
         "Expected the request to carry the new commit index, 4, but got \(sent.first?.request.commitIndex ?? 0).")
     }
   }
@@ -178,9 +181,11 @@ struct Leaderships {
         let story =
           "S1 is the leader of term 2, with followers S2 to S5, and received a reply from \(follower) with term \(term)"
         try require(
-          replication == before, .progress,
+          replication == before, .safety(.followerProgress),
           "\(story). Expected it to ignore the reply, but its replication state changed.")
-        try require(ignored.list.isEmpty, .progress, "\(story). Expected no effects, but got \(ignored.list.count).")
+        try require(
+          ignored.list.isEmpty, .safety(.followerProgress),
+          "\(story). Expected no effects, but got \(ignored.list.count).")
       }
     }
   }
@@ -200,7 +205,7 @@ struct Leaderships {
         into: &effects)
       _ = match(4, by: 3, to: 1, &replication, &log)
       try require(
-        log.commitIndex == 0, .leaderCompleteness,
+        log.commitIndex == 0, .safety(.leaderCompleteness),
         """
         S2 lost its disk, so only two of five servers (S1 and S3) have the entries. Expected commit index 0, but got \
         \(log.commitIndex).
@@ -221,18 +226,18 @@ struct Leaderships {
       try require(
         status == [
           Status.Follower(id: 3, matchIndex: 4, nextIndex: 5), Status.Follower(id: 6, matchIndex: 0, nextIndex: 5),
-        ], .progress,
+        ], .safety(.followerProgress),
         """
         S3 remained a follower, and S6 was added. Expected matchIndex 4 for S3 and 0 for S6, with nextIndex 5 for \
         both, but got \(status.map { "\($0.id): matchIndex \($0.matchIndex), nextIndex \($0.nextIndex)" }).
         """)
       try require(
-        replication.servers == [3, 6], .progress,
+        replication.servers == [3, 6], .safety(.followerProgress),
         "Expected the followers to be {S3, S6}, but got \(replication.servers).")
       // A reply to a request from before S6 became a follower must be ignored.
       _ = match(4, by: 6, to: 2, &replication, &log)
       try require(
-        replication.status.last?.matchIndex == 0, .progress,
+        replication.status.last?.matchIndex == 0, .safety(.followerProgress),
         "Expected S1 to ignore a reply from S6, which has not been sent any request yet, but S6's matchIndex changed.")
     }
   }

@@ -14,23 +14,23 @@ struct Logs {
       let log = Log(entries([1, 1, 2]))
       for position in noted([LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)]) {
         try require(
-          log.contains(position), .logMatching,
+          log.contains(position), .safety(.logMatching),
           "Expected contains(\(position)) to return true for a log with terms [1, 1, 2], but it returned false.",
           advice: advice)
       }
       for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
         try require(
-          !log.contains(position), .logMatching,
+          !log.contains(position), .safety(.logMatching),
           "Expected contains(\(position)) to return false for a log with terms [1, 1, 2], but it returned true.",
           advice: advice)
       }
       try require(
-        Log().contains(.origin), .logMatching,
+        Log().contains(.origin), .safety(.logMatching),
         "Expected contains(.origin) to return true for an empty log, but it returned false.", advice: advice)
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
       for (position, isHeld) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
-          compacted.contains(position) == isHeld, .logMatching,
+          compacted.contains(position) == isHeld, .safety(.logMatching),
           """
           Expected contains(\(position)) to return \(isHeld) for a log with base 2.4 and terms [2, 3], but it returned \
           \(!isHeld).
@@ -64,7 +64,7 @@ struct Logs {
         let hint = Log(entries(terms)).highestShared(withLogThatHolds: other)
         let expected = at(shared == 0 ? 0 : terms[Int(shared.number) - 1], shared)
         try require(
-          hint == expected, .progress,
+          hint == expected, .safety(.followerProgress),
           """
           Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with terms \(terms), but \
           it returned \(hint).
@@ -75,7 +75,7 @@ struct Logs {
       for (other, expected) in noted(others) {
         let hint = compacted.highestShared(withLogThatHolds: other)
         try require(
-          hint == expected, .progress,
+          hint == expected, .safety(.followerProgress),
           """
           Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with base 2.4 and terms \
           [4, 5], but it returned \(hint).
@@ -109,7 +109,7 @@ struct Logs {
         let matching = zip(entries(terms), entries(result)).prefix { $0 == $1 }.map(\.0)
         let isLoss = !log.entries.starts(with: matching)
         try require(
-          log.entries == entries(result), isLoss ? .durability : .logMatching,
+          log.entries == entries(result), isLoss ? .safety(.durability) : .safety(.logMatching),
           """
           \(why.prefix(1).uppercased() + why.dropFirst()). A log with terms \(terms) stored entries with terms \(new) \
           after index \(index). Expected terms \(result), but got \(log.entries.map(\.term)).
@@ -118,7 +118,7 @@ struct Logs {
       var log = Log([Entry(term: 1, .command(command("x")))])
       log.store([Entry(term: 2, .command(command("x")))], after: .origin)
       try require(
-        log.entries.map(\.term) == [2], .logMatching,
+        log.entries.map(\.term) == [2], .safety(.logMatching),
         """
         Expected an entry from term 2 to replace an entry from term 1 with the same command, but the log has terms \
         \(log.entries.map(\.term)).
@@ -148,7 +148,7 @@ struct Logs {
         let batch = log.entries(after: index, limit: limit)
         let expected = Array(log.entries[Int(index.number)...].prefix(count))
         try require(
-          batch == expected, batch.count > count ? .cost : .replication,
+          batch == expected, batch.count > count ? .convention(.cost) : .progress(.replication),
           """
           The log's entries have sizes \(log.entries.map(\.size)), the entry limit is \(limit.entries), and the byte \
           limit is \(limit.bytes). Expected a batch of length \(count) starting after index \(index), but got \
@@ -172,14 +172,15 @@ struct Logs {
         log.commit(through: index, into: &effects)
         let fault: Property = log.commitIndex > commitIndex ? .stateMachineSafety : .replication
         try require(
-          log.commitIndex == commitIndex, log.commitIndex < before || log.commitIndex > 4 ? .commitIndex : fault,
+          log.commitIndex == commitIndex,
+          log.commitIndex < before || log.commitIndex > 4 ? .safety(.commitIndex) : fault,
           """
           Expected commit index \(commitIndex) after commit(through: \(index)) on a log with four entries, but got \
           \(log.commitIndex).
           """,
           advice: Property.commitIndex.advice)
         try require(
-          effects.list == indexes.map { Effect.apply(log[$0], at: $0) }, .stateMachineSafety,
+          effects.list == indexes.map { Effect.apply(log[$0], at: $0) }, .safety(.stateMachineSafety),
           """
           Expected commit(through: \(index)) on a log with four entries to apply indexes \(indexes), but it applied \
           \(effects.applied)\(effects.applied == indexes ? " with the wrong entries or extra effects" : "").
@@ -198,15 +199,15 @@ struct Logs {
         var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: known)
         let story = "A log was created with base 2.4, terms [2, 3] and commitIndex \(known)"
         try require(
-          log.commitIndex == commitIndex, .commitIndex,
+          log.commitIndex == commitIndex, .safety(.commitIndex),
           "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).",
           advice: "Check the initial commit index: everything up to the base is committed.")
         try require(
-          log.last == at(3, 6), .logMatching,
+          log.last == at(3, 6), .safety(.logMatching),
           "\(story). Expected its last position to be 3.6, but got \(log.last).",
           advice: "Check the index arithmetic: the first entry comes right after the base.")
         try require(
-          log.term(at: 5) == 2 && log.term(at: 3) == nil, .logMatching,
+          log.term(at: 5) == 2 && log.term(at: 3) == nil, .safety(.logMatching),
           """
           \(story). Expected term 2 at index 5 and nil at index 3, but got \(log.term(at: 5).map { "\($0)" } ?? "nil") \
           and \(log.term(at: 3).map { "\($0)" } ?? "nil").
@@ -215,7 +216,7 @@ struct Logs {
         var effects = Effects()
         log.commit(through: 6, into: &effects)
         try require(
-          effects.applied == applied, .stateMachineSafety,
+          effects.applied == applied, .safety(.stateMachineSafety),
           "\(story). Expected commit(through: 6) to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }
@@ -255,20 +256,21 @@ struct Logs {
         let story =
           "\(why.prefix(1).uppercased() + why.dropFirst()). A log with terms [1, 1, 2, 2] received \"\(request)\""
         try require(
-          log.entries.map(\.term) == terms, .logMatching,
+          log.entries.map(\.term) == terms, .safety(.logMatching),
           "\(story). Expected log terms \(terms), but got \(log.entries.map(\.term)).")
         try require(
-          log.commitIndex == commitIndex, log.commitIndex > commitIndex ? .stateMachineSafety : .replication,
+          log.commitIndex == commitIndex,
+          log.commitIndex > commitIndex ? .safety(.stateMachineSafety) : .progress(.replication),
           "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).")
         try require(
-          received == outcome, .progress,
+          received == outcome, .safety(.followerProgress),
           "\(story). Expected the outcome \"\(outcome)\", but got \"\(received)\".",
           advice: """
             A match reports the request's last index. A conflict reports the request's previous position and a hint.
             """)
         let applied = commitIndex > 1 ? Array(Index(2)...commitIndex) : []
         try require(
-          effects.applied == applied, .stateMachineSafety,
+          effects.applied == applied, .safety(.stateMachineSafety),
           "\(story). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }

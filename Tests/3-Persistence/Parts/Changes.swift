@@ -23,7 +23,7 @@ struct Changes {
       for (saved, now, same) in noted(Self.logs) {
         let index = TermRuns(of: entries(saved)).agreement(with: entries(now))
         try require(
-          index == same, index > same ? .persistBeforeReply : .cost,
+          index == same, index > same ? .safety(.persistBeforeReply) : .convention(.cost),
           "Expected logs with terms \(saved) and \(now) to match through index \(same), but got \(index).",
           advice: comparison)
       }
@@ -43,7 +43,7 @@ struct Changes {
         let runs = TermRuns(of: entries(saved, after: 3), after: at(2, 3))
         let index = runs.agreement(with: entries(now, after: 3))
         try require(
-          index == same, index > same ? .persistBeforeReply : .cost,
+          index == same, index > same ? .safety(.persistBeforeReply) : .convention(.cost),
           "Expected logs with base 2.3 and terms \(saved) and \(now) to match through index \(same), but got \(index).",
           advice: comparison)
       }
@@ -58,7 +58,7 @@ struct Changes {
         let log = entries(terms.compactMap { $0 }, after: 3)
         let agreement = runs.agreement(with: log)
         try require(
-          agreement == runs.last, agreement > runs.last ? .persistBeforeReply : .cost,
+          agreement == runs.last, agreement > runs.last ? .safety(.persistBeforeReply) : .convention(.cost),
           """
           Expected a log with base 1.3 and terms \(log.map(\.term)) to match itself through index \(runs.last), but \
           got \(agreement).
@@ -66,7 +66,7 @@ struct Changes {
           advice: comparison)
         for (index, term) in noted(zip(Index(4)..., terms)) {
           try require(
-            runs.term(at: index) == term, .persistBeforeReply,
+            runs.term(at: index) == term, .safety(.persistBeforeReply),
             """
             The saved log has base 1.3 and terms \(log.map(\.term)). Expected the term at index \(index) to be \
             \(term.map { "\($0)" } ?? "nil"), but got \(runs.term(at: index).map { "\($0)" } ?? "nil").
@@ -85,7 +85,7 @@ struct Changes {
       try expect([5, nil])
       runs.truncate(after: 3)
       try require(
-        runs.last == 3 && runs.base == at(1, 3), .persistBeforeReply,
+        runs.last == 3 && runs.base == at(1, 3), .safety(.persistBeforeReply),
         """
         Expected last index 3 and base 1.3 after truncating the saved log to its base, but got last index \(runs.last) \
         and base \(runs.base).
@@ -97,9 +97,10 @@ struct Changes {
   /// Reports missing records, extra records and a wrong order as violations of different rules.
   private func expect(_ records: [Record], toBe expected: [Record], _ story: String) throws {
     let explanation = "\(story): expected the records \(expected), got \(records)."
-    try require(expected.allSatisfy { records.contains($0) }, .persistBeforeReply, explanation, advice: comparison)
-    try require(records.count == expected.count, .cost, explanation, advice: comparison)
-    try require(records == expected, .recovery, explanation)
+    try require(
+      expected.allSatisfy { records.contains($0) }, .safety(.persistBeforeReply), explanation, advice: comparison)
+    try require(records.count == expected.count, .convention(.cost), explanation, advice: comparison)
+    try require(records == expected, .safety(.recovery), explanation)
   }
 
   private static func state(_ term: Term, _ vote: ServerID?, _ terms: [Term]) -> PersistentState {
@@ -137,7 +138,7 @@ struct Changes {
         try expect(records, toBe: expected, story)
         let again = saved.records(for: after)
         try require(
-          again.isEmpty, .cost,
+          again.isEmpty, .convention(.cost),
           "\(story). Expected no records from a second call with the same state, but got \(again).",
           advice: "A change counts as saved once its records are returned. Does `records(for:)` update the saved state?"
         )

@@ -12,23 +12,26 @@ struct Frames {
   func oneWrite() {
     lab.inspect {
       var one = Journal()
-      try require(one.append([]) == nil, .cost, "Expected no write for an empty list of records, but got one.")
+      try require(
+        one.append([]) == nil, .convention(.cost), "Expected no write for an empty list of records, but got one.")
       guard case .bytes(let all, Journal.file, at: 0)? = one.append(sample) else {
         throw Violation(
-          .recovery, "Expected the first append to write bytes to \"\(Journal.file)\" at offset 0, but it did not.")
+          .safety(.recovery),
+          "Expected the first append to write bytes to \"\(Journal.file)\" at offset 0, but it did not.")
       }
       let separate = try journal(sample)
       try require(
-        all == separate, .recovery,
+        all == separate, .safety(.recovery),
         "Expected seven records to produce the same bytes in one write as in seven writes, but they differ.")
       guard case .bytes(_, Journal.file, at: all.count)? = one.append([.term(9, vote: nil)]) else {
         throw Violation(
-          .recovery,
+          .safety(.recovery),
           "Expected the second write to start at the end of the journal, offset \(all.count), but it did not.")
       }
-      try require(one.append([]) == nil, .cost, "Expected no write for an empty list of records, but got one.")
       try require(
-        one.length > all.count, .recovery,
+        one.append([]) == nil, .convention(.cost), "Expected no write for an empty list of records, but got one.")
+      try require(
+        one.length > all.count, .safety(.recovery),
         """
         Expected the journal to be longer than \(all.count) bytes after a second write, but its length is \
         \(one.length).
@@ -48,17 +51,17 @@ struct Frames {
         let payload = try scan.frame(at: place)
         let read = try payload.map { try Record(decoding: $0) }
         try require(
-          read == record, .recovery,
+          read == record, .safety(.recovery),
           "Expected the frame at offset \(place) to contain \(record), but got \(read.map { "\($0)" } ?? "nil").")
         try require(
-          payload.map { $0.startIndex == place + 8 } == true, .recovery,
+          payload.map { $0.startIndex == place + 8 } == true, .safety(.recovery),
           """
           Expected the frame at offset \(place) to be returned as a slice of the file that starts at index \
           \(place + 8), but the slice starts elsewhere.
           """)
       }
       let end = try scan.frame(at: bytes.count)
-      try require(end == nil, .recovery, "Expected nil at the end of the file, but got a frame.")
+      try require(end == nil, .safety(.recovery), "Expected nil at the end of the file, but got a frame.")
     }
   }
 
@@ -74,7 +77,7 @@ struct Frames {
             payload = try Scan(bytes).frame(at: 8)
           } catch {
             throw Violation(
-              .recovery,
+              .safety(.recovery),
               """
               A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count). \
               Expected nil for the torn frame, but got an error: \(error)
@@ -82,7 +85,7 @@ struct Frames {
             )
           }
           try require(
-            payload == nil, .recovery,
+            payload == nil, .safety(.recovery),
             """
             A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count). Expected \
             nil for the torn frame, but got a record.
@@ -105,7 +108,7 @@ struct Frames {
         do {
           let payload = try Scan(bytes).frame(at: first.count)
           throw Violation(
-            .recovery,
+            .safety(.recovery),
             """
             Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the frame was \
             \(payload == nil ? "treated as torn" : "accepted").
@@ -113,7 +116,7 @@ struct Frames {
           )
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == first.count, .recovery,
+            corrupt.offset == first.count, .safety(.recovery),
             """
             Expected the error to report the corrupt frame's offset, \(first.count), but it reports \(corrupt.offset).
             """)

@@ -16,18 +16,18 @@ struct Recoveries {
         let recovery = try Recovery(of: bytes)
         try expectState(recovery.state, toBe: state(after: count), "After reading a journal with \(count) record(s)")
         try require(
-          recovery.journal.length == bytes.count, .recovery,
+          recovery.journal.length == bytes.count, .safety(.recovery),
           "Expected length \(bytes.count) for an intact journal, but got \(recovery.journal.length).")
         try require(
-          recovery.repair.isEmpty, .recovery,
+          recovery.repair.isEmpty, .safety(.recovery),
           "Expected no repair for an intact journal, but got \(recovery.repair).")
       }
       let none = try Recovery(of: nil)
       try expectState(none.state, toBe: PersistentState(), "After recovery without a journal")
       try require(
-        none.repair.isEmpty, .recovery, "Expected no repair when there is no journal, but got \(none.repair).")
+        none.repair.isEmpty, .safety(.recovery), "Expected no repair when there is no journal, but got \(none.repair).")
       try require(
-        none.journal.length == 0, .recovery,
+        none.journal.length == 0, .safety(.recovery),
         "Expected length 0 when there is no journal, but got \(none.journal.length).")
     }
   }
@@ -47,7 +47,8 @@ struct Recoveries {
           do {
             recovery = try Recovery(of: bytes)
           } catch {
-            throw Violation(.recovery, "\(story). Expected recovery to drop the torn tail, but got an error: \(error)")
+            throw Violation(
+              .safety(.recovery), "\(story). Expected recovery to drop the torn tail, but got an error: \(error)")
           }
           try expectState(recovery.state, toBe: state(after: count), "\(story) (complete records: \(count))")
           try expectContinues(after: recovery, with: bytes)
@@ -64,11 +65,12 @@ struct Recoveries {
     if let write = journal.append([.term(99, vote: 7)]) { try disk.perform(write) }
     let second = try Recovery(of: disk.files()[Journal.file])
     let story = "After repairing a torn journal, appending term 99 and reading it again"
-    try require(second.state.term == 99, .recovery, "\(story): expected term 99, got \(second.state.term).")
+    try require(second.state.term == 99, .safety(.recovery), "\(story): expected term 99, got \(second.state.term).")
     try require(
-      second.state.entries == recovery.state.entries, .recovery,
+      second.state.entries == recovery.state.entries, .safety(.recovery),
       "\(story): \(difference(of: second.state.entries, from: recovery.state.entries)).")
-    try require(second.repair.isEmpty, .recovery, "\(story): expected no further repair, got \(second.repair).")
+    try require(
+      second.repair.isEmpty, .safety(.recovery), "\(story): expected no further repair, got \(second.repair).")
   }
 
   @Test(
@@ -84,7 +86,7 @@ struct Recoveries {
         do {
           let recovery = try Recovery(of: bytes)
           throw Violation(
-            .recovery,
+            .safety(.recovery),
             """
             Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the journal was read as \
             \(recovery.state).
@@ -92,7 +94,7 @@ struct Recoveries {
         } catch let corrupt as CorruptJournal {
           let expected = places.last { $0 <= bit / 8 } ?? 0
           try require(
-            corrupt.offset == expected && corrupt.description.contains("\"\(Journal.file)\""), .recovery,
+            corrupt.offset == expected && corrupt.description.contains("\"\(Journal.file)\""), .safety(.recovery),
             """
             Byte \(bit / 8) is damaged. Expected an error that names the file and offset \(expected), but got: \
             \(corrupt)
@@ -121,7 +123,7 @@ struct Recoveries {
             offset = error.offset
           }
           try require(
-            offset == place, .recovery,
+            offset == place, .safety(.recovery),
             """
             Bytes \(zeros) of a \(whole.count)-byte journal were zeroed. Expected an error at offset \(place), but got \
             \(offset.map { "one at offset \($0)" } ?? "no error").
@@ -143,14 +145,14 @@ struct Recoveries {
         do {
           _ = try Recovery(of: bytes)
           throw Violation(
-            .recovery,
+            .safety(.recovery),
             """
             Expected `CorruptJournal` because no server could have appended \"\(record)\" to this journal, but the \
             journal was accepted.
             """)
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == end && !corrupt.reason.isEmpty, .recovery,
+            corrupt.offset == end && !corrupt.reason.isEmpty, .safety(.recovery),
             "Expected an error with offset \(end) and a reason for the invalid record, but got: \(corrupt)")
         }
       }
@@ -167,7 +169,7 @@ struct Recoveries {
       let withoutSecond = Array(terms[..<(8 + frame)] + terms[(8 + 2 * frame)...])
       for bytes in noted([withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]]) {
         try require(
-          (try? Recovery(of: bytes)) == nil, .recovery,
+          (try? Recovery(of: bytes)) == nil, .safety(.recovery),
           "Expected an error for a frame that was moved to another offset, but the journal was accepted.")
       }
     }
@@ -180,20 +182,21 @@ struct Recoveries {
         guard text != "Raft" else {
           let torn = try Recovery(of: Array(text.utf8))
           try require(
-            torn.journal.length == 0, .recovery,
+            torn.journal.length == 0, .safety(.recovery),
             "Expected length 0 for a journal with a torn signature, but got \(torn.journal.length).")
           try require(
-            torn.repair == [.cut(Journal.file, to: 0)], .recovery,
+            torn.repair == [.cut(Journal.file, to: 0)], .safety(.recovery),
             "Expected the repair of a torn signature to truncate the file to 0 bytes, but got \(torn.repair).")
           continue
         }
         do {
           _ = try Recovery(of: Array(text.utf8))
           throw Violation(
-            .recovery, "Expected an error for a file that begins with \"\(text)\", but it was accepted as a journal.")
+            .safety(.recovery),
+            "Expected an error for a file that begins with \"\(text)\", but it was accepted as a journal.")
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == 0, .recovery,
+            corrupt.offset == 0, .safety(.recovery),
             "Expected an error at offset 0 for a file that begins with \"\(text)\", but got: \(corrupt)")
         }
       }

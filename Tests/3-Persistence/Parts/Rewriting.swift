@@ -58,7 +58,7 @@ struct Rewriting {
         disk.crash(keeping: PersistentState(), &random)
         let found = try disk.recovered()
         try require(
-          found == compacted || found == before && performed < effects.count, .recovery,
+          found == compacted || found == before && performed < effects.count, .safety(.recovery),
           """
           The server crashed after effect \(performed) of \(effects.count) of a rewrite. Expected to recover \
           \(performed < effects.count ? "the old or the new state" : "the new state"), but got \
@@ -89,13 +89,13 @@ struct Rewriting {
           return ((), [.disarm(.heartbeat)])
         }
         try require(
-          effects.last == .disarm(.heartbeat), .persistBeforeReply,
+          effects.last == .disarm(.heartbeat), .safety(.persistBeforeReply),
           "\(story). Expected the inner server's effects to come last, but they do not.")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let made = effects.filter { if case .write = $0 { true } else { false } }.count
         let bound = made < writes.lowerBound ? "at least \(writes.lowerBound)" : "at most \(writes.upperBound)"
         try require(
-          writes.contains(made), made < writes.lowerBound ? .persistBeforeReply : .cost,
+          writes.contains(made), made < writes.lowerBound ? .safety(.persistBeforeReply) : .convention(.cost),
           "\(story). Expected \(bound) write(s), but got \(made).")
         let found = try disk.recovered()
         try expectState(found, toBe: state, "\(story), and the journal was read back")

@@ -20,7 +20,7 @@ extension Writes {
       try cluster.hand(cluster.request(of: 9, last: at(9, 9)), from: 1, to: 2)
       try cluster.restart(2)
       try require(
-        cluster.term(2) == 9, .monotonicTerms,
+        cluster.term(2) == 9, .safety(.monotonicTerms),
         "S2 voted in term 9 and crashed. Expected it to restart in term 9, but it is in term \(cluster.term(2))."
       )
     }
@@ -39,14 +39,14 @@ extension Writes {
       try cluster.crash(1)
       try cluster.start(1)
       try require(
-        cluster.term(1) > 3, .durability,
+        cluster.term(1) > 3, .safety(.durability),
         """
         S1 is the only voter, and started twice from a torn journal in term 2. Expected it to be in term 4 or higher, \
         but it is in term \(cluster.term(1)).
         """,
         advice: "A sole voter starts an election at startup. Is that new term saved after the repair?")
       try require(
-        cluster.log(1).prefix(4) == state(after: 6).entries.prefix(4), .durability,
+        cluster.log(1).prefix(4) == state(after: 6).entries.prefix(4), .safety(.durability),
         """
         Expected S1's log to start with the recovered entries, with terms \(state(after: 6).entries.map(\.term)), but \
         its terms are \(cluster.terms(1)).
@@ -62,12 +62,13 @@ extension Writes {
       do {
         _ = try startedServer(from: DiskImage(files: [Journal.file: damaged]))
         throw Violation(
-          .recovery, "Expected the server to refuse to start because byte 20 of its journal is damaged, but it started."
+          .safety(.recovery),
+          "Expected the server to refuse to start because byte 20 of its journal is damaged, but it started."
         )
       } catch let failure as BootFailure {
         for words in ["\"\(Journal.file)\"", "byte 8", "must not start"] {
           try require(
-            failure.description.contains(words), .recovery,
+            failure.description.contains(words), .safety(.recovery),
             "The frame at byte 8 is damaged. Expected the error message to contain '\(words)', but got: \(failure)")
         }
       }
@@ -97,7 +98,7 @@ extension Writes {
       for (term, event) in noted(zip(Term(1).number..., Self.events)) {
         let effects = event.handle(&server)
         try require(
-          effects.last == .disarm(.heartbeat), .persistBeforeReply,
+          effects.last == .disarm(.heartbeat), .safety(.persistBeforeReply),
           "Expected the inner server's effect to come last after \(event.name), but got \(effects).")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let found = try disk.recovered()
@@ -128,7 +129,7 @@ extension Writes {
     ]
     for (name, isForwarded) in facts {
       try require(
-        isForwarded, .roles,
+        isForwarded, .safety(.roles),
         "Expected `Durable` to forward \(name) from the inner server, but it returned a different value.",
         advice: "Return the inner server's value unchanged.")
     }
@@ -141,7 +142,7 @@ private func expectRepaired(first disk: DiskImage) throws {
     let effects = try startedServer(of: voters, from: disk)
     guard case .write(.cut(Journal.file, _))? = effects.first, effects.dropFirst().first == .sync else {
       throw Violation(
-        .recovery,
+        .safety(.recovery),
         """
         S1 started with voters \(voters) and a torn journal. Expected its first effects to truncate the file and sync, \
         but got: \(effects.map(\.kind).joined(separator: ", ")).
@@ -154,7 +155,7 @@ private func expectRepaired(first disk: DiskImage) throws {
 private func expectNothingWritten(for disk: DiskImage) throws {
   let effects = try startedServer(from: disk).map(\.kind)
   try require(
-    !effects.contains("write") && !effects.contains("sync"), .cost,
+    !effects.contains("write") && !effects.contains("sync"), .convention(.cost),
     "Expected no write and no sync when starting from an intact journal with nothing to save, but got: "
       + "\(effects.joined(separator: ", ")).")
 }

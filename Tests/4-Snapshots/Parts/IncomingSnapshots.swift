@@ -11,7 +11,7 @@ struct IncomingSnapshots {
 
   private func expect(_ incoming: IncomingSnapshot, _ bytes: Int, _ story: String) throws {
     try require(
-      incoming.count == bytes, .installation,
+      incoming.count == bytes, .safety(.installation),
       "\(story). Expected \(count(bytes, "byte")) to be buffered, but got \(incoming.count).")
   }
 
@@ -25,7 +25,7 @@ struct IncomingSnapshots {
           let end = min(100, start + size)
           let result = incoming.receive(chunk(start..<end, of: original))
           try require(
-            result == (end == 100 ? original : nil), .installation,
+            result == (end == 100 ? original : nil), .safety(.installation),
             """
             A 100-byte snapshot arrives in \(size)-byte chunks. After \(count(end, "byte")), expected \
             \(end == 100 ? "the complete snapshot" : "no snapshot yet"), but got \
@@ -42,7 +42,7 @@ struct IncomingSnapshots {
       var incoming = IncomingSnapshot()
       let result = incoming.receive(chunk(0..<0, of: snapshot([])))
       try require(
-        result == snapshot([]), .installation,
+        result == snapshot([]), .safety(.installation),
         """
         Expected the only chunk of an empty snapshot to complete it, but got \
         \(words(for: result, beside: snapshot([]))).
@@ -57,7 +57,7 @@ struct IncomingSnapshots {
       var incoming = IncomingSnapshot()
       func receive(_ range: Range<Int>, _ story: String, leaving count: Int) throws {
         let isComplete = incoming.receive(chunk(range, of: original)) != nil
-        try require(!isComplete, .installation, "\(story). Expected nil, but got a complete snapshot.")
+        try require(!isComplete, .safety(.installation), "\(story). Expected nil, but got a complete snapshot.")
         try expect(incoming, count, story)
       }
       try receive(20..<40, "The second chunk arrived before the first", leaving: 0)
@@ -70,7 +70,7 @@ struct IncomingSnapshots {
       try receive(40..<80, "The third chunk arrived in order", leaving: 80)
       let result = incoming.receive(chunk(80..<100, of: original))
       try require(
-        result == original, .installation,
+        result == original, .safety(.installation),
         "Expected the complete snapshot after all chunks arrived, but got \(words(for: result, beside: original)).")
     }
   }
@@ -97,7 +97,7 @@ struct IncomingSnapshots {
         let further = InstallSnapshot(
           term: other.term, snapshot: other.snapshot, offset: 10, data: Array(data[10..<100]), isLast: true)
         try require(
-          incoming.receive(further) == nil, .installation,
+          incoming.receive(further) == nil, .safety(.installation),
           """
           After 10 bytes of one snapshot, the next chunk was the second chunk \(name). Expected the two to be kept \
           apart, but they were combined into a complete snapshot.

@@ -20,7 +20,7 @@ struct LogCompaction {
         log.compact(through: index)
         let base = at(terms[index.place - 1] ?? 0, index)
         try require(
-          log.base == base && log.entries.count == kept, .compaction,
+          log.base == base && log.entries.count == kept, .safety(.compaction),
           """
           After compacting a log of 5 entries through index \(index), expected base \(base) and \
           \(count(kept, "entry", "entries")), but got base \(log.base) and \
@@ -29,7 +29,7 @@ struct LogCompaction {
         for place in noted(index.place...5) {
           let term = log.term(at: Index(UInt64(place)))
           try require(
-            term == terms[place - 1], .compaction,
+            term == terms[place - 1], .safety(.compaction),
             """
             After compaction through index \(index), expected the term at index \(place) to remain \
             \(terms[place - 1] ?? 0), but it is \(term.map { "\($0)" } ?? "nil").
@@ -46,7 +46,7 @@ struct LogCompaction {
         var log = log()
         log.compact(through: index)
         try require(
-          log.last == at(3, 5) && log.commitIndex == 4, .compaction,
+          log.last == at(3, 5) && log.commitIndex == 4, .safety(.compaction),
           """
           After compaction through index \(index), expected the log to keep its last position 3.5 and commit index 4, \
           but they are \(log.last) and \(log.commitIndex).
@@ -63,14 +63,14 @@ struct LogCompaction {
       let before = log
       log.compact(through: 2)
       try require(
-        log == before, .compaction,
+        log == before, .safety(.compaction),
         """
         Expected compaction through index 2 to leave a log with base 1.2 unchanged, but it now has base \(log.base) \
         and terms \(log.entries.map(\.term)).
         """)
       log.compact(through: 4)
       try require(
-        log.base == at(2, 4) && log.entries.map(\.term) == [3], .compaction,
+        log.base == at(2, 4) && log.entries.map(\.term) == [3], .safety(.compaction),
         """
         A log with base 1.2 and terms [2, 2, 3] was compacted through index 4. Expected base 2.4 and terms [3], but \
         got base \(log.base) and terms \(log.entries.map(\.term)).
@@ -85,13 +85,16 @@ struct LogCompaction {
       log.compact(through: 5)
       let story = "A log was compacted through its last entry, 3.5"
       try require(
-        log.last == at(3, 5), .compaction, "\(story). Expected it to still end at 3.5, but it ends at \(log.last).")
+        log.last == at(3, 5), .safety(.compaction),
+        "\(story). Expected it to still end at 3.5, but it ends at \(log.last).")
       try require(
-        log.contains(at(3, 5)), .compaction, "\(story). Expected `contains` to be true for 3.5, but it is false.")
-      try require(log.entries.isEmpty, .compaction, "\(story). Expected no entries, but found \(log.entries.count).")
+        log.contains(at(3, 5)), .safety(.compaction),
+        "\(story). Expected `contains` to be true for 3.5, but it is false.")
+      try require(
+        log.entries.isEmpty, .safety(.compaction), "\(story). Expected no entries, but found \(log.entries.count).")
       log.append(Entry(term: 4, .noop))
       try require(
-        log.last == at(4, 6), .compaction,
+        log.last == at(4, 6), .safety(.compaction),
         "\(story). Expected the next entry to be appended at 4.6, but it is at \(log.last).")
     }
   }
@@ -118,14 +121,14 @@ struct LogCompaction {
         let request = AppendEntries(term: 4, number: 7, previous: previous, entries: sent, commitIndex: 3)
         let trimmed = request.trimmed(to: base)
         try require(
-          trimmed.previous == left.0 && trimmed.entries == sent.suffix(left.1.count), .compaction,
+          trimmed.previous == left.0 && trimmed.entries == sent.suffix(left.1.count), .safety(.compaction),
           """
           A request with terms \(terms) after \(previous) was trimmed to base \(base). Expected terms \(left.1) after \
           \(left.0), but got \(trimmed.entries.map(\.term)) after \(trimmed.previous).
           """,
           advice: "Which of the request's entries come after the base, and which position precedes them?")
         try require(
-          trimmed.term == 4 && trimmed.number == 7 && trimmed.commitIndex == 3, .compaction,
+          trimmed.term == 4 && trimmed.number == 7 && trimmed.commitIndex == 3, .safety(.compaction),
           """
           Expected the trimmed request to keep term 4, number 7 and commit index 3, but they are \(trimmed.term), \
           \(trimmed.number) and \(trimmed.commitIndex).

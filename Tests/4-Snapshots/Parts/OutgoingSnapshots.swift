@@ -16,17 +16,18 @@ struct OutgoingSnapshots {
   ) throws {
     let advice = "Compare your chunk with the arguments of InstallSnapshot in Figure 13."
     try require(
-      chunk.offset == start, .installation,
+      chunk.offset == start, .safety(.installation),
       "Expected a chunk at offset \(start), but its offset is \(chunk.offset).",
       advice: advice)
     try require(
-      chunk.term == 7, .currentTerm,
+      chunk.term == 7, .safety(.currentTerm),
       "Expected a chunk with term 7, but its term is \(chunk.term).",
       advice: advice)
     try require(
-      chunk.number == 9, .requestNumbers, "Expected a chunk with request number 9, but its number is \(chunk.number).")
+      chunk.number == 9, .convention(.requestNumbers),
+      "Expected a chunk with request number 9, but its number is \(chunk.number).")
     try require(
-      chunk.snapshot == original.metadata, .installation,
+      chunk.snapshot == original.metadata, .safety(.installation),
       """
       Expected a chunk of the snapshot through \(original.last) with \(original.metadata.configuration), but its \
       metadata has \(chunk.snapshot.last) with \(chunk.snapshot.configuration).
@@ -36,14 +37,14 @@ struct OutgoingSnapshots {
     let end = min(total, start + most)
     let story = "A snapshot of \(count(total, "byte")) is sent with chunk size \(size)"
     try require(
-      chunk.data == Array(original.data[start..<end]), .installation,
+      chunk.data == Array(original.data[start..<end]), .safety(.installation),
       """
       \(story). Expected the \(count(end - start, "byte")) at offset \(start), but the chunk contains \
       \(chunk.data.count == end - start ? "different bytes" : count(chunk.data.count, "byte")).
       """,
       advice: advice)
     try require(
-      chunk.isLast == (end == total), .installation,
+      chunk.isLast == (end == total), .safety(.installation),
       "\(story). Expected `isLast` to be \(end == total) for the chunk at offset \(start), but it is \(chunk.isLast).",
       advice: advice)
   }
@@ -57,7 +58,7 @@ struct OutgoingSnapshots {
     lab.inspect {
       let covered = (0...9).filter { transfer.covers(RequestNumber(UInt64($0))) }
       try require(
-        covered == [5, 6, 7, 8, 9], .chunkPacing,
+        covered == [5, 6, 7, 8, 9], .convention(.chunkPacing),
         "A transfer started with request 5. Expected requests [5, 6, 7, 8, 9] to belong to it, but got \(covered)."
       )
       for (bytes, size) in noted(Self.sizes) {
@@ -104,7 +105,7 @@ struct OutgoingSnapshots {
         age += heartbeats
         let isDue = transfer.acknowledged(bytes, by: 5)
         try require(
-          isDue == isNew && transfer.offset == offset, .chunkPacing,
+          isDue == isNew && transfer.offset == offset, .convention(.chunkPacing),
           """
           The follower reported \(count(bytes, "byte")) (\(why)), \(count(age, "heartbeat")) after the chunk at offset \
           \(start) was sent. Expected `acknowledged` to return \(isNew) with offset \(offset), but it returned \
@@ -122,7 +123,7 @@ struct OutgoingSnapshots {
       let ages = (1...90).filter { _ in transfer.heartbeatPassed() }
       let expected = [2, 4, 8, 16, 32, 48, 64, 80]
       try require(
-        ages == expected, .chunkPacing,
+        ages == expected, .convention(.chunkPacing),
         """
         The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
         them at \(ages).
@@ -141,7 +142,7 @@ struct OutgoingSnapshots {
       _ = transfer.acknowledged(10, by: 5)
       let slow = repetitions(in: 180)
       try require(
-        slow == [180], .chunkPacing,
+        slow == [180], .convention(.chunkPacing),
         """
         A chunk was acknowledged after 90 heartbeats. Expected the next chunk to be retransmitted at heartbeats [180], \
         but got \(slow).
@@ -150,7 +151,7 @@ struct OutgoingSnapshots {
       _ = transfer.acknowledged(30, by: 5)
       let quick = repetitions(in: 2)
       try require(
-        quick == [2], .chunkPacing,
+        quick == [2], .convention(.chunkPacing),
         """
         A chunk was acknowledged immediately. Expected the next chunk to be retransmitted at heartbeats [2], but got \
         \(quick).
@@ -163,7 +164,7 @@ struct OutgoingSnapshots {
       _ = transfer.acknowledged(50, by: 7)
       let repeated = repetitions(in: 10)
       try require(
-        repeated == [6], .chunkPacing,
+        repeated == [6], .convention(.chunkPacing),
         """
         A chunk was retransmitted after 60 heartbeats, and that request was acknowledged 3 heartbeats later. Expected \
         the next chunk to be retransmitted at heartbeats [6], but got \(repeated).
@@ -176,7 +177,7 @@ struct OutgoingSnapshots {
       _ = transfer.acknowledged(60, by: 40)
       let last = repetitions(in: 10)
       try require(
-        last == [6], .chunkPacing,
+        last == [6], .convention(.chunkPacing),
         """
         A chunk was retransmitted 33 times, and the last request was acknowledged after 3 heartbeats. Expected the \
         next chunk to be retransmitted at heartbeats [6], but got \(last).
@@ -189,7 +190,7 @@ struct OutgoingSnapshots {
       }
       _ = transfer.acknowledged(70, by: 41)
       try require(
-        !repetitions(in: 1200).isEmpty, .chunkPacing,
+        !repetitions(in: 1200).isEmpty, .convention(.chunkPacing),
         """
         A follower paused for an hour, and then acknowledged the first of many copies of a chunk. Expected the next \
         chunk to be retransmitted within a minute (1,200 heartbeats), but it was not.

@@ -18,7 +18,8 @@ struct SnapshotStores {
     _ outcome: InstallSnapshot.Reply.Outcome, _ expected: InstallSnapshot.Reply.Outcome, _ story: String
   ) throws {
     try require(
-      outcome == expected, .installation, "\(story). Expected the outcome \"\(expected)\", but got \"\(outcome)\".")
+      outcome == expected, .safety(.installation),
+      "\(story). Expected the outcome \"\(expected)\", but got \"\(outcome)\".")
   }
 
   // MARK: Local snapshots
@@ -37,13 +38,13 @@ struct SnapshotStores {
         let before = (log, store)
         let answer = store.compact(&log, through: index, data, configuration: metadata().configuration)
         try require(
-          answer == expected, .compaction,
+          answer == expected, .safety(.compaction),
           """
           A log has base 1.2, ends at 1.5, and is committed through index 4. Expected compaction through index \
           \(index) to return "\(expected)", but got "\(answer)".
           """)
         try require(
-          log == before.0 && store == before.1, .compaction,
+          log == before.0 && store == before.1, .safety(.compaction),
           """
           Expected the refused snapshot through index \(index) to change nothing, but the \
           \(log == before.0 ? "snapshot store" : "log") changed.
@@ -62,13 +63,13 @@ struct SnapshotStores {
       let expected = Snapshot(SnapshotMetadata(last: at(2, 3), configuration: configuration), data: data)
       let story = "A committed log with terms [1, 1, 2, 2] was compacted through index 3"
       try require(
-        answer == .done(through: at(2, 3)), .compaction,
+        answer == .done(through: at(2, 3)), .safety(.compaction),
         "\(story). Expected \"\(Compaction.done(through: at(2, 3)))\", but got \"\(answer)\".")
       try require(
-        log.base == at(2, 3), .compaction,
+        log.base == at(2, 3), .safety(.compaction),
         "\(story). Expected base 2.3, but got \(log.base).")
       try require(
-        store.latest == expected, .compaction,
+        store.latest == expected, .safety(.compaction),
         """
         \(story). Expected the store to keep the 48-byte snapshot with position 2.3 and configuration \
         \(configuration), but it has \(words(for: store.latest, beside: expected)).
@@ -76,7 +77,7 @@ struct SnapshotStores {
       _ = store.compact(&log, through: 4, [7], configuration: configuration)
       let next = Snapshot(SnapshotMetadata(last: at(2, 4), configuration: configuration), data: [7])
       try require(
-        store.latest == next, .compaction,
+        store.latest == next, .safety(.compaction),
         """
         \(story), and then through index 4. Expected the store to keep the second snapshot, but it has \
         \(words(for: store.latest, beside: next)).
@@ -99,7 +100,7 @@ struct SnapshotStores {
             "A server with log terms \(terms) received \(bytes) bytes of a snapshot through 1.5")
         }
         try require(
-          store.latest == nil && effects.list.isEmpty && log.base == .origin, .installation,
+          store.latest == nil && effects.list.isEmpty && log.base == .origin, .safety(.installation),
           """
           Expected an incomplete snapshot to change nothing, but got \(store.latest == nil ? "no" : "a") stored \
           snapshot, \(count(effects.list.count, "effect")), and a log with base \(log.base).
@@ -107,19 +108,19 @@ struct SnapshotStores {
         let story = "A server with log terms \(terms) received a complete snapshot through 1.5"
         try expect(store.receive(chunks[2], &log, into: &effects), .installed(through: 5), story)
         try require(
-          log == Log(after: at(1, 5)), .installation,
+          log == Log(after: at(1, 5)), .safety(.installation),
           """
           \(story). Expected an empty log with base 1.5 and commit index 5, but got terms \(log.entries.map(\.term)), \
           base \(log.base) and commit index \(log.commitIndex).
           """)
         try require(
-          store.latest == snapshot(data), .installation,
+          store.latest == snapshot(data), .safety(.installation),
           """
           \(story). Expected the store to keep it, but the store has \
           \(words(for: store.latest, beside: snapshot(data))).
           """)
         try require(
-          effects.list == [.restore(snapshot(data))], .installation,
+          effects.list == [.restore(snapshot(data))], .safety(.installation),
           """
           \(story). Expected exactly one effect, which restores the snapshot, but got \
           \(effects.list.count == 1 ? "a different effect" : count(effects.list.count, "effect")).
@@ -144,13 +145,13 @@ struct SnapshotStores {
         }
         let applied: [Effect] = committed < 5 ? (committed..<5).map { .apply(all[$0], at: Index(UInt64($0 + 1))) } : []
         try require(
-          log.entries == all && log.base == .origin, .installation,
+          log.entries == all && log.base == .origin, .safety(.installation),
           "\(story). Expected it to keep all seven entries, but it has \(log.entries.count) after base \(log.base).")
         try require(
-          log.commitIndex.place == max(5, committed), .replication,
+          log.commitIndex.place == max(5, committed), .progress(.replication),
           "\(story). Expected commit index \(max(5, committed)), but got \(log.commitIndex).")
         try require(
-          effects.list == applied, .replication,
+          effects.list == applied, .progress(.replication),
           """
           \(story). Expected it to apply \(count(applied.count, "entry", "entries")) and do nothing else, but got \
           \(count(effects.list.count, effects.list.count == applied.count ? "different effect" : "effect")).
@@ -163,7 +164,7 @@ struct SnapshotStores {
         for chunk in chunks.prefix(received) { _ = store.receive(chunk, &empty, into: &effects) }
         for chunk in chunks.dropFirst(received) { _ = store.receive(chunk, &log, into: &effects) }
         try require(
-          log.last == at(1, 7), .installation,
+          log.last == at(1, 7), .safety(.installation),
           """
           A server received \(count(received, "chunk")) of a snapshot through 1.5, then the entries through 1.7, and \
           then the other chunks. Expected it to keep those entries, but its log ends at \(log.last).
@@ -181,7 +182,7 @@ struct SnapshotStores {
       for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, Log(entries([1, 1, 1, 1, 1]), commitIndex: 5))
       try require(
-        store == SnapshotStore(nil), .installation,
+        store == SnapshotStore(nil), .safety(.installation),
         """
         The log was committed through index 5 after 32 bytes of a snapshot through 1.5 had arrived. Expected the store \
         to drop those bytes, but it kept them.
@@ -190,7 +191,7 @@ struct SnapshotStores {
       for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, log)
       try require(
-        store == SnapshotStore(snapshot(data)), .installation,
+        store == SnapshotStore(snapshot(data)), .safety(.installation),
         """
         Expected the store to keep a completed snapshot and drop its chunks, but \
         \(store.latest == snapshot(data) ? "the chunks are still buffered" : "the snapshot is missing or differs").
@@ -232,7 +233,7 @@ struct SnapshotStores {
         "The second 16-byte chunk arrived twice within term 3")
       store.dropObsoleteChunks(in: 4, log)
       try require(
-        store == SnapshotStore(nil), .installation,
+        store == SnapshotStore(nil), .safety(.installation),
         """
         Term 4 began after 32 bytes of a snapshot had arrived in term 3. Expected the store to drop those bytes, but \
         it kept them.

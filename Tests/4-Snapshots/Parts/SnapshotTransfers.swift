@@ -84,14 +84,14 @@ struct SnapshotTransfers {
   private func expect(_ found: [String], _ expected: [String], _ story: String) throws {
     func list(_ chunks: [String]) -> String { chunks.isEmpty ? "none" : chunks.joined(separator: "; ") }
     try require(
-      found == expected, .snapshotSending,
+      found == expected, .convention(.snapshotSending),
       "\(story). Expected chunks: \(list(expected)). Actual chunks: \(list(found)).")
   }
 
   private func expect(receivers expected: ServerSet, _ leader: Leader, _ story: String) throws {
     let found = leader.leadership.snapshotReceivers
     try require(
-      found == expected, .snapshotSending,
+      found == expected, .convention(.snapshotSending),
       "\(story). Expected transfers to \(expected), but found transfers to \(found).")
   }
 
@@ -209,7 +209,7 @@ struct SnapshotTransfers {
         if case .send(.appendEntries(let request), 2) = effect { request.previous == at(1, 9) } else { false }
       }
       try require(
-        match == 9 && isFollowed, .snapshotSending,
+        match == 9 && isFollowed, .convention(.snapshotSending),
         """
         S2 reported installing the snapshot through 1.9. Expected the leader to set matchIndex to 9 and send the next \
         entry, but matchIndex is \(match) and the entry was \(isFollowed ? "" : "not ")sent.
@@ -259,7 +259,7 @@ struct SnapshotTransfers {
       found += 1
     }
     try require(
-      found == delay, .snapshotSending,
+      found == delay, .convention(.snapshotSending),
       """
       \(story). Expected compaction to be postponed for \(count(delay, "heartbeat")), but it was postponed for \
       \(found).
@@ -279,7 +279,7 @@ struct SnapshotTransfers {
         let rest = Entry(term: 1, .command([UInt8](repeating: 0, count: size - 100 - 17)))
         let log = Log([half, rest], after: at(1, 9))
         try require(
-          leader.leadership.delaysCompaction(of: log) == isDelayed, .compaction,
+          leader.leadership.delaysCompaction(of: log) == isDelayed, .safety(.compaction),
           """
           S2 is receiving a snapshot, `largestLog` is 200 bytes, and the log has \(size) bytes. Expected \
           `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
@@ -297,7 +297,7 @@ struct SnapshotTransfers {
       _ = leader.look()
       let repeated = (1...8).filter { _ in !chunks(leader.heartbeat()).isEmpty }
       try require(
-        repeated == [2, 4, 8], .chunkPacing,
+        repeated == [2, 4, 8], .convention(.chunkPacing),
         """
         A chunk got no reply for eight heartbeats. Expected retransmissions at heartbeats [2, 4, 8], but got them at \
         \(repeated).
@@ -306,7 +306,7 @@ struct SnapshotTransfers {
       _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.last)
       let next = (1...8).first { _ in !chunks(leader.heartbeat()).isEmpty }
       try require(
-        next == 2, .chunkPacing,
+        next == 2, .convention(.chunkPacing),
         """
         A retransmitted chunk was acknowledged immediately, and the next chunk was lost. Expected a retransmission at \
         heartbeat 2, but got \(next.map { "it at heartbeat \($0)" } ?? "none within eight heartbeats").

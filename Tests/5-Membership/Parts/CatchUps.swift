@@ -15,7 +15,7 @@ struct CatchUps {
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ story: String) throws {
     try require(
-      found == expected, .changesComplete,
+      found == expected, .progress(.changesComplete),
       "\(story). Expected the verdict \"\(text(expected))\", but got \"\(text(found))\".",
       advice: advice)
   }
@@ -113,7 +113,7 @@ struct CatchUps {
     _ found: (heartbeat: Int, verdict: CatchUp.Verdict)?, _ heartbeat: Int, _ servers: ServerSet, _ story: String
   ) throws {
     try require(
-      found?.heartbeat == heartbeat && found?.verdict == .failed(servers), .changesComplete,
+      found?.heartbeat == heartbeat && found?.verdict == .failed(servers), .progress(.changesComplete),
       """
       \(story). Expected the verdict "\(servers) failed" at heartbeat \(heartbeat), but got: \
       \(found.map { "\(text($0.verdict)) at heartbeat \($0.heartbeat)" } ?? "undecided").
@@ -158,7 +158,7 @@ struct CatchUps {
         catchUp.receivedReply(from: 5, matchIndex: 10, snapshotBytes: 0, last: 10)
       }
       try require(
-        found == nil, .changesComplete,
+        found == nil, .progress(.changesComplete),
         """
         S5 has reached the goal. S4 acknowledges snapshot bytes and then entries, once every 19 heartbeats, \
         and `patience` is 20. Expected catch-up to continue, but got the verdict \

@@ -22,7 +22,8 @@ struct ConfigurationHistories {
 
   private func expect(_ found: Configuration, _ expected: Configuration, _ story: String) throws {
     try require(
-      found == expected, .latestConfiguration, "\(story). Expected the configuration \(expected), but got \(found).")
+      found == expected, .safety(.latestConfiguration),
+      "\(story). Expected the configuration \(expected), but got \(found).")
   }
 
   @Test("The latest configuration in the log is current, even if it is uncommitted", .graded("§6"))
@@ -31,7 +32,7 @@ struct ConfigurationHistories {
       let history = ConfigurationHistory(old, log)
       try expect(history.current, new, "The log ends with C_new at index 5, followed by a command")
       try require(
-        history.index == 5, .latestConfiguration,
+        history.index == 5, .safety(.latestConfiguration),
         "Expected the current configuration's index to be 5, but it is \(history.index).")
       try expect(ConfigurationHistory(old, Log()).current, old, "The log is empty")
     }
@@ -86,7 +87,7 @@ struct ConfigurationHistories {
           try expect(history.current, new, story)
           try expect(history.configuration(at: base), first, "\(story), and the test looked up that index")
           try require(
-            history == ConfigurationHistory(first, shorter), .latestConfiguration,
+            history == ConfigurationHistory(first, shorter), .safety(.latestConfiguration),
             "\(story). Expected the history to be the same as when rebuilt from the snapshot and log, but it differs.")
           history.begin(after: SnapshotMetadata(last: at(2, 9), configuration: old), Log(after: at(2, 9)))
           try expect(history.current, old, "Installing a snapshot that ends at 2.9 replaced the log")
@@ -123,7 +124,7 @@ struct ConfigurationHistories {
       for (committed, may) in noted(cases) {
         let found = ServerSet(ServerSet(first: 6).filter { history.mayStartElection($0, committed: committed) })
         try require(
-          found == may, .candidacy,
+          found == may, .convention(.candidacy),
           """
           The initial configuration is \(old). The log has C_old,new at index 3 and \(new) at index 5, and is \
           committed through index \(committed). Expected mayStartElection to be true for \(may), but it is true for \
@@ -134,18 +135,18 @@ struct ConfigurationHistories {
         voters([1, 2]), Log([Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(new))]))
       let found = ServerSet(ServerSet(first: 6).filter { removedBefore.mayStartElection($0, committed: 1) })
       try require(
-        found == [2, 3, 4], .candidacy,
+        found == [2, 3, 4], .convention(.candidacy),
         """
         The initial configuration is {S1, S2}. The log has the committed configuration {S2, S3}, followed by the \
         uncommitted \(new). Expected mayStartElection to be true for {S2, S3, S4}, but it is true for \(found).
         """)
       try require(
-        !ConfigurationHistory(.none, Log()).mayStartElection(1, committed: 0), .candidacy,
+        !ConfigurationHistory(.none, Log()).mayStartElection(1, committed: 0), .convention(.candidacy),
         "Expected mayStartElection to be false for S1, which has no configuration, but it is true.")
       let learning = Configuration(voters: [1, 2], learners: [7])
       for log in noted([Log(), Log([Entry(term: 1, .configuration(learning))])]) {
         try require(
-          !ConfigurationHistory(learning, log).mayStartElection(7, committed: 0), .candidacy,
+          !ConfigurationHistory(learning, log).mayStartElection(7, committed: 0), .convention(.candidacy),
           "Expected mayStartElection to be false for S7, which is a learner, but it is true.")
       }
     }
@@ -156,7 +157,7 @@ struct ConfigurationHistories {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
       try require(
-        history.removed == [1, 2], .changesComplete,
+        history.removed == [1, 2], .progress(.changesComplete),
         """
         The configuration changed from \(old) to \(new). Expected the removed servers to be {S1, S2}, but got \
         \(history.removed).

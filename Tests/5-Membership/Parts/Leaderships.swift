@@ -144,7 +144,7 @@ struct Leaderships {
       }
     }
     try require(
-      found == expected, .changesComplete,
+      found == expected, .progress(.changesComplete),
       "\(story). Expected the next step to be \"\(text(expected))\", but got \"\(text(found))\".")
   }
 
@@ -158,7 +158,7 @@ struct Leaderships {
       leadership.begin(.replace(with: [2, 4, 5]), history, log)
       try require(
         leadership.catchUp?.learners == [4, 5] && leadership.catchUp?.target == [2, 4, 5] && leadership.isAwaited,
-        .changesComplete,
+        .progress(.changesComplete),
         """
         S1, the leader of \(old), started a change to {S2, S4, S5}. Expected `isAwaited` to be true and `catchUp` to \
         have the learners {S4, S5} and the target {S2, S4, S5}, but `isAwaited` is \(leadership.isAwaited) and \
@@ -171,7 +171,7 @@ struct Leaderships {
           catchUp?.receivedReply(from: id, matchIndex: end, snapshotBytes: 0, last: 3)
         }
         try require(
-          catchUp?.verdict == expected, .changesComplete,
+          catchUp?.verdict == expected, .progress(.changesComplete),
           """
           When the change started, S1's log ended at index 3 and was committed through index 2. The new servers have \
           reached index \(end). Expected the verdict \(expected), but got \
@@ -197,7 +197,7 @@ struct Leaderships {
       leadership.begin(.add(4), history, log)
       func match(_ id: ServerID) -> Index? { leadership.replication.followers.first { $0.follower == id }?.matchIndex }
       try require(
-        match(4) == 0 && match(2) == 3, .progress,
+        match(4) == 0 && match(2) == 3, .safety(.followerProgress),
         """
         S2 and the removed server S4 had acknowledged index 3 when S4 was added again. Expected matchIndex 3 for S2 \
         and 0 for S4, which may have lost its disk, but got \(match(2) ?? 0) and \
@@ -308,7 +308,7 @@ struct Leaderships {
   {
     let found = leadership.recipients(history)
     try require(
-      found == expected, .changesComplete,
+      found == expected, .progress(.changesComplete),
       "\(story). Expected the recipients to be \(expected), but got \(found).",
       advice: "Include the other members, the servers that are catching up and, for a while, the removed servers.")
   }

@@ -11,13 +11,13 @@ extension Stickiness {
       let election = ElectionSettings(timeout: .milliseconds(170) ... .milliseconds(400))
       var stickiness = LeaderStickiness(election)
       try require(
-        !stickiness.isActive, .stickiness,
+        !stickiness.isActive, .convention(.stickiness),
         "Expected isActive to be false before any message from a leader, but it is true.")
       var effects = Effects()
       stickiness.receivedFromLeader(into: &effects)
       let minimum = Duration.milliseconds(170)
       try require(
-        stickiness.isActive && effects.list == [.arm(.stickiness, minimum...minimum)], .stickiness,
+        stickiness.isActive && effects.list == [.arm(.stickiness, minimum...minimum)], .convention(.stickiness),
         """
         Expected a message from the leader to make the server sticky and arm the stickiness timer for \(minimum), the \
         minimum election timeout, but the server is \(stickiness.isActive ? "" : "not ")sticky and the effects are \
@@ -25,7 +25,7 @@ extension Stickiness {
         """)
       stickiness.timerFired()
       try require(
-        !stickiness.isActive, .stickiness,
+        !stickiness.isActive, .convention(.stickiness),
         "Expected isActive to be false after the stickiness timer expired, but it is true.")
     }
   }

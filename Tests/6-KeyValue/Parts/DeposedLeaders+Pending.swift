@@ -20,11 +20,11 @@ extension DeposedLeaders {
       pending.add(3, number: 7, at: LogPosition(term: 2, index: 11))
       try expectThree(in: pending)
       try require(
-        pending.remove(at: 8, term: 2) == nil, .ownEntry,
+        pending.remove(at: 8, term: 2) == nil, .safety(.ownEntry),
         "Expected no pending request at index 8, but `remove` returned one.")
       let own = pending.remove(at: 9, term: 2)
       try require(
-        own?.request.client == 1 && own?.request.number == 5 && own?.isOwnEntry == true, .ownEntry,
+        own?.request.client == 1 && own?.request.number == 5 && own?.isOwnEntry == true, .safety(.ownEntry),
         """
         Expected C1's request 5 with isOwnEntry true, but got \
         \(text(own?.request.client, own?.request.number, own?.isOwnEntry)). The request was appended at 2.9, and the \
@@ -32,7 +32,7 @@ extension DeposedLeaders {
         """)
       let other = pending.remove(at: 10, term: 3)
       try require(
-        other?.request.client == 2 && other?.isOwnEntry == false, .ownEntry,
+        other?.request.client == 2 && other?.isOwnEntry == false, .safety(.ownEntry),
         """
         Expected C2's request 6 with isOwnEntry false, but got \
         \(text(other?.request.client, other?.request.number, other?.isOwnEntry)). The request was appended at 2.10, \
@@ -41,14 +41,14 @@ extension DeposedLeaders {
       // A leader in a newer term can commit an entry from an older term.
       let older = pending.remove(at: 11, term: 1)
       try require(
-        older?.request.client == 3 && older?.isOwnEntry == false, .ownEntry,
+        older?.request.client == 3 && older?.isOwnEntry == false, .safety(.ownEntry),
         """
         Expected C3's request 7 with isOwnEntry false, but got \
         \(text(older?.request.client, older?.request.number, older?.isOwnEntry)). The request was appended at 2.11, \
         and the applied entry is 1.11.
         """)
       try require(
-        pending == PendingRequests() && pending.remove(at: 9, term: 2) == nil, .ownEntry,
+        pending == PendingRequests() && pending.remove(at: 9, term: 2) == nil, .safety(.ownEntry),
         "Expected `PendingRequests` to be empty after every request was removed, but some state remains.")
     }
   }
@@ -56,14 +56,14 @@ extension DeposedLeaders {
   /// Checks that three requests are pending, and that C1's is request 5.
   private func expectThree(in pending: PendingRequests) throws {
     try require(
-      pending.count == 3 && pending.contains(1, number: 5), .ownEntry,
+      pending.count == 3 && pending.contains(1, number: 5), .safety(.ownEntry),
       """
       Expected 3 pending requests, including C1's request 5, but found \(pending.count), \
       \(pending.contains(1, number: 5) ? "including" : "not including") that request.
       """)
     for number in noted([4, 6] as [UInt64]) {
       try require(
-        !pending.contains(1, number: number), .ownEntry,
+        !pending.contains(1, number: number), .safety(.ownEntry),
         "Expected only request 5 to be pending for C1, but `contains` is also true for request \(number).",
         advice: "Compare both the client and the request number.")
     }
@@ -78,7 +78,7 @@ extension DeposedLeaders {
       }
       _ = pending.remove(at: 12, term: 3)
       try require(
-        pending.contains(3, number: 13), .ownEntry,
+        pending.contains(3, number: 13), .safety(.ownEntry),
         "Expected C3's request 13 to stay pending after its request 12 was removed, but it is no longer pending.")
       _ = pending.remove(at: 13, term: 3)
       for index in noted([7, 3, 5, 9, 8, 2, 6] as [Index]) {
@@ -86,10 +86,10 @@ extension DeposedLeaders {
       }
       let all = pending.removeAll().map { $0.number }
       try require(
-        all == [2, 3, 5, 6, 7, 8, 9], .ownEntry,
+        all == [2, 3, 5, 6, 7, 8, 9], .safety(.ownEntry),
         "Expected `removeAll` to return the requests in log order, but got \(all).")
       try require(
-        pending == PendingRequests(), .ownEntry,
+        pending == PendingRequests(), .safety(.ownEntry),
         "Expected `PendingRequests` to be empty after `removeAll`, but some state remains.")
     }
   }

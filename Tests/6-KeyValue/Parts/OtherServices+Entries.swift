@@ -20,7 +20,7 @@ extension OtherServices {
       let responses = server.receive(.appendEntries(request), from: 2).responses
       let replica = server.replica
       try require(
-        replica.applied == 2 && replica.machine.value == [5] && responses.isEmpty, .stateMachineSafety,
+        replica.applied == 2 && replica.machine.value == [5] && responses.isEmpty, .safety(.stateMachineSafety),
         """
         Expected the follower S1 to apply 2 entries, reach the value [5] and send no responses, but it applied \
         \(replica.applied), has the value \(replica.machine.value) and sent \(responses.count). The first committed \

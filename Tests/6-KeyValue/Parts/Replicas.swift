@@ -30,7 +30,7 @@ struct Replicas {
   ) throws {
     let answer = answers.indices.contains(index - 1) ? answers[index - 1] : nil
     try require(
-      answer == expected, isOfStore(answer, expected) ? .store : property,
+      answer == expected, isOfStore(answer, expected) ? .convention(.store) : property,
       """
       Expected the answer to entry \(index) of the \(answers.count) just applied to be \(words(expected)), but got \
       \(words(answer)).
@@ -104,10 +104,10 @@ struct Replicas {
       let later = SessionLimits(lifetime: .seconds(2), count: 5, resultSize: 0)
       _ = replica.apply([open(1), open(2, at: .seconds(1))])
       try require(
-        replica.sessions.time == .seconds(1), .sessions,
+        replica.sessions.time == .seconds(1), .safety(.sessions),
         "Expected the log time to be 1 s after a session was opened at 1 s, but it is \(replica.sessions.time).")
       try require(
-        replica.sessions.limits == Self.limits, .sessions,
+        replica.sessions.limits == Self.limits, .safety(.sessions),
         """
         Expected the session limits to be \(Self.limits), from the entry that opened the session, but found \
         \(replica.sessions.limits).
@@ -117,7 +117,7 @@ struct Replicas {
         command(.get("a"), 2, in: 2, 6, at: .seconds(4)),
       ])
       try require(
-        replica.sessions.limits == later, .sessions,
+        replica.sessions.limits == later, .safety(.sessions),
         """
         Expected the session limits to be \(later), from the latest entry that opened a session, but found \
         \(replica.sessions.limits).
@@ -141,7 +141,7 @@ struct Replicas {
       }
       let size = replica.serialized.count - replica.machine.serialized.count
       try require(
-        size <= 150, .sessions,
+        size <= 150, .safety(.sessions),
         """
         Expected two sessions with results of at most 8 bytes to take at most 150 bytes in a snapshot, but they take \
         \(size).
@@ -170,7 +170,7 @@ struct Replicas {
         let entry = CommittedEntry(Entry(term: 1, .command(bytes)), at: Index(UInt64(place) + 3))
         let answers = replica.apply([entry])
         try require(
-          answers == [nil] && replica.sessions == sessions && replica.machine == machine, .sessions,
+          answers == [nil] && replica.sessions == sessions && replica.machine == machine, .safety(.sessions),
           """
           Expected an entry with \(story) to have no answer and change nothing, but the answer is \
           \(words(answers[0])), the sessions \(replica.sessions == sessions ? "are unchanged" : "have changed"), and \
@@ -206,7 +206,7 @@ struct Replicas {
 
   private func expect(_ found: [UInt8], _ expected: [UInt8], _ story: String) throws {
     try require(
-      found == expected, .serviceSnapshot,
+      found == expected, .safety(.serviceSnapshot),
       "Expected \(story) to be encoded as \(expected), but got \(found).",
       advice: "Compare the order and sizes of the fields with the documented format.")
   }
@@ -233,17 +233,17 @@ struct Replicas {
         var replica = Replica<Store>()
         let found = replica.apply(Array(log[..<cut])) + replica.apply(Array(log[cut...]))
         try require(
-          replica == whole && found == expected, .sessions,
+          replica == whole && found == expected, .safety(.sessions),
           """
           Expected the same state and answers when the entries are split after index \(cut), but the \
           \(found == expected ? "states" : "answers") differ.
           """)
       }
       try require(
-        whole.applied == 14, .stateMachineSafety,
+        whole.applied == 14, .safety(.stateMachineSafety),
         "Expected the last applied index to be 14, but it is \(whole.applied).")
       try require(
-        whole.machine["a"] == [1, 2, 4, 5, 7, 8], .sessions,
+        whole.machine["a"] == [1, 2, 4, 5, 7, 8], .safety(.sessions),
         "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(whole.machine["a"] ?? []).")
       for seed in noted(1...200 as ClosedRange<UInt64>) { try expectSameInOneCall(randomLog(seed: seed)) }
     }
@@ -272,7 +272,8 @@ struct Replicas {
       if case .command(_, let session) = $0.call { "#\($0.number) of session \(session)" } else { "open" }
     }
     try require(
-      whole == single && found == expected, whole.machine == single.machine ? .sessions : .exactlyOnce,
+      whole == single && found == expected,
+      whole.machine == single.machine ? .safety(.sessions) : .safety(.exactlyOnce),
       """
       Expected the same state and answers whether these entries are applied in one call or one by one, but they \
       differ: \(requests.joined(separator: ", ")).
@@ -286,7 +287,7 @@ struct Replicas {
       let log = [open(1), open(2)] + (1...2).map { command(.get("a"), 2, in: Index($0), Index($0 + 2)) }
       let answers = replica.apply(log)
       try require(
-        replica.machine.batches == [2], .stateMachineSafety,
+        replica.machine.batches == [2], .safety(.stateMachineSafety),
         """
         Two clients' commands were committed together. Expected them to be executed as one batch of 2, but the batch \
         sizes are \(replica.machine.batches).
@@ -316,7 +317,7 @@ struct Replicas {
       let found = restored.apply(after)
       for place in 1...after.count { try expect(found, expected[place - 1], at: place, .serviceSnapshot) }
       try require(
-        restored.serialized == whole.serialized, .serviceSnapshot,
+        restored.serialized == whole.serialized, .safety(.serviceSnapshot),
         """
         Expected a restored replica and the original to serialize identically after applying the same entries, but the \
         bytes differ.
@@ -340,7 +341,7 @@ struct Replicas {
     let last = LogPosition(term: 1, index: other.applied)
     try replica.restore(Snapshot(SnapshotMetadata(last: last, configuration: .none), data: other.serialized))
     try require(
-      replica == other, .serviceSnapshot,
+      replica == other, .safety(.serviceSnapshot),
       """
       Expected a replica restored from a snapshot at index \(other.applied) to equal the original, but its applied \
       index is \(replica.applied), its sessions \(replica.sessions == other.sessions ? "are equal" : "differ"), and \
@@ -362,11 +363,11 @@ struct Replicas {
           SnapshotMetadata(last: LogPosition(term: 1, index: 9), configuration: .none), data: data)
         let isRefused = (try? replica.restore(snapshot)) == nil
         try require(
-          isRefused, .serviceSnapshot,
+          isRefused, .safety(.serviceSnapshot),
           "Expected `restore` to throw on a malformed snapshot of \(data.count) bytes, but it succeeded.",
           advice: "Propagate every error from decoding the sessions and the state machine.")
         try require(
-          replica == before, .serviceSnapshot,
+          replica == before, .safety(.serviceSnapshot),
           """
           Expected the replica to be unchanged after rejecting a malformed snapshot of \(data.count) bytes, but it \
           changed.

@@ -9,7 +9,7 @@ import Vocabulary
 struct Routes {
   private func expect(_ found: ServerID?, _ expected: ServerID?, _ story: String) throws {
     try require(
-      found == expected, .routes,
+      found == expected, .convention(.routes),
       """
       Expected the next server to be \(expected?.description ?? "none") \(story), but got \
       \(found?.description ?? "none").
@@ -44,7 +44,7 @@ struct Routes {
       try expect(routes.nextServer(after: 3), 2, "after S1 and S3 timed out")
       routes.timedOut(2)
       try require(
-        routes.nextServer(after: 2) != nil, .routes,
+        routes.nextServer(after: 2) != nil, .convention(.routes),
         "Expected a new round to begin after every server was tried, but `nextServer` returned nil."
       )
     }
@@ -63,7 +63,7 @@ struct Routes {
           goesOn = routes.redirected(by: server, to: hints[server])
         }
         try require(
-          tried == [1, 3, 4, 2], .routes,
+          tried == [1, 3, 4, 2], .convention(.routes),
           """
           Expected round \(round) to try [S1, S3, S4, S2], but it tried \(tried). S1 and S2 redirect to S3, S3 to S1, \
           and S4 to itself.
@@ -72,7 +72,7 @@ struct Routes {
       routes.foundLeader(1)
       routes.timedOut(3)
       try require(
-        routes.redirected(by: 1, to: 3), .routes,
+        routes.redirected(by: 1, to: 3), .convention(.routes),
         "Expected `redirected` to return true while S2 and S4 are untried, but it returned false."
       )
       try expect(routes.nextServer(after: 1), 2, "when S1 redirects to S3 after S3 timed out")
@@ -84,7 +84,7 @@ struct Routes {
     lab.inspect {
       var routes = RouteTable([1])
       try require(
-        routes.redirected(by: 1, to: 5), .routes,
+        routes.redirected(by: 1, to: 5), .convention(.routes),
         "Expected `redirected` to return true for a hint to the untried server S5, but it returned false.")
       try expect(routes.nextServer(after: 1), 5, "after S1 redirected to S5")
       routes.timedOut(5)
@@ -108,7 +108,7 @@ struct Routes {
       var routes = RouteTable([1])
       routes.update(members: [1, 2, 3], asOf: .zero)
       try require(
-        routes.members == [1, 2, 3], .routes,
+        routes.members == [1, 2, 3], .convention(.routes),
         """
         Expected the route table to adopt the members {S1, S2, S3}, but its members are \(routes.members). Servers \
         with no configuration entry in their logs report their initial members at index 0.
@@ -117,13 +117,13 @@ struct Routes {
       routes.update(members: [1, 2, 3], asOf: 4)
       routes.update(members: [], asOf: 99)
       try require(
-        routes.members == [3, 4, 5], .routes,
+        routes.members == [3, 4, 5], .convention(.routes),
         "Expected the members from index 10, {S3, S4, S5}, but found \(routes.members).")
       try expect(routes.nextServer(after: 5), 3, "after S5")
       routes.update(members: [4, 5, 6], asOf: 10)
       routes.update(members: [4, 5, 6], asOf: 12)
       try require(
-        routes.members == [4, 5, 6], .routes,
+        routes.members == [4, 5, 6], .convention(.routes),
         "Expected the members from index 12, {S4, S5, S6}, but found \(routes.members).")
     }
   }
@@ -136,7 +136,7 @@ struct Routes {
       for id in noted([4, 5, 6] as [ServerID]) { routes.timedOut(id) }
       let fallback = routes.nextServer(after: 6)
       try require(
-        fallback.map { $0.number <= 3 } == true, .routes,
+        fallback.map { $0.number <= 3 } == true, .convention(.routes),
         """
         Expected the next server to be S1, S2 or S3 after every member timed out, but got \
         \(fallback?.description ?? "none").
@@ -151,7 +151,7 @@ struct Routes {
         tried.insert(last)
       }
       try require(
-        tried.isSuperset(of: [1, 2, 3, 4, 5, 6]), .routes,
+        tried.isSuperset(of: [1, 2, 3, 4, 5, 6]), .convention(.routes),
         "Expected every former member to be tried after the only member, S7, timed out, but only \(tried) were.")
     }
   }

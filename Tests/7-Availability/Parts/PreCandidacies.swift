@@ -30,7 +30,7 @@ struct PreCandidacies {
   ) throws {
     let found = candidacy.hasSucceeded(election, in: configuration)
     try require(
-      found == expected, .preVote,
+      found == expected, .convention(.preVote),
       "\(story). Expected hasSucceeded to be \(expected), but it is \(found).")
   }
 
@@ -44,7 +44,7 @@ struct PreCandidacies {
       for (term, last, expected) in noted(cases) {
         let question = PreVote(term: term, number: 1, last: last)
         try require(
-          PreCandidacy.grants(question, in: 3, last: at(2, 5)) == expected, .preVote,
+          PreCandidacy.grants(question, in: 3, last: at(2, 5)) == expected, .convention(.preVote),
           """
           A server in term 3, whose log ends at 2.5, received a PreVote for term \(term) from a server whose log ends \
           at \(last). Expected the request to be \(expected ? "granted" : "refused"), but it was \
@@ -67,7 +67,7 @@ struct PreCandidacies {
         }
       }
       try require(
-        effects.list == expected, .preVote,
+        effects.list == expected, .convention(.preVote),
         """
         S1 started two PreVote rounds in term 3 with the configuration \(both). Expected PreVotes for term 4 to S2, S3 \
         and S4, numbered 1 and then 2, but got the effects \(effects.list).
@@ -152,7 +152,7 @@ struct PreCandidacies {
         var candidacy = PreCandidacy()
         candidacy.observe(RequestVote(term: term, last: last), follower, last: at(3, 7))
         try require(
-          candidacy.isContested(follower) == expected, .preVote,
+          candidacy.isContested(follower) == expected, .convention(.preVote),
           """
           S1 is in term 3 with a log that ends at 3.7. It received a RequestVote for term \(term) from a candidate \
           whose log ends at \(last). Expected isContested to be \(expected), but it is \(!expected).
@@ -161,13 +161,13 @@ struct PreCandidacies {
         var next = follower
         next.start(in: three)
         try require(
-          !candidacy.isContested(next), .preVote,
+          !candidacy.isContested(next), .convention(.preVote),
           "Expected isContested to be false after S1 started an election in the next term, but it is true.",
           advice: "Refusing a candidate marks only that candidate's term as contested.")
         var effects = Effects()
         candidacy.ask(follower, last: at(3, 7), in: three, into: &effects)
         try require(
-          !candidacy.isContested(follower), .preVote,
+          !candidacy.isContested(follower), .convention(.preVote),
           "Expected isContested to be false after S1 started a PreVote round, but it is true.",
           advice: "Starting a PreVote round must clear `contested`, because the refused candidate may have won since.")
       }

@@ -15,7 +15,7 @@ struct QuorumChecks {
   private func expect(_ check: QuorumCheck, _ configuration: Configuration, _ expected: Bool, _ story: String) throws {
     var check = check
     try require(
-      check.endPeriod(of: 1, in: configuration) == expected, .quorumCheck,
+      check.endPeriod(of: 1, in: configuration) == expected, .convention(.quorumCheck),
       """
       S1 is the leader of \(configuration). \(story). Expected endPeriod to return \(expected), but it returned \
       \(!expected).
@@ -47,7 +47,7 @@ struct QuorumChecks {
       var check = period([2])
       _ = check.endPeriod(of: 1, in: three)
       try require(
-        check.active.isEmpty && check.recentlyActive == [2], .quorumCheck,
+        check.active.isEmpty && check.recentlyActive == [2], .convention(.quorumCheck),
         """
         S2 replied in the previous period. Expected recentlyActive to be {S2} and active to be empty, but they are \
         \(check.recentlyActive) and \(check.active).
@@ -55,14 +55,14 @@ struct QuorumChecks {
       try expect(check, three, false, "S2 replied in the previous period, but no server replied in the current one")
       check.receivedReply(from: 3)
       try require(
-        check.recentlyActive == [2, 3], .quorumCheck,
+        check.recentlyActive == [2, 3], .convention(.quorumCheck),
         """
         S2 replied in the previous period and S3 in the current one. Expected recentlyActive to be {S2, S3}, but it is \
         \(check.recentlyActive).
         """)
       _ = check.endPeriod(of: 1, in: three)
       try require(
-        check.recentlyActive == [3], .quorumCheck,
+        check.recentlyActive == [3], .convention(.quorumCheck),
         """
         S2 replied two periods ago and S3 in the previous period. Expected recentlyActive to be {S3}, but it is \
         \(check.recentlyActive).

@@ -33,7 +33,7 @@ struct Tenures {
         tenure.receivedReply(of: term, from: 2, log, into: &effects)
         let expected: ServerSet = term == 2 ? [2] : []
         try require(
-          tenure.quorumCheck.active == expected, .quorumCheck,
+          tenure.quorumCheck.active == expected, .convention(.quorumCheck),
           """
           S1, the leader of term 2, received a reply from S2 in term \(term). Expected the active followers to be \
           \(expected), but got \(tenure.quorumCheck.active).
@@ -60,7 +60,7 @@ struct Tenures {
         tenure.receivedReply(of: term, from: follower, log, into: &requests)
         let request = Effect.send(.timeoutNow(TimeoutNow(term: 2)), to: 3)
         try require(
-          requests.list == (expected ? [request] : []), .leadershipTransfer,
+          requests.list == (expected ? [request] : []), .convention(.leadershipTransfer),
           """
           S1, the leader of term 2, is transferring leadership to S3. Its log ends at index 2, and S2 and S3 have \
           acknowledged index \(end). After a reply from \(follower) in term \(term), expected S1 \
@@ -84,7 +84,7 @@ struct Tenures {
         let found = tenure(log(three, committed: committed), transferTo: target)
           .postponement(of: entry, AvailabilitySettings(uncommittedBytes: 40))
         try require(
-          found == expected, target == nil ? .flowControl : .leadershipTransfer,
+          found == expected, target == nil ? .convention(.flowControl) : .convention(.leadershipTransfer),
           """
           The log has two entries and is committed through index \(committed). A command of 37 bytes is proposed with \
           a limit of 40 uncommitted bytes. \
@@ -129,7 +129,7 @@ struct Tenures {
     _ found: TransferAnswer.Refusal?, _ expected: TransferAnswer.Refusal?, _ story: String
   ) throws {
     try require(
-      found == expected, .leadershipTransfer,
+      found == expected, .convention(.leadershipTransfer),
       """
       \(story). Expected the answer \"\(expected?.description ?? "accepted")\", but got \
       \"\(found?.description ?? "accepted")\".
@@ -151,7 +151,7 @@ struct Tenures {
         let log = log(three, committed: committed)
         let found = tenure(log, transferTo: target).refusal(of: change, ConfigurationHistory(.none, log), log)
         try require(
-          found == expected, target == nil ? .learners : .leadershipTransfer,
+          found == expected, target == nil ? .safety(.learners) : .convention(.leadershipTransfer),
           """
           S1 is the leader of \(three) with commit index \
           \(committed)\(target.map { ", and is transferring leadership to \($0)" } ?? ""). It was asked to \(change). \
@@ -172,7 +172,7 @@ struct Tenures {
       for (learners, expected) in noted(cases) {
         let found = three.changingLearners(to: learners)
         try require(
-          found == expected, .learners,
+          found == expected, .safety(.learners),
           "Expected changingLearners(to: \(learners)) on \(three) to return \(expected), but got \(found).")
       }
     }

@@ -25,7 +25,8 @@ struct TransferParts {
     lab.inspect {
       for (target, expected) in noted([(2, false), (3, true), (4, true), (5, false), (6, false)]) {
         try require(
-          LeadershipTransfer(to: ServerID(target)).isReady(followers, log) == expected, .leadershipTransfer,
+          LeadershipTransfer(to: ServerID(target)).isReady(followers, log) == expected,
+          .convention(.leadershipTransfer),
           """
           The leader's log ends at index 5. S2 has 3 entries, S3 and S4 have 5, S5 has none, and S6 is not a follower. \
           Expected isReady to be \(expected) for the target S\(target), but it is \(!expected).
@@ -43,7 +44,7 @@ struct TransferParts {
       for (candidates, expected) in noted(cases) {
         let found = LeadershipTransfer.successor(among: candidates, followers)
         try require(
-          found == expected, .leadershipTransfer,
+          found == expected, .convention(.leadershipTransfer),
           """
           S2 has 3 entries, S3 and S4 have 5, S5 has none, and S6 is not a follower. Expected the successor among \
           \(candidates) to be \(expected.map { "\($0)" } ?? "none"), but got \(found.map { "\($0)" } ?? "none").
@@ -66,7 +67,7 @@ struct TransferParts {
         .send(.requestVoteInTransfer(request), to: 3),
       ]
       try require(
-        effects.list == expected, .leadershipTransfer,
+        effects.list == expected, .convention(.leadershipTransfer),
         "Expected a transfer election to produce the effects \(expected), but got \(effects.list).",
         advice: "Replace each RequestVote with `.requestVoteInTransfer`, and keep all other effects in order.")
     }

@@ -14,7 +14,7 @@ struct UncommittedSizes {
     let open = log.entries.suffix(log.commitIndex.distance(to: log.last.index))
     let expected = open.reduce(0) { $0 + $1.size }
     try require(
-      size.bytes == expected, .flowControl,
+      size.bytes == expected, .convention(.flowControl),
       "\(story). Expected \(expected) uncommitted bytes, but the count is \(size.bytes).")
   }
 
@@ -52,7 +52,7 @@ struct UncommittedSizes {
       for (isOpen, bytes, expected) in noted([(true, 91, true), (true, 92, false), (false, 1000, true)]) {
         if !isOpen { log.commit(through: 1, into: &effects) }
         try require(
-          UncommittedSize(log).admits(bytes, limit: 100) == expected, .flowControl,
+          UncommittedSize(log).admits(bytes, limit: 100) == expected, .convention(.flowControl),
           """
           \(isOpen ? 9 : 0) bytes are uncommitted, and the limit is 100. Expected a command of \(bytes) bytes to be \
           \(expected ? "admitted" : "postponed"), but it was \(expected ? "postponed" : "admitted").

@@ -10,21 +10,23 @@ import Vocabulary
 struct Choices {
   private func expect(_ better: Segment, beats worse: Segment) throws {
     try require(
-      better.isBetter(than: worse), .segmentRecovery, "Expected \(better), to be better than \(worse), but it is not.")
+      better.isBetter(than: worse), .safety(.segmentRecovery),
+      "Expected \(better), to be better than \(worse), but it is not.")
     try require(
-      !worse.isBetter(than: better), .segmentRecovery, "Expected \(worse), not to be better than \(better), but it is.")
+      !worse.isBetter(than: better), .safety(.segmentRecovery),
+      "Expected \(worse), not to be better than \(better), but it is.")
   }
 
   private func expectTie(_ one: Segment, _ other: Segment) throws {
     try require(
-      !one.isBetter(than: other) && !other.isBetter(than: one), .segmentRecovery,
+      !one.isBetter(than: other) && !other.isBetter(than: one), .safety(.segmentRecovery),
       "Expected a tie between \(one), and \(other), but one of them is better.")
   }
 
   private func expect(_ copies: [Segment], assembles expected: [Segment]) throws {
     let actual = copies.assembled()
     try require(
-      actual == expected, .journalReads,
+      actual == expected, .safety(.journalReads),
       "The copies are \(copies.inWords). Expected `assembled()` to return \(expected.inWords), but it returned \(actual.inWords)."
     )
   }

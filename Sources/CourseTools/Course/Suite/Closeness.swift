@@ -1,5 +1,7 @@
-/// Ranks failures by how directly they point to their cause. The most informative failure sorts first.
+/// Ranks failures for display: safety first, and then by how directly they point to their cause.
 package struct Closeness: Comparable {
+  /// The failed check concerns safety.
+  var isUnsafe = false
   /// The test hung. Another test may identify the violated rule.
   var isEndless = false
   /// The run was too slow or too expensive. Many bugs have that symptom, whereas a violated rule identifies a cause.
@@ -11,7 +13,9 @@ package struct Closeness: Comparable {
   var events = 0
   let servers: Int
 
-  private var ranks: [Int] { [isEndless, isSymptom, isRare, isRandom].map { $0 ? 1 : 0 } + [events, servers] }
+  private var ranks: [Int] {
+    [!isUnsafe, isEndless, isSymptom, isRare, isRandom].map { $0 ? 1 : 0 } + [events, servers]
+  }
 
   package static func < (one: Closeness, other: Closeness) -> Bool { one.ranks.lexicographicallyPrecedes(other.ranks) }
 }
@@ -24,7 +28,8 @@ extension Failure {
 
   var closeness: Closeness {
     Closeness(
-      isSymptom: run != nil && Self.symptoms.contains(property), isRare: failing < played, isRandom: played > 1,
+      isUnsafe: category == .safety, isSymptom: run != nil && Self.symptoms.contains(property),
+      isRare: failing < played, isRandom: played > 1,
       events: events, servers: run?.servers ?? 0)
   }
 }

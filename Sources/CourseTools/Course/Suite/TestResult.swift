@@ -71,6 +71,12 @@ package struct TestResult: Equatable {
   /// The holes that its failing runs reached.
   package var holes: Set<String> { Set(failures.flatMap(\.holes)) }
 
+  /// The categories of its failures. A trap or a hang prevents progress.
+  package var categories: [Failure.Category] { failures.compactMap(\.category) + (death == nil ? [] : [.progress]) }
+
+  /// The category of its most severe failure; nil if it passed.
+  package var category: Failure.Category? { Failure.Category.allCases.first(where: categories.contains) }
+
   /// The names of the rules that were broken.
   package var properties: [String] { failures.map(\.property) + (death.map { [$0.property] } ?? []) }
 }

@@ -22,11 +22,11 @@ struct FailureSummary {
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
     let printed = Sheet.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard !failure.isUnjudged else { return [.text(wrapped(failure.headline)), printed] }
-    let kind = diagnosis.isSafety.map { $0 ? "; required for safety" : "; a choice of this course" } ?? ""
+    let category = failure.category.map { "; \($0.rawValue)" } ?? ""
     let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
     return [
-      .text(wrapped("Rule: \(failure.property) (\(failure.section)\(kind))")),
+      .text(wrapped("Rule: \(failure.property) (\(failure.section)\(category))")),
       .text(wrapped(diagnosis.meaning), .meaning),
       .blank, .text(wrapped(failure.headline)), .text(wrapped(sizes), .extras),
       .text(diagnosis.drawing ?? "", .drawing), .blank,

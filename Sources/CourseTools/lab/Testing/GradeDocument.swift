@@ -13,6 +13,8 @@ struct GradeDocument: Encodable {
     let seeds: Int
     let seconds: Double
     let failures: [Failure]
+    /// The category of the most severe failure, including a terminated process.
+    let category: Failure.Category?
     /// How the test terminated its process, if it did.
     let died: String?
   }
@@ -36,7 +38,8 @@ struct GradeDocument: Encodable {
     tests = grade.results.map {
       Test(
         test: $0.test, title: $0.title, passed: $0.passed, verdict: $0.verdict, points: $0.earned, of: $0.points,
-        section: $0.section, seeds: $0.seeds, seconds: $0.seconds, failures: $0.failures, died: $0.death?.words)
+        section: $0.section, seeds: $0.seeds, seconds: $0.seconds, failures: $0.failures, category: $0.category,
+        died: $0.death?.words)
     }
     self.compiler = compiler
   }

@@ -82,6 +82,7 @@ extension TestGrade {
       passed: result.passed && result.digests.count == reference.digests.count, of: test.of, seeds: result.seeds,
       seconds: result.seconds, isReported: test.isReported)
     guard !passed else { return }
+    category = result.category ?? .progress
     headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).cut(to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).cut(to: 20_000) }
     failedRuns = result.failures.compactMap(\.run) + (result.death == nil ? [] : result.lastRun.map { [$0] } ?? [])

@@ -108,6 +108,7 @@ extension LabGrade.State: Codable {
 extension TestGrade {
   private enum Key: String, CodingKey {
     case test, title, section, passed, points, of, seeds, seconds, isReported, headline, report, failedRuns, replay
+    case category
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -125,6 +126,7 @@ extension TestGrade {
     try fields.encodeIfPresent(report, forKey: .report)
     try fields.encode(failedRuns, forKey: .failedRuns)
     try fields.encodeIfPresent(replay, forKey: .replay)
+    try fields.encodeIfPresent(category, forKey: .category)
   }
 
   init(from decoder: any Decoder) throws {
@@ -139,6 +141,7 @@ extension TestGrade {
       headline: try fields.decodeIfPresent(String.self, forKey: .headline),
       report: try fields.decodeIfPresent(String.self, forKey: .report),
       failedRuns: try fields.decode([Run].self, forKey: .failedRuns),
-      replay: try fields.decodeIfPresent(String.self, forKey: .replay))
+      replay: try fields.decodeIfPresent(String.self, forKey: .replay),
+      category: try fields.decodeIfPresent(Failure.Category.self, forKey: .category))
   }
 }

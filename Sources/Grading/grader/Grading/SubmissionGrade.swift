@@ -102,6 +102,8 @@ struct TestGrade: Codable, Equatable {
   var failedRuns: [Run] = []
   /// The command that plays the first of them again.
   var replay: String?
+  /// The category of the most severe failure. Grades of release 1179732d and earlier do not record it.
+  var category: Failure.Category?
 
   var points: Int { passed ? of : 0 }
 }

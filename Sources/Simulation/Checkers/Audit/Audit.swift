@@ -19,6 +19,7 @@ package struct Audit: Sendable {
   package private(set) var combinations = Combinations()
   private let lesson: Int
   private let settings: Settings
+  private var conventions = Conventions.all
   private var changes: ChangeRules
   private var transfers: TransferRules
   private var candidacies: CandidacyRules
@@ -37,6 +38,14 @@ package struct Audit: Sendable {
     candidacies = CandidacyRules(servers: servers)
     clients = ClientRules(servers: servers)
     contacts = Array(repeating: Contacts(term: .zero), count: servers)
+  }
+
+  mutating func enforce(_ conventions: Conventions) {
+    self.conventions = conventions
+    changes.conventions = conventions
+    transfers.conventions = conventions
+    candidacies.conventions = conventions
+    clients.conventions = conventions
   }
 
   /// Returns whether a server has accepted a membership change or a transfer, and has not reported its outcome.
@@ -79,9 +88,9 @@ package struct Audit: Sendable {
     try candidacies.check(step)
     let isChanging = step.before.map { changes.isChanging(id, $0) } ?? false
     try transfers.check(step, reply, active: contacts[id.number - 1].recentlyActive, isChanging: isChanging)
-    try require(
+    try conventions.require(
       step.after?.isLeader != true || step.after?.configuration?.voters == [id]
-        || world.deadline(of: .quorumCheck, at: id) != nil, .quorumCheck,
+        || world.deadline(of: .quorumCheck, at: id) != nil, .convention(.quorumCheck),
       "Expected leader \(id) to have its quorum check timer armed, but it does not, so it will never step down.")
     guard case .proposal(let command) = step.event, case .proposal(let answer) = reply, let leader = step.before,
       leader.isLeader
@@ -94,8 +103,9 @@ package struct Audit: Sendable {
       (target.map { [Postponement.leadershipTransfer(to: $0)] } ?? []) + (isFull ? [.tooMuchUncommitted] : [])
     let found: Postponement? = if case .postponed(let reason) = answer { reason } else { nil }
     let isAboutSize = (found ?? reasons.first) == .tooMuchUncommitted
-    try require(
-      found.map(reasons.contains) ?? reasons.isEmpty, isAboutSize ? .flowControl : .leadershipTransfer,
+    try conventions.require(
+      found.map(reasons.contains) ?? reasons.isEmpty,
+      isAboutSize ? .convention(.flowControl) : .convention(.leadershipTransfer),
       """
       \(id) has \(bytes) uncommitted bytes and a limit of \(limit), and received a command of \(size) bytes. Expected \
       it to \(reasons.first.map { "postpone the command because \($0)" } ?? "accept the command"), but got the answer \
@@ -112,13 +122,14 @@ package struct Audit: Sendable {
     }
     guard let after = step.after else { return }
     try require(
-      step.event != .boot || after.term == .zero || after.isSticky, .lease,
+      step.event != .boot || after.term == .zero || after.isSticky, .safety(.lease),
       "\(id) restarted, and a lease may depend on its last acknowledgment. Expected it to be sticky, but it is not.")
     guard case .message(.confirmLeadership(let question), let sender) = step.event, question.term == after.term else {
       return
     }
     try require(
-      step.effects.contains(.send(.confirmLeadershipReply(question.reply(in: after.term)), to: sender)), .readIndex,
+      step.effects.contains(.send(.confirmLeadershipReply(question.reply(in: after.term)), to: sender)),
+      .safety(.readIndex),
       "Expected \(id) to reply to the ConfirmLeadership from \(sender) with its current term, but it did not.")
   }
 }

@@ -10,6 +10,8 @@ import Vocabulary
 /// 3. A pre-candidate starts its election only when a quorum has granted its latest round.
 /// 4. A voter starts an election on its leader's TimeoutNow, and marks the vote requests as part of a transfer.
 struct CandidacyRules: Sendable {
+  var conventions = Conventions.all
+
   /// A PreVote round. It lasts while the server's term, vote and role are those in `asked`.
   private struct Round {
     let number: RequestNumber
@@ -35,8 +37,8 @@ struct CandidacyRules: Sendable {
     let startsElection = after.term > before.term && after.vote == step.server
     switch step.event {
     case .message(.preVote, let sender) where !step.isIgnoredCandidate:
-      try require(
-        !step.effects.isEmpty, .preVote,
+      try conventions.require(
+        !step.effects.isEmpty, .convention(.preVote),
         "\(step.server) is not sticky. Expected it to reply to the PreVote from \(sender), but it sent nothing.")
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _):
       if request.term == after.term, request.last < after.last { contestedTerms[place] = after.term }
@@ -46,8 +48,8 @@ struct CandidacyRules: Sendable {
     case .message(.timeoutNow(let request), let sender)
     where request.term == before.term && before.role == .follower(of: sender)
       && configuration.voters.contains(step.server):
-      try require(
-        startsElection && !step.sent.contains { $0.message.kind == .requestVote }, .leadershipTransfer,
+      try conventions.require(
+        startsElection && !step.sent.contains { $0.message.kind == .requestVote }, .convention(.leadershipTransfer),
         """
         Expected \(step.server) to react to the TimeoutNow from its leader, \(sender), by starting an election with \
         `requestVoteInTransfer`, but it \(startsElection ? "sent an ordinary RequestVote" : "started no election").
@@ -66,8 +68,8 @@ struct CandidacyRules: Sendable {
   ) throws(Violation) {
     let (id, place) = (step.server, step.server.number - 1)
     guard !startsElection else {
-      return try require(
-        configuration.isQuorum([id]) || contestedTerms[place] == before.term, .preVote,
+      return try conventions.require(
+        configuration.isQuorum([id]) || contestedTerms[place] == before.term, .convention(.preVote),
         "Expected \(id) to send PreVote requests when its election timer expired, but it started an election.")
     }
     var asked = ServerSet()
@@ -76,8 +78,8 @@ struct CandidacyRules: Sendable {
       rounds[place] = Round(number: question.number, asked: after, supporters: [id])
     }
     let others = configuration.voters.subtracting([id])
-    try require(
-      !configuration.voters.contains(id) || !others.isEmpty && others.isSubset(of: asked), .preVote,
+    try conventions.require(
+      !configuration.voters.contains(id) || !others.isEmpty && others.isSubset(of: asked), .convention(.preVote),
       """
       \(id) is a voter in \(configuration), and its election timer expired. Expected it to \
       \(others.isEmpty ? "start an election" : "ask \(others) for a PreVote in term \(after.term.next)"), with a log \
@@ -92,8 +94,8 @@ struct CandidacyRules: Sendable {
     let place = id.number - 1
     if reply.granted, reply.number == rounds[place]?.number { rounds[place]?.supporters.insert(voter) }
     let supporters = reply.term > before.term ? [] : rounds[place]?.supporters ?? []
-    try require(
-      !startsElection || configuration.isQuorum(supporters), .preVote,
+    try conventions.require(
+      !startsElection || configuration.isQuorum(supporters), .convention(.preVote),
       """
       \(id) has the configuration \(configuration), and only \(supporters) support its current PreVote round. \
       Expected it not to start an election, but it did.

@@ -7,6 +7,8 @@ import Vocabulary
 /// 2. A new server becomes a voter only after it has the entries that the leader had when it accepted the change.
 /// 3. The leader announces exactly one outcome, at the latest when it steps down, and that outcome is true.
 struct ChangeRules: Sendable {
+  var conventions = Conventions.all
+
   /// An accepted change that has no outcome yet.
   private struct Change {
     let request: MembershipChange
@@ -50,8 +52,8 @@ struct ChangeRules: Sendable {
       after.configuration != change.old
     {
       let behind = after.followers.first { change.added.contains($0.id) && $0.matchIndex < change.index }
-      try require(
-        behind == nil, .changesComplete,
+      try conventions.require(
+        behind == nil, .convention(.changesComplete),
         """
         Expected \(id) to make \(change.added) voters only after they have its log through index \(change.index), but \
         one of them has a matchIndex of \(behind?.matchIndex ?? .zero).
@@ -59,8 +61,9 @@ struct ChangeRules: Sendable {
     }
     for case .announce(let outcome) in step.effects { try check(outcome, of: id, after, logs) }
     guard let change = changes[place] else { return }
-    try require(
-      after.leads(in: change.term), .changesComplete,
+    if !after.leads(in: change.term) { changes[place] = nil }
+    try conventions.require(
+      after.leads(in: change.term), .convention(.changesComplete),
       "\(id) stepped down while it was asked to \(change.request). Expected it to announce an outcome, but it did not.")
   }
 
@@ -81,8 +84,10 @@ struct ChangeRules: Sendable {
     case .refused(.noVoterLeft) where server.isLeader && isRisky: break
     default:
       let isOverlap = answer == .accepted && (reasons.contains(.tooEarly) || reasons.contains(.anotherChange))
-      throw Violation(
-        isOverlap ? .oneChange : .changesComplete,
+      // `LogRules` checks whether the leader goes on to append an unsafe configuration.
+      if answer == .accepted { changes[id.number - 1] = change }
+      try conventions.require(
+        false, .convention(isOverlap ? .oneChange : .changesComplete),
         """
         \(id) is \(server.role) with the configuration \(current), and was asked to \(request). Expected the answer \
         "\(reasons.first.map { ChangeAnswer.refused($0) } ?? .accepted)", but got "\(answer)".
@@ -114,8 +119,9 @@ struct ChangeRules: Sendable {
     _ outcome: ChangeOutcome, of id: ServerID, _ server: ServerView, _ logs: LogRules
   ) throws(Violation) {
     guard let change = changes[id.number - 1] else {
-      throw Violation(
-        .changesComplete, "No administrator is waiting for \(id). Expected no announcement, but got \"\(outcome)\".")
+      return try conventions.require(
+        false, .convention(.changesComplete),
+        "No administrator is waiting for \(id). Expected no announcement, but got \"\(outcome)\".")
     }
     changes[id.number - 1] = nil
     let isTrue =
@@ -126,8 +132,13 @@ struct ChangeRules: Sendable {
         !servers.isEmpty && servers.isSubset(of: change.added) && server.configuration == change.old
       case .undecided: !server.leads(in: change.term)
       }
-    try require(
-      isTrue, .changesComplete,
+    // An administrator who is told that a change is done may shut down the removed servers.
+    var isPremature: Bool {
+      guard case .done(let new) = outcome else { return false }
+      return !logs.configurations.contains { $0.configuration == new }
+    }
+    try conventions.require(
+      isTrue, isPremature ? .safety(.changesComplete) : .convention(.changesComplete),
       """
       \(id) was asked to \(change.request) in \(change.old). Expected it to announce what really happened, but it \
       announced "\(outcome)". It is \(server.role) with the configuration \(server.configuration ?? .none), and the \

@@ -10,6 +10,8 @@ import Vocabulary
 ///    change its key, which the linearizability check cannot.
 /// 3. A stale read is answered immediately.
 struct ClientRules: Sendable {
+  var conventions = Conventions.all
+
   /// What a step did for clients.
   struct Served {
     var features: [Feature] = []
@@ -53,7 +55,8 @@ struct ClientRules: Sendable {
       served.features += receive(key, at: step.server, records[key] ?? first)
       arrived = key
       try require(
-        request.consistency != .stale || step.responses.contains { $0.response.number == key.number }, .followerReads,
+        request.consistency != .stale || step.responses.contains { $0.response.number == key.number },
+        .safety(.followerReads),
         "Expected \(step.server) to answer the stale read \(key) immediately, but it did not.")
     }
     for effect in step.effects {
@@ -98,7 +101,7 @@ struct ClientRules: Sendable {
     let id = step.server
     guard let record = records[key], let copy = record.receivers.firstIndex(of: id) else {
       throw Violation(
-        .ownEntry,
+        .safety(.ownEntry),
         """
         Expected \(id) to respond to \(key) at most once each time that it receives that request, but it sent an extra \
         response: \(response).
@@ -107,22 +110,23 @@ struct ClientRules: Sendable {
     records[key]?.receivers.remove(at: copy)
     records[key]?.latestAnswer = response.answer
     unansweredReads[id.number - 1].removeAll { $0 == key }
-    try require(
+    try conventions.require(
       response.members == after.configuration?.voters || response.members == step.before?.configuration?.voters,
-      .routes,
+      .convention(.routes),
       """
       Expected \(id)'s response to list its voters, \(after.configuration?.voters ?? []), but it lists \
       \(response.members).
       """)
     if case .redirected(let hint?) = response.answer {
-      try require(
-        hint == after.role.followed || hint == step.before?.role.followed, .routes,
+      try conventions.require(
+        hint == after.role.followed || hint == step.before?.role.followed, .convention(.routes),
         "\(id) is \(after.role). Expected it to name no other server as the leader, but it redirected to \(hint).")
     }
     guard case .done = response.answer, record.consistency != .stale else { return record }
     try require(
       after.commitIndex.place >= record.committed,
-      record.consistency == nil ? .linearizability : after.isLeader ? .readIndex : .followerReads,
+      record.consistency == nil
+        ? .safety(.linearizability) : after.isLeader ? .safety(.readIndex) : .safety(.followerReads),
       """
       Index \(record.committed) was committed before \(key) reached any server. Expected the result to include that \
       entry, but \(id) answered with a commit index of \(after.commitIndex), so the result may be stale.
@@ -135,7 +139,7 @@ struct ClientRules: Sendable {
   ) throws(Violation) {
     records[reply.read]?.hasIndex = true
     try require(
-      reply.index.place >= record.committed, .readIndex,
+      reply.index.place >= record.committed, .safety(.readIndex),
       """
       Index \(record.committed) was committed before the read \(reply.read) reached any server. Expected the read \
       index to include that entry, but \(leader) sent \(receiver) the read index \(reply.index).

@@ -26,19 +26,19 @@ struct ReadRules: Sendable {
       \(id) served the read \(read) in the configuration \(current), although only \(confirming) \
       had confirmed its leadership since the read arrived.
       """
-    try require(settings.reads.way == .lease, .readIndex, "\(story) Expected it to wait for a quorum.")
+    try require(settings.reads.way == .lease, .safety(.readIndex), "\(story) Expected it to wait for a quorum.")
     try require(
-      !contacts.hasTransferred, .lease,
+      !contacts.hasTransferred, .safety(.lease),
       "\(story) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
     try require(
-      current.voters.contains(id), .lease,
+      current.voters.contains(id), .safety(.lease),
       "\(story) Expected it to have no lease, because it is not a voter.")
     let duration = settings.election.minimumTimeout
     let sticky = contacts.sticky(at: step.time, for: duration)
     try require(
       ([current] + contacts.configurations(at: step.time, within: duration)).contains {
         $0.isQuorum(sticky.union([id]))
-      }, .lease,
+      }, .safety(.lease),
       """
       \(story) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent within \
       the minimum election timeout.

@@ -10,6 +10,8 @@ import Vocabulary
 /// 3. The leader reports exactly one outcome, at the latest when it steps down, and that outcome is true.
 /// 4. A leader that steps down after its own removal sends TimeoutNow to a voter, if any voter is active.
 struct TransferRules: Sendable {
+  var conventions = Conventions.all
+
   /// The accepted transfer that has no outcome yet at each server, indexed by server number minus one.
   private var transfers: [(target: ServerID, term: Term)?]
 
@@ -30,11 +32,11 @@ struct TransferRules: Sendable {
     }
     for case .reportTransfer(let outcome) in step.effects { try check(outcome, of: id, after) }
     if let (target, term) = transfers[place] {
-      try require(
-        after.leads(in: term), .leadershipTransfer,
+      try conventions.require(
+        after.leads(in: term), .convention(.leadershipTransfer),
         "\(id) stepped down during its transfer to \(target). Expected it to report that outcome, but it did not.")
-      try require(
-        after.last == before.last, .leadershipTransfer,
+      try conventions.require(
+        after.last == before.last, .convention(.leadershipTransfer),
         "Expected \(id) to append nothing during its transfer to \(target), but it appended \(after.last).")
       try checkPrompt(of: target, in: step, reply, after)
     }
@@ -42,8 +44,8 @@ struct TransferRules: Sendable {
       !voters.isDisjoint(with: active)
     else { return }
     let prompted = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map { $0.receiver })
-    try require(
-      !prompted.isEmpty && prompted.isSubset(of: voters), .leadershipTransfer,
+    try conventions.require(
+      !prompted.isEmpty && prompted.isSubset(of: voters), .convention(.leadershipTransfer),
       """
       \(id) stepped down after its removal. Expected it to send TimeoutNow to one of the voters, \(voters), but it \
       sent it to \(prompted).
@@ -72,7 +74,7 @@ struct TransferRules: Sendable {
     case .refused(let reason) where reasons.contains(reason): break
     default:
       throw Violation(
-        .leadershipTransfer,
+        .convention(.leadershipTransfer),
         """
         \(id) is \(server.role) with the configuration \(server.configuration ?? .none), and was asked to transfer \
         leadership to \(target.map { "\($0)" } ?? "the best voter"). Expected it to \
@@ -93,8 +95,8 @@ struct TransferRules: Sendable {
     guard isDue, leader.followers.contains(where: { $0.id == target && $0.matchIndex == leader.last.index }) else {
       return
     }
-    try require(
-      step.sent.contains { $0.message.kind == .timeoutNow && $0.receiver == target }, .leadershipTransfer,
+    try conventions.require(
+      step.sent.contains { $0.message.kind == .timeoutNow && $0.receiver == target }, .convention(.leadershipTransfer),
       """
       \(step.server) knows that the target of its transfer, \(target), has its whole log. Expected it to send \
       TimeoutNow, but it did not.
@@ -106,8 +108,8 @@ struct TransferRules: Sendable {
       server.leads(in: term) ? .givenUp(target) : .steppedDown(for: target)
     }
     transfers[id.number - 1] = nil
-    try require(
-      outcome == expected, .leadershipTransfer,
+    try conventions.require(
+      outcome == expected, .convention(.leadershipTransfer),
       """
       Expected \(id) to report \(expected.map { "\"\($0)\"" } ?? "nothing, because it has no transfer in progress"), \
       but it reported "\(outcome)".

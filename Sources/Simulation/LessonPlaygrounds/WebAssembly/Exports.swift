@@ -20,6 +20,7 @@ public func begin(seed: UInt64, servers: Int32, lesson: Int32) -> Bool {
     output = []
     let trace = Trace(Recording(servers: Int(servers)) { output += $0 }, servers: Int(servers))
     var playground = make(Int(servers), seed, trace)
+    playground.ignoreConventions()
     executeCommand = { command, times in playground.execute(command, times: times) }
   }
   switch lesson {

@@ -48,7 +48,17 @@ public struct Recording: Sendable {
   public func fail(
     property: String, section: String, explanation: String, drawing: String? = nil, causedAt moment: Instant? = nil
   ) {
+    fail(
+      property: property, section: section, category: nil, explanation: explanation, drawing: drawing, causedAt: moment)
+  }
+
+  /// Records a violation together with the category of the check that failed.
+  package func fail(
+    property: String, section: String, category: String?, explanation: String, drawing: String?,
+    causedAt moment: Instant?
+  ) {
     var line = JSONLine("violation").with("property", property).with("section", section).with("text", explanation)
+    if let category { line = line.with("category", category) }
     if let drawing { line = line.with("drawing", drawing) }
     if let moment { line = line.with("cause", moment.nanoseconds) }
     write(line.finished())

@@ -36,6 +36,7 @@ struct DemoServers: Hashable, Sendable {
       var playground = base
       playground.cluster = CheckedCluster(
         of: everyone.count, voters: founders, settings: Self.settings, link: Self.link, seed: seed, trace: trace)
+      playground.ignoreConventions()
       if let client = lesson.makeClient?(founders, Self.settings.service) as? Base.Server.Client {
         playground.cluster.simulation.add(Array(repeating: client, count: 4))
       }

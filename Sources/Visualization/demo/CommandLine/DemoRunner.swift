@@ -107,7 +107,7 @@ struct DemoRunner {
   func report(_ violation: Violation) throws {
     trace?.recording?.fail(with: violation)
     guard options.format == .text else {
-      let text = "\(violation.property.name) (\(violation.property.section)) is violated: \(violation.explanation)"
+      let text = "\(violation.title) is violated: \(violation.explanation)"
       return try terminal.say(NoteDocument(kind: "verdict", milliseconds: 0, text: text, isGood: false).jsonLine())
     }
     try terminal.say(
@@ -115,7 +115,7 @@ struct DemoRunner {
 
       \(violation.property.name) (\(violation.property.section)) is violated.
       \(violation.property.meaning.wrapped(to: terminal.reportColumns))
-      \(violation.property.classification.wrapped(to: terminal.reportColumns))
+      \(violation.category.explanation.wrapped(to: terminal.reportColumns))
 
       \(violation.explanation.wrapped(to: terminal.reportColumns))
 

@@ -1,0 +1,37 @@
+/// The conventions that end a run if a server breaks them. The run continues past all others.
+///
+/// Safety and progress are always checked, and those checks must not assume that any convention holds.
+public enum Conventions: Hashable, Sendable {
+  /// Every convention is enforced.
+  case all
+  /// Only the conventions that belong to these rules are enforced.
+  case only([Property])
+
+  /// No convention is enforced.
+  public static var ignored: Conventions { .only([]) }
+
+  /// Returns whether a failure of this check ends the run.
+  public func enforces(_ check: Check) -> Bool {
+    guard check.category == .convention, case .only(let rules) = self else { return true }
+    return rules.contains(check.property)
+  }
+
+  /// Throws a violation if `condition` is false, unless the check is a convention that is not enforced.
+  @inlinable
+  public func require(
+    _ condition: Bool, _ check: @autoclosure () -> Check, _ explanation: @autoclosure () -> String,
+    advice: @autoclosure () -> String? = nil
+  ) throws(Violation) {
+    guard !condition, case let check = check(), enforces(check) else { return }
+    throw Violation(check, explanation(), advice: advice())
+  }
+
+  /// Like `require`, for a convention of the reference solutions that no test asks of other designs. It is enforced
+  /// only by `all`.
+  package func requireIfStrict(
+    _ condition: Bool, _ property: @autoclosure () -> Property, _ explanation: @autoclosure () -> String
+  ) throws(Violation) {
+    guard !condition, self == .all else { return }
+    throw Violation(.convention(property()), explanation())
+  }
+}
