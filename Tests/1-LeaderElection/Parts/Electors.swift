@@ -33,6 +33,10 @@ struct Electors {
     return effects
   }
 
+  private func grantsVote(_ effects: Effects) -> Bool {
+    effects.sent.contains { if case .requestVoteReply(let reply) = $0.message { reply.granted } else { false } }
+  }
+
   private func expect(
     _ effects: Effects, _ story: String, election: TimerChange = .none, heartbeat: TimerChange = .none
   ) throws {
@@ -40,10 +44,11 @@ struct Electors {
       let change = effects.change(of: timer)
       // Canceling a heartbeat timer that is not running is harmless.
       let isFine = change == expected || (expected == .none && timer == .heartbeat && change == .stopped)
+      let rule: Property = timer == .election ? .electionTimer : expected == .stopped ? .roles : .stability
+      let isMissing = expected != .none && expected != .stopped && (change == .none || change == .stopped)
       try require(
         isFine,
-        timer == .election
-          ? .convention(.electionTimer) : expected == .stopped ? .safety(.roles) : .progress(.stability),
+        isMissing ? .progress(rule) : .convention(rule),
         "\(story). Expected the \(timer) timer to be \(expected), but it was \(change).",
         advice: "Check every place that arms or cancels the \(timer) timer.")
     }
@@ -56,13 +61,14 @@ struct Electors {
       let effects = effects { elector.start(in: cluster, last: .origin, into: &$0) }
       try expect(effects, "S1 booted in a cluster with three voters", election: electionTimeout)
       try require(
-        elector.election.role == .follower(of: nil) && elector.term == 4, .safety(.roles),
+        elector.election.role == .follower(of: nil) && elector.term == 4,
+        elector.isLeader || elector.term < 4 ? .safety(.roles) : .convention(.roles),
         """
         Expected S1 to boot as a follower with no known leader in term 4, but it is \(elector.election.role) in term \
         \(elector.term).
         """)
       try require(
-        effects.sent.isEmpty, .safety(.roles),
+        effects.sent.isEmpty, .convention(.roles),
         "Expected S1 to send no messages when it boots as a follower, but it sent \(effects.sent.count).")
     }
   }
@@ -73,7 +79,7 @@ struct Electors {
       var elector = elector(term: 4)
       let effects = effects { elector.start(in: alone, last: .origin, into: &$0) }
       try require(
-        elector.isLeader && elector.term == 5, .progress(.liveness),
+        elector.isLeader && elector.term == 5, .convention(.liveness),
         """
         S1 is the only voter and booted in term 4. Expected it to become leader in term 5, but it is \
         \(elector.election.role) in term \(elector.term).
@@ -104,7 +110,8 @@ struct Electors {
         let effects = effects { elector.startElection(in: cluster, last: last, into: &$0) }
         try expect(effects, "S1 started an election", election: electionTimeout)
         try require(
-          elector.election.role == .candidate(votes: [1]) && elector.term == term, .safety(.roles),
+          elector.election.role == .candidate(votes: [1]) && elector.term == term,
+          elector.isLeader ? .safety(.roles) : elector.term < term ? .progress(.roles) : .convention(.roles),
           """
           S1 started an election. Expected it to be a candidate with only its own vote in term \(term), but it is \
           \(elector.election.role) in term \(elector.term).
@@ -112,15 +119,18 @@ struct Electors {
         )
         try require(
           effects.sent.map(\.receiver).sorted() == [2, 3],
-          effects.sent.count > 2 ? .convention(.cost) : .progress(.liveness),
+          ServerSet([2, 3]).allSatisfy(effects.sent.map(\.receiver).contains)
+            ? .convention(.cost) : .progress(.liveness),
           """
           Expected vote requests to [S2, S3] only, since S4 is a learner, but got requests to \
           \(effects.sent.map(\.receiver)).
           """,
           advice: "Check which servers a candidate sends RequestVote to.")
         for (message, receiver) in effects.sent {
+          let overstates = if case .requestVote(let request) = message { request.last > last } else { false }
           try require(
-            message == .requestVote(RequestVote(term: term, last: last)), .safety(.voteRule),
+            message == .requestVote(RequestVote(term: term, last: last)),
+            overstates ? .safety(.voteRule) : .progress(.voteRule),
             """
             Expected S1 to send \(receiver) a RequestVote with term \(term) and last log position 3.7, but it sent \
             "\(message)".
@@ -137,11 +147,11 @@ struct Electors {
       let effects = effects { elector.startElection(in: cluster, last: .origin, into: &$0) }
       let story = "`startElection` was called on the leader of term 1"
       try require(
-        elector.isLeader && elector.term == 1, .progress(.stability),
+        elector.isLeader && elector.term == 1, .convention(.stability),
         "\(story). Expected no change, but it is \(elector.election.role) in term \(elector.term).",
         advice: "Check that only followers and candidates start elections.")
       try require(
-        effects.list.isEmpty, .progress(.stability),
+        effects.list.isEmpty, .convention(.stability),
         "\(story). Expected no effects, but got \(effects.list.count).",
         advice: "Check the role before emitting any effect.")
     }
@@ -154,7 +164,8 @@ struct Electors {
       let down = effects { elector.stepDown(into: &$0) }
       try expect(down, "The leader stepped down", election: electionTimeout, heartbeat: .stopped)
       try require(
-        elector.election.role == .follower(of: nil) && elector.term == 1, .safety(.roles),
+        elector.election.role == .follower(of: nil) && elector.term == 1,
+        elector.isLeader ? .progress(.roles) : .convention(.roles),
         """
         The leader of term 1 stepped down. Expected it to be a follower with no known leader in term 1, but it is \
         \(elector.election.role) in term \(elector.term).
@@ -175,19 +186,20 @@ struct Electors {
       for term in noted([0, 1] as [Term]) {
         let none = effects { elector.observe(term, into: &$0) }
         try require(
-          elector.isLeader, .safety(.roles),
+          elector.isLeader, .progress(.roles),
           """
           Expected the leader of term 1 to remain the leader after observing term \(term), but it is \
           \(elector.election.role).
           """)
         try require(
-          none.list.isEmpty, .safety(.roles),
+          none.list.isEmpty, .convention(.roles),
           "Expected no effects when the leader of term 1 observed term \(term), but got \(none.list.count).")
       }
       let newer = effects { elector.observe(2, into: &$0) }
       try expect(newer, "The leader of term 1 observed term 2", election: electionTimeout, heartbeat: .stopped)
       try require(
-        elector.term == 2 && elector.election.role == .follower(of: nil), .safety(.termRule),
+        elector.term == 2 && elector.election.role == .follower(of: nil),
+        elector.term != 2 ? .progress(.termRule) : elector.isLeader ? .safety(.termRule) : .convention(.termRule),
         """
         The leader of term 1 observed term 2. Expected it to be a follower with no known leader in term 2, but it is \
         \(elector.election.role) in term \(elector.term).
@@ -204,7 +216,7 @@ struct Electors {
       _ = effects { candidate.startElection(in: cluster, last: .origin, into: &$0) }
       try expect(effects { candidate.observe(9, into: &$0) }, "A candidate in term 1 observed term 9")
       try require(
-        candidate.term == 9, .safety(.termRule),
+        candidate.term == 9, .progress(.termRule),
         "Expected the candidate to adopt term 9 after observing it, but it is in term \(candidate.term).")
     }
   }
@@ -225,7 +237,8 @@ struct Electors {
         }
         let expected = Message.requestVoteReply(RequestVote.Reply(term: 2, granted: granted))
         try require(
-          effects.sent.count == 1 && effects.sent[0] == (expected, candidate), .safety(.voteRule),
+          effects.sent.count == 1 && effects.sent[0] == (expected, candidate),
+          granted == grantsVote(effects) ? .convention(.voteRule) : granted ? .progress(.voteRule) : .safety(.voteRule),
           """
           \(candidate) requested a vote, and \(why). Expected S1 to send "\(expected)" to \(candidate), but it sent \
           \(effects.sent.map { "\"\($0.message)\" to \($0.receiver)" }).
@@ -247,7 +260,8 @@ struct Electors {
       let story = "A candidate in term 3 received a RequestVote from term \(term)"
       let refusal = Message.requestVoteReply(RequestVote.Reply(term: 3, granted: false))
       try require(
-        effects.sent.map(\.message) == [refusal], term == 3 ? .safety(.voteRule) : .safety(.staleTerm),
+        effects.sent.map(\.message) == [refusal],
+        term < 3 ? .convention(.staleTerm) : grantsVote(effects) ? .safety(.voteRule) : .convention(.voteRule),
         "\(story). Expected it to send \([refusal]), but it sent \(effects.sent.map(\.message)).")
       try expect(effects, story)
     }
@@ -286,7 +300,7 @@ struct Electors {
         var follows = false
         let effects = effects { follows = elector.follow(leader, in: term, into: &$0) }
         try require(
-          follows == isFollowed, isFollowed ? .safety(.roles) : .safety(.staleTerm),
+          follows == isFollowed, isFollowed ? .progress(.roles) : .safety(.staleTerm),
           """
           S1 is in term 3. Expected `follow` to return \(isFollowed) for a leader from term \(term), but it returned \
           \(follows).
@@ -296,7 +310,7 @@ struct Electors {
           election: isFollowed ? electionTimeout : .none)
       }
       try require(
-        elector.election.role == .follower(of: 2), .safety(.roles),
+        elector.election.role == .follower(of: 2), .convention(.roles),
         "Expected S1 to be a follower of S2, but it is \(elector.election.role).")
     }
   }

@@ -17,7 +17,7 @@ struct Quorums {
         for count in noted(0...servers) {
           let decides = configuration.hasQuorum(ServerSet(first: count))
           try require(
-            decides == (count >= needed), .safety(.majority),
+            decides == (count >= needed), decides ? .safety(.majority) : .progress(.majority),
             """
             Expected hasQuorum(\(ServerSet(first: count))) with voters \(ServerSet(first: servers)) to return \
             \(!decides), but it returned \(decides).
@@ -38,7 +38,7 @@ struct Quorums {
         not voters, so they must not count.
         """)
       try require(
-        configuration.hasQuorum([1, 2, 4, 5]), .safety(.majority),
+        configuration.hasQuorum([1, 2, 4, 5]), .progress(.majority),
         """
         Expected hasQuorum({S1, S2, S4, S5}) with voters {S1, S2, S3} to return true, but it returned false. S1 and S2 \
         are a majority, regardless of any nonvoters.
@@ -64,7 +64,7 @@ struct Quorums {
       for (groups, servers, isQuorum) in noted(Self.groupCases) {
         let configuration = Configuration(groups: groups)
         try require(
-          configuration.hasQuorum(servers) == isQuorum, .safety(.majority),
+          configuration.hasQuorum(servers) == isQuorum, isQuorum ? .progress(.majority) : .safety(.majority),
           """
           Expected hasQuorum(\(servers)) with `groups` set to \(groups) to return \(isQuorum), but it returned \
           \(!isQuorum).

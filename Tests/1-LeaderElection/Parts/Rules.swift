@@ -35,7 +35,9 @@ struct Rules {
       for older in noted([0, 2, 3] as [Term]) {
         election.observe(older)
         try require(
-          election.term == 3 && election.vote == 2, election.term == 3 ? .safety(.oneVote) : .safety(.monotonicTerms),
+          election.term == 3 && election.vote == 2,
+          election.term == 3
+            ? .safety(.oneVote) : election.term < 3 ? .safety(.monotonicTerms) : .progress(.monotonicTerms),
           """
           S1 voted for S2 in term 3 and then observed term \(older). Expected no change, but it is in term \
           \(election.term) with \(election.vote.map { "a vote for \($0)" } ?? "no vote").
@@ -43,10 +45,10 @@ struct Rules {
       }
       election.observe(7)
       try require(
-        election.term == 7, .safety(.termRule),
+        election.term == 7, .progress(.termRule),
         "Expected S1 to move from term 3 to term 7 after observing term 7, but it is in term \(election.term).")
       try require(
-        election.vote == nil, .safety(.oneVote),
+        election.vote == nil, .progress(.oneVote),
         "Expected S1 to have no vote after adopting term 7, but it still has one.",
         advice: "Check that the vote is cleared when the term changes.")
     }
@@ -59,14 +61,14 @@ struct Rules {
       for term in noted([5, 6] as [Term]) {
         election.start(in: cluster)
         try require(
-          election.term == term, .safety(.roles),
+          election.term == term, election.term < term ? .progress(.roles) : .convention(.roles),
           "Expected S3 to be in term \(term) after starting an election, but it is in term \(election.term).",
           advice: "Check that each election increments the term by exactly one.")
         try require(
           election.vote == 3, .safety(.oneVote),
           "Expected S3 to vote for itself when it started an election, but it did not.")
         try require(
-          election.role == .candidate(votes: [3]), .safety(.roles),
+          election.role == .candidate(votes: [3]), election.isLeader ? .safety(.roles) : .convention(.roles),
           "Expected S3 to be a candidate with only its own vote, but it is \(election.role).")
       }
       var alone = server(1)
@@ -93,7 +95,8 @@ struct Rules {
         for unchanged in noted([0, 1] as [Term]) {
           election.observe(unchanged)
           try require(
-            election == server, .safety(.roles),
+            election == server,
+            election.term == 1 && election.vote != server.vote ? .safety(.roles) : .progress(.roles),
             """
             A \(name) in term 1 observed term \(unchanged). Expected no change, but it is \(election.role) in term \
             \(election.term) with \(election.vote.map { "a vote for \($0)" } ?? "no vote").
@@ -101,7 +104,8 @@ struct Rules {
         }
         election.observe(2)
         try require(
-          election.role == .follower(of: nil), .safety(.termRule),
+          election.role == .follower(of: nil),
+          election.isLeader && election.term == 2 ? .safety(.termRule) : .convention(.termRule),
           """
           A \(name) in term 1 observed term 2. Expected it to become a follower with no known leader, but it is \
           \(election.role).
@@ -116,21 +120,21 @@ struct Rules {
     lab.inspect {
       var election = server(1)
       try require(
-        request(&election, from: 2, term: 1).granted, .safety(.voteRule),
+        request(&election, from: 2, term: 1).granted, .progress(.voteRule),
         "Expected S1 to vote for S2, since it has not voted in term 1, but it refused.")
       try require(election.vote == 2, .safety(.oneVote), "Expected S1 to record its vote for S2, but it did not.")
       try require(
-        election.role == .follower(of: nil), .safety(.roles),
+        election.role == .follower(of: nil), .convention(.roles),
         "Expected S1 to be a follower with no known leader after voting for S2, but it is \(election.role).",
         advice: "The candidate may still lose. A follower learns who the leader is only from AppendEntries.")
       try require(
         !request(&election, from: 3, term: 1).granted, .safety(.oneVote),
         "S1 voted for S2 in term 1. Expected it to refuse S3 in the same term, but it granted the vote.")
       try require(
-        request(&election, from: 2, term: 1).granted, .safety(.voteRule),
+        request(&election, from: 2, term: 1).granted, .convention(.voteRule),
         "S1 voted for S2 in term 1. Expected it to grant S2's repeated request, but it refused.")
       try require(
-        request(&election, from: 3, term: 2).granted, .safety(.voteRule),
+        request(&election, from: 3, term: 2).granted, .progress(.voteRule),
         "Expected S1 to vote for S3, since it has not voted in term 2, but it refused.",
         advice: "Check that the vote is cleared when the term changes.")
     }
@@ -144,21 +148,21 @@ struct Rules {
       var election = server(1, term: 5)
       let late = request(&election, from: 2, term: 3)
       try require(
-        !late.granted, .safety(.staleTerm),
+        !late.granted, late.term == 5 && election.vote == nil ? .safety(.staleTerm) : .convention(.staleTerm),
         "Expected S1, which is in term 5, to refuse a candidate from term 3, but it granted the vote.")
       try require(
-        election.vote == nil, .safety(.oneVote),
+        election.vote == nil, .convention(.oneVote),
         "Expected S1 to have no vote in term 5 after refusing a candidate from term 3, but it recorded one.")
       try require(
-        late.term == 5, .safety(.currentTerm),
+        late.term == 5, .progress(.currentTerm),
         "Expected S1's refusal to carry its own term, 5, but got term \(late.term).")
       let granted = request(&election, from: 2, term: 8)
       try require(
-        granted.term == 8, .safety(.currentTerm),
+        granted.term == 8, .progress(.currentTerm),
         "Expected S1's reply in term 8 to carry that term, but got term \(granted.term).")
       let old = request(&election, from: 2, term: 7)
       try require(
-        !old.granted, .safety(.staleTerm),
+        !old.granted, .convention(.staleTerm),
         "S1 voted for S2 in term 8. Expected it to refuse S2's stale request from term 7, but it granted the vote.")
     }
   }
@@ -167,28 +171,29 @@ struct Rules {
     "§5.4.1: a candidate's log must be at least as up-to-date as the voter's", .graded("§5.4.1"))
   func upToDate() {
     lab.inspect {
+      // The refusals come first, so that a comparison that errs in both directions is reported as unsafe.
       let cases: [(LogPosition, Bool)] = [
+        (LogPosition(term: 2, index: 4), false), (LogPosition(term: 1, index: 9), false), (LogPosition.origin, false),
         (LogPosition(term: 2, index: 5), true), (LogPosition(term: 2, index: 6), true),
-        (LogPosition(term: 3, index: 1), true), (LogPosition(term: 2, index: 4), false),
-        (LogPosition(term: 1, index: 9), false), (LogPosition.origin, false),
+        (LogPosition(term: 3, index: 1), true),
       ]
       for (log, isGranted) in noted(cases) {
         var election = server(1)
         let own = LogPosition(term: 2, index: 5)
         let reply = request(&election, from: 2, term: 4, log: log, own: own)
         try require(
-          reply.granted == isGranted, .safety(.voteRule),
+          reply.granted == isGranted, isGranted ? .progress(.voteRule) : .safety(.voteRule),
           """
           The voter's log ends at \(own) and the candidate's at \(log) (term.index). Expected the voter to \
           \(isGranted ? "grant the vote, but it refused" : "refuse, but it granted the vote").
           """)
         try require(
-          isGranted || election.vote == nil, .safety(.oneVote),
+          isGranted || election.vote == nil, .progress(.oneVote),
           "Expected the voter to have no vote after refusing the candidate, but it recorded one.")
         let longer = LogPosition(term: 4, index: 9)
         let late = request(&election, from: 2, term: 4, log: log, own: longer)
         try require(
-          !late.granted, .safety(.voteRule),
+          !late.granted, .convention(.voteRule),
           """
           The candidate repeated its request after the voter's log had grown to \(longer). Expected the voter to \
           refuse, but it granted the vote.
@@ -218,7 +223,7 @@ struct Rules {
         !election.isLeader, .safety(.electionSafety),
         "Expected S1 to remain a candidate after a refusal from S3, but it became leader.")
       try require(
-        election.role != .follower(of: nil), .safety(.roles),
+        election.role != .follower(of: nil), .convention(.roles),
         "Expected S1 to remain a candidate after a refusal from S3, but it became a follower.")
       vote(&election, of: [4], term: 1)
       try require(
@@ -226,11 +231,12 @@ struct Rules {
         "Expected S1 to become leader with three of five votes (S1, S2 and S4), but it did not.")
       vote(&election, of: [5], term: 1)
       try require(
-        election.isLeader, .safety(.roles), "Expected S1 to remain the leader when a late vote arrived, but it did not."
+        election.isLeader, .convention(.roles),
+        "Expected S1 to remain the leader when a late vote arrived, but it did not."
       )
       vote(&election, of: [3], term: 1, granted: false)
       try require(
-        election.isLeader, .safety(.roles),
+        election.isLeader, .convention(.roles),
         "Expected S1 to remain the leader when a late refusal arrived, but it did not.")
 
       try expectUsesConfiguration()
@@ -239,7 +245,7 @@ struct Rules {
       refused.start(in: cluster)
       vote(&refused, of: [2, 3, 4], term: 1, granted: false)
       try require(
-        refused.role == .candidate(votes: [1]), .safety(.roles),
+        refused.role == .candidate(votes: [1]), .convention(.roles),
         """
         A majority refused to vote for S1. Expected it to remain a candidate until it hears from a leader or times \
         out, but it is \(refused.role).
@@ -284,13 +290,13 @@ struct Rules {
       election.start(in: cluster)
       vote(&election, of: [2, 3, 4, 5], term: 1)
       try require(
-        !election.isLeader, .safety(.electionSafety),
-        "Expected S1 to ignore votes from term 1, but it counted them and became leader in term 2.")
+        !election.isLeader, election.term > 1 ? .safety(.electionSafety) : .progress(.roles),
+        "Expected S1 to ignore votes from term 1, but it counted them and became leader in term \(election.term).")
 
       election.observe(3)
       vote(&election, of: [2, 3, 4, 5], term: 3)
       try require(
-        election.role == .follower(of: nil), .safety(.roles),
+        election.role == .follower(of: nil), .convention(.roles),
         "Expected a follower to ignore votes from its own term, but it is now \(election.role).")
     }
   }
@@ -306,18 +312,18 @@ struct Rules {
         S1 is a candidate in term 3. Expected `follow` to return false for a leader from term 2, but it returned true.
         """)
       try require(
-        election.role == .candidate(votes: [1]), .safety(.staleTerm),
+        election.role == .candidate(votes: [1]), .convention(.staleTerm),
         """
         Expected S1 to remain a candidate in term 3 after a message from the leader of term 2, but it is \
         \(election.role).
         """)
       try require(
-        election.follow(4, in: 3), .safety(.roles),
+        election.follow(4, in: 3), .progress(.roles),
         """
         S1 is a candidate in term 3. Expected `follow` to return true for the leader of term 3, but it returned false.
         """)
       try require(
-        election.role == .follower(of: 4), .safety(.roles),
+        election.role == .follower(of: 4), .convention(.roles),
         "Expected S1 to be a follower of S4, but it is \(election.role).")
       try require(
         election.vote == 1, .safety(.oneVote),
@@ -325,7 +331,7 @@ struct Rules {
       )
       election.observe(4)
       try require(
-        election.role == .follower(of: nil), .safety(.termRule),
+        election.role == .follower(of: nil), .convention(.termRule),
         "Expected S1 to forget the leader of term 3 when it adopted term 4, but it is \(election.role).")
     }
   }
@@ -336,10 +342,10 @@ struct Rules {
       var election = server(1)
       election.start(in: Configuration(voters: [1]))
       try require(
-        !election.follow(2, in: 1), .safety(.roles),
+        !election.follow(2, in: 1), .convention(.roles),
         "S1 is the leader of term 1. Expected `follow` to return false for S2 in the same term, but it returned true.")
       try require(
-        election.isLeader, .safety(.roles),
+        election.isLeader, .convention(.roles),
         "Expected S1 to remain the leader after refusing to follow S2, but it is \(election.role).")
     }
   }
@@ -350,10 +356,10 @@ struct Rules {
     lab.inspect {
       var election = server(1, term: 6, vote: 4)
       try require(
-        election.term == 6, .safety(.monotonicTerms),
+        election.term == 6, election.term < 6 ? .safety(.monotonicTerms) : .convention(.monotonicTerms),
         "Expected S1 to restart in term 6, but it is in term \(election.term).")
       try require(
-        election.role == .follower(of: nil), .safety(.roles),
+        election.role == .follower(of: nil), election.isLeader ? .safety(.roles) : .convention(.roles),
         "Expected S1 to restart as a follower with no known leader, but it is \(election.role).")
       try require(
         !request(&election, from: 2, term: 6).granted, .safety(.oneVote),

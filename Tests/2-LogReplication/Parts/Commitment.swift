@@ -94,7 +94,7 @@ struct Commitment {
     lab.inspect {
       let index = commitIndex([1, 1, 2], of: 2, matching: [0, 0], committed: 2)
       try require(
-        index == 2, index > 2 ? .safety(.leaderCompleteness) : .safety(.commitIndex),
+        index == 2, index > 2 ? .safety(.leaderCompleteness) : .convention(.commitIndex),
         """
         Index 2 was committed before the election, and no follower has acknowledged anything since. Expected commit \
         index 2, but got \(index).
@@ -107,7 +107,7 @@ struct Commitment {
     lab.inspect {
       let beyond = commitIndex([1, 1], of: 1, matching: [7, 9])
       try require(
-        beyond == 0, .safety(.followerProgress),
+        beyond == 0, .convention(.followerProgress),
         """
         The leader's log ends at index 2, but two followers reported matches through 7 and 9. Expected commit index 0, \
         but got \(beyond).

@@ -16,6 +16,8 @@ struct Followers {
     var next: RequestNumber
     let log: Log
     var settings: ReplicationSettings
+    /// The highest index that the follower has reported as matching. A `matchIndex` beyond it is unsafe.
+    var acknowledged = Index.zero
 
     init(_ log: Log, after last: LogPosition, _ settings: ReplicationSettings, next: RequestNumber = .zero) {
       self.log = log
@@ -38,6 +40,7 @@ struct Followers {
     }
 
     mutating func receive(_ outcome: AppendEntries.Reply.Outcome, to number: RequestNumber) {
+      if case .matched(let index) = outcome { acknowledged = max(acknowledged, index) }
       progress.receive(AppendEntries.Reply(term: 3, number: number, outcome: outcome), log, next: next)
     }
   }
@@ -45,7 +48,10 @@ struct Followers {
   private func expect(_ leader: Leader, match: Index, next: Index, _ story: String) throws {
     let progress = leader.progress
     try require(
-      progress.matchIndex == match && progress.nextIndex == next, .safety(.followerProgress),
+      progress.matchIndex == match && progress.nextIndex == next,
+      progress.matchIndex > max(match, leader.acknowledged)
+        ? .safety(.followerProgress)
+        : progress.matchIndex < match ? .progress(.followerProgress) : .convention(.followerProgress),
       """
       \(story). Expected matchIndex \(match) and nextIndex \(next), but got \(progress.matchIndex) and \
       \(progress.nextIndex).
@@ -59,9 +65,13 @@ struct Followers {
       throw Violation(
         .progress(.replication), "\(story). Expected a request with entries \(indexes) after \(previous), but got nil.")
     }
+    let isMisplaced = !log.entries.dropFirst(Int(clamping: request.previous.index.number)).starts(with: request.entries)
     let areOthers = request.previous == previous && request.entries.count == indexes.count
     try require(
-      request.entries == indexes.map { log[$0] } && request.previous == previous, .safety(.followerProgress),
+      request.entries == indexes.map { log[$0] } && request.previous == previous,
+      isMisplaced
+        ? .safety(.followerProgress)
+        : request.entries.isEmpty && !indexes.isEmpty ? .progress(.followerProgress) : .convention(.followerProgress),
       """
       \(story). Expected a request with entries \(indexes) after \(previous), but got \
       "\(request)"\(areOthers ? " with different entries" : "").
@@ -71,7 +81,8 @@ struct Followers {
 
   private func expectNothing(_ request: AppendEntries?, _ property: Property, _ story: String) throws {
     try require(
-      request == nil, property, "\(story). Expected no request, but got \"\(request.map { "\($0)" } ?? "")\".")
+      request == nil, .convention(property),
+      "\(story). Expected no request, but got \"\(request.map { "\($0)" } ?? "")\".")
   }
 
   // MARK: Sending
@@ -103,11 +114,11 @@ struct Followers {
       for number in noted([7, 8, 9] as [RequestNumber]) {
         let request = number == 9 ? leader.heartbeat() : leader.send()
         try require(
-          request?.term == 3, request == nil ? .progress(.replication) : .safety(.currentTerm),
+          request?.term == 3, request == nil ? .progress(.replication) : .progress(.currentTerm),
           "Expected a request with term 3, but got \(request.map { "term \($0.term)" } ?? "nil").",
           advice: "Check that a request is created, and that it uses the leader's term.")
         try require(
-          request?.commitIndex == 4, .progress(.replication),
+          request?.commitIndex == 4, request?.commitIndex ?? 0 > 4 ? .safety(.replication) : .progress(.replication),
           "Expected the request to carry the leader's commit index, 4, but got \(request?.commitIndex ?? 0).")
         try require(
           request?.number == number, .convention(.requestNumbers),
@@ -132,10 +143,10 @@ struct Followers {
     lab.inspect {
       let compacted = Log(entries([2, 2], after: 3), after: at(2, 3))
       var leader = Leader(compacted, after: at(1, 1), settings)
-      try expectNothing(leader.send(), .progress, "nextIndex is 2, but the log is compacted through index 3")
+      try expectNothing(leader.send(), .followerProgress, "nextIndex is 2, but the log is compacted through index 3")
       let heartbeat = leader.heartbeat()
       try require(
-        heartbeat.previous == at(2, 3), .safety(.followerProgress),
+        heartbeat.previous == at(2, 3), .convention(.followerProgress),
         """
         nextIndex is 2, but the log is compacted through 2.3. Expected the heartbeat's previous position to be 2.3, \
         but got \(heartbeat.previous).
@@ -168,7 +179,8 @@ struct Followers {
       try expect(leader, match: 4, next: 6, "The follower acknowledged the first of two requests")
       let request = leader.send(longer)
       try require(
-        request?.entries.count == 2 && request?.previous == at(2, 5), .progress(.replication),
+        request?.entries.count == 2 && request?.previous == at(2, 5),
+        request == nil ? .progress(.replication) : .convention(.replication),
         """
         The window has a free slot, and three entries are waiting. Expected a request with two entries after 2.5, but \
         got \(request.map { "\($0)" } ?? "nil").
@@ -261,7 +273,8 @@ struct Followers {
       try expectNothing(leader.send(), .cost, "The probe for 1.2 is still in flight")
       leader.receive(.matched(through: 1), to: 0)
       try expectNothing(
-        leader.send(), .progress, "A delayed match through index 1 arrived while the probe for 1.2 was in flight")
+        leader.send(), .followerProgress,
+        "A delayed match through index 1 arrived while the probe for 1.2 was in flight")
       leader.receive(.matched(through: 2), to: 1)
       try expect(leader, match: 2, next: 3, "The probe for 1.2 succeeded")
       try expect(
@@ -283,7 +296,8 @@ struct Followers {
       leader.receive(.conflict(at: at(2, 4), hint: .origin), to: 0)
       leader.receive(.conflict(at: at(2, 3), hint: .origin), to: 0)
       try expect(leader, match: 0, next: 3, "Delayed conflicts at indexes 5, 4 and 3 arrived")
-      try expectNothing(leader.send(), .progress, "Delayed conflicts arrived while the probe for 1.2 was in flight")
+      try expectNothing(
+        leader.send(), .followerProgress, "Delayed conflicts arrived while the probe for 1.2 was in flight")
       leader.receive(.conflict(at: at(1, 2), hint: at(9, 9)), to: 1)
       try expect(leader, match: 0, next: 2, "The follower reported a conflict at 1.2 with a hint past that position")
       leader.receive(.conflict(at: at(1, 1), hint: .origin), to: 1)

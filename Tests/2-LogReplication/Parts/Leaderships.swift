@@ -43,7 +43,7 @@ struct Leaderships {
       let sent = requests(effects)
       try require(
         sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 },
-        .progress(.replication),
+        ServerSet(sent.map(\.receiver)) == [2, 3, 4, 5] ? .convention(.replication) : .progress(.replication),
         """
         Expected S1 to send three entries to each of S2, S3, S4 and S5, but it sent \
         \(sent.map { "\($0.request.entries.count) to \($0.receiver)" }).
@@ -79,7 +79,9 @@ struct Leaderships {
       for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
         let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
         try require(
-          toS2 == indexes, toS2.count > indexes.count ? .convention(.cost) : .progress(.replication),
+          toS2 == indexes,
+          toS2.count > indexes.count
+            ? .convention(.cost) : toS2.isEmpty ? .progress(.replication) : .convention(.replication),
           """
           With one entry per request and a window of two, expected the requests to S2 to end at indexes \(indexes), \
           but got \(toS2).
@@ -126,7 +128,8 @@ struct Leaderships {
         """)
       let receivers = requests(effects).suffix(4).map(\.receiver)
       try require(
-        receivers == [2, 3, 4, 5], .progress(.stability),
+        receivers == [2, 3, 4, 5],
+        ServerSet(receivers) == [2, 3, 4, 5] ? .convention(.stability) : .progress(.stability),
         "Expected heartbeats to [S2, S3, S4, S5], but got heartbeats to \(receivers).")
     }
   }
@@ -158,13 +161,14 @@ struct Leaderships {
       let sent = requests(second)
       try require(
         sent.count == 1 && sent.first?.receiver == 3 && sent.first?.request.entries.count == 1,
-        sent.count > 1 ? .convention(.cost) : .progress(.replication),
+        .convention(sent.count > 1 ? .cost : .replication),
         """
         Expected S3's reply to trigger one request, with entry 5, to S3, but S1 sent \
         \(sent.map { "\($0.request) to \($0.receiver)" }).
         """)
       try require(
-        sent.first?.request.commitIndex == 4, .progress(.replication),
+        sent.first?.request.commitIndex == 4,
+        sent.first?.request.commitIndex ?? 0 > 4 ? .safety(.replication) : .convention(.replication),
         "Expected the request to carry the new commit index, 4, but got \(sent.first?.request.commitIndex ?? 0).")
     }
   }
@@ -181,10 +185,12 @@ struct Leaderships {
         let story =
           "S1 is the leader of term 2, with followers S2 to S5, and received a reply from \(follower) with term \(term)"
         try require(
-          replication == before, .safety(.followerProgress),
+          replication == before,
+          term < 2 && replication.status.contains { $0.matchIndex > 0 }
+            ? .safety(.followerProgress) : .convention(.followerProgress),
           "\(story). Expected it to ignore the reply, but its replication state changed.")
         try require(
-          ignored.list.isEmpty, .safety(.followerProgress),
+          ignored.list.isEmpty, .convention(.followerProgress),
           "\(story). Expected no effects, but got \(ignored.list.count).")
       }
     }
@@ -205,7 +211,7 @@ struct Leaderships {
         into: &effects)
       _ = match(4, by: 3, to: 1, &replication, &log)
       try require(
-        log.commitIndex == 0, .safety(.leaderCompleteness),
+        log.commitIndex == 0, .convention(.leaderCompleteness),
         """
         S2 lost its disk, so only two of five servers (S1 and S3) have the entries. Expected commit index 0, but got \
         \(log.commitIndex).
@@ -226,18 +232,21 @@ struct Leaderships {
       try require(
         status == [
           Status.Follower(id: 3, matchIndex: 4, nextIndex: 5), Status.Follower(id: 6, matchIndex: 0, nextIndex: 5),
-        ], .safety(.followerProgress),
+        ],
+        status.contains { $0.id == 6 && $0.matchIndex > 0 } ? .safety(.followerProgress) : .progress(.followerProgress),
         """
         S3 remained a follower, and S6 was added. Expected matchIndex 4 for S3 and 0 for S6, with nextIndex 5 for \
         both, but got \(status.map { "\($0.id): matchIndex \($0.matchIndex), nextIndex \($0.nextIndex)" }).
         """)
       try require(
-        replication.servers == [3, 6], .safety(.followerProgress),
+        replication.servers == [3, 6],
+        replication.servers.contains(3) && replication.servers.contains(6)
+          ? .convention(.followerProgress) : .progress(.followerProgress),
         "Expected the followers to be {S3, S6}, but got \(replication.servers).")
       // A reply to a request from before S6 became a follower must be ignored.
       _ = match(4, by: 6, to: 2, &replication, &log)
       try require(
-        replication.status.last?.matchIndex == 0, .safety(.followerProgress),
+        replication.status.last?.matchIndex == 0, .convention(.followerProgress),
         "Expected S1 to ignore a reply from S6, which has not been sent any request yet, but S6's matchIndex changed.")
     }
   }

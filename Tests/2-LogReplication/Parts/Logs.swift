@@ -14,23 +14,24 @@ struct Logs {
       let log = Log(entries([1, 1, 2]))
       for position in noted([LogPosition.origin, at(1, 1), at(1, 2), at(2, 3)]) {
         try require(
-          log.contains(position), .safety(.logMatching),
+          log.contains(position), .progress(.logMatching),
           "Expected contains(\(position)) to return true for a log with terms [1, 1, 2], but it returned false.",
           advice: advice)
       }
       for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
         try require(
-          !log.contains(position), .safety(.logMatching),
+          !log.contains(position),
+          (position.term == 0) == (position.index == 0) ? .safety(.logMatching) : .convention(.logMatching),
           "Expected contains(\(position)) to return false for a log with terms [1, 1, 2], but it returned true.",
           advice: advice)
       }
       try require(
-        Log().contains(.origin), .safety(.logMatching),
+        Log().contains(.origin), .progress(.logMatching),
         "Expected contains(.origin) to return true for an empty log, but it returned false.", advice: advice)
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
       for (position, isHeld) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
-          compacted.contains(position) == isHeld, .safety(.logMatching),
+          compacted.contains(position) == isHeld, isHeld ? .progress(.logMatching) : .safety(.logMatching),
           """
           Expected contains(\(position)) to return \(isHeld) for a log with base 2.4 and terms [2, 3], but it returned \
           \(!isHeld).
@@ -64,7 +65,7 @@ struct Logs {
         let hint = Log(entries(terms)).highestShared(withLogThatHolds: other)
         let expected = at(shared == 0 ? 0 : terms[Int(shared.number) - 1], shared)
         try require(
-          hint == expected, .safety(.followerProgress),
+          hint == expected, .convention(.followerProgress),
           """
           Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with terms \(terms), but \
           it returned \(hint).
@@ -75,7 +76,7 @@ struct Logs {
       for (other, expected) in noted(others) {
         let hint = compacted.highestShared(withLogThatHolds: other)
         try require(
-          hint == expected, .safety(.followerProgress),
+          hint == expected, .convention(.followerProgress),
           """
           Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with base 2.4 and terms \
           [4, 5], but it returned \(hint).
@@ -148,7 +149,10 @@ struct Logs {
         let batch = log.entries(after: index, limit: limit)
         let expected = Array(log.entries[Int(index.number)...].prefix(count))
         try require(
-          batch == expected, batch.count > count ? .convention(.cost) : .progress(.replication),
+          batch == expected,
+          !log.entries[Int(index.number)...].starts(with: batch)
+            ? .safety(.replication)
+            : batch.isEmpty ? .progress(.replication) : .convention(batch.count > count ? .cost : .replication),
           """
           The log's entries have sizes \(log.entries.map(\.size)), the entry limit is \(limit.entries), and the byte \
           limit is \(limit.bytes). Expected a batch of length \(count) starting after index \(index), but got \
@@ -170,17 +174,18 @@ struct Logs {
         var effects = Effects()
         let before = log.commitIndex
         log.commit(through: index, into: &effects)
-        let fault: Property = log.commitIndex > commitIndex ? .stateMachineSafety : .replication
+        let fault: Check = log.commitIndex > commitIndex ? .safety(.stateMachineSafety) : .progress(.replication)
         try require(
           log.commitIndex == commitIndex,
-          log.commitIndex < before || log.commitIndex > 4 ? .safety(.commitIndex) : fault,
+          log.commitIndex < before ? .safety(.commitIndex) : log.commitIndex > 4 ? .convention(.commitIndex) : fault,
           """
           Expected commit index \(commitIndex) after commit(through: \(index)) on a log with four entries, but got \
           \(log.commitIndex).
           """,
           advice: Property.commitIndex.advice)
         try require(
-          effects.list == indexes.map { Effect.apply(log[$0], at: $0) }, .safety(.stateMachineSafety),
+          effects.list == indexes.map { Effect.apply(log[$0], at: $0) },
+          effects.list.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),
           """
           Expected commit(through: \(index)) on a log with four entries to apply indexes \(indexes), but it applied \
           \(effects.applied)\(effects.applied == indexes ? " with the wrong entries or extra effects" : "").
@@ -199,7 +204,8 @@ struct Logs {
         var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: known)
         let story = "A log was created with base 2.4, terms [2, 3] and commitIndex \(known)"
         try require(
-          log.commitIndex == commitIndex, .safety(.commitIndex),
+          log.commitIndex == commitIndex,
+          log.commitIndex > commitIndex ? .safety(.commitIndex) : .progress(.commitIndex),
           "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).",
           advice: "Check the initial commit index: everything up to the base is committed.")
         try require(
@@ -207,7 +213,8 @@ struct Logs {
           "\(story). Expected its last position to be 3.6, but got \(log.last).",
           advice: "Check the index arithmetic: the first entry comes right after the base.")
         try require(
-          log.term(at: 5) == 2 && log.term(at: 3) == nil, .safety(.logMatching),
+          log.term(at: 5) == 2 && log.term(at: 3) == nil,
+          log.term(at: 5) == 2 ? .convention(.logMatching) : .safety(.logMatching),
           """
           \(story). Expected term 2 at index 5 and nil at index 3, but got \(log.term(at: 5).map { "\($0)" } ?? "nil") \
           and \(log.term(at: 3).map { "\($0)" } ?? "nil").
@@ -216,7 +223,8 @@ struct Logs {
         var effects = Effects()
         log.commit(through: 6, into: &effects)
         try require(
-          effects.applied == applied, .safety(.stateMachineSafety),
+          effects.applied == applied,
+          effects.applied.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),
           "\(story). Expected commit(through: 6) to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }
@@ -253,28 +261,43 @@ struct Logs {
         let request = AppendEntries(
           term: 3, previous: previous, entries: entries(new, after: previous.index), commitIndex: committed)
         let received = log.receive(request, into: &effects)
+        let original = Log(entries([1, 1, 2, 2]))
+        let isIgnored = received.match <= previous.index && log.entries == original.entries
+        // An entry that conflicts with the leader's log is uncommitted, so removing it early loses nothing.
+        let isHarmless =
+          !original.contains(previous) && log.entries == Array(original.entries.prefix(Int(previous.index.number) - 1))
         let story =
           "\(why.prefix(1).uppercased() + why.dropFirst()). A log with terms [1, 1, 2, 2] received \"\(request)\""
         try require(
-          log.entries.map(\.term) == terms, .safety(.logMatching),
+          log.entries.map(\.term) == terms,
+          isHarmless ? .convention(.logMatching) : isIgnored ? .progress(.logMatching) : .safety(.logMatching),
           "\(story). Expected log terms \(terms), but got \(log.entries.map(\.term)).")
         try require(
           log.commitIndex == commitIndex,
           log.commitIndex > commitIndex ? .safety(.stateMachineSafety) : .progress(.replication),
           "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).")
         try require(
-          received == outcome, .safety(.followerProgress),
+          received == outcome,
+          received.match > outcome.match
+            ? .safety(.followerProgress)
+            : received.match < outcome.match ? .progress(.followerProgress) : .convention(.followerProgress),
           "\(story). Expected the outcome \"\(outcome)\", but got \"\(received)\".",
           advice: """
             A match reports the request's last index. A conflict reports the request's previous position and a hint.
             """)
         let applied = commitIndex > 1 ? Array(Index(2)...commitIndex) : []
         try require(
-          effects.applied == applied, .safety(.stateMachineSafety),
+          effects.applied == applied,
+          effects.applied.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),
           "\(story). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }
   }
+}
+
+extension AppendEntries.Reply.Outcome {
+  /// The index that this outcome acknowledges, or zero if it is not a match.
+  fileprivate var match: Index { if case .matched(let index) = self { index } else { .zero } }
 }
 
 extension Effects {

@@ -11,7 +11,7 @@ struct IncomingSnapshots {
 
   private func expect(_ incoming: IncomingSnapshot, _ bytes: Int, _ story: String) throws {
     try require(
-      incoming.count == bytes, .safety(.installation),
+      incoming.count == bytes, incoming.count < bytes ? .progress(.installation) : .convention(.installation),
       "\(story). Expected \(count(bytes, "byte")) to be buffered, but got \(incoming.count).")
   }
 
@@ -25,7 +25,7 @@ struct IncomingSnapshots {
           let end = min(100, start + size)
           let result = incoming.receive(chunk(start..<end, of: original))
           try require(
-            result == (end == 100 ? original : nil), .safety(.installation),
+            result == (end == 100 ? original : nil), result == nil ? .progress(.installation) : .safety(.installation),
             """
             A 100-byte snapshot arrives in \(size)-byte chunks. After \(count(end, "byte")), expected \
             \(end == 100 ? "the complete snapshot" : "no snapshot yet"), but got \
@@ -42,7 +42,7 @@ struct IncomingSnapshots {
       var incoming = IncomingSnapshot()
       let result = incoming.receive(chunk(0..<0, of: snapshot([])))
       try require(
-        result == snapshot([]), .safety(.installation),
+        result == snapshot([]), result == nil ? .progress(.installation) : .safety(.installation),
         """
         Expected the only chunk of an empty snapshot to complete it, but got \
         \(words(for: result, beside: snapshot([]))).
@@ -70,7 +70,7 @@ struct IncomingSnapshots {
       try receive(40..<80, "The third chunk arrived in order", leaving: 80)
       let result = incoming.receive(chunk(80..<100, of: original))
       try require(
-        result == original, .safety(.installation),
+        result == original, result == nil ? .progress(.installation) : .safety(.installation),
         "Expected the complete snapshot after all chunks arrived, but got \(words(for: result, beside: original)).")
     }
   }

@@ -20,7 +20,8 @@ struct LogCompaction {
         log.compact(through: index)
         let base = at(terms[index.place - 1] ?? 0, index)
         try require(
-          log.base == base && log.entries.count == kept, .safety(.compaction),
+          log.base == base && log.entries.count == kept,
+          log.last == at(3, 5) ? .convention(.compaction) : .safety(.compaction),
           """
           After compacting a log of 5 entries through index \(index), expected base \(base) and \
           \(count(kept, "entry", "entries")), but got base \(log.base) and \
@@ -29,7 +30,7 @@ struct LogCompaction {
         for place in noted(index.place...5) {
           let term = log.term(at: Index(UInt64(place)))
           try require(
-            term == terms[place - 1], .safety(.compaction),
+            term == terms[place - 1], term == nil ? .progress(.compaction) : .safety(.compaction),
             """
             After compaction through index \(index), expected the term at index \(place) to remain \
             \(terms[place - 1] ?? 0), but it is \(term.map { "\($0)" } ?? "nil").
@@ -63,14 +64,15 @@ struct LogCompaction {
       let before = log
       log.compact(through: 2)
       try require(
-        log == before, .safety(.compaction),
+        log == before, log.last == before.last ? .convention(.compaction) : .safety(.compaction),
         """
         Expected compaction through index 2 to leave a log with base 1.2 unchanged, but it now has base \(log.base) \
         and terms \(log.entries.map(\.term)).
         """)
       log.compact(through: 4)
       try require(
-        log.base == at(2, 4) && log.entries.map(\.term) == [3], .safety(.compaction),
+        log.base == at(2, 4) && log.entries.map(\.term) == [3],
+        log.last == at(3, 5) ? .convention(.compaction) : .safety(.compaction),
         """
         A log with base 1.2 and terms [2, 2, 3] was compacted through index 4. Expected base 2.4 and terms [3], but \
         got base \(log.base) and terms \(log.entries.map(\.term)).
@@ -88,10 +90,10 @@ struct LogCompaction {
         log.last == at(3, 5), .safety(.compaction),
         "\(story). Expected it to still end at 3.5, but it ends at \(log.last).")
       try require(
-        log.contains(at(3, 5)), .safety(.compaction),
+        log.contains(at(3, 5)), .progress(.compaction),
         "\(story). Expected `contains` to be true for 3.5, but it is false.")
       try require(
-        log.entries.isEmpty, .safety(.compaction), "\(story). Expected no entries, but found \(log.entries.count).")
+        log.entries.isEmpty, .convention(.compaction), "\(story). Expected no entries, but found \(log.entries.count).")
       log.append(Entry(term: 4, .noop))
       try require(
         log.last == at(4, 6), .safety(.compaction),
@@ -120,15 +122,18 @@ struct LogCompaction {
         let sent = entries(terms, after: previous.index)
         let request = AppendEntries(term: 4, number: 7, previous: previous, entries: sent, commitIndex: 3)
         let trimmed = request.trimmed(to: base)
+        let isMisplaced = trimmed.entries != entries(trimmed.entries.map(\.term), after: trimmed.previous.index)
         try require(
-          trimmed.previous == left.0 && trimmed.entries == sent.suffix(left.1.count), .safety(.compaction),
+          trimmed.previous == left.0 && trimmed.entries == sent.suffix(left.1.count),
+          isMisplaced ? .safety(.compaction) : .progress(.compaction),
           """
           A request with terms \(terms) after \(previous) was trimmed to base \(base). Expected terms \(left.1) after \
           \(left.0), but got \(trimmed.entries.map(\.term)) after \(trimmed.previous).
           """,
           advice: "Which of the request's entries come after the base, and which position precedes them?")
         try require(
-          trimmed.term == 4 && trimmed.number == 7 && trimmed.commitIndex == 3, .safety(.compaction),
+          trimmed.term == 4 && trimmed.number == 7 && trimmed.commitIndex == 3,
+          trimmed.commitIndex > max(3, base.index) ? .safety(.compaction) : .convention(.compaction),
           """
           Expected the trimmed request to keep term 4, number 7 and commit index 3, but they are \(trimmed.term), \
           \(trimmed.number) and \(trimmed.commitIndex).

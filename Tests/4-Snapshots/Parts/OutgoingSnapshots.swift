@@ -16,11 +16,11 @@ struct OutgoingSnapshots {
   ) throws {
     let advice = "Compare your chunk with the arguments of InstallSnapshot in Figure 13."
     try require(
-      chunk.offset == start, .safety(.installation),
+      chunk.offset == start, .progress(.installation),
       "Expected a chunk at offset \(start), but its offset is \(chunk.offset).",
       advice: advice)
     try require(
-      chunk.term == 7, .safety(.currentTerm),
+      chunk.term == 7, .progress(.currentTerm),
       "Expected a chunk with term 7, but its term is \(chunk.term).",
       advice: advice)
     try require(
@@ -37,14 +37,16 @@ struct OutgoingSnapshots {
     let end = min(total, start + most)
     let story = "A snapshot of \(count(total, "byte")) is sent with chunk size \(size)"
     try require(
-      chunk.data == Array(original.data[start..<end]), .safety(.installation),
+      chunk.data == Array(original.data[start..<end]),
+      !original.data[start...].starts(with: chunk.data)
+        ? .safety(.installation) : chunk.data.isEmpty ? .progress(.installation) : .convention(.installation),
       """
       \(story). Expected the \(count(end - start, "byte")) at offset \(start), but the chunk contains \
       \(chunk.data.count == end - start ? "different bytes" : count(chunk.data.count, "byte")).
       """,
       advice: advice)
     try require(
-      chunk.isLast == (end == total), .safety(.installation),
+      chunk.isLast == (end == total), chunk.isLast ? .safety(.installation) : .progress(.installation),
       "\(story). Expected `isLast` to be \(end == total) for the chunk at offset \(start), but it is \(chunk.isLast).",
       advice: advice)
   }
@@ -123,7 +125,7 @@ struct OutgoingSnapshots {
       let ages = (1...90).filter { _ in transfer.heartbeatPassed() }
       let expected = [2, 4, 8, 16, 32, 48, 64, 80]
       try require(
-        ages == expected, .convention(.chunkPacing),
+        ages == expected, ages.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
         """
         The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
         them at \(ages).

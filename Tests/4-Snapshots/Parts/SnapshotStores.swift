@@ -17,8 +17,12 @@ struct SnapshotStores {
   private func expect(
     _ outcome: InstallSnapshot.Reply.Outcome, _ expected: InstallSnapshot.Reply.Outcome, _ story: String
   ) throws {
+    func installed(_ outcome: InstallSnapshot.Reply.Outcome) -> Index {
+      if case .installed(let index) = outcome { index } else { .zero }
+    }
     try require(
-      outcome == expected, .safety(.installation),
+      outcome == expected,
+      installed(outcome) > installed(expected) ? .safety(.installation) : .convention(.installation),
       "\(story). Expected the outcome \"\(expected)\", but got \"\(outcome)\".")
   }
 
@@ -38,13 +42,13 @@ struct SnapshotStores {
         let before = (log, store)
         let answer = store.compact(&log, through: index, data, configuration: metadata().configuration)
         try require(
-          answer == expected, .safety(.compaction),
+          answer == expected, .convention(.compaction),
           """
           A log has base 1.2, ends at 1.5, and is committed through index 4. Expected compaction through index \
           \(index) to return "\(expected)", but got "\(answer)".
           """)
         try require(
-          log == before.0 && store == before.1, .safety(.compaction),
+          log == before.0 && store == before.1, .convention(.compaction),
           """
           Expected the refused snapshot through index \(index) to change nothing, but the \
           \(log == before.0 ? "snapshot store" : "log") changed.
@@ -63,13 +67,14 @@ struct SnapshotStores {
       let expected = Snapshot(SnapshotMetadata(last: at(2, 3), configuration: configuration), data: data)
       let story = "A committed log with terms [1, 1, 2, 2] was compacted through index 3"
       try require(
-        answer == .done(through: at(2, 3)), .safety(.compaction),
+        answer == .done(through: at(2, 3)), .convention(.compaction),
         "\(story). Expected \"\(Compaction.done(through: at(2, 3)))\", but got \"\(answer)\".")
       try require(
-        log.base == at(2, 3), .safety(.compaction),
+        log.base == at(2, 3), .convention(.compaction),
         "\(story). Expected base 2.3, but got \(log.base).")
       try require(
-        store.latest == expected, .safety(.compaction),
+        store.latest == expected,
+        store.latest?.metadata.configuration.voters.isEmpty ?? true ? .progress(.compaction) : .safety(.compaction),
         """
         \(story). Expected the store to keep the 48-byte snapshot with position 2.3 and configuration \
         \(configuration), but it has \(words(for: store.latest, beside: expected)).
@@ -77,7 +82,7 @@ struct SnapshotStores {
       _ = store.compact(&log, through: 4, [7], configuration: configuration)
       let next = Snapshot(SnapshotMetadata(last: at(2, 4), configuration: configuration), data: [7])
       try require(
-        store.latest == next, .safety(.compaction),
+        store.latest == next, store.latest?.last == next.last ? .safety(.compaction) : .progress(.compaction),
         """
         \(story), and then through index 4. Expected the store to keep the second snapshot, but it has \
         \(words(for: store.latest, beside: next)).
@@ -100,7 +105,7 @@ struct SnapshotStores {
             "A server with log terms \(terms) received \(bytes) bytes of a snapshot through 1.5")
         }
         try require(
-          store.latest == nil && effects.list.isEmpty && log.base == .origin, .safety(.installation),
+          store.latest == nil && effects.list.isEmpty && log.base == .origin, .convention(.installation),
           """
           Expected an incomplete snapshot to change nothing, but got \(store.latest == nil ? "no" : "a") stored \
           snapshot, \(count(effects.list.count, "effect")), and a log with base \(log.base).
@@ -108,19 +113,21 @@ struct SnapshotStores {
         let story = "A server with log terms \(terms) received a complete snapshot through 1.5"
         try expect(store.receive(chunks[2], &log, into: &effects), .installed(through: 5), story)
         try require(
-          log == Log(after: at(1, 5)), .safety(.installation),
+          log == Log(after: at(1, 5)),
+          log.last == at(1, 5) && log.commitIndex <= 5 ? .convention(.installation) : .safety(.installation),
           """
           \(story). Expected an empty log with base 1.5 and commit index 5, but got terms \(log.entries.map(\.term)), \
           base \(log.base) and commit index \(log.commitIndex).
           """)
         try require(
-          store.latest == snapshot(data), .safety(.installation),
+          store.latest == snapshot(data), store.latest == nil ? .progress(.installation) : .safety(.installation),
           """
           \(story). Expected the store to keep it, but the store has \
           \(words(for: store.latest, beside: snapshot(data))).
           """)
         try require(
-          effects.list == [.restore(snapshot(data))], .safety(.installation),
+          effects.list == [.restore(snapshot(data))],
+          effects.list.contains(.restore(snapshot(data))) ? .convention(.installation) : .safety(.installation),
           """
           \(story). Expected exactly one effect, which restores the snapshot, but got \
           \(effects.list.count == 1 ? "a different effect" : count(effects.list.count, "effect")).
@@ -145,13 +152,15 @@ struct SnapshotStores {
         }
         let applied: [Effect] = committed < 5 ? (committed..<5).map { .apply(all[$0], at: Index(UInt64($0 + 1))) } : []
         try require(
-          log.entries == all && log.base == .origin, .safety(.installation),
+          log.entries == all && log.base == .origin,
+          log.last == at(1, 7) ? .convention(.installation) : .safety(.installation),
           "\(story). Expected it to keep all seven entries, but it has \(log.entries.count) after base \(log.base).")
         try require(
-          log.commitIndex.place == max(5, committed), .progress(.replication),
+          log.commitIndex.place == max(5, committed),
+          log.commitIndex.place > max(5, committed) ? .safety(.replication) : .convention(.replication),
           "\(story). Expected commit index \(max(5, committed)), but got \(log.commitIndex).")
         try require(
-          effects.list == applied, .progress(.replication),
+          effects.list == applied, effects.list.isEmpty ? .progress(.replication) : .convention(.replication),
           """
           \(story). Expected it to apply \(count(applied.count, "entry", "entries")) and do nothing else, but got \
           \(count(effects.list.count, effects.list.count == applied.count ? "different effect" : "effect")).
@@ -182,7 +191,7 @@ struct SnapshotStores {
       for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, Log(entries([1, 1, 1, 1, 1]), commitIndex: 5))
       try require(
-        store == SnapshotStore(nil), .safety(.installation),
+        store == SnapshotStore(nil), .convention(.installation),
         """
         The log was committed through index 5 after 32 bytes of a snapshot through 1.5 had arrived. Expected the store \
         to drop those bytes, but it kept them.
@@ -191,7 +200,7 @@ struct SnapshotStores {
       for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
       store.dropObsoleteChunks(in: 3, log)
       try require(
-        store == SnapshotStore(snapshot(data)), .safety(.installation),
+        store == SnapshotStore(snapshot(data)), .convention(.installation),
         """
         Expected the store to keep a completed snapshot and drop its chunks, but \
         \(store.latest == snapshot(data) ? "the chunks are still buffered" : "the snapshot is missing or differs").
@@ -233,7 +242,7 @@ struct SnapshotStores {
         "The second 16-byte chunk arrived twice within term 3")
       store.dropObsoleteChunks(in: 4, log)
       try require(
-        store == SnapshotStore(nil), .safety(.installation),
+        store == SnapshotStore(nil), .convention(.installation),
         """
         Term 4 began after 32 bytes of a snapshot had arrived in term 3. Expected the store to drop those bytes, but \
         it kept them.

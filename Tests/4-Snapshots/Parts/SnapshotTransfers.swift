@@ -84,7 +84,7 @@ struct SnapshotTransfers {
   private func expect(_ found: [String], _ expected: [String], _ story: String) throws {
     func list(_ chunks: [String]) -> String { chunks.isEmpty ? "none" : chunks.joined(separator: "; ") }
     try require(
-      found == expected, .convention(.snapshotSending),
+      found == expected, found.isEmpty ? .progress(.snapshotSending) : .convention(.snapshotSending),
       "\(story). Expected chunks: \(list(expected)). Actual chunks: \(list(found)).")
   }
 
@@ -209,7 +209,7 @@ struct SnapshotTransfers {
         if case .send(.appendEntries(let request), 2) = effect { request.previous == at(1, 9) } else { false }
       }
       try require(
-        match == 9 && isFollowed, .convention(.snapshotSending),
+        match == 9 && isFollowed, match > 9 ? .safety(.snapshotSending) : .convention(.snapshotSending),
         """
         S2 reported installing the snapshot through 1.9. Expected the leader to set matchIndex to 9 and send the next \
         entry, but matchIndex is \(match) and the entry was \(isFollowed ? "" : "not ")sent.
@@ -279,7 +279,7 @@ struct SnapshotTransfers {
         let rest = Entry(term: 1, .command([UInt8](repeating: 0, count: size - 100 - 17)))
         let log = Log([half, rest], after: at(1, 9))
         try require(
-          leader.leadership.delaysCompaction(of: log) == isDelayed, .safety(.compaction),
+          leader.leadership.delaysCompaction(of: log) == isDelayed, .convention(.compaction),
           """
           S2 is receiving a snapshot, `largestLog` is 200 bytes, and the log has \(size) bytes. Expected \
           `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
@@ -297,7 +297,7 @@ struct SnapshotTransfers {
       _ = leader.look()
       let repeated = (1...8).filter { _ in !chunks(leader.heartbeat()).isEmpty }
       try require(
-        repeated == [2, 4, 8], .convention(.chunkPacing),
+        repeated == [2, 4, 8], repeated.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
         """
         A chunk got no reply for eight heartbeats. Expected retransmissions at heartbeats [2, 4, 8], but got them at \
         \(repeated).

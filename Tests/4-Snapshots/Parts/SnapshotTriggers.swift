@@ -24,7 +24,7 @@ struct SnapshotTriggers {
 
   private func expect(_ found: [Int], _ expected: [Int], _ story: String) throws {
     try require(
-      found == expected, .safety(.compaction),
+      found == expected, .convention(.compaction),
       "\(story). Expected a snapshot to be due after entries \(expected), but got \(found).",
       advice: counting)
   }
@@ -74,13 +74,13 @@ struct SnapshotTriggers {
       var log = Log([Entry](repeating: entry, count: 8))
       var trigger = SnapshotTrigger(interval: 100, after: .zero)
       try require(
-        !trigger.becomesDue(with: log, latestSize: 0), .safety(.compaction),
+        !trigger.becomesDue(with: log, latestSize: 0), .convention(.compaction),
         "Expected no snapshot to be due for 200 bytes of uncommitted entries, but `becomesDue` returned true.",
         advice: counting)
       log.commit(through: 3, into: &effects)
       let answers = (1...5).map { _ in trigger.becomesDue(with: log, latestSize: 0) }
       try require(
-        !answers.contains(true), .safety(.compaction),
+        !answers.contains(true), .convention(.compaction),
         """
         The interval is 100 bytes, and 75 bytes are committed. Expected five more calls to `becomesDue` to return \
         false, but one returned true.
@@ -89,7 +89,7 @@ struct SnapshotTriggers {
       var (other, longer) = (trigger, log)
       longer.commit(through: 4, into: &effects)
       try require(
-        other.becomesDue(with: longer, latestSize: 0), .safety(.compaction),
+        other.becomesDue(with: longer, latestSize: 0), .convention(.compaction),
         """
         The interval is 100 bytes. Expected a snapshot to be due when the committed bytes grew from 75 to 100, but \
         `becomesDue` returned false.
@@ -98,7 +98,7 @@ struct SnapshotTriggers {
       log = Log([Entry](repeating: entry, count: 4), after: at(1, 100))
       log.commit(through: 103, into: &effects)
       try require(
-        trigger.becomesDue(with: log, latestSize: 0), .safety(.compaction),
+        trigger.becomesDue(with: log, latestSize: 0), .convention(.compaction),
         """
         The interval is 100 bytes. `SnapshotTrigger` counted 75 bytes, a snapshot replaced the log, and 75 more bytes \
         were committed. Expected a snapshot to be due, but `becomesDue` returned false.
@@ -106,7 +106,7 @@ struct SnapshotTriggers {
         advice: counting)
       log = Log([entry], after: at(1, 1000))
       try require(
-        !trigger.becomesDue(with: log, latestSize: 0), .safety(.compaction),
+        !trigger.becomesDue(with: log, latestSize: 0), .convention(.compaction),
         """
         A snapshot replaced the log through 1.1000. Expected the replaced entries not to be counted, but `becomesDue` \
         returned true.

@@ -15,7 +15,7 @@ struct CatchUps {
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ story: String) throws {
     try require(
-      found == expected, .progress(.changesComplete),
+      found == expected, expected == .ready ? .progress(.changesComplete) : .convention(.changesComplete),
       "\(story). Expected the verdict \"\(text(expected))\", but got \"\(text(found))\".",
       advice: advice)
   }
@@ -113,7 +113,8 @@ struct CatchUps {
     _ found: (heartbeat: Int, verdict: CatchUp.Verdict)?, _ heartbeat: Int, _ servers: ServerSet, _ story: String
   ) throws {
     try require(
-      found?.heartbeat == heartbeat && found?.verdict == .failed(servers), .progress(.changesComplete),
+      found?.heartbeat == heartbeat && found?.verdict == .failed(servers),
+      found == nil ? .progress(.changesComplete) : .convention(.changesComplete),
       """
       \(story). Expected the verdict "\(servers) failed" at heartbeat \(heartbeat), but got: \
       \(found.map { "\(text($0.verdict)) at heartbeat \($0.heartbeat)" } ?? "undecided").

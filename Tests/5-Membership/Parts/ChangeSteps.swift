@@ -23,9 +23,9 @@ struct ChangeSteps {
     return ConfigurationHistory(old, log).nextStep(of: leader, in: 2, log)
   }
 
-  private func expect(_ found: ChangeStep?, _ expected: ChangeStep?, _ property: Property, _ story: String) throws {
+  private func expect(_ found: ChangeStep?, _ expected: ChangeStep?, _ check: Check, _ story: String) throws {
     try require(
-      found == expected, property,
+      found == expected, check,
       "\(story). Expected the next step to be \"\(text(expected))\", but got \"\(text(found))\".")
   }
 
@@ -43,7 +43,7 @@ struct ChangeSteps {
     lab.inspect {
       for leader in noted([1, 2, 3, 4] as [ServerID]) {
         try expect(
-          step(leader, both, committed: 3), .append(new), .changesComplete,
+          step(leader, both, committed: 3), .append(new), .progress(.changesComplete),
           "\(leader) is the leader of term 2 and has committed \(both) and an entry from its own term")
       }
     }
@@ -54,7 +54,7 @@ struct ChangeSteps {
     lab.inspect {
       for leader in noted([1, 2, 3, 4] as [ServerID]) {
         try expect(
-          step(leader, new, committed: 3), new.voters.contains(leader) ? nil : .stepDown, .removedLeader,
+          step(leader, new, committed: 3), new.voters.contains(leader) ? nil : .stepDown, .convention(.removedLeader),
           "\(leader) is the leader of term 2 and has committed \(new) and an entry from its own term")
       }
     }
@@ -66,8 +66,9 @@ struct ChangeSteps {
       for configuration in noted([both, new]) {
         let log = Log(
           [Entry(term: 2, .noop), Entry(term: 2, .configuration(configuration))], commitIndex: 1)
+        let found = ConfigurationHistory(old, log).nextStep(of: 1, in: 2, log)
         try expect(
-          ConfigurationHistory(old, log).nextStep(of: 1, in: 2, log), nil, .oneChange,
+          found, nil, configuration == both && found == .append(new) ? .safety(.oneChange) : .convention(.oneChange),
           """
           S1 is the leader of term 2. It has committed an entry from that term, but not the configuration \
           \(configuration)
@@ -83,10 +84,10 @@ struct ChangeSteps {
     lab.inspect {
       for configuration in noted([both, new]) {
         try expect(
-          step(1, configuration, committed: 2), nil, .oneChange,
+          step(1, configuration, committed: 2), nil, .convention(.oneChange),
           "S1 is the leader of term 2. It has committed \(configuration), from term 1, but no entry from its own term")
         try expect(
-          step(1, configuration, committed: 3, noopIn: 1), nil, .oneChange,
+          step(1, configuration, committed: 3, noopIn: 1), nil, .convention(.oneChange),
           "S1 is the leader of term 2. All its entries, including \(configuration), are committed but are from term 1")
       }
     }

@@ -32,7 +32,7 @@ struct ConfigurationHistories {
       let history = ConfigurationHistory(old, log)
       try expect(history.current, new, "The log ends with C_new at index 5, followed by a command")
       try require(
-        history.index == 5, .safety(.latestConfiguration),
+        history.index == 5, .convention(.latestConfiguration),
         "Expected the current configuration's index to be 5, but it is \(history.index).")
       try expect(ConfigurationHistory(old, Log()).current, old, "The log is empty")
     }
@@ -87,7 +87,7 @@ struct ConfigurationHistories {
           try expect(history.current, new, story)
           try expect(history.configuration(at: base), first, "\(story), and the test looked up that index")
           try require(
-            history == ConfigurationHistory(first, shorter), .safety(.latestConfiguration),
+            history == ConfigurationHistory(first, shorter), .convention(.latestConfiguration),
             "\(story). Expected the history to be the same as when rebuilt from the snapshot and log, but it differs.")
           history.begin(after: SnapshotMetadata(last: at(2, 9), configuration: old), Log(after: at(2, 9)))
           try expect(history.current, old, "Installing a snapshot that ends at 2.9 replaced the log")
@@ -124,7 +124,7 @@ struct ConfigurationHistories {
       for (committed, may) in noted(cases) {
         let found = ServerSet(ServerSet(first: 6).filter { history.mayStartElection($0, committed: committed) })
         try require(
-          found == may, .convention(.candidacy),
+          found == may, may.subtracting(found).isEmpty ? .convention(.candidacy) : .progress(.candidacy),
           """
           The initial configuration is \(old). The log has C_old,new at index 3 and \(new) at index 5, and is \
           committed through index \(committed). Expected mayStartElection to be true for \(may), but it is true for \
@@ -157,7 +157,7 @@ struct ConfigurationHistories {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
       try require(
-        history.removed == [1, 2], .progress(.changesComplete),
+        history.removed == [1, 2], .convention(.changesComplete),
         """
         The configuration changed from \(old) to \(new). Expected the removed servers to be {S1, S2}, but got \
         \(history.removed).

@@ -144,7 +144,8 @@ struct Leaderships {
       }
     }
     try require(
-      found == expected, .progress(.changesComplete),
+      found == expected,
+      expected != nil && expected != .stepDown ? .progress(.changesComplete) : .convention(.changesComplete),
       "\(story). Expected the next step to be \"\(text(expected))\", but got \"\(text(found))\".")
   }
 
@@ -158,7 +159,7 @@ struct Leaderships {
       leadership.begin(.replace(with: [2, 4, 5]), history, log)
       try require(
         leadership.catchUp?.learners == [4, 5] && leadership.catchUp?.target == [2, 4, 5] && leadership.isAwaited,
-        .progress(.changesComplete),
+        leadership.catchUp?.target == [2, 4, 5] ? .convention(.changesComplete) : .progress(.changesComplete),
         """
         S1, the leader of \(old), started a change to {S2, S4, S5}. Expected `isAwaited` to be true and `catchUp` to \
         have the learners {S4, S5} and the target {S2, S4, S5}, but `isAwaited` is \(leadership.isAwaited) and \
@@ -171,7 +172,8 @@ struct Leaderships {
           catchUp?.receivedReply(from: id, matchIndex: end, snapshotBytes: 0, last: 3)
         }
         try require(
-          catchUp?.verdict == expected, .progress(.changesComplete),
+          catchUp?.verdict == expected,
+          expected == .ready ? .progress(.changesComplete) : .convention(.changesComplete),
           """
           When the change started, S1's log ended at index 3 and was committed through index 2. The new servers have \
           reached index \(end). Expected the verdict \(expected), but got \
@@ -197,7 +199,7 @@ struct Leaderships {
       leadership.begin(.add(4), history, log)
       func match(_ id: ServerID) -> Index? { leadership.replication.followers.first { $0.follower == id }?.matchIndex }
       try require(
-        match(4) == 0 && match(2) == 3, .safety(.followerProgress),
+        match(4) == 0 && match(2) == 3, .convention(.followerProgress),
         """
         S2 and the removed server S4 had acknowledged index 3 when S4 was added again. Expected matchIndex 3 for S2 \
         and 0 for S4, which may have lost its disk, but got \(match(2) ?? 0) and \
@@ -307,8 +309,10 @@ struct Leaderships {
     throws
   {
     let found = leadership.recipients(history)
+    let needed = expected.filter { !history.removed.contains($0) }
     try require(
-      found == expected, .progress(.changesComplete),
+      found == expected,
+      needed.allSatisfy(found.contains) ? .convention(.changesComplete) : .progress(.changesComplete),
       "\(story). Expected the recipients to be \(expected), but got \(found).",
       advice: "Include the other members, the servers that are catching up and, for a while, the removed servers.")
   }
