@@ -18,7 +18,7 @@ struct AvailabilityRules: Sendable {
     guard let before = step.before, let after = step.after else { return }
     let place = step.server.number - 1
     switch step.event {
-    case .message(.preVote(let question), let sender):
+    case .message(.preVote(let question), let sender) where !step.isIgnoredCandidate:
       try checkQuestion(question, from: sender, to: before, in: step)
     case .message(.appendEntriesReply(let reply), let sender) where reply.term == after.term:
       active[place].insert(sender)
@@ -31,7 +31,7 @@ struct AvailabilityRules: Sendable {
     try checkTransfer(from: before, to: after, in: step)
   }
 
-  /// Rule 1.
+  /// Rule 1. `ElectionRules` checks the receivers that must ignore the request.
   private func checkQuestion(
     _ question: PreVote, from sender: ServerID, to receiver: ServerView, in step: Step
   ) throws(Violation) {
@@ -83,15 +83,16 @@ struct AvailabilityRules: Sendable {
           Expected leader \(step.server) to send TimeoutNow only after \(target) has acknowledged the whole log, which \
           ends at \(after.last), but \(target)'s matchIndex is \(match.map { "\($0)" } ?? "unknown").
           """)
-      case .send(.requestVoteInTransfer, _):
-        var isInvited = false
-        if case .message(.timeoutNow(let request), let leader) = step.event {
-          isInvited = request.term == before.term && before.role == .follower(of: leader)
-        }
+      case .send(.requestVoteInTransfer, _) where after.term > before.term:
+        var sender: ServerID?
+        if case .message(.timeoutNow(TimeoutNow(term: before.term)), let leader) = step.event { sender = leader }
         try conventions.require(
-          isInvited,
-          .convention(.leadershipTransfer),
-          "\(step.server) started a leadership-transfer election without a TimeoutNow from its current leader.")
+          sender != nil, .convention(.leadershipTransfer),
+          "\(step.server) started a leadership-transfer election without a TimeoutNow for its term, \(before.term).")
+        // Only the leader of a term sends TimeoutNow, so comparing terms is enough.
+        try conventions.requireIfStrict(
+          before.role == .follower(of: sender), .leadershipTransfer,
+          "\(step.server) acted on a TimeoutNow from a server that it did not follow.")
       default: break
       }
     }

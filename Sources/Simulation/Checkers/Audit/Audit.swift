@@ -91,7 +91,7 @@ package struct Audit: Sendable {
     try conventions.require(
       step.after?.isLeader != true || step.after?.configuration?.voters == [id]
         || world.deadline(of: .quorumCheck, at: id) != nil, .convention(.quorumCheck),
-      "Expected leader \(id) to have its quorum check timer armed, but it does not, so it will never step down.")
+      "Expected leader \(id) to have its quorum check timer armed, but it does not.")
     guard case .proposal(let command) = step.event, case .proposal(let answer) = reply, let leader = step.before,
       leader.isLeader
     else { return }
@@ -115,21 +115,23 @@ package struct Audit: Sendable {
 
   // MARK: Lesson 8
 
-  private func checkReads(_ step: Step, _ served: [(read: ReadID, arrival: Int)]) throws(Violation) {
+  private mutating func checkReads(_ step: Step, _ served: [(read: ReadID, arrival: Int)]) throws(Violation) {
     let id = step.server
     for (read, arrival) in served {
-      try ReadRules(settings: settings).check(read, since: arrival, in: step, contacts[id.number - 1])
+      try ReadRules(settings: settings, conventions: conventions)
+        .check(read, since: arrival, in: step, contacts[id.number - 1])
     }
     guard let after = step.after else { return }
-    try require(
-      step.event != .boot || after.term == .zero || after.isSticky, .safety(.lease),
+    try conventions.requireIfStrict(
+      step.event != .boot || after.term == .zero || after.isSticky, .lease,
       "\(id) restarted, and a lease may depend on its last acknowledgment. Expected it to be sticky, but it is not.")
     guard case .message(.confirmLeadership(let question), let sender) = step.event, question.term == after.term else {
       return
     }
-    try require(
+    if step.arms(.stickiness) { contacts[sender.number - 1].roundsAreSticky = true }
+    try conventions.requireIfStrict(
       step.effects.contains(.send(.confirmLeadershipReply(question.reply(in: after.term)), to: sender)),
-      .safety(.readIndex),
+      .readIndex,
       "Expected \(id) to reply to the ConfirmLeadership from \(sender) with its current term, but it did not.")
   }
 }

@@ -4,9 +4,8 @@ import Vocabulary
 /// Checks when lesson 7's servers start elections.
 ///
 /// 1. A server that is not sticky replies to every PreVote.
-/// 2. When a voter's election timer expires, it sends all other voters a PreVote. It starts an
-///    election instead only if it is a quorum by itself, or if it refused a candidate with an outdated log in this
-/// term.
+/// 2. When a voter's election timer expires, it sends all other voters a PreVote. It starts an election instead only
+///    if it is a quorum by itself, or if it refused a candidate with an outdated log in this term.
 /// 3. A pre-candidate starts its election only when a quorum has granted its latest round.
 /// 4. A voter starts an election on its leader's TimeoutNow, and marks the vote requests as part of a transfer.
 struct CandidacyRules: Sendable {
@@ -42,7 +41,8 @@ struct CandidacyRules: Sendable {
         "\(step.server) is not sticky. Expected it to reply to the PreVote from \(sender), but it sent nothing.")
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _):
       if request.term == after.term, request.last < after.last { contestedTerms[place] = after.term }
-    case .timer(.election): try checkTimeout(step, startsElection: startsElection, before, after, configuration)
+    case .timer(.election) where !before.isLeader:
+      try checkTimeout(step, startsElection: startsElection, before, after, configuration)
     case .message(.preVoteReply(let reply), let sender):
       try check(reply, from: sender, to: step.server, startsElection: startsElection, before, configuration)
     case .message(.timeoutNow(let request), let sender)

@@ -54,16 +54,16 @@ struct ClientRules: Sendable {
       let first = Record(arrival: number, committed: committed, consistency: request.consistency)
       served.features += receive(key, at: step.server, records[key] ?? first)
       arrived = key
-      try require(
+      try conventions.require(
         request.consistency != .stale || step.responses.contains { $0.response.number == key.number },
-        .safety(.followerReads),
+        .convention(.followerReads),
         "Expected \(step.server) to answer the stale read \(key) immediately, but it did not.")
     }
     for effect in step.effects {
       switch effect {
       case .respond(let response, let client):
         let key = ReadID(client: client, number: response.number)
-        let record = try check(response, to: key, in: step, after)
+        guard let record = try check(response, to: key, in: step, after) else { continue }
         served.features += Feature.all(
           answering: response.answer, record.consistency, by: after, atOnce: key == arrived)
         // A new leader may still use a read index that it received as a follower.
@@ -94,20 +94,27 @@ struct ClientRules: Sendable {
     }
   }
 
-  /// Checks a response, and returns the record of its request.
+  /// Checks a response, and returns the record of its request, or nil if no server has received that request.
   private mutating func check(
     _ response: Response, to key: ReadID, in step: Step, _ after: ServerView
-  ) throws(Violation) -> Record {
+  ) throws(Violation) -> Record? {
     let id = step.server
-    guard let record = records[key], let copy = record.receivers.firstIndex(of: id) else {
-      throw Violation(
-        .safety(.ownEntry),
-        """
-        Expected \(id) to respond to \(key) at most once each time that it receives that request, but it sent an extra \
-        response: \(response).
-        """)
+    guard let record = records[key] else {
+      // The client may mistake a result for that of a request that it sends later.
+      let check: Check = if case .done = response.answer { .safety(.ownEntry) } else { .convention(.ownEntry) }
+      try conventions.require(
+        false, check, "No server has received the request \(key). Expected no response, but \(id) sent \(response).")
+      return nil
     }
-    records[key]?.receivers.remove(at: copy)
+    // An extra response is harmless in itself, because the network may also duplicate one.
+    let copy = record.receivers.firstIndex(of: id)
+    try conventions.require(
+      copy != nil, .convention(.ownEntry),
+      """
+      Expected \(id) to respond to \(key) at most once each time that it receives that request, but it sent an extra \
+      response: \(response).
+      """)
+    if let copy { records[key]?.receivers.remove(at: copy) }
     records[key]?.latestAnswer = response.answer
     unansweredReads[id.number - 1].removeAll { $0 == key }
     try conventions.require(

@@ -13,6 +13,10 @@ struct Contacts: Sendable {
   let term: Term
   /// Whether the leader has accepted a transfer in this term.
   private(set) var hasTransferred = false
+  /// Whether the leader has sent TimeoutNow, which lets its receiver be elected regardless of stickiness.
+  private(set) var hasSentTimeoutNow = false
+  /// Whether ConfirmLeadership makes its receivers sticky. It does not in the reference solution.
+  var roundsAreSticky = false
   /// The servers that have replied in the current CheckQuorum period, and in the previous one.
   private var periods: (current: ServerSet, previous: ServerSet) = ([], [])
   /// When each request was first sent, as the number of its step and as a time.
@@ -67,6 +71,7 @@ struct Contacts: Sendable {
     default: break
     }
     for case .send(let message, let receiver) in step.effects {
+      if case .timeoutNow = message { hasSentTimeoutNow = true }
       let request: Request? =
         switch message {
         case .appendEntries(let request): Request(receiver: receiver, number: request.number)
@@ -82,7 +87,7 @@ struct Contacts: Sendable {
     guard let (step, time) = sent[request] else { return }
     let id = request.receiver
     confirmed[id] = max(confirmed[id] ?? step, step)
-    if !request.isRound { promised[id] = max(promised[id] ?? time, time) }
+    if !request.isRound || roundsAreSticky { promised[id] = max(promised[id] ?? time, time) }
   }
 }
 

@@ -14,6 +14,7 @@ import Vocabulary
 /// A quorum of any configuration that the leader had during the period in question is enough.
 struct ReadRules: Sendable {
   let settings: Settings
+  let conventions: Conventions
 
   /// Checks a read that `step.server` served as the leader. The read first reached a server in step `arrival`.
   func check(_ read: ReadID, since arrival: Int, in step: Step, _ contacts: Contacts) throws(Violation) {
@@ -27,11 +28,12 @@ struct ReadRules: Sendable {
       had confirmed its leadership since the read arrived.
       """
     try require(settings.reads.way == .lease, .safety(.readIndex), "\(story) Expected it to wait for a quorum.")
-    try require(
-      !contacts.hasTransferred, .safety(.lease),
+    try conventions.require(
+      !contacts.hasTransferred, contacts.hasSentTimeoutNow ? .safety(.lease) : .convention(.lease),
       "\(story) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
-    try require(
-      current.voters.contains(id), .safety(.lease),
+    // A sole voter elects itself when it restarts, regardless of stickiness.
+    try conventions.require(
+      current.voters.contains(id), current.voters.count == 1 ? .safety(.lease) : .convention(.lease),
       "\(story) Expected it to have no lease, because it is not a voter.")
     let duration = settings.election.minimumTimeout
     let sticky = contacts.sticky(at: step.time, for: duration)

@@ -32,6 +32,7 @@ struct TransferRules: Sendable {
     }
     for case .reportTransfer(let outcome) in step.effects { try check(outcome, of: id, after) }
     if let (target, term) = transfers[place] {
+      if !after.leads(in: term) { transfers[place] = nil }
       try conventions.require(
         after.leads(in: term), .convention(.leadershipTransfer),
         "\(id) stepped down during its transfer to \(target). Expected it to report that outcome, but it did not.")
@@ -68,13 +69,13 @@ struct TransferRules: Sendable {
       if target == id { reasons.append(.leadsAlready) }
       if let target, !voters.contains(target) { reasons.append(.notVoter(target)) }
     }
+    if case .accepted(let chosen) = answer { transfers[id.number - 1] = (chosen, server.term) }
     switch answer {
-    case .accepted(let chosen) where reasons.isEmpty && allowed.contains(chosen):
-      transfers[id.number - 1] = (chosen, server.term)
+    case .accepted(let chosen) where reasons.isEmpty && allowed.contains(chosen): break
     case .refused(let reason) where reasons.contains(reason): break
     default:
-      throw Violation(
-        .convention(.leadershipTransfer),
+      try conventions.require(
+        false, .convention(.leadershipTransfer),
         """
         \(id) is \(server.role) with the configuration \(server.configuration ?? .none), and was asked to transfer \
         leadership to \(target.map { "\($0)" } ?? "the best voter"). Expected it to \
