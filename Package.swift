@@ -51,7 +51,8 @@ let searchedLessons = Set(searched.flatMap { "\(course[$0 - 1].name) \(course[$0
 
 let folders: [String: [Target]] = [
   "Sources": [
-    library("Vocabulary", "", path: "0-Vocabulary", Build.optimized)
+    library("Vocabulary", "", path: "0-Vocabulary", Build.optimized),
+    library("Classroom", "Vocabulary"),
   ],
   "Sources/Support": [
     library("Bytes", "", Build.optimized),
@@ -130,7 +131,7 @@ let folders: [String: [Target]] = [
       "ClassroomTests",
       "\(lessons) \(simulation) LabSuite HostConformance Topologies LessonPlaygrounds Playground Holes"
         + " Schedules ScheduleSearch StoreHistory Linearizability SuiteProtocol"
-        + " QuorumJournal JournalProtocol JournalRules"),
+        + " QuorumJournal JournalProtocol JournalRules Classroom"),
     tests("LinearizabilityTests", "Linearizability Checkers Simulator"),
   ],
   "Tests/Runtime": [

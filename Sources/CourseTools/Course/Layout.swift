@@ -7,7 +7,8 @@ package enum Layout {
     for name in group.value { folders[name] = "Sources/\(group.key)/\(name)" }
   }
 
-  private static let course = Lesson.all.reduce(into: ["Vocabulary": "Sources/0-Vocabulary"]) { folders, lesson in
+  private static let topLevel = ["Vocabulary": "Sources/0-Vocabulary", "Classroom": "Sources/Classroom"]
+  private static let course = Lesson.all.reduce(into: topLevel) { folders, lesson in
     folders[lesson.name] = lesson.sourceFolder
   }
 

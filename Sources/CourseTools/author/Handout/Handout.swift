@@ -122,10 +122,10 @@ extension Handout {
     let through: Int
     let last: Int
 
-    /// The grader, the authors' tools, and the modules that need the solutions.
+    /// The grader, the authors' tools, and the modules that need or reveal the solutions.
     private static let programs: Set = [
       "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "Topologies", "author",
-      "bench", "fuzz", "visits",
+      "bench", "fuzz", "visits", "Classroom",
     ]
     /// The documents about those programs, and the picture in the course's README.
     private static let notes: Set = [

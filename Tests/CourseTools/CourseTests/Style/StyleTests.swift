@@ -53,6 +53,7 @@ private enum Layers {
   static let closed: [String: Set<String>] = Lesson.all.reduce(into: [
     "Vocabulary": ["Synchronization"],
     "Bytes": [],
+    "Classroom": ["Vocabulary"],
     "Holes": ["Synchronization"],
     "EmptyServers": ["KeyValue", "Vocabulary", "Bytes", "JournalProtocol"],
     "JournalProtocol": ["Vocabulary", "Bytes"],
