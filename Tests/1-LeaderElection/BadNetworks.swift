@@ -20,12 +20,23 @@ struct BadNetworks {
     }
   }
 
-  @Test("A leader that can send but not receive remains the leader", .graded("§5.2"))
+  @Test("A leader that can send but not receive is not challenged while it leads", .graded("§5.2"))
   func receivesNothing() {
     lab.examine(servers: 3, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
       cluster.world { $0.cut(from: $0.servers, to: [leader]) }
-      try cluster.expectNoElection(for: .seconds(5))
+      let term = cluster.term(leader)
+      try cluster.run(for: .seconds(5))
+      // A leader with CheckQuorum (lesson 7) steps down instead, and the others elect a new one.
+      try cluster.conventions.requireIfStrict(
+        cluster.leads(leader) && cluster.term(leader) == term, .stability,
+        "Expected \(leader) to remain the leader of term \(term), but \(cluster.summary(of: [leader])).")
+      try require(
+        !cluster.leads(leader) || cluster.agree(cluster.servers), .progress(.stability),
+        "Expected all servers to follow \(leader), whose heartbeats arrive, but \(cluster.summary(of: cluster.servers))."
+      )
+      try cluster.heal()
+      try cluster.awaitLeader()
     }
   }
 

@@ -26,7 +26,7 @@ struct FirstLeader {
     lab.examine(servers: 1, covering: .electedLeader) { cluster in
       try cluster.awaitLeader(within: cluster.simulation.settings.election.timeout.upperBound)
       try require(
-        cluster.term(1) == 1, .progress(.stability),
+        cluster.term(1) == 1, .convention(.stability),
         "Expected S1, the only server, to become leader in term 1, but it is in term \(cluster.term(1)).",
         advice: "Check that S1 starts only one election, and that an election increments the term by exactly one.")
     }
@@ -42,7 +42,7 @@ struct FirstLeader {
           "Expected candidate S1 to request votes from {S2, S3, S4, S5}, but it sent requests to \(receivers).",
           advice: "Check which servers a candidate sends RequestVote to.")
         try require(
-          cluster.term(1) == term, .safety(.roles),
+          cluster.term(1) == term, .convention(.roles),
           """
           Expected S1 to be in term \(term) after starting election number \(term), but it is in term \
           \(cluster.term(1)).
@@ -89,14 +89,15 @@ struct FirstLeader {
       guard cluster.leads(1) else { continue }
       let receivers = step.receivers(of: .appendEntries)
       try require(
-        receivers == others, .progress(.stability),
+        receivers == others, .convention(.stability),
         """
         Expected S1 to send heartbeats to \(others) as soon as it won term \(cluster.term(1)), but it sent them to \
         \(receivers).
         """)
       for case (.appendEntries(let heartbeat), _) in step.sent {
         try require(
-          heartbeat.previous == .origin && heartbeat.entries.isEmpty && heartbeat.commitIndex == .zero, .safety(.roles),
+          heartbeat.previous == .origin && heartbeat.entries.isEmpty && heartbeat.commitIndex == .zero,
+          .convention(.roles),
           """
           Expected a heartbeat with no entries, the origin as its previous position, and commit index 0, but got \
           "\(heartbeat)".
@@ -134,7 +135,7 @@ struct FirstLeader {
       let expected = 3 * (servers - 1)
       try require(
         cluster.coverage[.message] == expected,
-        cluster.coverage[.message] > expected ? .convention(.cost) : .progress(.stability),
+        .convention(cluster.coverage[.message] > expected ? .cost : .stability),
         """
         Expected an election among \(servers) servers to take \(expected) messages, but it took \
         \(cluster.coverage[.message]).

@@ -22,15 +22,15 @@ struct NewerTerms {
   private func expectReply(in step: Step, to kind: Message.Kind) throws {
     if kind == .requestVote {
       try require(
-        step.vote?.granted == true, .safety(.voteRule),
+        step.vote?.granted == true, .progress(.voteRule),
         "Expected \(step.server) to vote for S3, since it has not voted in the new term, but it \(step.verdict).")
     }
     if kind == .appendEntries {
       try require(
-        step.after?.role == .follower(of: 3), .safety(.roles),
+        step.after?.role == .follower(of: 3), .progress(.roles),
         "Expected \(step.server) to follow S3 after a heartbeat from S3 with a higher term, but it did not.")
-      try require(
-        step.answer?.outcome == .matched(through: 0), .safety(.roles),
+      try lab.conventions.require(
+        step.answer?.outcome == .matched(through: 0), .convention(.roles),
         """
         Expected \(step.server) to answer its leader's heartbeat with "matched through 0", but got \
         \(step.answer?.outcome.description ?? "no reply").
@@ -46,7 +46,7 @@ struct NewerTerms {
       try cluster.elect(1, with: [2, 3])
       let step = try cluster.hand(message(kind, of: 5), from: 3, to: 1)
       try require(
-        !cluster.leads(1) && cluster.term(1) == 5, .safety(.termRule),
+        !cluster.leads(1) && cluster.term(1) == 5, .progress(.termRule),
         """
         Expected S1, the leader of term 1, to step down and adopt term 5 from \(kind.withArticle), but \
         \(cluster.summary(of: [1])).
@@ -61,36 +61,37 @@ struct NewerTerms {
 
   @Test("Candidates and followers adopt a higher term as followers", .graded("§5.1"), arguments: kinds)
   func others(kind: Message.Kind) {
-    lab.examine(servers: 3) { cluster in
+    lab.enforcing(.termRule, .currentTerm, .roles, .voteRule, .replication, .logMatching).examine(servers: 3) {
+      cluster in
       try cluster.campaign(1)
       for (id, term): (ServerID, Term) in [(1, 5), (2, 6)] {
         let step = try cluster.hand(message(kind, of: term), from: 3, to: id)
         try expectReply(in: step, to: kind)
         let received = "\(id) received \(kind.withArticle) from term \(term)"
         try require(
-          cluster.term(id) == term, .safety(.termRule),
+          cluster.term(id) == term, .progress(.termRule),
           "\(received). Expected it to adopt that term, but it is in term \(cluster.term(id)).")
         if case .follower = cluster.role(id) { continue }
         throw Violation(
-          .safety(.termRule), "\(received). Expected it to become a follower, but \(cluster.summary(of: [id])).")
+          .progress(.termRule), "\(received). Expected it to become a follower, but \(cluster.summary(of: [id])).")
       }
     }
   }
 
   @Test("A candidate follows the leader of its own term", .graded("§5.2"))
   func candidate() {
-    lab.examine(servers: 3, seeds: 5) { cluster in
+    lab.enforcing(.roles).examine(servers: 3, seeds: 5) { cluster in
       try cluster.campaign(3)
       cluster.dropAll()
       try cluster.elect(1, with: [2])
       let step = try cluster.deliver(.appendEntries, from: 1, to: 3)
       try require(
-        cluster.role(3) == .follower(of: 1), .safety(.roles),
+        cluster.role(3) == .follower(of: 1), .progress(.roles),
         """
         Expected S3, a candidate in term 1, to follow S1 after a heartbeat from that term, but \
         \(cluster.summary(of: [3])).
         """)
-      try require(
+      try cluster.conventions.require(
         step.arms(.election), .convention(.electionTimer),
         "Expected S3 to restart its election timer on a heartbeat from the current leader, but it did not.")
       try cluster.expectNoElection(for: .seconds(2))
@@ -99,14 +100,14 @@ struct NewerTerms {
 
   @Test("A candidate does not follow a leader from an older term", .graded("§5.2"))
   func formerLeader() {
-    lab.examine(servers: 3, absent: [2, 3]) { cluster in
+    lab.enforcing(.staleTerm, .currentTerm).examine(servers: 3, absent: [2, 3]) { cluster in
       for _ in 1...3 { try cluster.campaign(1) }
       let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
       try require(
-        cluster.role(1) == .candidate(votes: [1]), .safety(.staleTerm),
+        cluster.role(1) == .candidate(votes: [1]), .convention(.staleTerm),
         "Expected S1 to remain a candidate in term 3 after a heartbeat from term 2, but \(cluster.summary(of: [1])).")
       try require(
-        step.answer?.term == 3, step.answer == nil ? .safety(.staleTerm) : .safety(.currentTerm),
+        step.answer?.term == 3, step.answer == nil ? .convention(.staleTerm) : .convention(.currentTerm),
         """
         Expected S1 to reply to the stale leader with term 3, but got \
         \(step.answer.map { "term \($0.term)" } ?? "no reply").
@@ -123,11 +124,11 @@ struct NewerTerms {
       try cluster.elect(1, with: [3])
       let step = try cluster.deliver(late)
       try require(
-        cluster.leads(1), .progress(.stability),
+        cluster.leads(1), .convention(.stability),
         "Expected S1 to remain the leader after a delayed vote request from its own term, but it stepped down.")
       guard let reply = step.vote else {
         throw Violation(
-          .safety(.voteRule), "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
+          .convention(.voteRule), "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
       }
       try require(
         !reply.granted, .safety(.oneVote),
@@ -139,20 +140,20 @@ struct NewerTerms {
     "A follower ignores unrelated timers, and ignores later lessons' messages except for their term",
     .graded("§5.1"))
   func laterLessons() {
-    lab.examine(servers: 3, absent: [2, 3]) { cluster in
+    lab.enforcing(.roles).examine(servers: 3, absent: [2, 3]) { cluster in
       try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
       let metadata = SnapshotMetadata(last: .origin, configuration: cluster.simulation.configuration)
       for term: Term in [1, 2, 4] {
         let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
         let step = try cluster.hand(.installSnapshot(chunk), from: 2, to: 1)
         try require(
-          step.sent.isEmpty, .safety(.roles),
+          step.sent.isEmpty, .convention(.roles),
           """
           Expected S1 to send no messages in response to InstallSnapshot, which this lesson ignores, but it sent \
           \(step.sent.count).
           """)
         try require(
-          cluster.term(1) == max(2, term), term > 2 ? .safety(.termRule) : .safety(.roles),
+          cluster.term(1) == max(2, term), term > 2 ? .convention(.termRule) : .convention(.roles),
           """
           S1 was in term 2 and received InstallSnapshot from term \(term). Expected it to be in term \(max(2, term)), \
           but it is in term \(cluster.term(1)).
@@ -166,9 +167,9 @@ struct NewerTerms {
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
         let story = "The \"\(timer)\" timer expired on follower S1"
-        try require(effects.isEmpty, .safety(.roles), "\(story). Expected no effects, but got \(effects.count).")
+        try require(effects.isEmpty, .convention(.roles), "\(story). Expected no effects, but got \(effects.count).")
         try require(
-          server.status == before.status && server.persistent == before.persistent, .safety(.roles),
+          server.status == before.status && server.persistent == before.persistent, .convention(.roles),
           "\(story). Expected its state to stay the same, but it changed.")
       }
     }
@@ -179,8 +180,9 @@ struct NewerTerms {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
         let step = try cluster.hand(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
+        guard step.answer != nil || term == 2 else { continue }
         try require(
-          step.answer != nil, .safety(.roles),
+          step.answer != nil, .progress(.roles),
           "Expected S1 to reply to an AppendEntries request, but it sent no reply.",
           advice: "Check that every path through the handler sends a reply.")
         try require(
@@ -208,7 +210,7 @@ struct NewerTerms {
       }
       try cluster.run(for: .milliseconds(65))
       try require(
-        !cluster.leads(old), .safety(.termRule),
+        !cluster.leads(old), .convention(.termRule),
         """
         Expected the stale leader \(old) to step down within 65 ms of reconnecting to a server with a higher term, but \
         it is still the leader.

@@ -10,7 +10,7 @@ struct SplitVotes {
   @Test(
     "After a split vote, one candidate times out first and wins", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func ends(servers: Int) {
-    lab.examine(servers: servers, seeds: 20, covering: .splitVote, .electedLeader) { cluster in
+    lab.examine(servers: servers, seeds: 20, covering: .electedLeader) { cluster in
       for id in cluster.servers { try cluster.campaign(id) }
       try cluster.deliverAll(.requestVote)
       try cluster.deliverAll(.requestVoteReply)
@@ -28,7 +28,7 @@ struct SplitVotes {
       cluster.dropAll()
       try cluster.campaign(2)
       try require(
-        cluster.role(2) == .candidate(votes: [2]), .safety(.roles),
+        cluster.role(2) == .candidate(votes: [2]), .convention(.roles),
         """
         Expected S2 to start its second election as a candidate with only its own vote, but \
         \(cluster.summary(of: [2])).
@@ -36,7 +36,7 @@ struct SplitVotes {
       for voter: ServerID in [1, 3] {
         let reply = try cluster.deliver(.requestVote, from: 2, to: voter).vote
         try require(
-          reply?.granted == true, .safety(.voteRule),
+          reply?.granted == true, .progress(.voteRule),
           "Expected \(voter) to vote for S2 in term 2, since its only vote so far was in term 1, but it did not.",
           advice: "Check that the vote is cleared when the term changes.")
       }

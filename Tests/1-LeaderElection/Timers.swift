@@ -11,8 +11,8 @@ struct Timers {
   func votes() {
     lab.examine(servers: 5, absent: [2, 3, 4, 5], covering: .refusedVote) { cluster in
       let granted = try cluster.hand(cluster.request(of: 1), from: 2, to: 1)
-      try require(
-        granted.vote?.granted == true, .safety(.voteRule),
+      try cluster.expectVote(
+        true, in: granted,
         "Expected S1 to vote for S2, since it has not voted in term 1, but it \(granted.verdict).")
       try require(
         granted.arms(.election), .convention(.electionTimer),
@@ -31,7 +31,7 @@ struct Timers {
 
   @Test("Repeated requests from a refused candidate do not delay an election", .graded("§5.2"))
   func refusedCandidate() {
-    lab.examine(servers: 3, seeds: 5, absent: [2, 3], covering: .refusedVote, .election) { cluster in
+    lab.examine(servers: 3, seeds: 5, absent: [2, 3], covering: .election) { cluster in
       try cluster.hand(cluster.heartbeat(of: 9), from: 2, to: 1)
       for _ in 1...8 where cluster.term(1) == 9 {
         try cluster.run(for: .milliseconds(75))
@@ -59,18 +59,18 @@ struct Timers {
         S1 is in term 2. Expected a heartbeat from term 1 to leave its election timer unchanged, but the timer \
         restarted.
         """)
-      try require(
-        old.answer?.outcome == .refused, .safety(.staleTerm),
+      try cluster.conventions.require(
+        old.answer?.outcome == .refused, .convention(.staleTerm),
         "Expected S1, which is in term 2, to refuse a heartbeat from term 1, but it sent no refusal.")
-      try require(
-        old.answer?.term == 2, .safety(.currentTerm),
+      try cluster.conventions.require(
+        old.answer?.term == 2, .convention(.currentTerm),
         "Expected S1's refusal to carry its own term, 2, but got term \(old.answer?.term ?? 0).")
     }
   }
 
   @Test("Replies do not restart a follower's election timer", .graded("§5.2, Figure 2"))
   func replies() {
-    lab.examine(servers: 3, absent: [2, 3]) { cluster in
+    lab.enforcing(.termRule).examine(servers: 3, absent: [2, 3]) { cluster in
       try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
       let late: [Message] = [
         cluster.vote(false, of: 2), cluster.vote(false, of: 1),
@@ -97,7 +97,9 @@ struct Timers {
   func range() {
     // The checker compares the range with the settings every time the election timer is armed.
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(200) ... .milliseconds(350)))
-    lab.examine(servers: 3, absent: [2, 3], settings: settings, covering: .electedLeader, .restart) { cluster in
+    lab.enforcing(.electionTimer).examine(
+      servers: 3, absent: [2, 3], settings: settings, covering: .electedLeader, .restart
+    ) { cluster in
       try cluster.hand(cluster.heartbeat(of: 1), from: 2, to: 1)
       try cluster.campaign(1)
       try cluster.campaign(1)
@@ -125,8 +127,8 @@ struct Timers {
       let elections = cluster.coverage[.election]
       for id: ServerID in [2, 3] { try cluster.crash(id) }
       try cluster.run(for: .seconds(2))
-      try require(
-        cluster.leads(1) && cluster.coverage[.election] == elections, .progress(.stability),
+      try cluster.conventions.require(
+        cluster.leads(1) && cluster.coverage[.election] == elections, .convention(.stability),
         """
         S1 won term 1 and then received no messages for 2 seconds. Expected it to remain the leader with no new \
         election, but \(cluster.summary(of: [1])).
@@ -154,12 +156,16 @@ struct Timers {
           """)
       }
     }
+    lab.enforcing(.electionTimer).examine(servers: 3, seeds: 8) { cluster in
+      let faults = cluster.simulation.world.drawFaults()
+      try cluster.run(for: .seconds(4), under: faults)
+    }
   }
 
   @Test("A leader sends heartbeats once per interval", .graded("§5.2"), arguments: [20, 50, 100])
   func pace(milliseconds: Int) {
     let settings = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(milliseconds)))
-    lab.examine(servers: 3, seeds: 3, settings: settings, covering: .electedLeader) { cluster in
+    lab.enforcing(.stability).examine(servers: 3, seeds: 3, settings: settings, covering: .electedLeader) { cluster in
       try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(500))
       let before = cluster.coverage[.message]
@@ -167,7 +173,7 @@ struct Timers {
       let sent = cluster.coverage[.message] - before
       let expected = 10_000 / milliseconds * 4
       try require(
-        abs(sent - expected) <= 8, sent < expected ? .progress(.stability) : .convention(.cost),
+        abs(sent - expected) <= 8, .convention(sent < expected ? .stability : .cost),
         """
         With two followers and a heartbeat interval of \(milliseconds) ms, expected about \(expected) heartbeats and \
         replies in 10 seconds, but got \(sent).
@@ -182,20 +188,19 @@ struct Timers {
       try cluster.elect(1, with: [2, 3])
       cluster.dropAll()
       let step = try cluster.hand(cluster.heartbeat(of: 7), from: 2, to: 1)
-      try require(
+      try cluster.conventions.require(
         step.arms(.election), .convention(.electionTimer),
         "Expected S1 to arm its election timer when it was deposed, but it did not.")
-      try require(
-        cluster.simulation.world.deadline(of: .heartbeat, at: 1) == nil, .safety(.roles),
-        "Expected S1 to cancel its heartbeat timer when it was deposed, but the timer is still running.",
-        advice: "Check every place that arms or cancels the heartbeat timer.")
+      try cluster.conventions.requireIfStrict(
+        cluster.simulation.world.deadline(of: .heartbeat, at: 1) == nil, .roles,
+        "Expected S1 to cancel its heartbeat timer when it was deposed, but the timer is still running.")
       cluster.isolate(1)
       let sent = cluster.coverage[.message]
       for id: ServerID in [2, 3] { try cluster.crash(id) }
       try cluster.run(for: .milliseconds(149))
       let after = cluster.coverage[.message] - sent
       try require(
-        after == 0, .safety(.roles),
+        after == 0, .convention(.roles),
         "Expected S1 to send no messages for 149 ms after it was deposed, but it sent \(after).")
     }
   }

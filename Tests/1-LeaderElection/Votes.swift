@@ -33,7 +33,7 @@ struct Votes {
       for _ in 1...3 {
         let reply = try cluster.deliver(request).vote
         try require(
-          reply?.granted == true, .safety(.voteRule),
+          reply?.granted == true, .convention(.voteRule),
           "Expected S2 to grant every copy of the request from S1, the only candidate, but it did not.")
         try cluster.deliver(.requestVoteReply, from: 2, to: 1)
       }
@@ -85,7 +85,7 @@ struct Votes {
       let sent = cluster.coverage[.message]
       for reply in replies + replies { try cluster.deliver(reply) }
       try require(
-        cluster.leads(1), .safety(.roles),
+        cluster.leads(1), .progress(.roles),
         "Expected S1 to remain the leader when more votes arrived after the election, but it did not.")
       try require(
         cluster.coverage[.message] == sent, .convention(.cost),
@@ -95,28 +95,30 @@ struct Votes {
         """)
       // Deliver two heartbeats out of order.
       let early = try cluster.intercept(.appendEntries, from: 1, to: 2)
-      try cluster.fire(.heartbeat, of: 1)
+      try cluster.replicate(from: 1, to: [2], expecting: "S1 to send S2 another heartbeat") {
+        $0.inFlight(.appendEntries).contains { $0.receiver == 2 }
+      }
       try cluster.deliver(.appendEntries, from: 1, to: 2)
       try cluster.deliver(early)
       try require(
-        cluster.role(2) == .follower(of: 1), .safety(.roles),
+        cluster.role(2) == .follower(of: 1), .progress(.roles),
         "Expected S2 to follow S1 after receiving its heartbeats out of order, but \(cluster.summary(of: [2])).")
     }
   }
 
   @Test("A server votes for only one of two candidates in a term", .graded("§5.2"))
   func contested() {
-    lab.examine(servers: 3, covering: .refusedVote) { cluster in
+    lab.enforcing(.oneVote, .roles).examine(servers: 3, covering: .refusedVote) { cluster in
       try cluster.campaign(1)
       try cluster.campaign(2)
       try cluster.exchange(.requestVote, from: 1, to: 3)
       let second = try cluster.deliver(.requestVote, from: 2, to: 3)
-      try require(
-        second.vote?.granted == false, .safety(.oneVote),
+      try cluster.expectVote(
+        false, in: second, by: .oneVote,
         "S3 has voted for S1. Expected it to refuse S2 in the same term, but it \(second.verdict).")
       let crossed = try cluster.deliver(.requestVote, from: 1, to: 2)
-      try require(
-        crossed.vote?.granted == false, .safety(.oneVote),
+      try cluster.expectVote(
+        false, in: crossed, by: .oneVote,
         "S2 has voted for itself. Expected it to refuse S1 in the same term, but it \(crossed.verdict).")
       try require(
         cluster.leads(1), .progress(.liveness),
@@ -134,8 +136,8 @@ struct Votes {
       try cluster.deliverAll(.appendEntries)
       for request in late {
         let step = try cluster.deliver(request)
-        try require(
-          step.vote?.granted == false, .safety(.oneVote),
+        try cluster.expectVote(
+          false, in: step, by: .oneVote,
           """
           \(request.receiver) voted for S1 in term 1 and then received a heartbeat from S1. Expected it to refuse S4 \
           in the same term, but it \(step.verdict).
@@ -150,21 +152,21 @@ struct Votes {
       try cluster.hand(cluster.heartbeat(of: 5), from: 2, to: 1)
       let reply = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
-        reply?.granted == false, .safety(.staleTerm),
+        reply?.granted == false, .convention(.staleTerm),
         "Expected S1, which is in term 5, to refuse a candidate from term 3, but it sent no refusal.")
       try require(
-        reply?.term == 5, .safety(.currentTerm),
+        reply?.term == 5, .convention(.currentTerm),
         "Expected S1's refusal to carry its own term, 5, but got term \(reply?.term ?? 0).")
       let next = try cluster.hand(cluster.request(of: 6), from: 3, to: 1).vote
       try require(
-        next?.granted == true, .safety(.voteRule),
+        next?.granted == true, .progress(.voteRule),
         "Expected S1 to vote for S3, the only candidate in term 6, but it did not.")
       try require(
-        next?.term == 6, .safety(.currentTerm),
+        next?.term == 6, .progress(.currentTerm),
         "Expected S1's vote to carry term 6, but got term \(next?.term ?? 0).")
       let late = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
-        late?.granted == false, .safety(.staleTerm),
+        late?.granted == false, .convention(.staleTerm),
         "S1 voted for S3 in term 6. Expected it to refuse S3's stale request from term 3, but it sent no refusal.")
     }
   }
@@ -176,7 +178,7 @@ struct Votes {
         try cluster.campaign(1)
         cluster.dropAll()
         try require(
-          cluster.term(1) == round, .safety(.roles),
+          cluster.term(1) == round, .convention(.roles),
           """
           Expected S1 to be in term \(round) after starting election number \(round), but it is in term \
           \(cluster.term(1)).

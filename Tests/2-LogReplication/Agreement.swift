@@ -13,13 +13,22 @@ struct Agreement {
       let leader = try cluster.awaitLeader()
       let position = at(cluster.term(leader), 1)
       try require(
-        cluster.log(leader).map(\.content) == [.noop], .progress(.replication),
+        cluster.log(leader).map(\.content) == [.noop], .convention(.replication),
         """
         Expected \(leader)'s log to contain one no-op entry after its election, but it contains \
         \(cluster.log(leader).map { "\($0.content)" }).
         """,
         advice: "Check what a server appends when it becomes leader (§8).")
       try cluster.awaitApplied(position, within: .seconds(1))
+    }
+    guard servers == 1 else { return }
+    lab.enforcing(.replication).examine(servers: 2, voters: [1], absent: [2]) { cluster in
+      try cluster.awaitLeader()
+      try cluster.hand(cluster.reply(.refused, of: 9), from: 2, to: 1)
+      try cluster.fire(.election, of: 1)
+      try require(
+        cluster.terms(1) == [1, 10], .convention(.replication),
+        "S1 is the only voter. Expected no-ops from terms [1, 10], but its log has terms \(cluster.terms(1)).")
     }
   }
 
@@ -35,7 +44,7 @@ struct Agreement {
       let sent = cluster.inFlight(.appendEntries).filter { $0.sender == 1 }
       let receivers = sent.reduce(into: ServerSet()) { $0.insert($1.receiver) }
       try require(
-        receivers == others, receivers.contains(1) ? .convention(.cost) : .progress(.stability),
+        receivers == others, .convention(receivers.contains(1) ? .cost : .stability),
         """
         Expected S1 to send AppendEntries to \(others) as soon as it was elected, but it sent requests to \
         \(receivers).
@@ -44,7 +53,7 @@ struct Agreement {
       for envelope in sent {
         guard case .appendEntries(let request) = envelope.message else { continue }
         try require(
-          request.entries.count == 1 && request.previous == at(1, 3), .safety(.followerProgress),
+          request.entries.count == 1 && request.previous == at(1, 3), .convention(.followerProgress),
           """
           S1's log ended at 1.3 when it was elected. Expected its first request to \(envelope.receiver) to carry one \
           entry after 1.3, but got "\(envelope.message)".
@@ -60,14 +69,14 @@ struct Agreement {
       for number in 1...10 { try cluster.commit(command(number)) }
       let commands = cluster.committed.compactMap { if case .command(let bytes) = $0.content { bytes } else { nil } }
       try require(
-        commands == (1...10).map { command($0) }, .safety(.stateMachineSafety),
+        commands == (1...10).map { command($0) }, .progress(.stateMachineSafety),
         """
         Expected commands 1 to 10 to be committed in the order in which they were proposed, but got \
         \(commands.map { String(decoding: $0, as: UTF8.self) }).
         """
       )
       try cluster.run(for: .milliseconds(200))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -104,18 +113,22 @@ struct Agreement {
     }
   }
 
-  @Test("A deposed sole voter is reelected and appends a new no-op", .graded("§5.2, §8"))
+  @Test("A deposed sole voter is reelected and commits an entry from its new term", .graded("§5.2, §8"))
   func leadsAgain() {
     lab.examine(servers: 2, voters: [1], absent: [2], covering: .electedLeader) { cluster in
+      try cluster.awaitLeader()
+      try cluster.ensureEntryInTerm()
       try cluster.accept(command("a"), by: 1)
       try cluster.hand(cluster.reply(.refused, of: 9), from: 2, to: 1)
       try require(
-        !cluster.leads(1), .safety(.termRule),
+        !cluster.leads(1), .progress(.termRule),
         "Expected S1, the leader of term 1, to step down on a reply from term 9, but it is still the leader.")
       try cluster.fire(.election, of: 1)
       try require(
         cluster.leads(1), .progress(.liveness),
         "Expected S1, the only voter, to become leader when its election timer expired, but it did not.")
+      try cluster.ensureEntryInTerm()
+      try cluster.commitLog(of: 1, with: [])
       try require(
         cluster.terms(1) == [1, 1, 10] && cluster.commitIndex(1) == 3, .progress(.replication),
         """
@@ -184,6 +197,7 @@ struct Agreement {
         )
       }
     }
+    lab.enforcing(.proposals, .roles).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 
   @Test(
@@ -212,7 +226,17 @@ struct Agreement {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let position = try cluster.accept(command("last"), by: leader)
-      try cluster.awaitApplied(position, within: .milliseconds(120))
+      try cluster.awaitApplied(position)
+    }
+    guard servers == 5 else { return }
+    // The reply that completes a majority for index 2 acknowledges a later index.
+    lab.examine(servers: 5, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2, 3])
+      try cluster.accept(command("a"), by: 1)
+      try cluster.replicate(from: 1, to: [2])
+      try cluster.accept(command("b"), by: 1)
+      cluster.dropAll()
+      try cluster.replicate(from: 1, to: [3], expecting: "S1 to commit index 2") { $0.commitIndex(1) >= 2 }
     }
   }
 }

@@ -78,7 +78,7 @@ struct BadNetworks {
         try cluster.commit(command("both \(round)"))
       }
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 }

@@ -28,8 +28,8 @@ struct Elections {
       try cluster.start(2, holding: voter, term: 5)
       try cluster.campaign(1)
       let step = try cluster.deliver(.requestVote, from: 1, to: 2)
-      try require(
-        step.vote?.granted == grants, .safety(.voteRule),
+      try cluster.expectVote(
+        grants, in: step,
         """
         \(why.prefix(1).uppercased() + why.dropFirst()) (voter's terms: \(voter), candidate's terms: \(candidate)). \
         Expected the voter to \(grants ? "grant" : "refuse") the vote, but it \(step.verdict).
@@ -37,7 +37,8 @@ struct Elections {
       )
       guard grants else { return }
       try cluster.deliver(.requestVoteReply, from: 2, to: 1)
-      _ = try cluster.converse(1, with: 2)
+      try cluster.ensureEntryInTerm()
+      try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.terms(2) == candidate + [6], .progress(.replication),
         """
@@ -50,30 +51,21 @@ struct Elections {
   @Test("A vote depends on the last log position, not the commit index", .graded("§5.4.1"))
   func notCommitIndex() {
     lab.examine(servers: 3, link: inOrder, covering: .crash) { cluster in
-      try cluster.elect(1, with: [2])
-      _ = try cluster.converse(1, with: 2)
-      _ = try cluster.converse(1, with: 3)
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.replicate(from: 1, to: [2])
+      try cluster.replicate(from: 1, to: [3])
       try cluster.accept(command("kept"), by: 1)
-      try cluster.exchange(.appendEntries, from: 1, to: 2)
-      try require(
-        cluster.commitIndex(1) == 2, .progress(.replication),
-        "Expected commit index 2 once S1 and S2 both stored two entries, but got \(cluster.commitIndex(1)).")
+      try cluster.replicate(from: 1, to: [2], expecting: "S1 to commit index 2") { $0.commitIndex(1) == 2 }
       // S2 does not yet know that the command is committed. S3 is missing the command and must not be elected.
       cluster.dropAll()
       try cluster.crash(1)
       try cluster.campaign(3)
       let step = try cluster.deliver(.requestVote, from: 3, to: 2)
-      try require(
-        step.vote?.granted == false, .safety(.leaderCompleteness),
+      try cluster.expectVote(
+        false, in: step, by: .leaderCompleteness,
         "Expected S2 to refuse S3, which is missing a committed entry, but it \(step.verdict).")
-      try cluster.elect(2, with: [3])
-      try cluster.run(for: .milliseconds(200))
-      try require(
-        cluster.log(3) == cluster.log(2), .progress(.replication),
-        """
-        Expected S3's log to match the log of its leader S2, with terms \(cluster.terms(2)), but got \
-        \(cluster.terms(3)).
-        """)
+      try cluster.startTerm(of: 2, with: [3])
+      try cluster.awaitSameLogs(of: [2, 3])
     }
   }
 
@@ -127,7 +119,7 @@ struct Elections {
       }
       try cluster.commit(command("end"))
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 }

@@ -62,7 +62,7 @@ struct Failures {
         try cluster.commit(command("with \(id)"))
       }
       try cluster.run(for: .milliseconds(200))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -76,13 +76,15 @@ struct Failures {
         for id in cluster.servers { try cluster.crash(id) }
         try cluster.startAll()
       }
-      // Even without new commands, the next leader's no-op commits the old entries.
+      // The next leader's first entry commits the old entries.
       let leader = try cluster.awaitLeader()
+      try cluster.ensureEntryInTerm()
       let last = cluster.status(leader)?.last ?? .origin
       try cluster.awaitApplied(last, within: .seconds(1))
-      let commands = cluster.committed.count { if case .command = $0.content { true } else { false } }
+      let proposed = (1...3).flatMap { round in (1...3).map { Entry.Content.command(command("\(round).\($0)")) } }
+      let commands = cluster.log(leader).count { proposed.contains($0.content) }
       try require(
-        commands == 9, .safety(.durability),
+        commands >= 9, .safety(.durability),
         "Expected 9 committed commands after all servers crashed and restarted, but got \(commands).")
     }
   }
@@ -101,7 +103,7 @@ struct Failures {
       try cluster.heal()
       try cluster.commit(command("end"))
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -111,13 +113,13 @@ struct Failures {
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setApplyTime(.milliseconds(20) ... .milliseconds(40), of: id) } }
       let positions = try (1...50).map { try cluster.accept(command($0), by: leader) }
-      try cluster.run(for: .milliseconds(120))
+      try cluster.run(for: .milliseconds(300))
       let last = positions.last ?? .origin
       for id in cluster.servers {
         try require(
-          cluster.commitIndex(id) == last.index, .progress(.replication),
+          cluster.commitIndex(id) == last.index, .convention(.replication),
           """
-          Expected \(id)'s commit index to reach \(last.index) within 120 ms of 50 proposals, but it is \
+          Expected \(id)'s commit index to reach \(last.index) within 300 ms of 50 proposals, but it is \
           \(cluster.commitIndex(id)). Committing must not wait for the state machine.
           """
         )

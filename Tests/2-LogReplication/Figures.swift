@@ -23,20 +23,20 @@ struct Figures {
     "Figure 7: the leader repairs each follower's log", .graded("§5.3, Figure 7"), arguments: 0..<6)
   func figure7(follower: Int) {
     let (name, terms) = Self.followers[follower]
-    lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
+    lab.enforcing(.cost).examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       try cluster.start(1, holding: Self.leader, term: 7)
       try cluster.start(2, holding: terms, term: 7)
       try cluster.start(3, holding: [1, 1, 1], term: 7)
-      try cluster.elect(1, with: [3])
+      try cluster.startTerm(of: 1, with: [3])
       cluster.drop(.requestVote)
-      let conflicts = try cluster.converse(1, with: 2)
+      let conflicts = try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.log(2) == cluster.log(1), .progress(.replication),
         """
         Expected the log of follower (\(name)) to have terms \(cluster.terms(1)) after all messages were delivered, \
         but got \(cluster.terms(2)).
         """)
-      try require(
+      try cluster.conventions.require(
         conflicts <= 3, .convention(.cost),
         """
         Expected at most 3 conflicts while repairing follower (\(name)), whose log diverges in at most two terms, but \
@@ -55,8 +55,9 @@ struct Figures {
       }
       try cluster.campaign(1)
       try cluster.awaitLeader()
+      try cluster.ensureEntryInTerm()
       try cluster.run(for: .seconds(1))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -64,31 +65,20 @@ struct Figures {
   private func upToC(_ cluster: inout Cluster) throws {
     for id in cluster.servers { try cluster.start(id, holding: [1]) }
     // (a) S1 wins term 2 and replicates its entry to S2.
-    try cluster.elect(1, with: [2, 3])
-    try cluster.exchange(.appendEntries, from: 1, to: 2)
+    try cluster.startTerm(of: 1, with: [2, 3])
+    try cluster.store(2, from: 1, at: 2)
     try cluster.crash(1)
     cluster.dropAll()
     // (b) S5 wins term 3 with votes from S3 and S4, and appends a different entry at the same index.
-    try cluster.campaign(5)
-    for voter in [3, 4] as [ServerID] { try cluster.exchange(.requestVote, from: 5, to: voter) }
-    if !cluster.leads(5) { try retry(5, with: [3, 4], &cluster) }
+    try retry(5, with: [3, 4], &cluster)
+    try cluster.ensureEntryInTerm()
     try cluster.crash(5)
     cluster.dropAll()
     // (c) S1 restarts, wins term 4, and replicates the entry from term 2 to S3.
     try cluster.start(1)
     try retry(1, with: [2, 3], &cluster)
-    try cluster.deliver(.appendEntries, from: 1, to: 3)
-    try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
-    while cluster.log(3).count < 2 {
-      try cluster.deliver(.appendEntries, from: 1, to: 3)
-      try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
-    }
-    try require(
-      cluster.terms(3) == [1, 2], .safety(.logMatching),
-      """
-      S1 sends one entry per request. Expected S3's log to have terms [1, 2] at this point, but got \
-      \(cluster.terms(3)).
-      """)
+    try cluster.store(2, from: 1, at: 3)
+    try cluster.deliverAll(.appendEntriesReply)
   }
 
   /// Starts elections until the candidate's term catches up with the voters', then elects it with their votes.
@@ -107,6 +97,10 @@ struct Figures {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
       cluster in
       try upToC(&cluster)
+      guard try cluster.reached(cluster.terms(3) == [1, 2], "S3 to store the entry from term 2 without a later one")
+      else { return }
+      // S1 counts three replicas once S2 has replied too. S2 may now have a newer entry, so S5 needs S3 and S4.
+      try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.commitIndex(1) < 2, .safety(.leaderCompleteness),
         """
@@ -115,15 +109,16 @@ struct Figures {
         """)
       try cluster.crash(1)
       cluster.dropAll()
-      // (d) S5 restarts and is elected by S2, S3 and S4. Its entry from term 3 replaces the entry from term 2.
+      // (d) S5 restarts and is elected by S3 and S4. Its entry from term 3 replaces the entry from term 2.
       try cluster.start(5)
-      try retry(5, with: [2, 3, 4], &cluster)
+      try retry(5, with: [3, 4], &cluster)
+      try cluster.ensureEntryInTerm()
       cluster.dropAll()
       try cluster.start(1)
       try cluster.run(for: .seconds(1))
       for id in cluster.servers {
         try require(
-          cluster.terms(id).prefix(2) == [1, 3], .safety(.logMatching),
+          cluster.terms(id).prefix(2) == [1, 3], .progress(.logMatching),
           """
           Expected \(id)'s log to start with terms [1, 3] after the new leader S5 overwrote S1's entry, but got \
           \(cluster.terms(id)).
@@ -140,14 +135,8 @@ struct Figures {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
       cluster in
       try upToC(&cluster)
-      _ = try cluster.converse(1, with: 2)
-      _ = try cluster.converse(1, with: 3)
-      try require(
-        cluster.commitIndex(1) == 3, .progress(.replication),
-        """
-        Expected commit index 3 once S1, S2 and S3 stored the entry from S1's current term, but got \
-        \(cluster.commitIndex(1)).
-        """)
+      try cluster.ensureEntryInTerm()
+      try cluster.commitLog(of: 1, with: [2, 3])
       try cluster.crash(1)
       cluster.dropAll()
       try cluster.start(5)

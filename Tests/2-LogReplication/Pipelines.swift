@@ -20,12 +20,12 @@ struct Pipelines {
   func window(width: Int) {
     lab.examine(servers: 3, settings: Settings(replication: ReplicationSettings(window: width)), link: inOrder) {
       cluster in
-      try cluster.elect(1, with: [2])
-      _ = try cluster.converse(1, with: 2)
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.replicate(from: 1, to: [2])
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
       let sent = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
-        sent.count == width, sent.count < width ? .progress(.replication) : .convention(.cost),
+        sent.count == width, .convention(sent.count < width ? .replication : .cost),
         """
         S1 accepted ten proposals with a window size of \(width). Expected \(width) request(s) in flight to S2, but \
         got \(sent.count).
@@ -33,7 +33,7 @@ struct Pipelines {
       try cluster.exchange(.appendEntries, from: 1, to: 2)
       let then = sizes(cluster.inFlight(.appendEntries), to: 2)
       try require(
-        then.count == width && then.reduce(0, +) == 9, .progress(.replication),
+        then.count == width && then.reduce(0, +) == 9, .convention(.replication),
         """
         After the first reply, expected the remaining 9 entries to be in flight in \
         \(width == 1 ? "1 request" : "\(width) requests"), but got requests with entry counts \(then).
@@ -46,9 +46,10 @@ struct Pipelines {
     let settings = Settings(
       replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: entries, bytes: 2000), window: 2))
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
-      _ = try cluster.converse(1, with: 2)
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.replicate(from: 1, to: [2])
       for number in 1...40 { try cluster.accept(Array(repeating: 1, count: [10, 900, 100, 5000][number % 4]), by: 1) }
+      if sizes(cluster.inFlight(.appendEntries), to: 2).isEmpty { try cluster.fire(.heartbeat, of: 1) }
       while let envelope = cluster.inFlight(.appendEntries).first(where: { $0.receiver == 2 }) {
         guard case .appendEntries(let request) = envelope.message else { continue }
         let bytes = request.entries.reduce(0) { $0 + $1.size }
@@ -60,14 +61,7 @@ struct Pipelines {
           "Expected a request with several entries to carry at most 2000 bytes, but it carries \(bytes).")
         try cluster.exchange(.appendEntries, from: 1, to: 2)
       }
-      try require(
-        cluster.log(2) == cluster.log(1), .progress(.replication),
-        "Expected S2's log to match S1's after all messages were delivered, but the logs differ."
-      )
-      try require(
-        cluster.commitIndex(1) == 41, .progress(.replication),
-        "Expected commit index 41 once S1 and S2 both stored 41 entries, but got \(cluster.commitIndex(1))."
-      )
+      try cluster.commitLog(of: 1, with: [2])
     }
   }
 
@@ -93,21 +87,22 @@ struct Pipelines {
     }
   }
 
-  @Test("Every request from a leader has a unique number", .graded("Figure 2, AppendEntries RPC"))
+  @Test("Every request from a leader to a follower has a higher number", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.examine(servers: 3, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
       try cluster.fire(.heartbeat, of: 1)
       let numbers = cluster.inFlight(.appendEntries).compactMap { envelope in
-        if case .appendEntries(let request) = envelope.message { request.number } else { nil }
+        if envelope.receiver == 2, case .appendEntries(let request) = envelope.message { request.number } else { nil }
       }
       try require(
-        numbers.count > 2 && Set(numbers).count == numbers.count,
-        numbers.count > 2 ? .convention(.requestNumbers) : .progress(.replication),
-        "Expected at least three requests in flight, each with a unique number, but got the numbers \(numbers).")
+        numbers.count > 1 && Set(numbers).count == numbers.count,
+        .convention(numbers.count > 1 ? .requestNumbers : .replication),
+        "Expected at least two requests in flight to S2, each with a unique number, but got \(numbers).")
     }
+    lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 
   @Test("A burst of commands is batched into a few requests", .graded("§5.3"))
@@ -127,22 +122,23 @@ struct Pipelines {
   @Test(
     "A single command takes one request and one reply per follower", .graded("§5.3"), arguments: [2, 3, 5, 7])
   func single(servers: Int) {
-    lab.examine(servers: servers, link: inOrder) { cluster in
+    lab.enforcing(.replication).examine(servers: servers, link: inOrder) { cluster in
       let others = cluster.servers.subtracting([1])
-      try cluster.elect(1, with: others)
-      for id in others { _ = try cluster.converse(1, with: id) }
+      try cluster.startTerm(of: 1, with: others)
+      try cluster.replicate(from: 1, to: others)
       let before = cluster.coverage[.message]
       try cluster.accept(command("a"), by: 1)
+      // No heartbeat is needed: the leader sends the command at once, and commits it when the replies arrive.
       for id in others { _ = try cluster.converse(1, with: id) }
       try require(
-        cluster.commitIndex(1) == 2, .progress(.replication),
+        cluster.commitIndex(1) == 2, .convention(.replication),
         """
         Expected commit index 2 after S1 appended two entries and all messages were delivered, but got \
         \(cluster.commitIndex(1)).
         """)
       let messages = cluster.coverage[.message] - before
       try require(
-        messages == 2 * (servers - 1), messages > 2 * (servers - 1) ? .convention(.cost) : .progress(.replication),
+        messages == 2 * (servers - 1), .convention(messages > 2 * (servers - 1) ? .cost : .replication),
         """
         Expected one command in a cluster of \(servers) servers to take \(2 * (servers - 1)) messages, but it took \
         \(messages).
@@ -150,7 +146,7 @@ struct Pipelines {
     }
   }
 
-  @Test("An idle leader sends only heartbeats", .graded("§5.2"), arguments: [3, 5])
+  @Test("An idle leader sends only heartbeats, and timers work as in lesson 1", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
@@ -167,11 +163,13 @@ struct Pipelines {
         """
       )
       try require(
-        size < sent * 60, sent == 0 ? .progress(.stability) : .convention(.cost),
+        size < sent * 60, .convention(sent == 0 ? .stability : .cost),
         """
         Expected an idle cluster to send heartbeats and replies averaging under 60 bytes, but it sent \(size) bytes in \
         \(sent) messages.
         """)
     }
+    guard servers == 3 else { return }
+    lab.enforcing(.electionTimer, .stability).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 }

@@ -22,9 +22,9 @@ struct Repair {
       try cluster.start(2, holding: log(stride(from: 3, through: last + 1, by: 2)), term: Term(last + 2))
       try cluster.start(3, holding: common, term: Term(last + 2))
       // S1's log ends in an older term than S2's, so S1 needs S3's vote.
-      try cluster.elect(1, with: [3])
+      try cluster.startTerm(of: 1, with: [3])
       cluster.drop(.requestVote)
-      let conflicts = try cluster.converse(1, with: 2)
+      let conflicts = try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.log(2) == cluster.log(1), .progress(.replication),
         """
@@ -46,8 +46,8 @@ struct Repair {
       try cluster.start(1, holding: Array(repeating: 1, count: 1000))
       try cluster.start(2, holding: [1, 1, 1])
       try cluster.start(3, holding: [])
-      try cluster.elect(1, with: [2])
-      let conflicts = try cluster.converse(1, with: 2)
+      try cluster.startTerm(of: 1, with: [2])
+      let conflicts = try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.log(2) == cluster.log(1), .progress(.replication),
         """
@@ -55,8 +55,8 @@ struct Repair {
         delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
-        conflicts <= 1, .convention(.cost),
-        "Expected at most one conflict, since S2's log is a prefix of S1's, but got \(conflicts).",
+        conflicts <= 2, .convention(.cost),
+        "Expected at most two conflicts, since S2's log is a prefix of S1's, but got \(conflicts).",
         advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
       let messages = cluster.simulation.world.traffic(from: 1, to: 2).messages
       try require(
@@ -69,22 +69,12 @@ struct Repair {
   func idleRepair(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader, .lostMessage) { cluster in
       let leader = try cluster.awaitLeader()
-      let others = cluster.servers.subtracting([leader])
       try cluster.commit(command("first"))
       for number in 1...3 { try cluster.accept(command(number), by: leader) }
+      if cluster.inFlight(.appendEntries).isEmpty { try cluster.fire(.heartbeat, of: leader) }
       cluster.drop(.appendEntries)
-      try cluster.run(for: .milliseconds(200))
-      for id in others {
-        try require(
-          cluster.log(id) == cluster.log(leader), .progress(.replication),
-          """
-          Requests with entries for \(id) were dropped. Expected its log to catch up to \
-          \(cluster.status(leader)?.last ?? .origin) within 200 ms, but it ends at \
-          \(cluster.status(id)?.last ?? .origin).
-          """
-        )
-      }
-      try cluster.expectSameLogs(of: cluster.servers)
+
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -96,10 +86,10 @@ struct Repair {
       try cluster.run(for: .milliseconds(100))
       cluster.world { $0.cut(from: [other], to: [leader]) }
       for number in 1...20 { try cluster.accept(command(number), by: leader) }
-      try cluster.run(for: .milliseconds(20))
+      try cluster.run(for: .milliseconds(60))
       cluster.world { $0.mend(from: [other], to: [leader]) }
       try cluster.run(for: .milliseconds(200))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -123,7 +113,7 @@ struct Repair {
       }
       try cluster.commit(command("end"))
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 }

@@ -42,7 +42,7 @@ struct CatchingUp {
         return cluster.applied(last).distance(to: end) < 20
       }
       try require(
-        isDone, .convention(.snapshotSending),
+        isDone, .progress(.snapshotSending),
         """
         \(last) was partitioned for \(absence) ms and needs a snapshot of \(chunks) chunks, each with a round trip of \
         10 ms. A command arrives every 3 ms, and logs are compacted every 90 ms. Expected \(last) to catch up within \
@@ -65,7 +65,7 @@ struct CatchingUp {
       _ = try work(&cluster, for: 1000)
       let held = cluster.held(leader).count
       try require(
-        held <= 50, .safety(.compaction),
+        held <= 50, .convention(.compaction),
         """
         \(last) crashed during a snapshot transfer one second ago. A command arrives every 3 ms, and \(leader)'s state \
         machine takes a snapshot every 90 ms. Expected at most 50 entries in \(leader)'s log, but found \(held).

@@ -86,7 +86,7 @@ extension CheckedCluster where Server: CompactedLog {
   /// Requires that the server's log has the given base, followed by entries with the given terms.
   func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
     try require(
-      self.base(id) == base && held(id) == terms, .safety(.compaction),
+      self.base(id) == base && held(id) == terms, .progress(.compaction),
       """
       \(story). Expected \(id)'s log to have base \(base) and entries with terms \(terms), but it has base \
       \(self.base(id)) and terms \(held(id)).

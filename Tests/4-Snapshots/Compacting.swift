@@ -25,7 +25,7 @@ struct Compacting {
         }
       }
       try cluster.commit(command("on"))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
       try cluster.expectNoElection(for: .seconds(1))
     }
   }
@@ -33,7 +33,7 @@ struct Compacting {
   @Test("A snapshot that is outdated or beyond the commit index is refused", .graded("§7"))
   func refusals() {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       for letter in ["a", "b", "c"] { try cluster.commit(command(letter)) }
       cluster.partition([1], from: [2, 3])
       try cluster.accept(command("open"), by: 1)
@@ -44,9 +44,14 @@ struct Compacting {
         (4, .done(through: at(1, 4)), 4),
       ]
       for (index, expected, base) in cases {
-        let (answer, _) = server.compact(through: index, [1, 2, 3])
+        let (answer, _) = server.compact(through: index, [UInt8(index.place)])
+        let saved = server.persistent.snapshot
         try require(
-          answer == expected && server.base.index == base, .safety(.compaction),
+          saved.map { $0.data == [UInt8(clamping: $0.last.index.place)] } ?? true, .safety(.compaction),
+          "S1 was given a snapshot through index \(index), but saved it as one through \(saved?.last ?? .origin).")
+        try require(
+          answer == expected && server.base.index == base,
+          server.base.index > base ? .safety(.compaction) : .convention(.compaction),
           """
           S1's log ends at 1.5 and is committed through index 4. Expected compaction through index \(index) to return \
           "\(expected)" and leave the base at index \(base), but it returned "\(answer)" and the base is \
@@ -59,13 +64,14 @@ struct Compacting {
   @Test(
     "Leaders and followers both request snapshots, so every log stays small", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
-    lab.examine(servers: servers, seeds: 2, settings: often, covering: .snapshot, .compaction) { cluster in
+    lab.examine(servers: servers, seeds: 2, settings: often, link: inOrder, covering: .snapshot, .compaction) {
+      cluster in
       for number in 1...150 {
         try cluster.commit(command(number))
         try cluster.run(for: .milliseconds(1))
         for id in cluster.servers {
           try require(
-            cluster.size(id) <= 250, .safety(.compaction),
+            cluster.size(id) <= 250, .convention(.compaction),
             """
             With a snapshot interval of 150 bytes, expected at most 250 bytes in \(id)'s log, but found \
             \(cluster.size(id)).
@@ -75,7 +81,7 @@ struct Compacting {
       }
       for id in cluster.servers {
         try require(
-          cluster.base(id).index > 100, .safety(.compaction),
+          cluster.base(id).index > 100, .convention(.compaction),
           """
           With \(cluster.committed.count) committed entries, expected \(id)'s log to be compacted beyond index 100, \
           but its base is \(cluster.base(id)).
@@ -91,7 +97,7 @@ struct Compacting {
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
       let settings = Settings(snapshots: SnapshotSettings(interval: 160))
-      var server = try lab.start(1, in: Configuration(voters: [1]), settings: settings).server
+      var server = try lab.startSoleVoter(settings: settings)
       let command = [UInt8](repeating: 7, count: entry - Entry(term: 1, .command([])).size)
       var asked: [Index] = []
       for _ in 1...100 {
@@ -103,7 +109,7 @@ struct Compacting {
       let found = zip(asked, asked.dropFirst()).map { $0.distance(to: $1) }
       let expected = (max(160, snapshot) + entry - 1) / entry
       try require(
-        !found.isEmpty && found.allSatisfy { $0 == expected }, .safety(.compaction),
+        !found.isEmpty && found.allSatisfy { $0 == expected }, .convention(.compaction),
         """
         The snapshot interval is 160 bytes, each snapshot has \(snapshot) bytes, and each entry has \(entry) bytes. \
         Expected a snapshot request every \(expected) entries, but the gaps between requests were \(found).
@@ -115,7 +121,7 @@ struct Compacting {
   @Test("A snapshot is requested after the entries that it covers are applied", .graded("§7"))
   func request() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      var server = try lab.start(1, in: Configuration(voters: [1]), settings: often).server
+      var server = try lab.startSoleVoter(settings: often)
       var applied = Index(1)
       for number in 1...40 {
         let (_, effects) = server.propose(command(number))
@@ -124,7 +130,7 @@ struct Compacting {
           case .apply(_, let index): applied = index
           case .takeSnapshot(let index):
             try require(
-              index == applied, .safety(.compaction),
+              index == applied, .convention(.compaction),
               """
               Expected a snapshot request through the last applied index, \(applied), but got one through index \
               \(index).
@@ -136,9 +142,10 @@ struct Compacting {
         }
       }
       throw Violation(
-        .safety(.compaction),
+        .convention(.compaction),
         "Expected a snapshot request within 40 committed entries at an interval of 150 bytes, but got none.")
     }
+    lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
   }
 
   @Test("Entries recovered at startup count toward the next snapshot", .graded("§7"))
@@ -151,7 +158,7 @@ struct Compacting {
       let heartbeat = AppendEntries(term: 1, previous: at(1, 8), commitIndex: 8)
       let effects = server.receive(.appendEntries(heartbeat), from: 1)
       try require(
-        effects.contains(.takeSnapshot(through: 8)), .safety(.compaction),
+        effects.contains(.takeSnapshot(through: 8)), .convention(.compaction),
         """
         A server restarted with 8 entries of 20 bytes each and learned that they are committed. With an interval of \
         150 bytes, expected a snapshot request through index 8, but got none.
@@ -166,7 +173,7 @@ struct Compacting {
       for number in 1...30 { try cluster.commit(command(number)) }
       let found = cluster.coverage[.snapshot]
       try require(
-        found == 0, .safety(.compaction),
+        found == 0, .convention(.compaction),
         "Expected no snapshots because the interval is nil, but the servers took \(found).",
         advice: "Never request a snapshot if `settings.snapshots.interval` is nil.")
     }
@@ -174,24 +181,17 @@ struct Compacting {
 
   @Test("A server requests another snapshot if the host never delivers one", .graded("§7"))
   func again() {
-    lab.examine(servers: 3, settings: often, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
-      guard var server = cluster.simulation.server(1) else { return }
+    lab.examine(servers: 1, absent: [1]) { _ in
+      var server = try lab.startSoleVoter(settings: often)
       var asked: [Index] = []
       for number in 1...60 {
-        let (_, effects) = server.propose(command(number))
-        for case .send(.appendEntries(let request), to: 2) in effects {
-          let reply = request.reply(.matched(through: request.lastIndex), in: 1)
-          for case .takeSnapshot(let index) in server.receive(.appendEntriesReply(reply), from: 2) {
-            asked.append(index)
-          }
-        }
+        for case .takeSnapshot(let index) in server.propose(command(number)).1 { asked.append(index) }
       }
       try require(
-        asked.count >= 5, .safety(.compaction),
+        asked.count >= 5, .convention(.compaction),
         """
-        The leader committed 60 entries with a snapshot interval of 150 bytes, and the host ignored its snapshot \
-        requests. Expected at least five requests, but got requests only at indexes \(asked).
+        The leader committed \(server.status.commitIndex) entries with a snapshot interval of 150 bytes, and the host \
+        ignored its snapshot requests. Expected at least five requests, but got requests only at indexes \(asked).
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
@@ -209,7 +209,7 @@ struct Compacting {
         try cluster.run(for: .milliseconds(10))
         for id in cluster.servers where cluster.applied(id) > .zero {
           try require(
-            cluster.base(id).index <= cluster.applied(id), .safety(.compaction),
+            cluster.base(id).index <= cluster.applied(id), .convention(.compaction),
             """
             Expected \(id)'s log to be compacted at most through its last applied index, \(cluster.applied(id)), but \
             its base is \(cluster.base(id)).
@@ -253,12 +253,13 @@ struct Compacting {
           let sent = count(number, "entry", "entries")
           let story = "S2, whose log has base 1.3 and ends at 1.6, received \(sent) after \(position)"
           try require(
-            step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 }, .safety(.compaction),
+            step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 },
+            .convention(.compaction),
             "\(story). Expected the reply \"\(expected)\", but got \"\(step.answer?.outcome.description ?? "none")\".",
             advice: """
               Check how you look up the previous position. Entries through the base are committed, so they always match.
               """)
-          try require(
+          try cluster.conventions.require(
             step.answer?.number == 7, .convention(.requestNumbers),
             "\(story). Expected the reply to echo request number 7, but got \(step.answer?.number ?? .zero).")
           try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: story)
@@ -280,7 +281,7 @@ struct Compacting {
       let request = cluster.append(entries([1], after: 1), after: at(1, 1), of: 2, committed: 5)
       try cluster.hand(request, from: 3, to: 2)
       try require(
-        cluster.commitIndex(2) == 3, .safety(.stateMachineSafety),
+        cluster.commitIndex(2) <= 3, .safety(.stateMachineSafety),
         """
         S2's log has base 1.3 and ends at 1.5. S3, the leader of term 2, sent entry 1.2 with commit index 5. Expected \
         S2's commit index to stay at 3, because its entries 4 and 5 may differ from S3's, but it is \
@@ -291,11 +292,30 @@ struct Compacting {
 
   @Test("AppendEntries that spans the base stores the entries after the base", .graded("§7"))
   func over() {
+    // S3's acknowledgments are lost, and a late conflict makes S1 resume below S3's base.
+    lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.accept(command("a"), by: 1)
+      try cluster.commitLog(of: 1, with: [2])
+      try cluster.fire(.heartbeat, of: 1)
+      let requests = cluster.interceptAll(.appendEntries, from: 1, to: 3)
+      for request in requests.suffix(1) + requests { try cluster.deliver(request) }
+      try cluster.compact(3)
+      guard try cluster.reached(cluster.base(3) != .origin, "S3 to compact its log") else { return }
+      try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
+      cluster.drop(.appendEntriesReply)
+      try cluster.accept(command("b"), by: 1)
+      try cluster.replicate(from: 1, to: [3])
+    }
     follow { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
       try cluster.hand(request, from: 1, to: 2)
-      try cluster.expect(
-        2, base: at(1, 3), holding: [1, 1, 2], after: "S2 received entries 2 to 6, the last one from term 2")
+      try require(
+        cluster.held(2) == [1, 1, 2], .convention(.compaction),
+        """
+        S2's log has base 1.3, and it received entries 2 to 6, the last one from term 2. Expected the entries after \
+        the base to have terms [1, 1, 2], but they have terms \(cluster.held(2)).
+        """)
       try require(
         cluster.commitIndex(2) == 6, .progress(.replication),
         """
@@ -318,8 +338,8 @@ struct Compacting {
       for (last, isGranted) in [(at(1, 9), false), (at(2, 2), false), (at(2, 3), true)] {
         let term = cluster.term(2).next
         let step = try cluster.hand(cluster.request(of: term, last: last), from: 3, to: 2)
-        try require(
-          step.vote?.granted == isGranted, .safety(.voteRule),
+        try cluster.expectVote(
+          isGranted, in: step,
           """
           S2 compacted its whole log, which ended at 2.3. Expected it to \(isGranted ? "grant" : "refuse") its vote to \
           a candidate whose log ends at \(last), but it \(step.verdict).

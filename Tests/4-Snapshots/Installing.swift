@@ -11,7 +11,8 @@ import Vocabulary
 struct Installing {
   /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`.
   private func examine(
-    _ terms: [Term] = [], committed: Index = 0, _ story: @escaping (inout Cluster, [Message]) throws -> Void
+    _ terms: [Term] = [], committed: Index = 0, in lab: Lab<Submitted<CompactingServer>> = lab,
+    _ story: @escaping (inout Cluster, [Message]) throws -> Void
   ) {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(3)
@@ -25,29 +26,40 @@ struct Installing {
     }
   }
 
-  private func expect(_ step: Step, _ outcome: InstallSnapshot.Reply.Outcome, _ story: String) throws {
-    try require(
-      step.installation == outcome, outcome == .refused ? .safety(.staleTerm) : .safety(.installation),
+  /// Delivers a chunk to S2 and checks its reply. The checkers detect a reply that claims too much.
+  @discardableResult
+  private func hand(
+    _ chunk: Message, from leader: ServerID = 1, to cluster: inout Cluster, _ outcome: InstallSnapshot.Reply.Outcome,
+    _ story: String
+  ) throws -> Step {
+    let step = try cluster.hand(chunk, from: leader, to: 2)
+    try cluster.conventions.require(
+      step.installation == outcome, .convention(outcome == .refused ? .staleTerm : .installation),
       "\(story). Expected S2 to reply \"\(outcome)\", but got \"\(step.installation?.description ?? "no reply")\".")
+    return step
   }
 
   @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
   func whole() {
-    examine { cluster, chunks in
-      try expect(
-        try cluster.hand(chunks[0], from: 1, to: 2), .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
+    examine(in: lab.enforcing(.installation)) { cluster, chunks in
+      try hand(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
       try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
-      try expect(
-        try cluster.hand(chunks[1], from: 1, to: 2), .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
-      try expect(try cluster.hand(chunks[2], from: 1, to: 2), .installed(through: 5), "The last chunk arrived")
+      try hand(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
+      try hand(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
       try require(
-        cluster.applied(2) == 5, .safety(.installation),
+        cluster.applied(2) == 5, .progress(.installation),
         """
         Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
         \(cluster.applied(2)).
         """
       )
+      // A local snapshot that was requested earlier arrives only now.
+      var server = try #require(cluster.simulation.server(2))
+      _ = server.compact(through: 3, [3])
+      try require(
+        server.persistent.snapshot == cluster.state(2)?.snapshot, .safety(.compaction),
+        "S2 installed a snapshot through 1.5. Expected it to keep that snapshot, but one through index 3 replaced it.")
       try cluster.hand(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
       try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
     }
@@ -60,20 +72,22 @@ struct Installing {
       for order in orders {
         var copy = cluster
         for place in order { try copy.hand(chunks[place], from: 1, to: 2) }
-        try copy.expect(2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order)")
-        let step = try copy.hand(chunks[2], from: 1, to: 2)
-        try expect(step, .installed(through: 5), "The last chunk arrived again after the snapshot was installed")
+        // A duplicate of the first chunk may restart the transfer (Figure 13, step 2). The leader then resends the rest.
+        for chunk in chunks where copy.base(2) == .origin { try copy.hand(chunk, from: 1, to: 2) }
+        try copy.expect(
+          2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order), and then in sequence")
+        try hand(
+          chunks[2], to: &copy, .installed(through: 5), "The last chunk arrived again after the snapshot was installed")
       }
     }
   }
 
   @Test("Chunks from a stale term are refused and do not restart the election timer", .graded("§5.1, Figure 13"))
   func oldTerm() {
-    examine { cluster, chunks in
+    examine(in: lab.enforcing(.staleTerm)) { cluster, chunks in
       try cluster.hand(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
       for chunk in chunks {
-        let step = try cluster.hand(chunk, from: 1, to: 2)
-        try expect(step, .refused, "S2 is in term 2 and received a chunk from term 1")
+        let step = try hand(chunk, to: &cluster, .refused, "S2 is in term 2 and received a chunk from term 1")
         try require(
           !step.arms(.election), .convention(.electionTimer),
           """
@@ -90,7 +104,7 @@ struct Installing {
     examine { cluster, _ in
       try cluster.hand(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
       try require(
-        cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .safety(.termRule),
+        cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .progress(.termRule),
         """
         Expected S2 to follow S1 in term 4 after receiving its chunk, but S2 is \
         \(cluster.role(2)?.description ?? "down") in term \(cluster.term(2)).
@@ -108,14 +122,17 @@ struct Installing {
           "Expected S2 to restart its election timer on a chunk from its leader, but it did not.")
       }
     }
+    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: often) {
+      try $0.proposeUnderFaults()
+    }
   }
 
   @Test("A follower that has the snapshot's last entry keeps the entries after it", .graded("§7, Figure 13 (6)"))
   func suffix() {
     examine([1, 1, 1, 1, 1, 1, 1], committed: 2) { cluster, chunks in
-      let step = try cluster.hand(chunks[0], from: 1, to: 2)
-      try expect(
-        step, .installed(through: 5), "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
+      try hand(
+        chunks[0], to: &cluster, .installed(through: 5),
+        "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
       try require(
         cluster.terms(2) == [1, 1, 1, 1, 1, 1, 1], .safety(.durability),
@@ -123,11 +140,12 @@ struct Installing {
         S2 acknowledged 7 entries and then received a snapshot through 1.5. Expected it to keep all 7, but it has \
         \(cluster.terms(2).count).
         """)
+      try cluster.hand(cluster.append([], after: at(1, 5), of: 1, committed: 5), from: 1, to: 2)
       try require(
         cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .progress(.replication),
         """
-        S2 has 7 entries and received a snapshot through 1.5. Expected it to commit and apply through index 5, but it \
-        committed through \(cluster.commitIndex(2)) and applied through \(cluster.applied(2)).
+        S2 has 7 entries, and received a snapshot through 1.5 and then commit index 5. Expected it to commit and apply \
+        through index 5, but it committed through \(cluster.commitIndex(2)) and applied through \(cluster.applied(2)).
         """)
     }
   }
@@ -136,13 +154,13 @@ struct Installing {
   func back(committed: Int) {
     examine([1, 1, 1, 1, 1, 1, 1], committed: Index(UInt64(committed))) { cluster, chunks in
       for chunk in chunks {
-        try expect(
-          try cluster.hand(chunk, from: 1, to: 2), .installed(through: 5),
+        try hand(
+          chunk, to: &cluster, .installed(through: 5),
           "S2's commit index is \(committed), and it received a chunk of a snapshot through 1.5")
       }
       try require(
         cluster.commitIndex(2) == Index(UInt64(committed)) && cluster.applied(2) == Index(UInt64(committed)),
-        .safety(.stateMachineSafety),
+        .progress(.stateMachineSafety),
         """
         S2 received a snapshot through 1.5. Expected its commit index and last applied index to stay at \(committed), \
         but they are \(cluster.commitIndex(2)) and \(cluster.applied(2)).
@@ -150,7 +168,7 @@ struct Installing {
       try cluster.compact(2)
       for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
       try require(
-        cluster.base(2).index.place == committed, .safety(.compaction),
+        cluster.base(2).index.place == committed, .progress(.compaction),
         """
         S2 received a snapshot through 1.5. Expected the base of its log to stay at index \(committed), but it is \
         \(cluster.base(2)).
@@ -180,35 +198,39 @@ struct Installing {
       try cluster.hand(chunks[0], from: 1, to: 2)
       try cluster.hand(chunks[1], from: 1, to: 2)
       let others = try cluster.chunks(of: 3, in: 2)
-      let step = try cluster.hand(others[2], from: 3, to: 2)
-      try expect(
-        step, .received(last: at(1, 5), bytes: 0),
+      try hand(
+        others[2], from: 3, to: &cluster, .received(last: at(1, 5), bytes: 0),
         "Two chunks arrived from S1, and then the third chunk arrived from S3, the leader of the next term")
+      try require(
+        cluster.base(2) == .origin, .safety(.installation),
+        """
+        S2 installed a snapshot from two chunks of S1 and one of S3. Expected it to keep them apart, because two \
+        servers may encode the same state differently.
+        """)
       for (chunk, bytes) in zip(others.dropLast(), [16, 32]) {
-        try expect(
-          try cluster.hand(chunk, from: 3, to: 2), .received(last: at(1, 5), bytes: bytes),
+        try hand(
+          chunk, from: 3, to: &cluster, .received(last: at(1, 5), bytes: bytes),
           "S3 sent its snapshot from the beginning")
       }
-      try expect(try cluster.hand(others[2], from: 3, to: 2), .installed(through: 5), "All chunks from S3 arrived")
+      try hand(others[2], from: 3, to: &cluster, .installed(through: 5), "All chunks from S3 arrived")
     }
   }
 
   @Test("Chunks of different snapshots are never combined", .graded("Figure 13"))
   func two() {
-    examine { cluster, old in
+    examine(in: lab.enforcing(.installation)) { cluster, old in
       try cluster.hand(cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
       try cluster.compact(3)
       let new = try cluster.chunks(of: 3, in: 1)
       try cluster.hand(old[0], from: 1, to: 2)
-      try expect(
-        try cluster.hand(new[1], from: 1, to: 2), .received(last: at(1, 7), bytes: 0),
+      try hand(
+        new[1], to: &cluster, .received(last: at(1, 7), bytes: 0),
         "The first chunk of a snapshot through 1.5 arrived, followed by the second chunk of a snapshot through 1.7")
       try cluster.hand(new[0], from: 1, to: 2)
       try cluster.hand(new[1], from: 1, to: 2)
-      try expect(
-        try cluster.hand(new[2], from: 1, to: 2), .installed(through: 7), "All chunks of the newer snapshot arrived")
-      try expect(
-        try cluster.hand(old[2], from: 1, to: 2), .installed(through: 5),
+      try hand(new[2], to: &cluster, .installed(through: 7), "All chunks of the newer snapshot arrived")
+      try hand(
+        old[2], to: &cluster, .installed(through: 5),
         "The last chunk of the older snapshot arrived late")
       try cluster.expect(2, base: at(1, 7), holding: [], after: "The newer snapshot was installed")
     }
@@ -225,7 +247,7 @@ struct Installing {
         try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 2)
       }
       try require(
-        cluster.applied(2) == 5, .safety(.installation),
+        cluster.applied(2) == 5, .progress(.installation),
         """
         Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
         \(cluster.applied(2)).
@@ -251,7 +273,7 @@ struct Installing {
         return server
       }
       try require(
-        servers[0] == servers[1], .safety(.installation),
+        servers[0] == servers[1], .convention(.installation),
         """
         S2 received two of three chunks in term 1, and then a heartbeat from the leader of term 2. Expected S2 to drop \
         the chunks, but they are still part of its state.

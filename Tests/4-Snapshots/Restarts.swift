@@ -41,7 +41,8 @@ struct Restarts {
         let disk = DiskImage(kept: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
         var (server, effects) = try lab.start(1, in: configuration, settings: onRequest, from: disk)
         try require(
-          effects.first == .restore(kept) && server.base == at(1, 5), .safety(.compaction),
+          effects.first == .restore(kept) && server.base == at(1, 5),
+          effects.contains(.restore(kept)) ? .convention(.compaction) : .safety(.compaction),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
           entries. Expected its first effect to restore the snapshot and its base to be 1.5, but the first effect is \
@@ -49,14 +50,16 @@ struct Restarts {
           """)
         // A sole voter becomes leader immediately and appends a no-op.
         let last: Index = voters == [1] ? 8 : 7
-        try require(
-          server.status.last.index == last, .progress(.replication),
+        try lab.conventions.require(
+          server.status.last.index == last,
+          server.status.last.index < 7 ? .safety(.durability) : .convention(.replication),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a log that ends at 1.7. Expected the log \
           to end at index \(last) after startup, but it ends at \(server.status.last).
           """)
         _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
         _ = server.timerFired(.election)
+        if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
         let isCommitted = server.status.commitIndex == server.status.last.index
         try require(
           isCommitted == (voters == [1]), isCommitted ? .safety(.leaderCompleteness) : .progress(.replication),
@@ -69,7 +72,7 @@ struct Restarts {
         let (_, others) = try lab.start(1, in: configuration, settings: onRequest)
         let isRestored = others.contains { if case .restore = $0 { true } else { false } }
         try require(
-          !isRestored, .safety(.compaction),
+          !isRestored, .convention(.compaction),
           "Expected no `.restore` effect when a server starts without a snapshot, but got one.")
       }
     }
@@ -86,7 +89,7 @@ struct Restarts {
         try restartAll(&cluster, "two commands after snapshot \(round)")
         for id in cluster.servers {
           try require(
-            cluster.base(id).index > .zero, .safety(.compaction),
+            cluster.base(id).index > .zero, .progress(.compaction),
             "Expected \(id) to recover its snapshot after a restart, but it has none.")
         }
       }
@@ -104,7 +107,7 @@ struct Restarts {
       try cluster.restart(2)
       let story = "S2 voted for S1 in term 5, compacted its log, and restarted"
       try require(
-        cluster.term(2) == 5, .safety(.monotonicTerms),
+        cluster.term(2) >= 5, .safety(.monotonicTerms),
         "\(story). Expected it to be in term 5, but it is in term \(cluster.term(2)).",
         advice: "Check that the rewritten journal includes the term and the vote.")
       try require(
@@ -115,8 +118,8 @@ struct Restarts {
         """,
         advice: "Check that the rewritten journal includes the term and the vote.")
       let step = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
-      try require(
-        step.vote?.granted == false, .safety(.oneVote),
+      try cluster.expectVote(
+        false, in: step, by: .oneVote,
         "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it did not.")
     }
   }
@@ -135,7 +138,7 @@ struct Restarts {
       if let leader = cluster.leader { try cluster.propose(command(number), to: leader) }
       try cluster.run(for: .milliseconds(30))
     }
-    for id in cluster.running where id != 3 { _ = try? cluster.compact(id) }
+    for id in cluster.running where id != 3 && cluster.isResponsive(id) { try cluster.compact(id) }
     cluster.reconnect()
     try cluster.run(for: .milliseconds(700))
   }
@@ -217,7 +220,7 @@ struct Restarts {
         try copy.crash(2)
         try copy.start(2)
         try require(
-          copy.base(2) == at(1, 5) || step.installation == nil, .safety(.durability),
+          copy.base(2) == at(1, 5) || step.installation != .installed(through: 5), .safety(.durability),
           """
           S2 acknowledged a snapshot through 1.5 and crashed. Expected it to restart with base 1.5, but its base is \
           \(copy.base(2)).
@@ -244,7 +247,7 @@ struct Restarts {
       try cluster.commit(command("one"))
       try cluster.run(for: .milliseconds(200))
       try require(
-        writes(cluster) == before + 3, writes(cluster) > before + 3 ? .convention(.cost) : .safety(.persistBeforeReply),
+        writes(cluster) == before + 3, .convention(writes(cluster) > before + 3 ? .cost : .persistBeforeReply),
         "Expected 3 writes when three servers store one entry, but got \(writes(cluster) - before).")
     }
   }

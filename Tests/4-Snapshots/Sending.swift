@@ -35,27 +35,28 @@ struct Sending {
         Expected no snapshot to be installed, because every server already has the entries, but the servers installed \
         \(cluster.coverage[.installedSnapshot]).
         """)
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
+    lab.enforcing(.snapshotSending).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
   }
 
   @Test("A follower that lacks a single compacted entry receives the snapshot", .graded("§7"))
   func boundary() {
     for missing in 0...2 {
       lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
-        try cluster.elect(1, with: [2])
-        _ = try cluster.converse(1, with: 2)
-        _ = try cluster.converse(1, with: 3)
+        try cluster.startTerm(of: 1, with: [2])
+        try cluster.commitLog(of: 1, with: [2])
+        try cluster.replicate(from: 1, to: [3])
         for number in 0..<missing { try cluster.accept(command(number), by: 1) }
         cluster.drop(.appendEntries, of: [3])
         try cluster.accept(command("next"), by: 1)
-        _ = try cluster.converse(1, with: 2)
+        try cluster.commitLog(of: 1, with: [2])
         cluster.drop(.appendEntries, of: [3])
         try cluster.compact(1)
         try cluster.run(for: .milliseconds(400))
-        try cluster.expectSameLogs(of: cluster.servers)
+        try cluster.awaitSameLogs(of: cluster.servers)
         try require(
-          cluster.base(3).index > .zero, .convention(.snapshotSending),
+          cluster.base(3).index > .zero, .progress(.snapshotSending),
           "Expected S3 to install S1's snapshot, because it lacks entries that S1 has compacted, but it did not.")
       }
     }
@@ -65,15 +66,14 @@ struct Sending {
   /// entries that S1 has compacted, and a sixth that is still in S1's log. S2 is up to date.
   private func begin(settings: Settings = onRequest, _ story: @escaping (inout Cluster) throws -> Void) {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
-      _ = try cluster.converse(1, with: 2)
+      try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
       try cluster.accept(command("next"), by: 1)
-      _ = try cluster.converse(1, with: 2)
+      try cluster.commitLog(of: 1, with: [2])
       cluster.drop(.appendEntries, of: [3])
-      try cluster.fire(.heartbeat, of: 1)
-      _ = try cluster.converse(1, with: 3)
+      try cluster.beginTransfer(from: 1, to: 3)
       try story(&cluster)
     }
   }
@@ -90,11 +90,11 @@ struct Sending {
         let expected = min(max(1, setting), size - start)
         guard case .installSnapshot(let chunk)? = chunks(from: 1, cluster).first?.message else {
           throw Violation(
-            .safety(.installation),
+            .convention(.installation),
             "S3 has \(start) of \(size) snapshot bytes. Expected S1 to send the next chunk, but it sent none.")
         }
         try require(
-          chunk.offset == start && chunk.data.count == expected, .safety(.installation),
+          chunk.offset == start && chunk.data.count == expected, .convention(.installation),
           """
           S3 has \(start) of \(size) snapshot bytes, and the chunk size is set to \(setting). Expected a chunk of \
           \(count(expected, "byte")) at offset \(start), but S1 sent \(count(chunk.data.count, "byte")) at offset \
@@ -104,6 +104,19 @@ struct Sending {
         try sendChunk(&cluster)
       }
     }
+  }
+
+  /// Continues the transfer until S3 has installed the snapshot. Its reply is left in flight.
+  private func finishTransfer(_ cluster: inout Cluster) throws {
+    try cluster.replicate(from: 1, to: [3], expecting: "S3 to install S1's snapshot") { $0.base(3) != .origin }
+  }
+
+  /// Requires that S1's log has this base after a request to compact it.
+  private func expectCompaction(through base: LogPosition, _ cluster: inout Cluster, _ story: String) throws {
+    try cluster.compact(1)
+    try require(
+      cluster.base(1) == base, .convention(.compaction),
+      "S1 was asked to compact \(story). Expected its log to have base \(base), but it has base \(cluster.base(1)).")
   }
 
   /// Delivers one chunk from S1 to S3, and then S3's reply.
@@ -116,32 +129,31 @@ struct Sending {
   func compactionWaits() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 200))
     begin(settings: settings) { cluster in
-      for _ in 1...2 { try sendChunk(&cluster) }
-      for _ in 1...8 { try cluster.fire(.heartbeat, of: 1) }
-      try sendChunk(&cluster)
-      for _ in 1...8 { try cluster.fire(.heartbeat, of: 1) }
-      try cluster.compact(1)
-      try cluster.expect(
-        1, base: at(1, 5), holding: [1],
-        after: "S1 was asked to compact eight heartbeats after S3 installed its snapshot")
+      try finishTransfer(&cluster)
+      for _ in 1...2 {
+        for _ in 1...8 {
+          try cluster.fire(.heartbeat, of: 1)
+          try cluster.replicate(from: 1, to: [2])
+        }
+        try cluster.deliverAll(.installSnapshotReply)
+      }
+      try expectCompaction(through: at(1, 5), &cluster, "eight heartbeats after S3 acknowledged its snapshot")
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
-      _ = try cluster.converse(1, with: 2)
-      try cluster.compact(1)
-      try cluster.expect(
-        1, base: at(1, 16), holding: [], after: "S1 was asked to compact a log that exceeds `largestLog` (200 bytes)")
+      try cluster.commitLog(of: 1, with: [2])
+      try expectCompaction(through: at(1, 16), &cluster, "a log that exceeds `largestLog` (200 bytes)")
     }
   }
 
   @Test("A leader that learns of a higher term sends no snapshot", .graded("§5.1, §7"))
   func deposed() {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
-      _ = try cluster.converse(1, with: 2)
+      try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
       let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
-        !step.sent.contains { $0.message.kind == .installSnapshot }, .safety(.roles),
+        !step.sent.contains { $0.message.kind == .installSnapshot }, .convention(.roles),
         """
         S3 needs a snapshot, but its reply has a higher term. Expected S1 to step down without sending a chunk, but it \
         sent one.
@@ -152,7 +164,10 @@ struct Sending {
   @Test("Log replication resumes immediately after the last chunk", .graded("§7"))
   func takesOver() {
     begin { cluster in
-      for _ in 1...3 { try sendChunk(&cluster) }
+      try finishTransfer(&cluster)
+      cluster.drop(.installSnapshot)
+      cluster.drop(.appendEntries)
+      try cluster.deliverAll(.installSnapshotReply)
       let match = cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero
       try require(
         match == 5, .convention(.snapshotSending),
@@ -165,18 +180,21 @@ struct Sending {
       try require(
         next != nil, .convention(.snapshotSending),
         "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
-      try cluster.deliver(.appendEntries, from: 1, to: 3)
+      try cluster.store(6, from: 1, at: 3)
       try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
+    }
+    lab.enforcing(.followerProgress, .requestNumbers).examine(servers: 3, seeds: 8, settings: often) {
+      try $0.proposeUnderFaults()
     }
   }
 
   @Test("A reelected leader does not resume transfers from its earlier term", .graded("§7"))
   func forgets() {
     begin { cluster in
-      try cluster.elect(2, with: [3])
-      try cluster.exchange(.appendEntries, from: 2, to: 1)
+      try cluster.startTerm(of: 2, with: [3])
+      try cluster.replicate(from: 2, to: [1])
       cluster.dropAll()
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       cluster.dropAll()
       for _ in 1...5 { try cluster.fire(.heartbeat, of: 1) }
       try require(
@@ -194,11 +212,9 @@ struct Sending {
       let away = cluster.servers.subtracting([leader]).prefix((servers - 1) / 2).reduce(into: ServerSet()) {
         $0.insert($1)
       }
-      cluster.partition(away, from: cluster.servers.subtracting(away))
+      for id in away { try cluster.crash(id) }
       for number in 1...5 { try cluster.commit(command(number), by: cluster.servers.subtracting(away)) }
       try cluster.compactAll()
-      for id in away { try cluster.crash(id) }
-      cluster.reconnect()
       for id in away { try cluster.start(id) }
       let isServed = try cluster.run(
         until: { cluster in away.allSatisfy { cluster.inFlight(.installSnapshot).map(\.receiver).contains($0) } },
@@ -208,7 +224,7 @@ struct Sending {
         "Expected concurrent snapshot transfers to \(away), but chunks were never in flight to all of them at once.")
       try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting(away))
       try cluster.expectNoElection(for: .seconds(2))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -228,7 +244,7 @@ struct Sending {
         cluster.drop(kind)
         try cluster.run(for: .seconds(2))
         try cluster.commit(command("after"))
-        try cluster.expectSameLogs(of: cluster.servers)
+        try cluster.awaitSameLogs(of: cluster.servers)
       }
     }
   }
@@ -284,6 +300,7 @@ struct Sending {
       for number in 6...20 {
         try cluster.commit(command(number), by: others)
         try cluster.compact(leader)
+        try cluster.run(for: .milliseconds(40))
         let progress = cluster.progress(of: last, at: leader)?.matchIndex ?? .zero
         try require(
           progress <= cluster.status(last)?.last.index ?? .zero, .safety(.followerProgress),
@@ -293,13 +310,13 @@ struct Sending {
           """)
       }
       try require(
-        cluster.base(last).index > .zero, .convention(.snapshotSending),
+        cluster.base(last).index > .zero, .progress(.snapshotSending),
         """
         \(leader) took 15 newer snapshots during a transfer to \(last). Expected \(last) to have installed a snapshot, \
         but it has not. Check that a new snapshot does not restart the transfer.
         """)
       try cluster.run(for: .seconds(1))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
@@ -346,13 +363,13 @@ struct Sending {
       let elections = cluster.coverage[.election]
       let isDone = try cluster.run(until: { $0.base(last).index > .zero }, within: .seconds(60))
       try require(
-        isDone, .convention(.snapshotSending),
+        isDone, .progress(.snapshotSending),
         """
         Sending 64 MiB at 4 MiB/s takes 16 seconds. Expected the snapshot to be installed within 60 seconds, but it \
         was not.
         """)
       try require(
-        cluster.coverage[.election] == elections, .progress(.stability),
+        cluster.coverage[.election] == elections, .convention(.stability),
         "Expected no elections during the snapshot transfer, but \(cluster.coverage[.election] - elections) started.")
       try cluster.commit(command("after"), within: .seconds(10))
     }

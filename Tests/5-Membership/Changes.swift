@@ -93,7 +93,7 @@ struct Changes {
         try cluster.make(.remove(victim), of: target)
         try cluster.run(for: .milliseconds(100))
         try require(
-          cluster.leader == leader, .progress(.stability),
+          cluster.leader == leader, .convention(.stability),
           "Expected \(leader) to remain the leader after follower \(victim) was removed, but it did not.")
       }
       try cluster.expectCluster(target)
@@ -102,31 +102,33 @@ struct Changes {
 
   @Test("A change commits C_old,new and then C_new before its outcome is announced", .graded("§6, Figure 11"))
   func steps() {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
+    lab.enforcing(.compaction, .succession).examine(
+      servers: 5, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration
+    ) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
       _ = try cluster.run(until: { $0.configuration(leader) == voters([3, 4, 5]) }, within: .seconds(5))
       try require(
-        cluster.simulation.world.outcomes.isEmpty, .progress(.changesComplete),
+        cluster.simulation.world.outcomes.isEmpty,
+        cluster.simulation.world.outcomes.contains(.done(voters([3, 4, 5])))
+          ? .safety(.changesComplete) : .convention(.changesComplete),
         """
         Expected \(leader) to announce no outcome before C_new is committed, but it announced \
         \(cluster.simulation.world.outcomes) while the committed configuration was \(cluster.committedConfiguration).
         """)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(5))
-      let seen = cluster.committed.compactMap { entry in
-        if case .configuration(let configuration) = entry.content { configuration } else { nil }
-      }
-      let expected = [voters([1, 2, 3]), joint([1, 2, 3], [3, 4, 5]), voters([3, 4, 5])]
+      let seen = cluster.committedChanges
+      let expected = [joint([1, 2, 3], [3, 4, 5]), voters([3, 4, 5])]
       try require(
-        seen == expected, .safety(.succession),
+        seen == expected, .convention(.succession),
         """
         Expected the change from {S1, S2, S3} to {S3, S4, S5} to commit the configurations \(expected), but got \
         \(seen).
         """)
       try cluster.expectOutcome(.done(voters([3, 4, 5])))
       let snapshots = cluster.coverage[.snapshot]
-      try require(
-        snapshots == 0, .safety(.compaction),
+      try cluster.conventions.require(
+        snapshots == 0, .convention(.compaction),
         "Expected no snapshots, because the log has only a few entries, but the servers took \(snapshots).")
     }
   }
@@ -138,17 +140,17 @@ struct Changes {
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(4), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(5))
-      let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
+      let count = cluster.committedChanges.count
       try require(
-        count == 2, .safety(.succession),
+        count == 1, .convention(.succession),
         """
         Expected adding one server with the single-server method to commit 1 new configuration, but it committed \
-        \(count - 1).
+        \(count).
         """)
       try cluster.run(for: .seconds(1))
       let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadiness())
       try require(
-        answer == .refused(.moreThanOne), .safety(.succession),
+        answer == .refused(.moreThanOne), .convention(.succession),
         """
         The leader was asked to remove two servers with the single-server method. Expected the answer \
         "\(ChangeAnswer.refused(.moreThanOne))", but got "\(answer?.description ?? "nothing")".

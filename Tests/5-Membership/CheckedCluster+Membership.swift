@@ -35,7 +35,9 @@ func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(
 func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
   try require(
-    found == expected, mustWait && found == .accepted ? .safety(.oneChange) : .progress(.changesComplete),
+    found == expected,
+    expected == .accepted
+      ? .progress(.changesComplete) : .convention(mustWait && found == .accepted ? .oneChange : .changesComplete),
     "\(story). Expected the answer \"\(expected)\", but got \"\(found?.description ?? "nothing")\".",
     advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
 }
@@ -63,10 +65,42 @@ extension CheckedCluster where Server: Reconfigurable {
     return Index(UInt64((place ?? -1) + 1))
   }
 
+  /// Like `run(until:within:)`, but proposes a command to each new leader that appends no no-op.
+  private mutating func runWithClient(until condition: (CheckedCluster) -> Bool, within limit: Duration) throws -> Bool
+  {
+    let end = now + limit
+    while !condition(self) {
+      try ensureEntryInTerm()
+      guard try step(until: end) != nil else { return false }
+    }
+    return true
+  }
+
+  /// The committed configurations, except an entry that repeats the initial one.
+  var committedChanges: [Configuration] {
+    let all = committed.compactMap {
+      if case .configuration(let configuration) = $0.content { configuration } else { nil }
+    }
+    return all.first == simulation.configuration ? Array(all.dropFirst()) : all
+  }
+
+  /// Runs until the committed configuration is not joint.
+  mutating func awaitEndOfChange() throws {
+    try awaitReadiness()
+    _ = try runWithClient(until: { !$0.committedConfiguration.isJoint }, within: .seconds(5))
+  }
+
+  /// Replicates the leader's log to some followers until the given voters are the committed configuration.
+  mutating func finishChange(to target: ServerSet, at leader: ServerID, with followers: ServerSet) throws {
+    try replicate(from: leader, to: followers, expecting: "\(leader) to commit the configuration \(target)") {
+      $0.committedConfiguration == voters(target)
+    }
+  }
+
   /// Waits for a leader that has committed an entry from its own term, and returns it.
   @discardableResult
   mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
-    let isReady = try run(
+    let isReady = try runWithClient(
       until: { cluster in
         guard let leader = cluster.leader, let status = cluster.status(leader) else { return false }
         return cluster.log(leader).prefix(status.commitIndex.place).last?.term == status.term
@@ -111,8 +145,9 @@ extension CheckedCluster where Server: Reconfigurable {
     try expectAnswer(answer, .accepted, "The leader, \(leader), was asked to \(change)")
   }
 
-  /// Checks that `voters` is the committed configuration, then waits for it to elect a leader and commit a command.
+  /// Waits for `voters` to become the committed configuration, elect a leader and commit a command.
   mutating func expectCluster(_ voters: ServerSet, within limit: Duration = .seconds(5)) throws {
+    _ = try runWithClient(until: { $0.committedConfiguration == Configuration(voters: voters) }, within: limit)
     try require(
       committedConfiguration == Configuration(voters: voters), .progress(.changesComplete),
       "Expected the committed configuration to be \(voters), but it is \(committedConfiguration).")
@@ -121,19 +156,28 @@ extension CheckedCluster where Server: Reconfigurable {
     try commit(command("ok"), by: group, within: limit)
   }
 
+  /// Returns whether a leader that was asked to add servers still has the initial configuration, because they have to
+  /// catch up first. `NewServers/begins` requires that phase.
+  func catchesUp(at leader: ServerID) throws -> Bool {
+    try reached(configuration(leader) == simulation.configuration, "the new servers to be catching up")
+  }
+
   /// Checks the last outcome announced to the administrator.
   func expectOutcome(_ outcome: ChangeOutcome) throws {
     let last = simulation.world.outcomes.last
     try require(
-      last == outcome, .progress(.changesComplete),
+      last == outcome, .convention(.changesComplete),
       "Expected the last announced outcome to be \"\(outcome)\", but it is \"\(last?.description ?? "none")\".")
   }
 
-  /// Checks a server's current configuration.
-  func expect(_ id: ServerID, inForce expected: Configuration, _ story: String) throws {
+  /// Checks a server's current configuration. The checkers have already verified that it is the latest in its log.
+  func expect(
+    _ id: ServerID, inForce expected: Configuration, _ story: String,
+    else check: Check = .progress(.latestConfiguration)
+  ) throws {
     let found = configuration(id)
     try require(
-      found == expected, .safety(.latestConfiguration),
+      found == expected, check,
       "\(story). Expected \(id)'s current configuration to be \(expected), but it is \(found).")
   }
 }

@@ -26,12 +26,13 @@ struct Interruptions {
         try copy.run(for: .seconds(1))
         try copy.start(leader)
         try copy.run(for: .seconds(1))
+        try copy.awaitEndOfChange()
         let found = copy.committedConfiguration
         try require(
           found == voters(from) || found == voters(to), .progress(.changesComplete),
           """
-          The leader crashed after \(count(effects, "effect")). Expected the voters to be \(from) or \(to) two seconds \
-          later, but they are \(found).
+          The leader crashed after \(count(effects, "effect")). Expected the voters to be \(from) or \(to) after it \
+          restarted, but they are \(found).
           """)
         if found == voters(from) { try copy.make(.replace(with: to), of: to) }
         try copy.run(for: .milliseconds(500))
@@ -57,10 +58,10 @@ struct Interruptions {
       }
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster([3, 4, 5])
-      let count = cluster.committed.count { if case .configuration = $0.content { true } else { false } }
+      let count = cluster.committedChanges.count
       try require(
-        count == 3, .safety(.succession),
-        "Expected 3 committed configurations (the initial one, C_old,new and C_new), but found \(count).")
+        count == 2, .convention(.succession),
+        "Expected 2 new configurations (C_old,new and C_new), but found \(count).")
     }
   }
 
@@ -78,18 +79,12 @@ struct Interruptions {
       cluster.dropAll()
       try cluster.elect(2, with: [3])
       try require(
-        cluster.log(2).count == 3, .safety(.oneChange),
+        cluster.log(2).count == 3, .convention(.oneChange),
         """
         S2 was just elected with 2 entries in its log. Expected it to append only a no-op, but its log has \
         \(count(cluster.log(2).count, "entry", "entries")).
         """)
-      try cluster.exchange(.appendEntries, from: 2, to: 3)
-      try require(
-        cluster.configuration(2) == voters([2, 3]), .progress(.changesComplete),
-        """
-        S2 inherited C_old,new and has committed an entry from its own term. Expected it to append C_new, {S2, S3}, \
-        but its current configuration is \(cluster.configuration(2)).
-        """)
+      try cluster.finishChange(to: [2, 3], at: 2, with: [3])
     }
   }
 
@@ -99,7 +94,7 @@ struct Interruptions {
       func expect(_ expected: ChangeAnswer, _ story: String) throws {
         let answer = try cluster.change(.add(1), at: 2)
         try require(
-          answer == expected, .safety(.oneChange),
+          answer == expected, .convention(.oneChange),
           """
           S2 inherited C_old,new from an earlier leader\(story). It was then asked to add S1. Expected the answer \
           "\(expected)", but got "\(answer?.description ?? "nothing")".
@@ -112,11 +107,11 @@ struct Interruptions {
       }
       try cluster.run(for: .milliseconds(150))
       cluster.dropAll()
-      try cluster.elect(2, with: [3])
+      try cluster.startTerm(of: 2, with: [3])
       try expect(.refused(.tooEarly), " and has not committed an entry from its own term")
-      try cluster.exchange(.appendEntries, from: 2, to: 3)
+      try cluster.replicate(from: 2, to: [3], expecting: "S2 to append C_new") { !$0.configuration(2).isJoint }
       try expect(.refused(.anotherChange), " and has appended C_new, but not committed it")
-      try cluster.exchange(.appendEntries, from: 2, to: 3)
+      try cluster.finishChange(to: [2, 3], at: 2, with: [3])
       try expect(.accepted, " and has committed C_new")
     }
   }
@@ -131,7 +126,7 @@ struct Interruptions {
         try cluster.begin(.add(4), at: leader)
         try cluster.run(for: .milliseconds(400))
         try require(
-          cluster.configuration(leader).voters == [1, 2, 3, 4], .safety(.latestConfiguration),
+          cluster.configuration(leader).voters == [1, 2, 3, 4], .progress(.latestConfiguration),
           """
           \(leader) was asked to add S4 and can reach it. Expected its current configuration to include S4, but it is \
           \(cluster.configuration(leader)).
@@ -143,7 +138,7 @@ struct Interruptions {
         try cluster.run(for: .seconds(1))
         for id: ServerID in [1, 2, 3] {
           try require(
-            cluster.configuration(id) == voters([1, 2, 3]), .safety(.latestConfiguration),
+            cluster.configuration(id) == voters([1, 2, 3]), .progress(.latestConfiguration),
             """
             The change was overwritten. Expected \(id)'s current configuration to be {S1, S2, S3}, but it is \
             \(cluster.configuration(id)).
@@ -158,7 +153,7 @@ struct Interruptions {
       try cluster.hand(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
       try cluster.compact(3)
       guard let snapshot = cluster.state(3)?.snapshot else {
-        throw Violation(.safety(.compaction), "Expected S3 to have a snapshot, but it has none.")
+        throw Violation(.progress(.compaction), "Expected S3 to have a snapshot, but it has none.")
       }
       return .installSnapshot(
         InstallSnapshot(term: 2, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true))
@@ -179,7 +174,7 @@ struct Interruptions {
   @Test("The removed servers can be shut down as soon as C_old,new is committed", .graded("§6"))
   func leaving() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .crash, .committedConfiguration) { cluster in
-      try cluster.elect(3, with: [1])
+      try cluster.startTerm(of: 3, with: [1])
       try cluster.run(for: .milliseconds(100))
       try cluster.begin(.replace(with: [3, 4, 5]), at: 3)
       let both = joint([1, 2, 3], [3, 4, 5])
@@ -201,19 +196,14 @@ struct Interruptions {
     .graded("Thesis §4.1, erratum of 2015"))
   func erratum() {
     lab.examine(servers: 5, voters: [1, 2, 3, 4], settings: oneAtATime, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2, 3])
-      for follower: ServerID in [2, 3, 4] { _ = try cluster.converse(1, with: follower) }
+      try cluster.startTerm(of: 1, with: [2, 3])
+      try cluster.commitLog(of: 1, with: [2, 3, 4])
       // S1 adds S5. No other server receives the configuration entry.
       try cluster.begin(.add(5), at: 1)
-      for _ in 1...10 where !cluster.configuration(1).voters.contains(5) {
-        try cluster.fire(.heartbeat, of: 1)
-        _ = try cluster.converse(1, with: 5)
-        cluster.drop(.appendEntries, of: [2, 3, 4])
+      try cluster.replicate(from: 1, to: [5], expecting: "S1 to make S5 a voter") {
+        $0.configuration(1).voters.contains(5)
       }
-      try require(
-        cluster.configuration(1).voters.contains(5), .progress(.changesComplete),
-        "Expected S5 to be a voter in S1's configuration after 10 heartbeats of catching up, but it is not.")
-      _ = try cluster.converse(1, with: 5)
+      try cluster.replicate(from: 1, to: [5])
       cluster.partition([1, 5], from: [2, 3, 4])
       cluster.dropAll()
       // A second leader removes S1, using a majority of {S1, S2, S3, S4}.

@@ -14,8 +14,8 @@ struct NewServers {
     _ story: @escaping (inout Cluster) throws -> Void
   ) {
     lab.examine(servers: servers, voters: [1, 2, 3], absent: absent, settings: settings, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
-      try cluster.exchange(.appendEntries, from: 1, to: 2)
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.commitLog(of: 1, with: [2])
       try story(&cluster)
     }
   }
@@ -24,7 +24,9 @@ struct NewServers {
   func begins() {
     lead { cluster in
       try cluster.begin(.add(4), at: 1)
-      try cluster.expect(1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty")
+      try cluster.expect(
+        1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty",
+        else: .convention(.latestConfiguration))
       try cluster.fire(.heartbeat, of: 1)
       let isSent = cluster.inFlight(.appendEntries).contains { $0.receiver == 4 }
       try require(
@@ -39,29 +41,31 @@ struct NewServers {
   func caughtUp() {
     lead { cluster in
       try cluster.begin(.add(4), at: 1)
-      try cluster.fire(.heartbeat, of: 1)
-      _ = try cluster.converse(1, with: 4)
+      try cluster.replicate(from: 1, to: [4], expecting: "S1 to append C_old,new") { $0.configuration(1).isJoint }
       try cluster.expect(
         1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
-    // The test acts as S4, which always lags 190 ms behind S1.
-    lead(absent: [4], settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
+    // S4 always lags 190 ms behind S1.
+    lead(settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
       try cluster.begin(.add(4), at: 1)
+      guard try cluster.catchesUp(at: 1) else { return }
       for round in 1...2 {
         let goal = cluster.status(1)?.last.index ?? .zero
+        try cluster.store(goal, from: 1, at: 4)
+        let replies = cluster.interceptAll(.appendEntriesReply, from: 4, to: 1)
+        cluster.isolate(4)
+        cluster.drop(.appendEntries, of: [4])
         try cluster.run(for: .milliseconds(190))
         try cluster.accept(command(round), by: 1)
         try cluster.fire(.heartbeat, of: 1)
-        for envelope in cluster.inFlight(.appendEntries) where envelope.receiver == 4 {
-          guard case .appendEntries(let request) = envelope.message else { continue }
-          try cluster.hand(.appendEntriesReply(request.reply(.matched(through: goal), in: 1)), from: 4, to: 1)
-        }
+        cluster.reconnect()
+        for reply in replies { try cluster.deliver(reply) }
         try cluster.expect(
           1, inForce: voters([1, 2, 3]),
           """
           Catch-up round \(round) took 190 ms, longer than the minimum election timeout of 150 ms, and S4 still lacks \
           an entry
-          """)
+          """, else: .convention(.latestConfiguration))
       }
       try cluster.expectOutcome(.notCaughtUp([4]))
     }
@@ -72,17 +76,14 @@ struct NewServers {
     lead(settings: oneEntry) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.begin(.add(4), at: 1)
-      try cluster.fire(.heartbeat, of: 1)
-      for _ in 1...12 where !cluster.configuration(1).isJoint {
-        try cluster.exchange(.appendEntries, from: 1, to: 4)
-        let match = cluster.progress(of: 4, at: 1)?.matchIndex ?? .zero
-        try require(
-          match >= 4 || !cluster.configuration(1).isJoint, .progress(.changesComplete),
-          """
-          S1's log ends at index 4 and is committed through index 1. S4 has the entries through index \(match). \
-          Expected S1 to wait for S4 to catch up, but it has already appended \(cluster.configuration(1)).
-          """)
-      }
+      guard try cluster.catchesUp(at: 1) else { return }
+      try cluster.replicate(from: 1, to: [4], expecting: "S1 to append C_old,new") { $0.configuration(1).isJoint }
+      try require(
+        cluster.log(4).count >= 4, .convention(.changesComplete),
+        """
+        S1's log ended at index 4 when the change started. Expected S1 to wait for S4 to catch up, but it appended \
+        \(cluster.configuration(1)) while S4 had \(count(cluster.log(4).count, "entry", "entries")).
+        """)
       try cluster.expect(
         1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
@@ -112,28 +113,30 @@ struct NewServers {
     }
   }
 
-  /// The test acts as S4, which has the first `held` entries and rejects all later ones with a conflict.
+  /// S4 receives the first `held` entries. The network drops every request that contains a later one.
   @Test(
     "A change is aborted if a new server replies but makes no progress", .graded("Thesis §4.2.1"),
     arguments: [0, 1] as [Index])
   func stuck(held: Index) {
-    lead(absent: [4]) { cluster in
+    lead(settings: oneEntry) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.begin(.add(4), at: 1)
+      guard try cluster.catchesUp(at: 1) else { return }
       for heartbeat in 1...60 where cluster.simulation.world.outcomes.isEmpty {
         try cluster.fire(.heartbeat, of: 1)
-        for envelope in cluster.inFlight(.appendEntries) where envelope.receiver == 4 {
-          guard case .appendEntries(let request) = envelope.message else { continue }
-          var outcome = AppendEntries.Reply.Outcome.conflict(at: request.previous, hint: .origin)
-          if request.previous.index <= held { outcome = .matched(through: held) }
-          guard outcome != .matched(through: 0) else { continue }
-          try cluster.hand(.appendEntriesReply(request.reply(outcome, in: 1)), from: 4, to: 1)
+        try cluster.replicate(from: 1, to: [2])
+        for _ in 1...3 {
+          for envelope in cluster.interceptAll(.appendEntries, from: 1, to: 4) {
+            guard case .appendEntries(let request) = envelope.message else { continue }
+            if request.entries.isEmpty || request.lastIndex <= held { try cluster.deliver(envelope) }
+          }
+          try cluster.deliverAll(.appendEntriesReply)
         }
         cluster.dropAll()
         try require(
-          heartbeat < 45, .progress(.changesComplete),
+          heartbeat < 45, .convention(.changesComplete),
           """
-          S4 has replied to 45 heartbeats without ever storing more than \(count(held.place, "entry", "entries")). \
+          S4 has only \(count(cluster.log(4).count, "entry", "entries")) after 45 heartbeats. \
           Expected S1 to abort the change, because `patience` is 20 heartbeats, but it did not.
           """)
       }
@@ -149,11 +152,17 @@ struct NewServers {
     lab.examine(servers: 4, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .committedConfiguration) {
       cluster in
       let leader = try cluster.awaitReadiness()
-      for number in 1...2000 { try cluster.propose(command(number), to: leader) }
+      for number in 1...2000 {
+        try cluster.propose(command(number), to: leader)
+        if number % 20 == 0 { try cluster.run(for: .milliseconds(50)) }
+      }
       try cluster.run(for: .seconds(1))
       let victim = ServerID(leader.number % 3 + 1)
       cluster.world { $0.network[leader, 4].latency = .milliseconds(20) ... .milliseconds(20) }
       try cluster.begin(.add(4), at: leader)
+      guard try cluster.catchesUp(at: leader) else {
+        return
+      }
       try cluster.crash(victim)
       let others = ServerSet([1, 2, 3]).subtracting([victim])
       for number in 1...20 {
@@ -163,8 +172,8 @@ struct NewServers {
       try require(
         isMade, .progress(.changesComplete),
         "Expected S4 to catch up on 2,000 entries and be added within 30 seconds, but it was not.")
-      try require(
-        cluster.log(4).count > 2000, .progress(.changesComplete),
+      try cluster.conventions.require(
+        cluster.log(4).count > 2000, .convention(.changesComplete),
         "Expected S4 to have more than 2,000 entries once it is a voter, but it has \(cluster.log(4).count).")
     }
   }
@@ -177,6 +186,8 @@ struct NewServers {
       cluster.world { $0.cut(from: [5], to: $0.servers) }
       try cluster.begin(.replace(with: [1, 2, 3, 4, 5]), at: leader)
       try cluster.run(for: .milliseconds(300))
+      guard try cluster.catchesUp(at: leader)
+      else { return }
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.partition([leader, 4, 5], from: others)
       let before = cluster.commitIndex(leader)
@@ -202,29 +213,25 @@ struct NewServers {
   func addedAgain() {
     let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .committedConfiguration) { cluster in
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
-      _ = try cluster.converse(1, with: 2)
+      try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
       // S3 lacks these entries, so S1 sends it a snapshot. Only the first chunk arrives.
-      try cluster.fire(.heartbeat, of: 1)
-      _ = try cluster.converse(1, with: 3)
+      cluster.dropAll()
+      try cluster.beginTransfer(from: 1, to: 3)
       try cluster.deliver(.installSnapshot, from: 1, to: 3)
       try cluster.deliver(.installSnapshotReply, from: 3, to: 1)
       cluster.dropAll()
       try cluster.begin(.remove(3), at: 1)
-      for _ in 1...5 { _ = try cluster.converse(1, with: 2) }
-      try require(
-        cluster.committedConfiguration == voters([1, 2]), .progress(.changesComplete),
-        """
-        Expected {S1, S2} to be committed after S1 and S2 exchanged all messages, but the committed configuration is \
-        \(cluster.committedConfiguration).
-        """
-      )
+      try cluster.finishChange(to: [1, 2], at: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
       try cluster.begin(.add(3), at: 1)
       cluster.dropAll()
-      for _ in 1...5 { try cluster.fire(.heartbeat, of: 1) }
+      for _ in 1...5 {
+        try cluster.fire(.heartbeat, of: 1)
+        try cluster.replicate(from: 1, to: [2])
+      }
       for envelope in cluster.inFlight(.installSnapshot) {
         guard case .installSnapshot(let chunk) = envelope.message else { continue }
         try require(
@@ -275,6 +282,7 @@ struct NewServers {
         "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
         """,
         advice: "Check that the leader sends the snapshot and counts acknowledged bytes as catch-up progress.")
+      try cluster.expectCluster([1, 2, 3, 4])
     }
   }
 
@@ -294,7 +302,7 @@ struct NewServers {
         if cluster.committedConfiguration == voters([1, 2, 3, 4]) { return }
       }
       throw Violation(
-        .progress(.changesComplete),
+        .convention(.changesComplete),
         """
         S4 needs a snapshot that takes 640 ms to send. A command arrives every 3 ms, and \(leader) compacts its log \
         every 90 ms. Expected S4 to be added within two seconds, but it was not.

@@ -40,13 +40,11 @@ struct RemovedLeaders {
     .graded("§6, Figure 11"))
   func stepsDown() {
     for method in [Settings(), oneAtATime] {
-      lab.examine(servers: 3, settings: method, link: inOrder) { cluster in
-        try cluster.elect(1, with: [2])
-        for id: ServerID in [2, 3] { _ = try cluster.converse(1, with: id) }
+      lab.enforcing(.removedLeader).examine(servers: 3, settings: method, link: inOrder) { cluster in
+        try cluster.startTerm(of: 1, with: [2])
+        try cluster.commitLog(of: 1, with: [2, 3])
         try cluster.begin(.remove(1), at: 1)
-        for _ in 1...4 where cluster.leads(1) {
-          for id: ServerID in [2, 3] { _ = try cluster.converse(1, with: id) }
-        }
+        try cluster.finishChange(to: [2, 3], at: 1, with: [2, 3])
         try require(
           cluster.role(1) == .follower(of: nil) && cluster.term(1) == 1, .convention(.removedLeader),
           """
@@ -64,23 +62,16 @@ struct RemovedLeaders {
   @Test("A leader that is not in C_new does not count itself toward the quorum", .graded("§6, thesis §4.2.2"))
   func counting() {
     lab.examine(servers: 6, voters: [1, 2, 3], link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
-      for id: ServerID in [2, 3] { _ = try cluster.converse(1, with: id) }
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.commitLog(of: 1, with: [2, 3])
       try cluster.begin(.replace(with: [4, 5, 6]), at: 1)
-      try cluster.fire(.heartbeat, of: 1)
-      for id: ServerID in [4, 5, 6] { _ = try cluster.converse(1, with: id) }
-      // S1 has appended C_old,new. Replicating it to S2, S4 and S5 gives both majorities.
-      for id: ServerID in [2, 4, 5] {
-        while cluster.configuration(1).isJoint, cluster.inFlight(.appendEntries).contains(where: { $0.receiver == id })
-        {
-          try cluster.exchange(.appendEntries, from: 1, to: id)
-        }
+      try cluster.replicate(from: 1, to: [2, 4, 5, 6], expecting: "S1 to append C_new") {
+        $0.configuration(1) == voters([4, 5, 6])
       }
-      try cluster.expect(1, inForce: voters([4, 5, 6]), "Majorities of both C_old and C_new have stored C_old,new")
       let index = cluster.status(1)?.configurationIndex ?? .zero
       // S4 is the only member of C_new that receives the C_new entry.
       cluster.drop(.appendEntries, of: [2, 3, 5, 6])
-      _ = try cluster.converse(1, with: 4)
+      try cluster.replicate(from: 1, to: [4])
       let found = cluster.commitIndex(1)
       try require(
         found < index, .safety(.leaderCompleteness),
@@ -109,6 +100,7 @@ struct RemovedLeaders {
         try cluster.run(for: .milliseconds(500))
         try cluster.start(leader)
         try cluster.run(for: .seconds(2))
+        try cluster.awaitEndOfChange()
         try cluster.awaitLeader(of: cluster.committedConfiguration.voters)
         if cluster.committedConfiguration == voters([1, 2]) { try cluster.make(.remove(leader), of: [other]) }
         try cluster.run(for: .milliseconds(500))

@@ -12,7 +12,7 @@ struct RemovedServers {
     "A server that is unaware of its removal cannot depose the leader", .graded("§6, thesis §4.2.3"),
     arguments: [3, 4, 5])
   func removed(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, covering: .committedConfiguration, .ignoredCandidate) { cluster in
+    lab.examine(servers: servers, seeds: 3, covering: .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
       let victim = ServerID(leader.number % servers + 1)
       // The victim never learns of its removal.
@@ -30,6 +30,7 @@ struct RemovedServers {
         its term, but the state is: \(cluster.summary(of: cluster.running)).
         """)
       try cluster.expectCluster(target)
+      _ = try cluster.reached(cluster.coverage[.ignoredCandidate] > 0, "\(victim) to request a vote")
     }
   }
 
@@ -38,7 +39,7 @@ struct RemovedServers {
     let (index, committed) = (cluster.committedConfigurationIndex, cluster.commitIndex(victim))
     try require(
       cluster.configuration(victim) == cluster.committedConfiguration && committed >= index,
-      .progress(.changesComplete),
+      .convention(.changesComplete),
       """
       \(victim) was removed half a second ago by the configuration \(cluster.committedConfiguration) at index \
       \(index). Expected it to have stored and committed that entry, but its configuration is \
@@ -94,6 +95,7 @@ struct RemovedServers {
         // The voters' replies are dropped for 40 heartbeats, which is twice `patience`.
         cluster.world { $0.cut(from: isHeard ? rest : old, to: [leader]) }
         try cluster.run(for: .seconds(2))
+        guard try cluster.reached(cluster.leads(leader), "\(leader) to remain the leader") else { return }
         cluster.reconnect()
         _ = try cluster.run(until: { $0.committedConfiguration == voters(rest) }, within: .seconds(2))
         try cluster.run(for: .milliseconds(500))

@@ -25,12 +25,14 @@ struct Requests {
   func accepted() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var leader = try server(1, voters([1]))
-      let (answer, _) = leader.change(.add(2))
+      if !leader.status.isLeader { _ = leader.timerFired(.election) }
+      _ = leader.propose(command("first"))
+      let (answer, effects) = leader.change(.add(2))
       try expect(answer, .accepted, .add(2), 1)
-      try require(
-        leader.configuration == voters([1]), .progress(.changesComplete),
+      try lab.conventions.require(
+        leader.configuration == voters([1]), .convention(.changesComplete),
         "Expected S1's configuration to remain {S1} until S2 has caught up, but it is \(leader.configuration).")
-      let isSent = leader.timerFired(.heartbeat).contains {
+      let isSent = (effects + leader.timerFired(.heartbeat)).contains {
         if case .send(.appendEntries, to: 2) = $0 { true } else { false }
       }
       try require(
@@ -41,7 +43,7 @@ struct Requests {
       let log = follower.persistent.entries
       try expect(follower.change(.add(3)).0, .refused(.notLeader(nil)), .add(3), 2)
       try require(
-        follower.persistent.entries == log, .progress(.changesComplete),
+        follower.persistent.entries == log, .convention(.changesComplete),
         "Expected S2's log to be unchanged after it refused a change, but the log changed.",
         advice: "Validate the request before appending anything.")
     }
@@ -61,11 +63,16 @@ struct Requests {
         try expect(try cluster.change(change, at: leader), .refused(refusal), change, leader)
       }
       try require(
-        cluster.log(leader) == log, .progress(.changesComplete),
+        cluster.log(leader) == log, .convention(.changesComplete),
         "Expected \(leader)'s log to be unchanged after it refused the requests, but the log changed.",
         advice: "Validate the request before appending anything.")
       let follower = ServerID(leader.number % 3 + 1)
       try expect(try cluster.change(.add(4), at: follower), .refused(.notLeader(leader)), .add(4), follower)
+    }
+    durableLab.enforcing(.changesComplete, .oneChange, .succession, .candidacy, .removedLeader).examineMix(
+      servers: 5, seeds: 6, coversPairs: false
+    ) { cluster in
+      try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
     }
   }
 
@@ -73,10 +80,15 @@ struct Requests {
     "A leader refuses changes until it has committed an entry from its term",
     .graded("Thesis §4.1, erratum of 2015"))
   func early() {
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    // Without joint consensus, appending the configuration too early is unsafe, which the checkers detect.
+    lab.examine(servers: 3, settings: oneAtATime, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
+      try cluster.change(.remove(3), at: 1)
+    }
+    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
       try expect(try cluster.change(.add(4), at: 1), .refused(.tooEarly), .add(4), 1)
-      try cluster.exchange(.appendEntries, from: 1, to: 2)
+      try cluster.commitLog(of: 1, with: [2])
       try expect(try cluster.change(.add(4), at: 1), .accepted, .add(4), 1)
     }
   }
@@ -123,6 +135,7 @@ struct Requests {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [4], link: inOrder) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(4), at: leader)
+      guard try cluster.catchesUp(at: leader) else { return }
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.isolate(leader)
       try cluster.awaitLeader(of: others)
@@ -133,10 +146,11 @@ struct Requests {
         if let other = cluster.leader { cluster.world { $0.pause(other, for: .milliseconds(400)) } }
         try cluster.run(for: .milliseconds(600))
       }
-      guard try cluster.awaitReadiness() == leader else { return }
+      let isReelected = try cluster.awaitReadiness() == leader
+      guard try cluster.reached(isReelected, "\(leader) to be elected again") else { return }
       let outcomes = cluster.simulation.world.outcomes
       try require(
-        outcomes.count == 1, .progress(.changesComplete),
+        outcomes.count == 1, .convention(.changesComplete),
         """
         \(leader) accepted one change, was deposed, and was elected again. Expected it to announce one outcome, but it \
         announced \(outcomes.map(\.description)).

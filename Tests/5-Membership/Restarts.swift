@@ -22,7 +22,7 @@ struct Restarts {
       let before = cluster.configuration(id)
       try cluster.restart(id)
       try require(
-        cluster.configuration(id) == before, .safety(.latestConfiguration),
+        cluster.configuration(id) == before, .progress(.latestConfiguration),
         """
         \(story), \(id) restarted. Expected its configuration to be \(before), but it is \(cluster.configuration(id)).
         """)
@@ -126,8 +126,8 @@ struct Restarts {
       for id in cluster.servers.subtracting(survivors) { try cluster.crash(id) }
       try cluster.expectNoLeader(among: survivors, for: .seconds(seconds))
       let answer = try cluster.resetPeers(to: survivors.subtracting([first]), at: first)
-      try require(
-        answer == .refused(.notMember(first)), .progress(.changesComplete),
+      try cluster.conventions.require(
+        answer == .refused(.notMember(first)), .convention(.changesComplete),
         """
         resetPeers was called on \(first) with a set of voters that does not include \(first). Expected the answer \
         "\(ChangeAnswer.refused(.notMember(first)))", but got "\(answer?.description ?? "nothing")".
@@ -187,7 +187,8 @@ struct Restarts {
       for (state, expected, story) in cases {
         let server = try lab.start(2, in: given, from: DiskImage(kept: state)).server
         try require(
-          server.configuration == expected, .safety(.latestConfiguration),
+          server.configuration == expected,
+          server.configuration == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
           """
           S2 was started with \(given). \(story). Expected its configuration to be \(expected), but it is \
           \(server.configuration).
@@ -204,7 +205,7 @@ struct Restarts {
       var server = started
       let (refusal, _) = server.resetPeers(to: [2, 3])
       try require(
-        refusal == .refused(.notMember(1)) && server == started, .progress(.changesComplete),
+        refusal == .refused(.notMember(1)) && server == started, .convention(.changesComplete),
         """
         resetPeers was called on S1 with {S2, S3}. Expected the answer "\(ChangeAnswer.refused(.notMember(1)))" and no \
         change of state, but got "\(refusal)", and the state \(server == started ? "did not change" : "changed").
@@ -213,16 +214,17 @@ struct Restarts {
       let (answer, _) = server.resetPeers(to: [1])
       let entry = server.persistent.entries.dropFirst(2).first
       try require(
-        answer == .accepted && entry == Entry(term: 5, .configuration(voters([1]))), .progress(.changesComplete),
+        answer == .accepted && entry == Entry(term: 5, .configuration(voters([1]))), .convention(.changesComplete),
         """
         resetPeers was called on S1 with {S1} in term 4. Expected S1 to accept and append {S1} in term 5, but it \
         answered "\(answer)" and appended \(entry.map { "\($0.content) from term \($0.term)" } ?? "nothing").
         """,
         advice: declaring)
+      if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
       try require(
         server.status.role == .leader && server.status.term == 6 && server.configuration == voters([1])
           && server.status.commitIndex == server.status.last.index && server.status.last.term == 6,
-        .progress(.changesComplete),
+        .convention(.changesComplete),
         """
         resetPeers made {S1} the configuration in term 5. Expected S1 to be the leader in term 6 with its whole log \
         committed, but it is \(server.status.role) in term \(server.status.term) with configuration \
@@ -235,9 +237,10 @@ struct Restarts {
   @Test("A cluster of one appends and commits its initial configuration", .graded("§6"))
   func alone() {
     lab.examine(servers: 1, covering: .committedConfiguration) { cluster in
+      try cluster.awaitLeader()
       try require(
         cluster.committed.first?.content == .configuration(voters([1])) && cluster.commitIndex(1) == 1,
-        .safety(.latestConfiguration),
+        .convention(.latestConfiguration),
         """
         S1 was started as a cluster of one. Expected it to become leader and commit its configuration at index 1, but \
         the committed entries are \(cluster.committed.map(\.content)) and its commit index is \

@@ -12,7 +12,9 @@ struct Stickiness {
   @Test(
     "A server with no configuration and an empty log ignores RequestVote", .graded("Thesis §11.7.2"))
   func blank() {
-    lab.examine(servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
+    lab.enforcing(.stickiness).examine(
+      servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate
+    ) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.effects.isEmpty && cluster.term(2) == 0, .convention(.stickiness),
@@ -23,7 +25,7 @@ struct Stickiness {
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
       let heartbeat = try cluster.hand(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
       try require(
-        !heartbeat.sent.isEmpty && cluster.term(2) == 4, .safety(.roles),
+        !heartbeat.sent.isEmpty && cluster.term(2) == 4, .progress(.roles),
         """
         Expected S2, which has no configuration, to adopt term 4 from a heartbeat and reply, but it is in term \
         \(cluster.term(2)) and \(heartbeat.sent.isEmpty ? "did not reply" : "replied").
@@ -39,8 +41,8 @@ struct Stickiness {
   func votes() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
-      try require(
-        step.vote?.granted == true, .safety(.voteRule),
+      try cluster.expectVote(
+        true, in: step,
         "Expected S2, which has not heard from a leader, to grant its vote to S3, but it did not.",
         advice: "S2 has an empty log, but it has a configuration and no leader, so it must handle RequestVote.")
     }
@@ -50,7 +52,8 @@ struct Stickiness {
     "A server ignores RequestVote for the minimum election timeout after hearing from its leader", .graded("§6"),
     arguments: ["AppendEntries", "InstallSnapshot"])
   func sticky(message: String) {
-    lab.examine(servers: 3, absent: [1, 3], link: inOrder, covering: .ignoredCandidate) { cluster in
+    lab.enforcing(.stickiness).examine(servers: 3, absent: [1, 3], link: inOrder, covering: .ignoredCandidate) {
+      cluster in
       let metadata = SnapshotMetadata(last: at(1, 9), configuration: voters([1, 2, 3]))
       let chunk = InstallSnapshot(term: 1, snapshot: metadata, offset: 8, data: [], isLast: false)
       let isSnapshot = message == "InstallSnapshot"
@@ -99,7 +102,7 @@ struct Stickiness {
   @Test("A leader ignores RequestVote but steps down for a newer leader", .graded("§6, §5.1"))
   func leader() {
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
-      try cluster.elect(1, with: [2])
+      try cluster.startTerm(of: 1, with: [2])
       try cluster.hand(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
       try require(
         cluster.leads(1) && cluster.term(1) == 1, .convention(.stickiness),
@@ -109,11 +112,12 @@ struct Stickiness {
         """)
       try cluster.hand(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
-        cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .safety(.termRule),
+        cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .progress(.termRule),
         """
         S1, the leader of term 1, received a heartbeat from S3 in term 7. Expected it to follow S3 in term 7, but it \
         is \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
         """)
     }
+    lab.enforcing(.stickiness).examine(servers: 3, seeds: 8, settings: compacting) { try $0.proposeUnderFaults() }
   }
 }

@@ -12,15 +12,14 @@ struct Votes {
   @Test("Winning an election under C_old,new requires majorities of both C_old and C_new", .graded("§6"))
   func elections() {
     lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .election) { cluster in
-      try cluster.elect(3, with: [1])
-      for id: ServerID in [1, 2] { _ = try cluster.converse(3, with: id) }
+      try cluster.startTerm(of: 3, with: [1])
+      try cluster.commitLog(of: 3, with: [1, 2])
       try cluster.begin(.replace(with: [3, 4, 5]), at: 3)
       let both = joint([1, 2, 3], [3, 4, 5])
-      _ = try cluster.run(
-        until: { cluster in (1...5).allSatisfy { cluster.configuration(ServerID($0)) == both } }, within: .seconds(1))
-      try require(
-        cluster.configuration(5) == both, .progress(.changesComplete),
-        "Expected S5's current configuration to be \(both) during the change, but it is \(cluster.configuration(5)).")
+      try cluster.replicate(from: 3, to: [4, 5], expecting: "S3 to append C_old,new") { $0.configuration(3) == both }
+      // S3 receives no acknowledgment from S1 or S2, so it cannot go on to C_new.
+      let index = cluster.status(3)?.last.index ?? .zero
+      for id: ServerID in [4, 5, 1, 2] { try cluster.store(index, from: 3, at: id) }
       cluster.partition([1, 2], from: [3, 4, 5])
       cluster.dropAll()
       try cluster.crash(3)
@@ -37,10 +36,12 @@ struct Votes {
     "Committing an entry under C_old,new requires majorities of both C_old and C_new", .graded("§6"), arguments: [1, 2])
   func commitment(side: Int) {
     lab.examine(servers: 7, voters: [1, 2, 3], link: inOrder) { cluster in
-      try cluster.elect(3, with: [1])
-      for id: ServerID in [1, 2] { _ = try cluster.converse(3, with: id) }
+      try cluster.startTerm(of: 3, with: [1])
+      try cluster.commitLog(of: 3, with: [1, 2])
       try cluster.begin(.replace(with: [3, 4, 5, 6, 7]), at: 3)
-      _ = try cluster.run(until: { $0.configuration(3).isJoint }, within: .seconds(1))
+      try cluster.replicate(from: 3, to: [4, 5, 6, 7], expecting: "S3 to append C_old,new") {
+        $0.configuration(3).isJoint
+      }
       let cut: ServerSet = side == 1 ? [1, 2] : [4, 5, 6]
       cluster.partition(cut, from: cluster.servers.subtracting(cut))
       cluster.dropAll()
@@ -73,8 +74,8 @@ struct Votes {
       // Only S1 has the configuration that includes S2, and it needs S2's vote.
       _ = try cluster.run(until: { $0.configuration(1).voters.contains(2) }, within: .seconds(1))
       cluster.dropAll()
-      try require(
-        cluster.configuration(2) == voters([1]), .safety(.latestConfiguration),
+      try cluster.conventions.require(
+        cluster.configuration(2) == voters([1]), .convention(.latestConfiguration),
         """
         S2 is being added to {S1}. Expected it to have learned the configuration {S1} while catching up, but its \
         configuration is \(cluster.configuration(2)).
@@ -94,7 +95,7 @@ struct Votes {
         let before = server.status.term
         _ = server.timerFired(.election)
         try require(
-          (server.status.term > before) == may, .convention(.candidacy),
+          (server.status.term > before) == may, may ? .progress(.candidacy) : .convention(.candidacy),
           """
           \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
           \(may ? "to start an" : "not to start an") election when its election timer expires, but it is \
@@ -102,7 +103,7 @@ struct Votes {
           """)
       }
       let alone = DiskImage(kept: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(voters([1])))]))
-      var server = try lab.start(1, in: .none, from: alone).server
+      var server = try lab.startSoleVoter(in: .none, from: alone)
       let heartbeat = server.timerFired(.heartbeat)
       try require(
         heartbeat.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }, .progress(.stability),
@@ -110,6 +111,7 @@ struct Votes {
         advice: "Restart the heartbeat timer even if there are no followers.")
       _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
       _ = server.timerFired(.election)
+      if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
       try require(
         server.status.isLeader && server.status.commitIndex == server.status.last.index, .progress(.replication),
         """
@@ -118,6 +120,9 @@ struct Votes {
         \(server.status.last).
         """,
         advice: "A sole voter receives no replies, so it must become leader and commit as soon as its timer expires.")
+    }
+    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: compacting) {
+      try $0.proposeUnderFaults()
     }
   }
 
@@ -134,8 +139,8 @@ struct Votes {
         """)
       try cluster.run(for: .milliseconds(150))
       let step = try cluster.hand(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
-      try require(
-        step.vote?.granted == true, .safety(.voteRule),
+      try cluster.expectVote(
+        true, in: step,
         """
         S2 is not in its own configuration, {S1, S3}. Expected it to vote for S3, whose log is up-to-date, but it did \
         not.
@@ -152,8 +157,8 @@ struct Votes {
       try cluster.run(for: .milliseconds(150))
       for (last, isGranted) in [(at(1, 1), false), (at(1, 3), true)] {
         let step = try cluster.hand(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)
-        try require(
-          step.vote?.granted == isGranted, .safety(.voteRule),
+        try cluster.expectVote(
+          isGranted, in: step,
           """
           S2 has the configuration {S1, S2, S3} and a log that ends at 1.2. S4, which may have been added since, \
           requested its vote with a log that ends at \(last). Expected the vote to be \

@@ -9,14 +9,31 @@ import Vocabulary
 /// Tests servers that lose their disks and restart under their old IDs (thesis §11.7.2).
 @Suite("Wiped servers")
 struct WipedServers {
+  /// Runs a scenario in which a server loses its disk. Raft assumes that this never happens, so tolerating it is a
+  /// convention of this course, whichever check fails afterward.
+  private func examine(
+    servers: Int, voters: ServerSet? = nil, seeds: Int = 1, settings: Settings = Settings(), link: Link = Link(),
+    at location: SourceLocation = #_sourceLocation, _ story: @escaping (inout Cluster) throws -> Void
+  ) {
+    lab.examine(
+      servers: servers, voters: voters, seeds: seeds, settings: settings, link: link, covering: .crash, at: location
+    ) { cluster in
+      do {
+        try story(&cluster)
+      } catch let found as Violation where !cluster.simulation.wipedServers.isEmpty {
+        throw Violation(.convention(found.property), found.explanation, advice: found.advice, at: found.moment)
+      }
+    }
+  }
+
   @Test(
     "A wiped server neither votes nor starts elections while its log is empty",
     .graded("RethinkDB #5289"))
   func wiped() {
-    lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder, covering: .committedConfiguration) { cluster in
-      try cluster.elect(1, with: [2])
-      _ = try cluster.converse(1, with: 2)
-      _ = try cluster.converse(1, with: 3)
+    examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.replicate(from: 1, to: [2])
+      try cluster.replicate(from: 1, to: [3])
       // S1 and S2 commit an entry that S3 lacks. Then S1 crashes and S2 loses its disk.
       cluster.isolate(3)
       try cluster.commit(command("precious"), by: [1, 2])
@@ -39,7 +56,7 @@ struct WipedServers {
 
   @Test("A wiped server can be removed and added again", .graded("Thesis §11.7.2"))
   func removedAndAdded() {
-    lab.examine(servers: 3, seeds: 3, covering: .committedConfiguration) { cluster in
+    examine(servers: 3, seeds: 3) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
       try cluster.wipe(3)
       try cluster.make(.remove(3), of: [1, 2])
@@ -52,7 +69,7 @@ struct WipedServers {
       try cluster.make(.add(3), of: [1, 2, 3])
       try cluster.run(for: .milliseconds(300))
       try cluster.expectCluster([1, 2, 3])
-      try cluster.expectSameLogs(of: [1, 2, 3])
+      try cluster.awaitSameLogs(of: [1, 2, 3])
     }
   }
 
@@ -61,7 +78,7 @@ struct WipedServers {
     let match = cluster.progress(of: id, at: leader)?.matchIndex ?? .zero
     let last = cluster.status(id)?.last ?? .origin
     try require(
-      match <= last.index, .safety(.followerProgress),
+      match <= last.index, .convention(.followerProgress),
       """
       \(story). Its log ends at \(last). Expected \(leader)'s matchIndex for it not to exceed that index, but it is \
       \(match).
@@ -74,39 +91,31 @@ struct WipedServers {
     "The leader ignores a reply that a server sent before losing its disk", .graded("etcd #21178"),
     arguments: [true, false])
   func lateReply(isSingle: Bool) {
-    lab.examine(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
+    examine(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
-      for _ in 1...3 { try cluster.deliver(.appendEntries, from: 1, to: 3) }
-      try cluster.deliver(.appendEntries, from: 1, to: 3)
-      for _ in 1...3 { try cluster.deliver(.appendEntriesReply, from: 3, to: 1) }
-      let reply = try cluster.intercept(.appendEntriesReply, from: 3, to: 1)
-      _ = try cluster.converse(1, with: 2)
+      try cluster.store(4, from: 1, at: 3)
+      let replies = cluster.interceptAll(.appendEntriesReply, from: 3, to: 1)
+      try cluster.commitLog(of: 1, with: [2])
       try cluster.begin(.remove(3), at: 1)
-      for _ in 1...3 { _ = try cluster.converse(1, with: 2) }
-      try require(
-        cluster.committedConfiguration == voters([1, 2]), .progress(.changesComplete),
-        """
-        Expected {S1, S2} to be committed after S1 and S2 exchanged all messages, but the committed configuration is \
-        \(cluster.committedConfiguration).
-        """
-      )
+      try cluster.finishChange(to: [1, 2], at: 1, with: [2])
       cluster.dropAll()
       try cluster.wipe(3)
       try cluster.startBlank(3)
       try cluster.begin(.add(3), at: 1)
-      try cluster.deliver(reply)
+      let configuration = cluster.configuration(1)
+      for reply in replies { try cluster.deliver(reply) }
       try expectTruth(
         of: 3, at: 1, cluster,
         "S3 was removed, lost its disk, and was added again. Then one of its old replies reached S1")
       try require(
-        cluster.configuration(1) == voters([1, 2]), .progress(.changesComplete),
+        cluster.configuration(1) == configuration, .convention(.changesComplete),
         "Expected S3 not to be a voter yet, because it has received nothing since losing its disk, but it is one.")
       cluster.dropAll()
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster([1, 2, 3])
       try cluster.run(for: .milliseconds(300))
-      try cluster.expectSameLogs(of: [1, 2, 3])
+      try cluster.awaitSameLogs(of: [1, 2, 3])
     }
   }
 
@@ -114,7 +123,7 @@ struct WipedServers {
   @Test(
     "A server can be removed, wiped and added again while messages are delayed", .graded("etcd #21178"))
   func delays() {
-    lab.examine(servers: 3, seeds: 40, covering: .committedConfiguration, .reorderedMessage) { cluster in
+    examine(servers: 3, seeds: 40) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
       let leader = try cluster.awaitReadiness()
       let victim = ServerID(leader.number % 3 + 1)
@@ -143,7 +152,7 @@ struct WipedServers {
       try cluster.run(for: .milliseconds(300))
       try expectTruth(
         of: victim, at: cluster.leader ?? now, cluster, "\(victim) was removed, lost its disk, and was added again")
-      try cluster.expectSameLogs(of: [1, 2, 3])
+      try cluster.awaitSameLogs(of: [1, 2, 3])
     }
   }
 
@@ -152,24 +161,20 @@ struct WipedServers {
     arguments: [true, false])
   func startsOver(isCompacted: Bool) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
-    lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
-      try cluster.elect(1, with: [2])
+    examine(servers: 3, settings: settings, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
-      for id: ServerID in [2, 3] { _ = try cluster.converse(1, with: id) }
+      try cluster.replicate(from: 1, to: [2, 3])
       if isCompacted { try cluster.compact(1) }
       try cluster.wipe(3)
       try cluster.startBlank(3)
       cluster.dropAll()
-      for _ in 1...3 {
-        try cluster.fire(.heartbeat, of: 1)
-        _ = try cluster.converse(1, with: 3)
-      }
-      try cluster.run(for: .milliseconds(500))
+      try cluster.run(for: .seconds(1))
       try require(
         cluster.status(3)?.last == cluster.status(1)?.last && cluster.progress(of: 3, at: 1)?.matchIndex == 4,
-        .progress(.replication),
+        .convention(.replication),
         """
-        S3 lost its disk and reported a conflict at an index that it had acknowledged earlier. Expected S1 to resend \
+        S3 lost its disk one second ago, after it had acknowledged four entries. Expected S1 to resend \
         everything through \(cluster.status(1)?.last ?? .origin), but S3's log ends at \
         \(cluster.status(3)?.last ?? .origin) and its matchIndex is \
         \(cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero).

@@ -36,14 +36,16 @@ extension CheckedCluster {
     return step
   }
 
-  /// Checks the reply to a RequestVote. Only granting a vote can be unsafe, and not replying counts as a refusal.
+  /// Checks the reply to a RequestVote. Not replying counts as a refusal.
+  ///
+  /// The checkers have already rejected an unsafe vote. After any other unexpected reply, the script cannot proceed.
   ///
   /// - Parameter rule: the rule that forbids the vote.
   public func expectVote(
     _ isGranted: Bool, in step: Step, by rule: Property = .voteRule, _ explanation: @autoclosure () -> String,
     advice: String? = nil
   ) throws {
-    let check: Check = isGranted ? .progress(rule) : step.vote == nil ? .convention(rule) : .safety(rule)
+    let check: Check = !isGranted && step.vote == nil ? .convention(rule) : .progress(rule)
     try conventions.require(step.vote?.granted == isGranted, check, explanation(), advice: advice)
   }
 

@@ -96,6 +96,15 @@ extension CheckedCluster {
 }
 
 extension CheckedCluster where Server: ReplicatedLog {
+  /// Proposes commands under random faults for a few seconds. A convention's own test uses this to enforce it in
+  /// situations that its script does not reach.
+  public mutating func proposeUnderFaults() throws {
+    let faults = simulation.world.drawFaults()
+    try run(for: .seconds(4), under: faults) { cluster throws(Violation) in
+      for id in cluster.running { try cluster.propose(command(cluster.coverage.events), to: id) }
+    }
+  }
+
   /// Heals all faults, commits a command, and checks that all logs converge.
   public mutating func recover() throws {
     try heal()

@@ -99,9 +99,9 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// and the cluster performs the additional checks of an `Audit`.
   ///
   /// The reference solution fails the test unless each of the lesson's `RequiredPairs` occurs in some run. Other
-  /// solutions may correctly avoid some of those pairs.
+  /// solutions may correctly avoid some of those pairs. Set `coversPairs` to false if there are too few seeds for that.
   package func examineMix(
-    servers: Int, seeds: Int, at location: SourceLocation = #_sourceLocation,
+    servers: Int, seeds: Int, coversPairs: Bool = true, at location: SourceLocation = #_sourceLocation,
     _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
     let scenario = Scenario(
@@ -113,7 +113,7 @@ public struct Lab<Server: RaftServer>: Sendable {
         cluster.startAudit(lesson: lesson)
         return cluster
       }, story: story)
-    let pairs = CodeOrigin.isReference ? RequiredPairs(lesson: lesson) : nil
+    let pairs = coversPairs && CodeOrigin.isReference ? RequiredPairs(lesson: lesson) : nil
     examine(scenario, servers: servers, seeds: seeds, covering: [.crash, .committedConfiguration], pairs, at: location)
   }
 

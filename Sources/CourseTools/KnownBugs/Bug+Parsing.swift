@@ -1,4 +1,5 @@
 import Console
+import Course
 
 extension Bug {
   /// Reads the text of a file in `Tests/Zoo`.
@@ -50,13 +51,13 @@ extension Bug {
     }
 
     private mutating func readField(_ line: String) throws {
-      if let name = ["property", "file", "why", "inside", "test"].first(where: { line.hasPrefix("\($0):") }) {
+      if let name = ["property", "category", "file", "why", "inside", "test"].first(where: { line.hasPrefix("\($0):") }) {
         lastField = name
         fields[name] = String(line.dropFirst(name.count + 1).drop { $0 == " " })
       } else if lastField == "why" || lastField == "inside" {
         fields[lastField, default: ""] += " " + line.trimmed
       } else if !line.isEmpty {
-        throw CommandError.failed("expected property:, file:, why:, inside:, test: or ---- find, not \"\(line)\"")
+        throw CommandError.failed("expected property:, category:, file:, why:, inside:, test: or ---- find, not \"\(line)\"")
       }
     }
 
@@ -91,8 +92,14 @@ extension Bug {
       guard !properties.isEmpty else { throw CommandError.failed("the property: line is missing or empty") }
       let why = fields["why"].map { $0.trimmed }
       let equivalence = why.flatMap { $0.hasPrefix("equivalent:") ? $0.dropFirst("equivalent:".count).trimmed : nil }
+      let category = try fields["category"].map { name in
+        guard let category = Failure.Category(rawValue: name.trimmed) else {
+          throw CommandError.failed("the category must be safety, progress or convention, not \"\(name)\"")
+        }
+        return category
+      }
       return Bug(
-        id: title.0, name: title.1, properties: properties, why: why, inside: fields["inside"],
+        id: title.0, name: title.1, properties: properties, category: category, why: why, inside: fields["inside"],
         equivalence: equivalence, test: fields["test"], edits: edits)
     }
   }

@@ -1,9 +1,11 @@
 import Console
+import Course
 
 /// A known bug: a few edits of the solution that the suite must catch.
 ///
 ///     E01: Timer reset on a refused RequestVote
 ///     property: Liveness
+///     category: progress
 ///     file: ElectingServer.swift
 ///     ---- find
 ///     …text that occurs once in the file…
@@ -22,6 +24,8 @@ package struct Bug: Equatable, Sendable {
   package let name: String
   /// The rules that the bug violates. The suite must report one of them.
   package let properties: [String]
+  /// The worst consequence of the bug, if the file states it. The suite must report that category.
+  package var category: Failure.Category?
   package var why: String?
   /// If only a component test can detect the bug, the reason why it does not affect a server's behavior in this lesson.
   package var inside: String?

@@ -129,7 +129,7 @@ extension CheckedCluster where Server: ReplicatedLog {
 
   /// Commits a command and waits until the given servers (by default, all running servers) have applied it.
   ///
-  /// The command is proposed to the leader, and proposed again if a new leader overwrites it.
+  /// The command is proposed to the leader, and proposed again if a new leader overwrites it or appends no no-op.
   @discardableResult
   public mutating func commit(
     _ command: [UInt8], by group: ServerSet? = nil, within limit: Duration = .seconds(5)
@@ -139,11 +139,14 @@ extension CheckedCluster where Server: ReplicatedLog {
       let leader = try awaitLeader(of: group, within: end.duration(since: now))
       let position = try accept(command, by: leader)
       let group = group ?? running
-      let isSettled = try run(
-        until: { cluster in
-          group.allSatisfy { cluster.simulation.world.applied(by: $0) >= position.index } || cluster.lost(position)
-        }, within: end.duration(since: now))
-      if isSettled, !lost(position) { return position }
+      let leaders = coverage[.electedLeader]
+      func isApplied(_ cluster: borrowing CheckedCluster) -> Bool {
+        group.allSatisfy { cluster.simulation.world.applied(by: $0) >= position.index }
+      }
+      _ = try run(
+        until: { isApplied($0) || $0.lost(position) || $0.coverage[.electedLeader] > leaders && $0.needsCommand },
+        within: end.duration(since: now))
+      if isApplied(self), !lost(position) { return position }
     }
     throw Violation(
       .progress(.replication),
@@ -152,6 +155,9 @@ extension CheckedCluster where Server: ReplicatedLog {
       \(summary(of: group ?? running)).
       """)
   }
+
+  /// Whether the leader has no entry from its term, and therefore cannot commit until it receives a command.
+  private var needsCommand: Bool { leader.flatMap { status($0) }.map { $0.last.term != $0.term } ?? false }
 
   /// Returns whether a different entry was committed at this position's index.
   private func lost(_ position: LogPosition) -> Bool {

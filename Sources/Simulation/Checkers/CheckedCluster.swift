@@ -156,8 +156,8 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     try require(
       second.events < Self.busiestSecond, .progress(.cost),
       """
-      More than \(Self.busiestSecond) events occurred in one second of simulated time. Either a timer expires as soon \
-      as it is armed, or every message triggers another message.
+      More than \(Self.busiestSecond) events occurred in one second of simulated time. Check whether a timer expires \
+      as soon as it is armed, or every message triggers another message.
       """)
   }
 

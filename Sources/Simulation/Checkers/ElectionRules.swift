@@ -66,8 +66,8 @@ struct ElectionRules: Sendable {
       candidates.insert(Ballot(term: request.term, server: sender))
       try cast(Ballot(term: request.term, server: sender), for: sender)
     case .requestVoteReply(let reply) where reply.granted:
-      try require(
-        candidates.contains(Ballot(term: reply.term, server: receiver)), .safety(.voteRule),
+      try conventions.require(
+        candidates.contains(Ballot(term: reply.term, server: receiver)), .convention(.voteRule),
         """
         \(sender) granted its vote to \(receiver) in term \(reply.term), but \(receiver) sent no RequestVote in that \
         term.
@@ -104,8 +104,10 @@ struct ElectionRules: Sendable {
     }
     // A removed leader may send messages just before it steps down.
     if let before = step.before, step.isResignation, message.term == before.term, message.isFromLeader { return }
+    // A request from a term that the sender led is like one that the network has delayed.
+    var isLate: Bool { message.isFromLeader && leaders[message.term] == sender }
     try conventions.require(
-      message.term == after.term, message.isBinding ? .safety(.currentTerm) : .convention(.currentTerm),
+      message.term == after.term, message.isBinding && !isLate ? .safety(.currentTerm) : .convention(.currentTerm),
       """
       Expected \(sender)'s \(message.kind) to \(receiver) to carry its current term, \(after.term), but it carries \
       term \(message.term).
@@ -124,7 +126,7 @@ struct ElectionRules: Sendable {
         "\(sender) sent a RequestVote to \(receiver), but it is \(after.role), not a candidate.")
     case .appendEntries, .installSnapshot:
       try conventions.require(
-        after.isLeader, leaders[message.term] == sender ? .convention(.roles) : .safety(.roles),
+        after.isLeader, isLate ? .convention(.roles) : .safety(.roles),
         "\(sender) sent \(message.kind.withArticle) to \(receiver), but it is \(after.role), not the leader.")
     case .requestVoteReply(let reply): try checkGrant(reply, to: receiver, in: step)
     default: break

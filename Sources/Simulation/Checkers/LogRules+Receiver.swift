@@ -130,6 +130,9 @@ extension LogRules {
       through index \(index).
       """)
     guard isStored else { return }
+    try require(
+      index <= verified || index > request.lastIndex, .safety(.logMatching),
+      "\(id) reported a match through index \(index), but stores the leader's entries only through index \(verified).")
     try conventions.require(
       // Committed entries match every leader's log.
       index <= max(request.lastIndex, step.before?.commitIndex ?? .zero),
@@ -154,7 +157,7 @@ extension LogRules {
   private func checkCommitted(
     by request: AppendEntries, _ isStored: Bool, _ verified: Index, from before: Index, to after: Index, at id: ServerID
   ) throws(Violation) {
-    let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex)) : before
+    let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex, verified)) : before
     try conventions.require(
       after == expected,
       after > max(before, min(request.commitIndex, verified))

@@ -57,7 +57,8 @@ extension LogRules {
       """)
     let configuration = configuration(at: last.index)
     try require(
-      snapshot.metadata.configuration == configuration, .safety(.compaction),
+      snapshot.metadata.configuration == configuration,
+      snapshot.metadata.configuration == .none ? .progress(.compaction) : .safety(.compaction),
       """
       Expected \(id)'s snapshot through \(last) to contain \(configuration), the configuration as of that entry, but \
       it contains \(snapshot.metadata.configuration).

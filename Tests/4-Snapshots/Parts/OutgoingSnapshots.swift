@@ -107,7 +107,8 @@ struct OutgoingSnapshots {
         age += heartbeats
         let isDue = transfer.acknowledged(bytes, by: 5)
         try require(
-          isDue == isNew && transfer.offset == offset, .convention(.chunkPacing),
+          isDue == isNew && transfer.offset == offset,
+          isNew && transfer.offset == start ? .progress(.chunkPacing) : .convention(.chunkPacing),
           """
           The follower reported \(count(bytes, "byte")) (\(why)), \(count(age, "heartbeat")) after the chunk at offset \
           \(start) was sent. Expected `acknowledged` to return \(isNew) with offset \(offset), but it returned \

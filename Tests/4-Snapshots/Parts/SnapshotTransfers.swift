@@ -119,6 +119,9 @@ struct SnapshotTransfers {
       leader.leadership.setFollowers([2, 3], after: at(1, 10))
       report([3: 8], to: &leader)
       let found = leader.leadership.outgoing.map { "\($0.follower): \($0.snapshot.last)" }
+      try require(
+        !found.contains("S3: 1.5"), .progress(.snapshotSending),
+        "The leader's base is 1.9, but it started to send S3 a snapshot through 1.5, which cannot bring S3 up to date.")
       try expect(
         found, ["S2: 1.5", "S3: 1.9"],
         """

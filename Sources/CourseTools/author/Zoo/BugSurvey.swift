@@ -37,9 +37,8 @@ struct BugSurvey {
 
   private func survey(_ lesson: Lesson) throws -> [Observation] {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
-    let safetyRules = subject == .search ? try safetyRules() : nil
     let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }.filter { bug in
-      bug.equivalence == nil && bug.inside == nil && safetyRules?.contains(where: bug.breaks) != false
+      bug.equivalence == nil && bug.inside == nil && (subject == .shrink || bug.category == .safety)
     }
     terminal.note("Building the package for lesson \(lesson.number) …")
     let base = try ZooBase(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
@@ -56,13 +55,6 @@ struct BugSurvey {
         return subject == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
       }
     }
-  }
-
-  /// The names in the first table of the rule reference.
-  private func safetyRules() throws -> [String] {
-    let section = try context.checkout.text(of: "Notes/reference/rules.md").lines
-      .drop { $0 != "## Required for safety" }.dropFirst().prefix { !$0.hasPrefix("## ") }
-    return section.compactMap { $0.hasPrefix("| ") ? $0.split(separator: "|").first?.trimmed : nil }
   }
 
   private static func finding(in results: [TestResult]) -> Observation {

@@ -51,6 +51,8 @@ enum BugVerdict: Equatable, Sendable {
   case caught(Catch, tests: Int?)
   /// Tests failed, but none of them reported an expected rule.
   case misnamed(tests: Int, first: String, properties: [String])
+  /// Tests failed, but not in the category of the bug.
+  case miscategorized(expected: Failure.Category, found: [Failure.Category])
   case notCaught
   /// The edit is equivalent to correct code, for the given reason.
   case equivalent(String)
@@ -62,7 +64,7 @@ enum BugVerdict: Equatable, Sendable {
   var isRight: Bool {
     switch self {
     case .caught, .equivalent: true
-    case .misnamed, .notCaught, .caughtThoughEquivalent, .doesNotCompile: false
+    case .misnamed, .miscategorized, .notCaught, .caughtThoughEquivalent, .doesNotCompile: false
     }
   }
 
@@ -76,6 +78,8 @@ enum BugVerdict: Equatable, Sendable {
     let failing = results.filter { !$0.passed }
     if let reason = bug.equivalence {
       self = failing.first.map { .caughtThoughEquivalent(first: $0.test) } ?? .equivalent(reason)
+    } else if let expected = bug.category, !failing.isEmpty, !bug.agrees(with: failing.flatMap(\.categories)) {
+      self = .miscategorized(expected: expected, found: Failure.Category.allCases.filter(failing.flatMap(\.categories).contains))
     } else if let best = Catch(of: bug, in: failing) {
       self = .caught(best, tests: areAll ? failing.count : nil)
     } else if let first = failing.first {
@@ -99,6 +103,8 @@ enum BugVerdict: Equatable, Sendable {
     case .caught(let best, nil): "caught by \(best.text)"
     case .misnamed(let tests, let first, let properties):
       "caught by \(counted(tests, "test")) (first: \(first)), but reported as \(properties.joined(separator: ", "))"
+    case .miscategorized(let expected, let found):
+      "a \(expected.rawValue) bug, but reported as \(found.map(\.rawValue).joined(separator: " and "))"
     case .notCaught: "NOT CAUGHT"
     case .equivalent(let reason): "equivalent to correct code: \(reason)"
     case .caughtThoughEquivalent(let first): "marked as equivalent to correct code, but \(first) fails"
@@ -110,7 +116,14 @@ enum BugVerdict: Equatable, Sendable {
 extension Bug {
   /// Whether a failing test settles the verdict, so that the other tests need not be run.
   func isSettled(by result: TestResult) -> Bool {
-    equivalence != nil || Catch(of: self, in: [result])?.isOften == true
+    equivalence != nil || Catch(of: self, in: [result])?.isOften == true && agrees(with: result.categories)
+  }
+
+  /// Whether these failures fit the bug's category. Only a safety bug may be reported as unsafe. A broken convention
+  /// may also be reported as a lack of progress, if it stalls a script or misses a deadline.
+  func agrees(with found: [Failure.Category]) -> Bool {
+    guard let category else { return true }
+    return found.contains(.safety) == (category == .safety) && (category == .convention || found.contains(category))
   }
 }
 
@@ -119,6 +132,7 @@ struct BugsDocument: Encodable {
   struct Entry: Encodable {
     let id: String
     let name: String
+    let category: Failure.Category?
     let right: Bool
     let verdict: String
     /// The test that catches the bug. It fails on `failing` of `played` seeds.
@@ -128,6 +142,7 @@ struct BugsDocument: Encodable {
 
     init(_ bug: Bug, _ verdict: BugVerdict) {
       (id, name, right, self.verdict) = (bug.id, bug.name, verdict.isRight, verdict.text)
+      category = bug.category
       if case .caught(let best, _) = verdict {
         (test, failing, played) = (best.test, best.failing, best.played)
       } else {
