@@ -115,7 +115,7 @@ struct Crashes {
     } catch {
       let left = files.sorted { $0.key < $1.key }.map { "\($0.value.count) bytes of \($0.key)" }
       throw Violation(
-        .safety(.recovery),
+        .progress(.recovery),
         """
         A crash left \(left.isEmpty ? "no files" : left.joined(separator: ", ")) on S1's disk. Expected S1 to restart, \
         but it failed: \(error)
@@ -168,25 +168,25 @@ struct Crashes {
   func damage() {
     lab.examine(servers: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
+      let saved = cluster.state(2)
       try cluster.crash(2)
       let files = cluster.simulation.world.disk(of: 2).files()
       try require(
         !files.isEmpty, .safety(.durability),
         "Expected S2 to have saved the three committed entries, but it wrote no file.")
+      var tolerated: Violation?
       for (file, bytes) in files.sorted(by: { $0.key < $1.key }) {
         for place in stride(from: 0, to: bytes.count, by: 3) {
           var copy = cluster
           copy.world { $0.changeDisk(of: 2) { $0.damage(file) { $0[place] ^= 0x10 } } }
-          guard (try? copy.simulation.boot(2)) == nil else {
-            throw Violation(
-              .safety(.recovery),
-              """
-              Expected S2 to refuse to start because byte \(place) of its file \"\(file)\" is damaged, but it started.
-              """)
-          }
+          guard (try? copy.simulation.boot(2)) != nil else { continue }
+          let story = "Expected S2 to refuse to start because byte \(place) of its file \"\(file)\" is damaged"
+          try require(copy.state(2) == saved, .safety(.recovery), "\(story), but it started with a different state.")
+          tolerated = tolerated ?? Violation(.convention(.recovery), "\(story), but it started.")
         }
       }
       try cluster.commit(command("without"), by: [1, 3])
+      if let tolerated { throw tolerated }
     }
   }
 }

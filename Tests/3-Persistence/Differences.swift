@@ -3,9 +3,16 @@ import Vocabulary
 
 /// Requires two states to be equal. The failure message names the first field that differs.
 func expectState(
-  _ found: PersistentState, toBe expected: PersistentState, _ story: String, else property: Property = .recovery
+  _ found: PersistentState, toBe expected: PersistentState, _ story: String, else check: Check = .safety(.recovery)
 ) throws {
-  try require(found == expected, property, "\(story): \(difference(of: found, from: expected)).")
+  // A higher term or an extra vote only makes a server refuse more.
+  let keepsVote = found.term == expected.term && (expected.vote == nil || found.vote == expected.vote)
+  let isCautious =
+    (found.term > expected.term || keepsVote) && found.snapshot == expected.snapshot
+    && found.entries == expected.entries
+  try require(
+    found == expected, isCautious ? .convention(check.property) : check,
+    "\(story): \(difference(of: found, from: expected)).")
 }
 
 private func difference(of found: PersistentState, from expected: PersistentState) -> String {

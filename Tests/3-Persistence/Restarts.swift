@@ -83,12 +83,12 @@ struct Restarts {
       try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)
       let step = try cluster.hand(cluster.request(of: 1, last: .origin), from: 3, to: 2)
-      try require(
-        step.vote?.granted == false, .safety(.oneVote),
+      try cluster.expectVote(
+        false, in: step, by: .oneVote,
         "S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
       let again = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
-      try require(
-        again.vote?.granted == true, .safety(.oneVote),
+      try cluster.expectVote(
+        true, in: again, by: .oneVote,
         "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(again.verdict).")
     }
   }
@@ -100,11 +100,13 @@ struct Restarts {
       try cluster.hand(cluster.reply(.refused, of: 5), from: 3, to: 2)
       try cluster.restart(2)
       try require(
-        cluster.term(2) == 5, .safety(.monotonicTerms),
+        cluster.term(2) == 5, .convention(.monotonicTerms),
         "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
       let step = try cluster.hand(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
-      try require(
-        step.answer?.outcome == .refused, .safety(.staleTerm),
+      let check: Check =
+        if case .matched? = step.answer?.outcome { .safety(.staleTerm) } else { .convention(.staleTerm) }
+      try cluster.conventions.require(
+        step.answer?.outcome == .refused, check,
         "S2 crashed in term 5 and restarted. Expected it to refuse AppendEntries from term 4, but it did not.")
     }
   }
@@ -123,8 +125,8 @@ struct Restarts {
       }
       // The candidate's log is longer, but its last term is older.
       let step = try cluster.hand(cluster.request(of: 3, last: at(1, 5)), from: 1, to: 2)
-      try require(
-        step.vote?.granted == false, .safety(.voteRule),
+      try cluster.expectVote(
+        false, in: step,
         """
         S2 restarted with an entry from term 2. Expected it to refuse a candidate whose log ends in term 1, but it \
         \(step.verdict).

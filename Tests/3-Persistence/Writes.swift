@@ -10,34 +10,38 @@ import Vocabulary
 @Suite("Writes")
 struct Writes {
   /// If `records` is true, requires one write and one sync before any message is sent or entry applied. Otherwise
-  /// requires no write and no sync.
-  private func expectWrittenFirst(_ step: Step, _ story: String, records: Bool) throws {
+  /// requires no write and no sync. Only replying or applying too early is unsafe; the rest is up to `conventions`.
+  private func expectWrittenFirst(
+    _ step: Step, _ story: String, records: Bool, _ conventions: Conventions = lab.conventions
+  ) throws {
     let writes = step.effects.indices.filter { if case .write = step.effects[$0] { true } else { false } }
     let syncs = step.effects.indices.filter { step.effects[$0] == .sync }
-    let messages = step.effects.indices.filter {
-      switch step.effects[$0] {
-      case .send, .apply: true
-      default: false
+    if records {
+      let saved = writes.first.flatMap { write in syncs.first { $0 > write } }
+      let explanation = """
+        \(story): expected a write and then a sync before any message is sent or entry applied, got these effects: \
+        \(step.effects.map(\.kind).joined(separator: ", ")).
+        """
+      var isSavedFirst = saved != nil
+      for effect in step.effects[..<(saved ?? step.effects.count)] {
+        switch effect {
+        // A request promises nothing, so a server can safely send it while it saves (compare thesis §10.2.1).
+        case .send(.appendEntries, _), .send(.requestVote, _): isSavedFirst = false
+        case .send, .apply: throw Violation(.safety(.persistBeforeReply), explanation)
+        default: break
+        }
       }
+      try conventions.require(isSavedFirst, .convention(.persistBeforeReply), explanation)
     }
-    try require(
-      (writes.count, syncs.count) == (records ? (1, 1) : (0, 0)),
-      records && (writes.isEmpty || syncs.isEmpty) ? .safety(.persistBeforeReply) : .convention(.cost),
+    try conventions.require(
+      (writes.count, syncs.count) == (records ? (1, 1) : (0, 0)), .convention(.cost),
       """
       \(story): expected \(records ? "one write and one sync" : "no write and no sync"), got \(writes.count) write(s) \
       and \(syncs.count) sync(s).
       """)
-    guard let write = writes.last, let sync = syncs.last else { return }
-    try require(
-      write < sync && (messages.first.map { sync < $0 } ?? true), .safety(.persistBeforeReply),
-      """
-      \(story): expected a write and then a sync before any message is sent or entry applied, got these effects: \
-      \(step.effects.map(\.kind).joined(separator: ", ")).
-      """
-    )
   }
 
-  @Test("A vote is synced before the reply, and a refusal writes nothing", .graded("Figure 2"))
+  @Test("A vote is synced before the reply", .graded("Figure 2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let first = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
@@ -53,12 +57,13 @@ struct Writes {
 
   @Test("A candidate syncs its term and vote before it requests votes", .graded("Figure 2"))
   func candidates() {
-    lab.examine(servers: 3, absent: [2, 3]) { cluster in
-      try expectWrittenFirst(try cluster.campaign(1), "S1 starts an election", records: true)
+    lab.enforcing(.persistBeforeReply).examine(servers: 3, absent: [2, 3]) { cluster in
+      let step = try cluster.campaign(1)
+      try expectWrittenFirst(step, "S1 starts an election", records: true, cluster.conventions)
     }
   }
 
-  @Test("Entries are written once, and synced before they are acknowledged", .graded("Figure 2"))
+  @Test("Entries are synced before they are acknowledged", .graded("Figure 2"))
   func entriesFirst() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let two = cluster.append(entries([1, 1]), after: .origin, of: 1)
@@ -79,17 +84,17 @@ struct Writes {
   }
 
   @Test(
-    "A leader's own entries are synced before it sends or applies them", .graded("Figure 2"), arguments: [1, 3])
+    "A change takes one small write and one sync, before a leader sends or applies it", .graded("Figure 2"),
+    arguments: [1, 3])
   func ownEntries(servers: Int) {
     lab.examine(servers: servers, link: inOrder) { cluster in
       if servers > 1 { try cluster.elect(1, with: [2]) }
       cluster.dropAll()
       try cluster.accept([UInt8](repeating: 1, count: 10_000), by: 1)
-      let before = cluster.simulation.world.disk(of: 1)
       guard let (answer, step) = cluster.simulation.propose(command("a"), to: 1), case .accepted = answer else {
-        throw Violation(.convention(.proposals), "Expected the leader, S1, to accept a command, but it refused.")
+        throw Violation(.progress(.proposals), "Expected the leader, S1, to accept a command, but it refused.")
       }
-      try expectWrittenFirst(step, "The leader accepts a command", records: true)
+      try expectWrittenFirst(step, "The leader accepts a command", records: true, .all)
       let size = step.effects.reduce(0) { size, effect in
         if case .write(.bytes(let bytes, _, _)) = effect { size + bytes.count } else { size }
       }
@@ -99,15 +104,17 @@ struct Writes {
         A leader with a 10,000-byte log accepted a one-byte command. Expected it to write only the new entry, but it \
         wrote \(size) bytes.
         """)
-      let after = cluster.simulation.world.disk(of: 1)
-      try require(
-        after.writes == before.writes + 1 && after.syncs == before.syncs + 1, .convention(.cost),
-        """
-        Expected one write and one sync for a command, but got \(after.writes - before.writes) write(s) and \
-        \(after.syncs - before.syncs) sync(s).
-        """
-      )
+      guard servers > 1 else { return }
+      // This event changes both the term and the log.
+      let request = cluster.append(Array(cluster.log(1).prefix(1)), after: .origin, of: 1)
+      try expectWrittenFirst(
+        try cluster.hand(request, from: 1, to: 3), "S3 receives an entry from a new term", records: true, .all)
     }
+  }
+
+  /// Returns each server's number of writes and syncs so far.
+  private func operations(in cluster: Cluster) -> [Int] {
+    cluster.servers.map { cluster.simulation.world.disk(of: $0) }.map { $0.writes + $0.syncs }
   }
 
   @Test("An idle cluster writes nothing", .graded("Figure 2"), arguments: [1, 3])
@@ -115,16 +122,16 @@ struct Writes {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))
-      let before = cluster.servers.map { cluster.simulation.world.disk(of: $0).writes }
+      let before = operations(in: cluster)
       try require(
         !before.contains(0), .safety(.persistBeforeReply),
         "Expected every server to save the committed entry, but at least one wrote nothing.")
       try cluster.run(for: .seconds(2))
-      let after = cluster.servers.map { cluster.simulation.world.disk(of: $0).writes }
+      let after = operations(in: cluster)
       try require(
         before == after, .convention(.cost),
         """
-        Expected no writes during two idle seconds, but the write counts per server were \
+        Expected no writes or syncs during two idle seconds, but the counts per server were \
         \(zip(after, before).map { $0 - $1 }).
         """)
     }

@@ -41,23 +41,37 @@ struct Calls {
     found.map { "\($0.request) to \($0.server)" } ?? "no request"
   }
 
+  /// Requires that `request` does not carry the command of `first` under another number or in another session.
+  private func expectNoSecondExecution(of first: Request, by request: Request?) throws {
+    guard let request, case .command([1], _) = request.call else { return }
+    try require(
+      request == first, .safety(.clientRequests),
+      "Expected any retry to be \(first), but the client sent the command again as \(request).")
+  }
+
+  /// Requires the outcome of a command that may have been executed to be unknown.
+  private func expectUnknown(_ outcome: CallOutcome?, ifPending check: Check, _ explanation: String) throws {
+    try require(outcome == .unknown, outcome == nil ? check : .safety(.clientRequests), explanation)
+  }
+
   /// Returns a client for which S1 has opened session 7, and the request for its first command, which it sent to S1.
   private func openCall(_ settings: ServiceSettings = ServiceSettings()) throws -> (Client, Request) {
     var client = client(settings)
     guard let first = request(in: client.call([1])) else {
       throw Violation(
-        .safety(.clientRequests), "Expected the client to send a request for its first call, but it sent none.")
+        .progress(.clientRequests), "Expected the client to send a request for its first call, but it sent none.")
     }
     try require(
-      first.request.call == .open, .safety(.clientRequests),
+      first.request.call == .open, .progress(.clientRequests),
       "Expected a client without a session to request one, but it sent \(first.request).")
-    let second = request(in: client.receive(response(first.request.number, .opened(7)), from: first.server))
+    if first.server != 1 { _ = client.receive(response(first.request.number, .redirected(to: 1)), from: first.server) }
+    let second = request(in: client.receive(response(first.request.number, .opened(7)), from: 1))
     try require(
-      second?.request.call == .command([1], in: 7), .safety(.clientRequests),
+      second?.request.call == .command([1], in: 7), .progress(.clientRequests),
       "Expected the client to send its command in the newly opened session 7, but it sent \(words(second?.request)).")
     guard let second else { return (client, first.request) }
-    try require(
-      second.request.number > first.request.number, .safety(.clientRequests),
+    try lab.conventions.require(
+      second.request.number > first.request.number, .convention(.clientRequests),
       """
       Expected the second request to have a higher number than the first (\(first.request.number)), but its number is \
       \(second.request.number).
@@ -70,7 +84,7 @@ struct Calls {
     lab.inspect {
       var (client, first) = try openCall()
       var servers: Set<ServerID> = []
-      for _ in 1...6 {
+      for _ in 1...30 {
         guard let (again, server) = request(in: client.retryTimerFired()) else {
           throw Violation(
             .progress(.callsComplete),
@@ -80,13 +94,13 @@ struct Calls {
         servers.insert(server)
       }
       try require(
-        servers.count == 3, .convention(.routes),
+        servers.count == 3, .progress(.routes),
         "Expected the client to try all 3 servers when none responds, but it tried only \(servers.sorted()).")
       var other = self.client()
       let opening = request(in: other.call([1]))?.request
       let again = request(in: other.retryTimerFired())?.request
       try require(
-        again == opening, .safety(.clientRequests),
+        again == opening, .convention(.clientRequests),
         "Expected the client to resend its session request, \(words(opening)), but it sent \(words(again)).")
     }
   }
@@ -96,24 +110,29 @@ struct Calls {
     lab.inspect {
       var (client, first) = try openCall()
       let early = client.call([2])
+      try expectNoSecondExecution(of: first, by: request(in: early)?.request)
       try require(
-        early.isEmpty, .safety(.clientRequests),
+        request(in: early) == nil, .convention(.clientRequests),
         "Expected the client to queue a call while another is in progress, but it started the call.")
       var waiting = client
       let again = request(in: waiting.retryTimerFired())?.request
       try require(
-        again == first, .safety(.clientRequests),
+        again == first, again == nil ? .progress(.clientRequests) : .safety(.clientRequests),
         "Expected the client to retry \(first) while the next call is queued, but it sent \(words(again)).")
       let effects = client.receive(response(first.number, .done([9])), from: 1)
       try require(
-        outcome(in: effects) == .done([9]), .safety(.clientRequests),
+        outcome(in: effects) == .done([9]),
+        outcome(in: effects)?.isConclusive == true ? .safety(.clientRequests) : .progress(.clientRequests),
         """
         Expected the client to report that the call is done with result 9, but it reported \
         \(words(outcome(in: effects))).
         """)
       let second = request(in: effects)?.request
       try require(
-        second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number, .safety(.clientRequests),
+        second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number,
+        second == nil
+          ? .progress(.clientRequests)
+          : second?.call == .open ? .convention(.clientRequests) : .safety(.clientRequests),
         """
         Expected the client to send the next call in session 7 with a number above \(first.number), but it sent \
         \(words(second)).
@@ -127,7 +146,7 @@ struct Calls {
         """)
       let idle = client.receive(response(second?.number ?? 0, .done([])), from: 1)
       try require(
-        idle.contains(.disarmRetry), .safety(.clientRequests),
+        idle.contains(.disarmRetry), .convention(.clientRequests),
         "Expected the client to cancel its retry timer after the last call finished, but it did not.")
     }
   }
@@ -208,7 +227,7 @@ struct Calls {
       _ = client.call([2])
       let second = request(in: client.receive(response(first.number, .done([])), from: 1))?.request
       try require(
-        second?.call == .command([2], in: 7), .safety(.clientRequests),
+        second != nil, .progress(.clientRequests),
         "Expected the client to send the queued call once the first had finished, but it sent \(words(second)).")
       let next = timeout(in: client.retryTimerFired())
       try require(
@@ -224,7 +243,12 @@ struct Calls {
   func hints() {
     lab.inspect {
       var (client, first) = try openCall()
-      let followed = request(in: client.receive(response(first.number, .redirected(to: 3)), from: 1))
+      let effects = client.receive(response(first.number, .redirected(to: 3)), from: 1)
+      try require(
+        outcome(in: effects)?.isConclusive != true, .safety(.clientRequests),
+        "Expected the call to continue after a redirect, but the client reported \(words(outcome(in: effects))).")
+      let followed = request(in: effects)
+      try expectNoSecondExecution(of: first, by: followed?.request)
       try require(
         followed?.server == 3 && followed?.request == first, .convention(.routes),
         "Expected the client to send \(first) to S3 as soon as S1 redirected it there, but it sent \(sent(followed)).")
@@ -253,6 +277,20 @@ struct Calls {
   @Test("A late response from one server is not attributed to another", .graded("thesis §6.2"))
   func lateResponses() {
     lab.inspect {
+      let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
+      for answer in noted(answers) {
+        var (client, current) = try openCall()
+        let effects = client.receive(response(current.number - 1, answer), from: 1)
+        let retry = request(in: client.retryTimerFired())?.request
+        let isHarmless = outcome(in: effects) == .unknown || outcome(in: effects) == nil && retry == nil
+        try require(
+          outcome(in: effects) == nil && retry == current,
+          isHarmless ? .progress(.clientRequests) : .safety(.clientRequests),
+          """
+          A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
+          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
+          """)
+      }
       var (client, first) = try openCall()
       let second = request(in: client.retryTimerFired())?.server
       _ = client.receive(response(first.number, .busy), from: 1)
@@ -264,36 +302,26 @@ struct Calls {
         Expected the client to wait for its retry timer after trying every server, but it sent \
         \(words(request(in: circle)?.request)). S1 and S2 timed out, and S3 redirected the client to S2.
         """)
-      let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
-      for answer in noted(answers) {
-        var (client, current) = try openCall()
-        let effects = client.receive(response(current.number - 1, answer), from: 1)
-        let retry = request(in: client.retryTimerFired())?.request
-        try require(
-          outcome(in: effects) == nil && retry == current, .safety(.clientRequests),
-          """
-          A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
-          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
-          """)
-      }
     }
   }
 
   @Test("An uncertain outcome is reported as unknown, and the call is not retried", .graded("§8"))
   func unknown() {
     lab.inspect {
+      try expectNewSession()
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
-      _ = client.retryTimerFired()
-      _ = client.retryTimerFired()
+      let earlier = client.retryTimerFired() + client.retryTimerFired()
       let effects = client.retryTimerFired()
-      try require(
-        outcome(in: effects) == .unknown, .safety(.clientRequests),
+      try expectNextCall(by: client, after: outcome(in: earlier + effects))
+      try expectNoSecondExecution(of: first, by: request(in: effects)?.request)
+      try expectUnknown(
+        outcome(in: effects), ifPending: .convention(.clientRequests),
         """
         Expected the outcome to be unknown after three unanswered attempts, but the client reported \
         \(words(outcome(in: effects))).
         """)
       try require(
-        request(in: effects) == nil, .safety(.clientRequests),
+        request(in: effects) == nil, .convention(.clientRequests),
         "Expected the client to stop sending a call after reporting it as unknown, but it sent another request.")
       let late = client.receive(response(first.number, .done([1])), from: 1)
       try require(
@@ -304,33 +332,68 @@ struct Calls {
         """)
       var (patient, only) = try openCall(ServiceSettings(attempts: 2))
       _ = patient.retryTimerFired()
-      _ = patient.receive(response(only.number, .busy), from: 2)
-      let last = outcome(in: patient.retryTimerFired())
-      try require(
-        last == .unknown, .safety(.clientRequests),
+      let busy = patient.receive(response(only.number, .busy), from: 2)
+      let last = outcome(in: busy + patient.retryTimerFired())
+      try expectUnknown(
+        last, ifPending: .convention(.clientRequests),
         """
         The first attempt got no response, and the last one got "busy". Expected the outcome to be unknown, because \
         the first attempt may have been executed, but the client reported \(words(last)).
         """)
-
-      let (opened, request) = try openCall()
-      var other = opened
-      _ = other.call([5])
-      let expired = other.receive(response(request.number, .expired), from: 1)
-      try require(
-        outcome(in: expired) == .unknown, .safety(.clientRequests),
-        """
-        Expected the outcome to be unknown, but the client reported \(words(outcome(in: expired))). The command may \
-        have been executed before the session expired.
-        """)
-      let next = self.request(in: expired)?.request
-      try require(
-        next?.call == .open && (next?.number ?? 0) > request.number, .safety(.sessions),
-        """
-        Expected the client to request a new session, with a new request number, after its session expired, but it \
-        sent \(words(next)).
-        """, advice: Property.clientRequests.advice)
     }
+  }
+
+  /// Checks that a client can make another call after its attempts at the first one are used up.
+  private func expectNextCall(by client: Client, after previous: CallOutcome?) throws {
+    var client = client
+    let next = request(in: client.call([2]))?.request
+    guard previous != nil else { return try expectNoOvertaking(by: next, in: client) }
+    try require(
+      next != nil, .progress(.callsComplete),
+      "Expected the client to send a new call after giving up on the previous one, but it sent no request.")
+  }
+
+  /// Requires that a later call reports no result while the first has no outcome. Outcomes are matched by order.
+  private func expectNoOvertaking(by request: Request?, in client: Client) throws {
+    guard let request, case .command(let command, _) = request.call, command != [1] else { return }
+    var client = client
+    try require(
+      outcome(in: client.receive(response(request.number, .done([8])), from: 1)) != .done([8]),
+      .safety(.clientRequests),
+      "Expected the client to report the outcome of its first call, but it reported the result of the second instead.")
+  }
+
+  /// Checks how the client continues after its session has expired.
+  private func expectNewSession() throws {
+    let (opened, request) = try openCall()
+    var other = opened
+    _ = other.call([5])
+    let expired = other.receive(response(request.number, .expired), from: 1)
+    let next = self.request(in: expired)?.request
+    var waiting = other
+    let reopened = other.receive(response(next?.number ?? 0, .opened(8)), from: 1)
+    try expectNoSecondExecution(of: request, by: self.request(in: reopened)?.request)
+    if outcome(in: expired + reopened) == nil {
+      try expectNoOvertaking(by: self.request(in: reopened)?.request, in: other)
+    }
+    let late = response(request.number, .done([1]))
+    let mistaken = outcome(in: waiting.receive(late, from: 1) + other.receive(late, from: 1))
+    try require(
+      outcome(in: expired) == nil || mistaken == nil, .safety(.clientRequests),
+      "Expected the client to ignore a late result from its expired session, but it reported \(words(mistaken)).")
+    try expectUnknown(
+      outcome(in: expired), ifPending: .progress(.clientRequests),
+      """
+      Expected the outcome to be unknown, but the client reported \(words(outcome(in: expired))). The command may \
+      have been executed before the session expired.
+      """)
+    try require(
+      next?.call == .open && (next?.number ?? 0) > request.number,
+      next?.call == .open ? .convention(.sessions) : .progress(.sessions),
+      """
+      Expected the client to request a new session, with a new request number, after its session expired, but it \
+      sent \(words(next)).
+      """, advice: Property.clientRequests.advice)
   }
 
   @Test("A call's outcome is unknown if its result was not cached", .graded("lesson 6"))
@@ -338,15 +401,15 @@ struct Calls {
     lab.inspect {
       var (client, first) = try openCall()
       let effects = client.receive(response(first.number, .resultNotKept), from: 1)
-      try require(
-        outcome(in: effects) == .unknown, .safety(.clientRequests),
+      try expectUnknown(
+        outcome(in: effects), ifPending: .progress(.clientRequests),
         """
         Expected the outcome to be unknown, because the command's result was not cached, but the client reported \
         \(words(outcome(in: effects))).
         """)
       let next = request(in: client.call([2]))?.request
       try require(
-        next?.call == .command([2], in: 7), .safety(.clientRequests),
+        next?.call == .command([2], in: 7), .convention(.clientRequests),
         "Expected the client to send the next call in the existing session, but it sent \(words(next)).")
     }
   }
@@ -359,7 +422,7 @@ struct Calls {
       let outcome = outcome(in: client.retryTimerFired())
       guard case .refused? = outcome else {
         throw Violation(
-          .safety(.clientRequests),
+          .convention(.clientRequests),
           """
           Expected the call to be refused, but the client reported \(words(outcome)). No session was opened, so the \
           command was never sent.
@@ -374,7 +437,7 @@ struct Calls {
       var (client, first) = try openCall()
       let busy = client.receive(response(first.number, .busy), from: 1)
       try require(
-        outcome(in: busy) == nil, .convention(.limits),
+        outcome(in: busy) == nil, outcome(in: busy)?.isConclusive == true ? .safety(.limits) : .convention(.limits),
         "Expected the call to continue after a \"busy\" response, but the client reported \(words(outcome(in: busy))).")
       try require(
         request(in: busy) == nil, .convention(.limits),
@@ -383,6 +446,7 @@ struct Calls {
         immediately.
         """)
       let again = request(in: client.retryTimerFired())
+      try expectNoSecondExecution(of: first, by: again?.request)
       try require(
         again?.request == first, .convention(.limits),
         "Expected the client to resend \(first) after a \"busy\" response, but it sent \(words(again?.request)).")
@@ -391,7 +455,8 @@ struct Calls {
         "Expected the retry to go to S1, the leader that responded \"busy\", but it went to \(again?.server ?? 1).")
       let refused = client.receive(response(first.number, .refused("too long")), from: 1)
       try require(
-        outcome(in: refused) == .refused("too long"), .convention(.limits),
+        outcome(in: refused) == .refused("too long"),
+        outcome(in: refused) == nil ? .progress(.limits) : .convention(.limits),
         """
         Expected the client to report a refusal with the reason \"too long\", but it reported \
         \(words(outcome(in: refused))).
@@ -404,8 +469,10 @@ struct Calls {
     lab.inspect {
       var newcomer = Client(of: [1])
       _ = newcomer.receive(response(request(in: newcomer.call([1]))?.request.number ?? 0, .opened(7)), from: 1)
+      // A client that never tries another server is stranded once S1 is gone.
+      let isStranded = (1...30).allSatisfy { _ in request(in: newcomer.retryTimerFired())?.server == 1 }
       try require(
-        newcomer.members == [1, 2, 3], .convention(.routes),
+        newcomer.members == [1, 2, 3], isStranded ? .progress(.routes) : .convention(.routes),
         """
         Expected the client to learn the members {S1, S2, S3} from a response, but its members are \
         \(newcomer.members). Servers with no configuration entry in their logs report their initial members at index \
@@ -427,10 +494,11 @@ struct Calls {
           """)
       }
       let effects = client.receive(response(call.number, .redirected(to: nil)), from: 1)
-      let servers = [request(in: effects)?.server] + (1...2).map { _ in request(in: client.retryTimerFired())?.server }
+      let attempts = [effects] + (1...3).map { _ in client.retryTimerFired() }
+      let servers = Array(attempts.compactMap { request(in: $0)?.server }.prefix(3))
       try require(
         Set(servers) == [4, 5, 6], .convention(.routes),
-        "Expected the client to try the current members {S4, S5, S6}, but it tried \(servers.compactMap { $0 }).")
+        "Expected the client to try the current members {S4, S5, S6}, but it tried \(servers).")
     }
   }
 
@@ -441,12 +509,13 @@ struct Calls {
       for (members, index) in noted([([4, 5], 8), ([6], 9)] as [(ServerSet, Index)]) {
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
       }
-      let servers = (1...5).compactMap { _ in request(in: client.retryTimerFired())?.server }
+      let servers = (1...60).compactMap { _ in request(in: client.retryTimerFired())?.server }
       try require(
-        servers.sorted() == [2, 3, 4, 5, 6], .convention(.routes),
+        servers.prefix(5).sorted() == [2, 3, 4, 5, 6],
+        Set(servers).isSuperset(of: [2, 3, 4, 5, 6]) ? .convention(.routes) : .progress(.routes),
         """
-        Expected the client to try S2 through S6 after S1 timed out, but it tried \(servers). The members were {S1, \
-        S2, S3}, then {S4, S5}, and finally {S6}, and no server responds.
+        Expected the client to try S2 through S6 after S1 timed out, but it tried \(Array(servers.prefix(5))). The \
+        members were {S1, S2, S3}, then {S4, S5}, and finally {S6}, and no server responds.
         """)
     }
   }

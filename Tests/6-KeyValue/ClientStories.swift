@@ -36,8 +36,11 @@ struct ClientStories {
       try cluster.awaitEnd(within: .seconds(20))
       _ = try cluster.run(
         until: { $0.calls.count == 96 && $0.calls.allSatisfy { $0.outcome != nil } }, within: .seconds(20))
+      let completed = cluster.calls.count { if case .done? = $0.outcome { true } else { false } }
+      try require(
+        completed == 96, .progress(.callsComplete), "Expected all 96 calls to return a result, but \(completed) did.")
       guard case .value(let value?) = try cluster.result(of: .get("a")) else {
-        throw Violation(.convention(.store), "Expected key \"a\" to contain the appended text, but it has no value.")
+        throw Violation(.safety(.store), "Expected key \"a\" to contain the appended text, but it has no value.")
       }
       let parts = String(decoding: value, as: UTF8.self).split(separator: " ")
       for client in 1...8 {
@@ -64,7 +67,7 @@ struct ClientStories {
       // A call takes four messages: the request, a round trip between servers, and the response.
       let rate = cluster.calls.count - before
       try require(
-        rate >= 60, .progress(.callsComplete),
+        rate >= 60, .convention(.callsComplete),
         "Expected a client to complete at least 60 calls per second without faults, but it completed \(rate).",
         advice: "Check that you do not wait for a timer to replicate an entry, respond, or start the next call.")
     }
@@ -80,7 +83,7 @@ struct ClientStories {
       try cluster.run(for: .milliseconds(500))
       let rate = (cluster.simulation.clients.ended - before) * 2
       try require(
-        rate >= 1000, .progress(.callsComplete),
+        rate >= 1000, .convention(.callsComplete),
         "Expected 20 clients to complete at least 1,000 calls per second without faults, but they completed \(rate).",
         advice: "Check whether a request waits for a timer or for another client's request.")
       try cluster.expectLinearizable()

@@ -23,17 +23,18 @@ struct DeposedLeaders {
         _ = try cluster.answer(to: .put("a", [UInt8(number)]), number: number, in: second, of: new, by: 2)
       }
       try require(
-        cluster.answers(to: 2).isEmpty, .safety(.linearizability),
+        !cluster.answers(to: 2).contains(where: \.isConclusive), .safety(.linearizability),
         "Expected the isolated leader \(old) not to answer, but it answered \(words(cluster.answers(to: 2))).")
       cluster.reconnect()
       try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(300))
       let answers = cluster.answers(to: 2)
-      try require(
-        !answers.isEmpty, .progress(.callsComplete),
+      try cluster.conventions.require(
+        !answers.isEmpty, .convention(.callsComplete),
         "Expected \(old) to fail C1's pending request after being deposed, but it sent no response.")
-      try require(
-        answers.allSatisfy { if case .redirected = $0 { true } else { false } }, .safety(.ownEntry),
+      try cluster.conventions.require(
+        answers.allSatisfy { if case .redirected = $0 { true } else { false } },
+        answers.contains(where: \.isConclusive) ? .safety(.ownEntry) : .convention(.ownEntry),
         "Expected \"not leader\", because C1's entry was overwritten, but the answer was \(words(answers)).")
     }
   }
@@ -61,16 +62,23 @@ struct DeposedLeaders {
     var server = try leaderWithRequests()
     let message = AppendEntries(term: 3, previous: previous, entries: entries, commitIndex: commitIndex)
     let responses = server.receive(.appendEntries(message), from: 2).responses
+    for (client, wanted) in zip((1...8).map { ClientID($0) }, expected) where !wanted.isConclusive {
+      let answers = responses.filter { $0.client == client }.map(\.response.answer)
+      try require(
+        !answers.contains(where: \.isConclusive), .safety(.ownEntry),
+        "Expected S1 to redirect \(client), whose entry was overwritten, but it answered \(words(answers)).")
+    }
     let clients = responses.map { $0.client }
     try require(
-      clients == (1...8).map { ClientID($0) }, Set(clients).count < 8 ? .progress(.callsComplete) : .safety(.ownEntry),
+      clients == (1...8).map { ClientID($0) },
+      Set(clients).count < 8 ? .convention(.callsComplete) : .convention(.ownEntry),
       """
       Expected the deposed leader S1 to answer its pending requests from C1 to C8 in order, but it answered \
       \(clients).
       """)
     let answers = responses.map { $0.response.answer }
     try require(
-      answers == expected, property,
+      answers == expected, .convention(property),
       """
       Expected S1 to answer \(words(expected)), but it answered \(words(answers)). Its log has its own entries through \
       index \(previous.index), followed by other leaders' entries, and the commit index is \(commitIndex).
@@ -89,6 +97,26 @@ struct DeposedLeaders {
     }
   }
 
+  /// Overwrites S1's pending entries, and checks its answers when it is reelected and commits the new ones itself.
+  private func expectNoResults(afterCommitting entries: [Entry]) throws {
+    var server = try leaderWithRequests()
+    _ = server.receive(
+      .appendEntries(AppendEntries(term: 3, previous: .origin, entries: entries, commitIndex: 0)), from: 2)
+    _ = server.timerFired(.election)
+    let effects = server.receive(.requestVoteReply(RequestVote.Reply(term: 4, granted: true)), from: 2)
+    var answers: [Response.Answer] = []
+    for case .send(.appendEntries(let request), 2) in effects {
+      let last = request.previous.index.advanced(by: request.entries.count)
+      let reply = AppendEntries.Reply(term: 4, number: request.number, outcome: .matched(through: last))
+      answers += server.receive(.appendEntriesReply(reply), from: 2).responses.map(\.response.answer)
+    }
+    try lab.conventions.requireIfStrict(
+      server.status.commitIndex > 0, .coverage, "Expected the reelected S1 to commit its log, but it did not.")
+    try require(
+      !answers.contains(where: \.isConclusive), .safety(.ownEntry),
+      "Expected the reelected S1 to return no result for its overwritten entries, but it answered \(words(answers)).")
+  }
+
   @Test("A single message can depose a leader, overwrite its pending entries and commit the new ones", .graded("§8"))
   func atOnce() {
     lab.inspect {
@@ -96,6 +124,7 @@ struct DeposedLeaders {
       let beginning = Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3])))
       let requests = (5...12).map { Request(number: $0, .open) }
       let entries = [beginning] + (try ScriptedService.log(for: requests, in: 1)) + [Entry(term: 3, .noop)]
+      try expectNoResults(afterCommitting: entries)
       try expect(
         [Response.Answer](repeating: .redirected(to: 2), count: 8), afterReceiving: entries, after: .origin,
         committedThrough: 10, .ownEntry)
@@ -118,15 +147,15 @@ struct DeposedLeaders {
       cluster.reconnect()
       try cluster.run(for: .milliseconds(500))
       let failed = (2...9).filter { !cluster.answers(to: UInt64($0)).isEmpty }
+      // A client may retry the same request after the server becomes leader again.
+      let again = try cluster.makeLead(old)
+      try cluster.expect(done(.done), to: .put("a", [1]), number: 9, in: session, of: again, .callsComplete)
       try require(
-        failed == Array(2...9), .progress(.callsComplete),
+        failed == Array(2...9), .convention(.callsComplete),
         "Expected \(old) to fail pending requests 2 to 9 after being deposed, but it answered only \(failed).")
       try require(
         !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: old)) }, .convention(.routes),
         "Expected the deposed leader \(old) not to redirect clients to itself, but it did.")
-      // A client may retry the same request after the server becomes leader again.
-      let again = try cluster.makeLead(old)
-      try cluster.expect(done(.done), to: .put("a", [1]), number: 9, in: session, of: again, .callsComplete)
     }
   }
 

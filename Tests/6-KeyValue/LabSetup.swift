@@ -63,7 +63,7 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   ) throws {
     let found = try self.result(of: command, by: client)
     try require(
-      found == result, property, "Expected \(client)'s call \(command) to return \(result), but got \(found).")
+      found == result, .safety(property), "Expected \(client)'s call \(command) to return \(result), but got \(found).")
   }
 
   /// Checks that the history of all calls so far is linearizable.

@@ -50,8 +50,9 @@ struct OtherServices {
       for client in 1...4 { cluster.call(bytes("c\(client)"), by: ClientID(client)) }
       try cluster.awaitEnd()
       let owners = Set(cluster.calls.map { $0.outcome })
+      func hasResult(_ call: Call) -> Bool { if case .done? = call.outcome { true } else { false } }
       try require(
-        owners.count == 1, .safety(.linearizability),
+        owners.count == 1, cluster.calls.allSatisfy(hasResult) ? .safety(.linearizability) : .progress(.callsComplete),
         """
         Expected the four clients competing for the lock to see the same owner, but they saw \(owners.count) different \
         outcomes.
@@ -62,7 +63,8 @@ struct OtherServices {
       cluster.call(bytes("much too long"), by: 2)
       try cluster.awaitEnd()
       try require(
-        cluster.calls[4].outcome == cluster.calls[0].outcome, .safety(.serviceSnapshot),
+        cluster.calls[4].outcome == cluster.calls[0].outcome,
+        hasResult(cluster.calls[4]) ? .safety(.serviceSnapshot) : .progress(.serviceSnapshot),
         """
         Expected the lock to keep its owner after all servers crashed, with the outcome \
         \(cluster.calls[0].outcome?.description ?? "none"), but got \
@@ -169,7 +171,7 @@ struct OtherServices {
       let request = AppendEntries(term: 2, previous: last, entries: entries, commitIndex: 7)
       _ = server.receive(.appendEntries(request), from: 2)
       try require(
-        server.machine.value == [0], .safety(.serviceSnapshot),
+        server.machine.value == [0], .convention(.serviceSnapshot),
         "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
         advice: failing)
       try expectNoService(of: server)
@@ -222,7 +224,8 @@ struct OtherServices {
       _ = server.receive(Request(number: 1, .open), from: 7)
       let opened = server.commit(through: 1).responses
       try require(
-        opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1), .progress(.callsComplete),
+        opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1),
+        opened.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
         """
         Expected the answer "session 1" for [C7] once index 1 was committed, but got \
         \(words(opened.map { $0.response.answer })) for \(opened.map { $0.client }).
@@ -232,17 +235,21 @@ struct OtherServices {
       let answered = effects.responses
       if case .respond? = effects.first {
         throw Violation(
-          .progress(.callsComplete), "Expected the response to follow its entry's `.apply` effect, but it came first.")
+          .convention(.callsComplete), "Expected the response to follow its entry's `.apply` effect, but it came first."
+        )
       }
       try require(
-        answered.map { $0.response.answer } == [.done([0])], .progress(.callsComplete),
+        answered.map { $0.response.answer } == [.done([0])],
+        answered.count > 1
+          ? .convention(.callsComplete)
+          : .answer(answered.first?.response.answer, insteadOf: .done([0]), .callsComplete),
         "Expected the answer [0], but got \(words(answered.map { $0.response.answer })).")
       try require(
         answered.first?.response.members == [1, 2], .convention(.routes),
         "Expected the response to list the members {S1, S2}, but it lists \(answered.first?.response.members ?? []).")
       try require(
         server.stateMachineSnapshot?.last == 2 && server.status.commitIndex == 2 && server.machine.value == [5],
-        .safety(.stateMachineSafety),
+        server.machine.value == [5] ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
         """
         Expected the log to be committed and applied through index 2, with the value [5], but the commit index is \
         \(server.status.commitIndex), `stateMachineSnapshot` ends at \(server.stateMachineSnapshot?.last ?? .zero), \
@@ -258,7 +265,7 @@ struct OtherServices {
     _ = server.resetPeers(to: [1, 3])
     let postponed = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
     try require(
-      postponed.map { $0.response.answer } == [.busy], .progress(.callsComplete),
+      postponed.map { $0.response.answer } == [.busy], .convention(.callsComplete),
       """
       Expected the answer \(words(.busy)) when the wrapped server postpones a command, but got \
       \(words(postponed.map { $0.response.answer })).
@@ -292,7 +299,8 @@ struct OtherServices {
         _ = server.receive(Request(number: number, .open), from: 7)
         let answers = events[place].event(&server).responses.map { $0.response.answer }
         try require(
-          answers == [.opened(Index(number))], .progress(.callsComplete),
+          answers == [.opened(Index(number))],
+          answers.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
           """
           Expected the answer \(words(.opened(Index(number)))) when \(story) commits the request's entry, but got \
           \(words(answers)).
@@ -319,13 +327,14 @@ struct OtherServices {
         term: 4, snapshot: metadata, offset: 0, data: try ScriptedService.snapshot(of: [5]), isLast: true)
       let answers = server.receive(.installSnapshot(chunk), from: 2).responses.map { $0.response.answer }
       try require(
-        answers == [.opened(1)], .progress(.callsComplete),
+        answers == [.opened(1)], .convention(.callsComplete),
         """
         Expected the answer \(words(.opened(1))), because index 1 was committed before the snapshot was restored, but \
         got \(words(answers)).
         """)
       try require(
-        server.stateMachineSnapshot?.last == 5 && server.machine.value == [5], .safety(.serviceSnapshot),
+        server.stateMachineSnapshot?.last == 5 && server.machine.value == [5],
+        server.machine.value == [5] ? .convention(.serviceSnapshot) : .safety(.serviceSnapshot),
         """
         Expected the snapshot's state, with index 5 and the value [5], but the state has index \
         \(server.stateMachineSnapshot?.last ?? .zero) and the value \(server.machine.value).

@@ -29,7 +29,7 @@ struct Partitions {
       try cluster.run(for: .seconds(2))
       let outcome = cluster.calls[place].outcome
       try require(
-        outcome == nil, .safety(.linearizability),
+        outcome == nil, outcome == .unknown ? .convention(.callsComplete) : .safety(.linearizability),
         """
         Expected C1's call to stay pending while C1 can reach only the minority, but its outcome is \
         \(outcome?.description ?? "").

@@ -25,7 +25,8 @@ struct Requests {
           "Expected \(leader), the only server, to answer each of the two requests once, but got \(words(early)).")
       } else {
         try require(
-          early.isEmpty, .safety(.linearizability),
+          early.isEmpty,
+          early.contains(where: \.isConclusive) ? .safety(.linearizability) : .convention(.callsComplete),
           "Expected \(leader) not to answer before the entries were replicated, but it answered \(words(early)).")
       }
       cluster.reconnect()
@@ -49,8 +50,12 @@ struct Requests {
       try cluster.send(.get("a"), number: 4, in: session, to: leader)
       _ = try cluster.run(until: { !$0.answers(to: 4).isEmpty }, within: .seconds(2))
       let answers = cluster.answers(to: 4)
+      // The three requests are concurrent, so an earlier value is still linearizable.
+      let isLinearizable = [nil, [1], [1, 2]].contains { answers.first == done(.value($0)) }
       try require(
-        answers == [done(.value([1, 2]))], .safety(.linearizability),
+        answers == [done(.value([1, 2]))],
+        isLinearizable
+          ? .convention(.linearizability) : .answer(answers.first, insteadOf: done(.value([1, 2])), .linearizability),
         """
         Expected a get that follows a put of [1] and an append of [2] in the log to return \
         \(words(done(.value([1, 2])))), but got \(words(answers)).
@@ -98,8 +103,10 @@ struct Requests {
       try cluster.run(for: .milliseconds(20))
       for number in [3, 4] as [UInt64] {
         let response = cluster.responses(to: 1).last { $0.response.number == number }?.response
+        // Without a list, a client is stranded once the servers that it knows have been replaced.
         try require(
-          response?.members == [1, 2, 3], .convention(.routes),
+          response?.members == [1, 2, 3],
+          response?.members.isEmpty == false ? .convention(.routes) : .progress(.routes),
           "Expected response \(number) to list the members {S1, S2, S3}, but it lists \(response?.members ?? []).")
         try require(
           response?.membersIndex == 1, .convention(.routes),
@@ -157,6 +164,11 @@ struct Requests {
       let clients = (1...5).map { ClientID($0) }
       for client in clients { try cluster.send(.open, number: 1, to: leader, by: client) }
       try cluster.run(for: .milliseconds(20))
+      // Another copy of the request may be in the log, so a refusal could be false.
+      let conclusive = clients.flatMap { cluster.answers(to: 1, of: $0) }.filter(\.isConclusive)
+      try require(
+        conclusive.isEmpty, .safety(.limits),
+        "Expected the isolated leader to answer \"busy\" or nothing, but got \(words(conclusive)).")
       let busy = clients.filter { cluster.answers(to: 1, of: $0) == [.busy] }
       try require(
         busy == [4, 5], .convention(.limits),
@@ -195,10 +207,12 @@ struct Requests {
       try cluster.send(put, number: 2, in: session, to: server, by: 6)
     }
     try cluster.run(for: .milliseconds(100))
-    _ = try cluster.answer(to: put, number: 2, in: session, of: leader, by: 6)
+    let retry = try cluster.answer(to: put, number: 2, in: session, of: leader, by: 6)
     let answer = try cluster.answer(to: .get("a"), number: 3, in: session, of: leader, by: 6)
     try require(
-      answer == done(.value(bytes("x"))), .safety(.exactlyOnce),
+      answer == done(.value(bytes("x"))),
+      retry == done(.done)
+        ? .answer(answer, insteadOf: done(.value(bytes("x"))), .exactlyOnce) : .progress(.exactlyOnce),
       """
       C6's put was answered with "busy", and C6 retried it with the same number. Expected the retry to store "x", but \
       a get then returned \(words(answer)).
@@ -214,14 +228,14 @@ struct Requests {
       for _ in 1...3 { try cluster.send(.append("a", [1]), number: 2, in: session, to: leader) }
       try cluster.run(for: .milliseconds(200))
       try require(
-        cluster.log(leader).count == length + 1, .safety(.exactlyOnce),
+        cluster.log(leader).count == length + 1, .convention(.exactlyOnce),
         """
         Expected 1 log entry for a request that arrived three times while pending, but found \
         \(cluster.log(leader).count - length).
         """, advice: "Before proposing a request, check whether it is already pending.")
       let answers = cluster.answers(to: 2)
       try require(
-        answers == [done(.done)], .safety(.exactlyOnce),
+        answers == [done(.done)], .convention(.exactlyOnce),
         "Expected exactly one answer, \(words(done(.done))), but got \(words(answers)).")
       // The next two requests arrive a millisecond apart, so the first is answered while the second is pending.
       try cluster.send(.append("a", [2]), number: 3, in: session, to: leader)
@@ -230,7 +244,7 @@ struct Requests {
         try cluster.send(.get("a"), number: 4, in: session, to: leader)
       }
       try require(
-        cluster.log(leader).count == length + 3, .safety(.exactlyOnce),
+        cluster.log(leader).count == length + 3, .convention(.exactlyOnce),
         """
         Expected 3 new log entries in total, but found \(cluster.log(leader).count - length). A duplicate of request 4 \
         arrived while request 4 was pending and after request 3 was answered.
@@ -246,7 +260,12 @@ struct Requests {
       let leader = try cluster.awaitLeader()
       // Entries that the service did not write have no effect.
       for _ in 1...8 { try cluster.commit(command("x")) }
-      try cluster.expect(.expired, to: .put("a", [1]), number: 2, in: 77, of: leader, .sessions)
+      // The session may have expired after it executed this very command.
+      let answer = try cluster.answer(to: .put("a", [1]), number: 2, in: 77, of: leader)
+      try require(
+        answer == .expired, answer.isConclusive ? .safety(.sessions) : .progress(.sessions),
+        "Expected the answer \(words(.expired)) to a command in an unknown session, but got \(words(answer))."
+      )
       let session = try cluster.openSession(at: leader, number: 3)
       try cluster.expect(done(.value(nil)), to: .get("a"), number: 4, in: session, of: leader, .sessions)
     }
@@ -263,14 +282,14 @@ struct Requests {
         try pair.elect(leader)
         try pair.openSessions(count, at: leader)
         let found = pair.usableSessions(at: leader)
+        try pair.expectEqualStates()
         try require(
-          found == expected, .safety(.sessions),
+          found == expected, .convention(.sessions),
           """
           Expected \(expected) usable sessions under the limits in the log, but found \(found). S1's settings allow \
           two sessions and S2's allow seven. \(leader) is the leader and has just opened \(count) new sessions.
           """)
       }
-      try pair.expectEqualStates()
     }
   }
 }

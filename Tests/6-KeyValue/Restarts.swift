@@ -8,6 +8,9 @@ import Vocabulary
 /// Tests of servers that crash and restart while clients keep making calls.
 @Suite("Restarts")
 struct Restarts {
+  /// Only the reference solution must expire a session here, because `SessionStories` charges for the expiry policy.
+  private let expiry: Coverage.Counter = lab.conventions == .all ? .expiredSession : .completedCall
+
   @Test("No data is lost when all servers crash", .graded("§8"), arguments: [1, 3])
   func all(servers: Int) {
     durableLab.examine(
@@ -99,13 +102,15 @@ struct Restarts {
       let value = longest + bytes("7")
       try cluster.expect(done(.done), to: .put("a", value), number: 4, in: session, of: leader, .sessions)
       try cluster.expect(done(.value(value)), to: .get("a"), number: 5, in: session, of: leader, .sessions)
-      try cluster.expect(.resultNotKept, to: .get("a"), number: 5, in: session, of: leader, .sessions)
+      try cluster.expect(
+        .resultNotKept, to: .get("a"), number: 5, in: session, of: leader, withholding: .value(value), .sessions)
       try cluster.run(for: .milliseconds(200))
       try cluster.compactAll()
       cluster.isolate(leader)
       let other = try cluster.awaitLeader(of: cluster.servers.subtracting([leader]))
       cluster.reconnect()
-      try cluster.expect(.resultNotKept, to: .get("a"), number: 5, in: session, of: other, .sessions)
+      try cluster.expect(
+        .resultNotKept, to: .get("a"), number: 5, in: session, of: other, withholding: .value(value), .sessions)
       for _ in 1...2 {
         try cluster.expect(done(.done), to: .put("a", []), number: 6, in: session, of: other, .sessions)
       }
@@ -117,7 +122,7 @@ struct Restarts {
     let settings = Settings(
       service: ServiceSettings(
         sessions: SessionLimits(lifetime: .milliseconds(300)), retry: .milliseconds(50) ... .milliseconds(60)))
-    durableLab.examine(servers: 3, seeds: 2, settings: settings, covering: .completedCall, .expiredSession) { cluster in
+    durableLab.examine(servers: 3, seeds: 2, settings: settings, covering: .completedCall, expiry) { cluster in
       cluster.world { $0.setClockRate(0.6, of: 1) }
       cluster.world { $0.setClockRate(1.7, of: 2) }
       cluster.addClients(3)
@@ -142,7 +147,7 @@ struct Restarts {
     let settings = Settings(
       snapshots: compacting.snapshots, service: ServiceSettings(sessions: SessionLimits(count: 3)))
     durableLab.examine(
-      servers: 3, seeds: 5, settings: settings, covering: .completedCall, .expiredSession, .restart
+      servers: 3, seeds: 5, settings: settings, covering: .completedCall, expiry, .restart
     ) { cluster in
       cluster.addClients(6)
       // A client whose session is evicted gets an unknown outcome. Limit the number of calls, because many unknown
@@ -174,7 +179,7 @@ struct Restarts {
           guard let state = cluster.state(id) else { continue }
           let size = state.entries.reduce(0) { $0 + $1.size }
           try require(
-            size <= 20_000, .safety(.compaction),
+            size <= 20_000, .convention(.compaction),
             """
             The snapshot interval is 1,500 bytes. Expected \(id)'s log to contain at most 20,000 bytes, but it \
             contains \(size).
@@ -182,7 +187,7 @@ struct Restarts {
             advice: "Check that the service passes `.takeSnapshot` on to the host, and check `stateMachineSnapshot`.")
           let snapshot = state.snapshot?.data.count ?? 0
           try require(
-            snapshot <= 600, .safety(.compaction),
+            snapshot <= 600, .convention(.compaction),
             """
             Expected a snapshot of four short values and four sessions to take at most 600 bytes, but \(id)'s takes \
             \(snapshot).
@@ -206,7 +211,7 @@ struct Restarts {
         _ = try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk)
       } catch {
         return try require(
-          error.description.contains("1.4"), .safety(.serviceSnapshot),
+          error.description.contains("1.4"), .convention(.serviceSnapshot),
           "Expected the error to mention the snapshot's position, 1.4, but it is: \(error).",
           advice: "Include the snapshot's last position in the `BootFailure` that `boot` throws.")
       }

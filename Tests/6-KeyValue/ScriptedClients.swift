@@ -32,7 +32,7 @@ extension CheckedCluster where Server: Service {
     let isAnswered = try run(until: { !$0.answers(to: number, of: client).isEmpty }, within: .seconds(2))
     guard isAnswered, case .opened(let session) = answers(to: number, of: client)[0] else {
       throw Violation(
-        .safety(.sessions),
+        .progress(.sessions),
         """
         Expected \(leader) to open a session within two seconds, but it answered \
         \(words(answers(to: number, of: client))).
@@ -59,11 +59,11 @@ extension CheckedCluster where Server: Service {
   /// Sends a command and checks the answer.
   mutating func expect(
     _ expected: Response.Answer, to command: StoreCommand, number: UInt64, in session: Request.Session,
-    of leader: ServerID, _ property: Property
+    of leader: ServerID, withholding result: StoreResult? = nil, _ property: Property
   ) throws {
     let answer = try answer(to: command, number: number, in: session, of: leader)
     try require(
-      answer == expected, answer == .expired && property == .safety(.exactlyOnce) ? .safety(.sessions) : property,
+      answer == expected, .answer(answer, insteadOf: expected, withholding: result, property),
       """
       Expected \(leader) to answer request \(number) in session \(session), \(command), with \(words(expected)), but \
       it answered \(words(answer)).

@@ -1,4 +1,5 @@
 import Bytes
+import Checkers
 import KeyValue
 import LabSuite
 import Vocabulary
@@ -159,13 +160,17 @@ extension ScriptedService {
     return leader.persistent.entries
   }
 
-  /// Returns a snapshot in which the register contains `value` and C1 has session 1.
+  /// Returns a snapshot in which the register contains `value` and C1 has a session.
   static func snapshot(of value: [UInt8]) throws -> [UInt8] {
     var leader = try leader(in: 1)
-    for (number, call) in noted([(1, .open), (2, .command(value, in: 1))] as [(UInt64, Request.Call)]) {
-      _ = leader.receive(Request(number: number, call), from: 1)
-      _ = leader.commit(through: Index(number))
+    _ = leader.receive(Request(number: 1, .open), from: 1)
+    if case .opened(let session)? = leader.commit(through: 1).responses.first?.response.answer {
+      _ = leader.receive(Request(number: 2, .command(value, in: session)), from: 1)
+      _ = leader.commit(through: 2)
     }
+    try require(
+      leader.machine.value == value, .progress(.callsComplete),
+      "Expected the leader to open a session and store \(value), but its register contains \(leader.machine.value).")
     return leader.stateMachineSnapshot?.data ?? []
   }
 }

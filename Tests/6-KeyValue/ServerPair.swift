@@ -61,7 +61,7 @@ struct ServerPair {
     for _ in 0..<count {
       guard case .opened(let session)? = request(.open, at: leader) else {
         throw Violation(
-          .safety(.sessions), "Expected the leader \(leader) to open a session, but it answered \(words(answer)).")
+          .progress(.sessions), "Expected the leader \(leader) to open a session, but it answered \(words(answer)).")
       }
       sessions.append(session)
     }
@@ -81,8 +81,10 @@ struct ServerPair {
     for id in [1, 2] as [ServerID] where servers[id]?.status.isLeader == true {
       perform(servers[id]?.timerFired(.heartbeat), of: id)
     }
+    let (one, other) = (servers[1]?.stateMachineSnapshot?.data, servers[2]?.stateMachineSnapshot?.data)
+    // The same bytes in another order may encode the same state.
     try require(
-      servers[1]?.stateMachineSnapshot?.data == servers[2]?.stateMachineSnapshot?.data, .safety(.stateMachineSafety),
-      "Expected S1 and S2 to have the same replicated state after applying the same entries, but their states differ.")
+      one == other, one?.sorted() == other?.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
+      "Expected S1 and S2 to produce the same snapshot after applying the same entries, but the bytes differ.")
   }
 }

@@ -15,6 +15,18 @@ struct SessionStories {
     Settings(service: ServiceSettings(sessions: SessionLimits(lifetime: lifetime, count: 3)))
   }
 
+  /// Checks, on a copy of the cluster, that a new session lasts long enough to execute a command.
+  private func expectUsableSession(at leader: ServerID, in cluster: CheckedCluster<Submitted<StoreServer>>) throws {
+    var copy = cluster.tracing(nil)
+    copy.end = nil
+    let session = try copy.openSession(at: leader, by: 3)
+    try copy.run(for: .milliseconds(100))
+    let answer = try copy.answer(to: .get("a"), number: 2, in: session, of: leader, by: 3)
+    try require(
+      answer != .expired, .progress(.sessions),
+      "Expected a new session to execute a command 100 ms after it was opened, but it had expired.")
+  }
+
   @Test("Duplicate and outdated requests are not executed", .graded("thesis §6.3"))
   func numbers() {
     lab.examine(servers: 1) { cluster in
@@ -27,13 +39,13 @@ struct SessionStories {
       try cluster.expect(done(.done), to: .append("a", [2]), number: 9, in: session, of: leader, .exactlyOnce)
       try cluster.send(.append("a", [3]), number: 8, in: session, to: leader)
       try cluster.run(for: .milliseconds(20))
-      try require(
-        cluster.answers(to: 8).isEmpty, .safety(.exactlyOnce),
-        "Expected no answer to request 8 after request 9 was executed, but got \(words(cluster.answers(to: 8))).")
       let other = try cluster.openSession(at: leader, number: 10)
       for (number, session) in [(11, session), (2, other)] as [(UInt64, Request.Session)] {
         try cluster.expect(done(.value([1, 2])), to: .get("a"), number: number, in: session, of: leader, .exactlyOnce)
       }
+      try require(
+        cluster.answers(to: 8).isEmpty, .convention(.exactlyOnce),
+        "Expected no answer to request 8 after request 9 was executed, but got \(words(cluster.answers(to: 8))).")
     }
   }
 
@@ -42,12 +54,13 @@ struct SessionStories {
     lab.examine(servers: 1, settings: settings) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(2020))
+      try expectUsableSession(at: leader, in: cluster)
       var used = cluster.now
       let session = try cluster.openSession(at: leader)
       for number in 2...4 as ClosedRange<UInt64> {
         // Requests must not advance the log time, however many there are.
         for copy in 10...40 as ClosedRange<UInt64> {
-          try cluster.send(.get("a"), number: copy * number, in: 1, to: leader, by: 2)
+          try cluster.send(.get("a"), number: copy * number, in: session.next, to: leader, by: 2)
         }
         try cluster.run(for: (used + lifetime).duration(since: cluster.now))
         used = cluster.now
@@ -89,6 +102,7 @@ struct SessionStories {
         sessions.append(try cluster.openSession(at: leader, number: number))
         try cluster.run(for: .milliseconds(100))
       }
+      try expectUsableSession(at: leader, in: cluster)
       // Using the first session makes the second one the least recently used.
       try cluster.expect(done(.done), to: .put("a", [1]), number: 4, in: sessions[0], of: leader, .sessions)
       try cluster.run(for: .milliseconds(100))
@@ -104,7 +118,7 @@ struct SessionStories {
       for number in numbers {
         guard case .opened(let session)? = cluster.answers(to: number).first else {
           throw Violation(
-            .safety(.sessions), "Expected all nine requests to open a session, but request \(number) did not.")
+            .progress(.sessions), "Expected all nine requests to open a session, but request \(number) did not.")
         }
         let expected = number < 16 ? .expired : done(.done)
         try cluster.expect(expected, to: .put("a", [1]), number: 20, in: session, of: leader, .sessions)
@@ -136,9 +150,10 @@ struct SessionStories {
       try cluster.restart(leader)
       try cluster.awaitLeader()
       let story: [(StoreCommand, UInt64, in: Request.Session, Response.Answer)] = [
-        (.get("a"), 8, in: first, done(.value([1, 2]))), (.append("b", [3]), 7, in: fourth, done(.done)),
-        (.get("b"), 9, in: third, done(.value([3]))), (.get("a"), 9, in: first, done(.value([1, 2]))),
-        (.get("a"), 9, in: second, .expired),
+        // Each result depends only on sessions that the earlier lines have checked.
+        (.get("a"), 9, in: second, .expired), (.append("b", [3]), 7, in: fourth, done(.done)),
+        (.get("b"), 9, in: third, done(.value([3]))), (.get("a"), 8, in: first, done(.value([1, 2]))),
+        (.get("a"), 9, in: first, done(.value([1, 2]))),
       ]
       for (command, number, session, answer) in story {
         try cluster.expect(answer, to: command, number: number, in: session, of: leader, .exactlyOnce)

@@ -12,7 +12,7 @@ struct Stores {
       let (command, expected) = story[place]
       let found = try result(of: command, in: &store)
       try require(
-        found == expected, .convention(.store),
+        found == expected, [found, expected].contains(.tooLong) ? .convention(.store) : .safety(.store),
         "Expected \(name) to return \(words(expected)), but got \(words(found)).")
     }
   }
@@ -21,7 +21,7 @@ struct Stores {
     let results = store.apply([command.bytes])
     guard results.count == 1, let result = try? StoreResult(results[0]) else {
       throw Violation(
-        .convention(.store), "Expected one valid result for \(words(command)), but the store returned \(results).")
+        .progress(.store), "Expected one valid result for \(words(command)), but the store returned \(results).")
     }
     return result
   }
@@ -95,7 +95,7 @@ struct Stores {
       for command in noted([StoreCommand.append("a", [1]), .compareAndSwap("a", nil, [1]), .delete("b")]) {
         let error = store.validationError(for: command.bytes)
         try require(
-          error == nil, .convention(.limits),
+          error == nil, .safety(.limits),
           "Expected validation not to depend on the stored values, but \(command) was refused: \(error ?? "").")
       }
     }
@@ -111,18 +111,20 @@ struct Stores {
       let commands = keys.map { StoreCommand.put($0, bytes("\($0.utf8.count)")).bytes }
       _ = store.apply(commands)
       _ = other.apply(commands.reversed())
+      let restored = try Store(serialized: store.serialized)
+      var reader = restored
+      try play(keys.map { (.get($0), .value(bytes("\($0.utf8.count)"))) }, in: &reader)
       try require(
-        store.serialized == other.serialized, .safety(.serviceSnapshot),
+        store.serialized == other.serialized, .convention(.serviceSnapshot),
         "Expected two equal stores to serialize to the same bytes, but the bytes differ.",
         advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
-      let restored = try Store(serialized: store.serialized)
       try require(
-        restored.serialized == store.serialized, .safety(.serviceSnapshot),
+        restored.serialized == store.serialized, .convention(.serviceSnapshot),
         "Expected a restored store to serialize to the same bytes as the original, but the bytes differ.",
         advice:
           "Check that every key and value is decoded as it was encoded, and that keys are written in a fixed order.")
       try require(
-        (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .safety(.serviceSnapshot),
+        (try? Store(serialized: Array(store.serialized.dropLast()))) == nil, .convention(.serviceSnapshot),
         "Expected `init(serialized:)` to throw on truncated bytes, but it returned a store.",
         advice: "Throw if the bytes end in the middle of a key or value.")
     }

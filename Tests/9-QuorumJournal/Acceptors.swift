@@ -50,7 +50,7 @@ struct Acceptors {
 
   @Test("Starting a segment discards a copy that an earlier recovery had accepted", .graded("HDFS-3077"))
   func startedAgain() {
-    lab.examine(servers: 1) { cluster in
+    lab.enforcing(.segmentRecovery).examine(servers: 1) { cluster in
       try cluster.ask(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
       try cluster.ask(.segment(1, .start, in: 3), from: 2, expecting: .done)
       try cluster.expectSegments(segment(1, "", .open, in: 3), or: .segmentRecovery)
@@ -65,7 +65,7 @@ struct Acceptors {
       try cluster.crashEverywhere(in: .segment(1, .accept(new.edits), in: 2)) { cluster, hasReplied in
         let copies = try cluster.segments(of: 1) ?? []
         try require(
-          copies == [new] || (copies == [old] && !hasReplied), .safety(.segmentRecovery),
+          copies.preserves([new]) || (copies.preserves([old]) && !hasReplied), .safety(.segmentRecovery),
           "Expected S1 to restart with \(hasReplied ? "" : "\(old), or with ")\(new), but it has \(copies.inWords).",
           advice: "Which writes does Accept make, and what is on the disk if only some of them happen?")
         // The torn write must not damage what the node saves next.
@@ -92,7 +92,7 @@ struct Acceptors {
       (finalize, 3, [nil, nil, nil, nil, finalized]),
       (.accept(open.edits), 3, [reaccepted, reaccepted, reaccepted, reaccepted, finalized]),
     ]
-    lab.examine(servers: 1) { cluster in
+    lab.enforcing(.nodeReplies).examine(servers: 1) { cluster in
       for (place, copy) in copies.enumerated() {
         for later in [nil, segment(9, "y", .open, in: 2), segment(9, "y", .finalized, in: 2)] {
           let stored = [copy, later].compactMap { $0 }

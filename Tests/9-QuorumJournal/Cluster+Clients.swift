@@ -39,13 +39,14 @@ extension Cluster {
   @discardableResult
   mutating func attempt(_ command: JournalCommand, by client: ClientID) throws -> CallOutcome? {
     submit(command, by: client)
-    try finishCalls(within: .seconds(10))
+    try finishCalls()
     try run(for: .milliseconds(10))
     return calls.last?.outcome
   }
 
-  /// Runs until every command has ended.
-  mutating func finishCalls(within limit: Duration) throws {
+  /// Runs until every command has ended. The time limit leaves room for a client that retries.
+  mutating func finishCalls() throws {
+    let limit = Duration.seconds(60)
     let end = now + limit
     while calls.contains(where: { $0.outcome == nil }), now < end { try run(for: .milliseconds(10)) }
     guard let call = calls.first(where: { $0.outcome == nil }) else { return }
@@ -69,9 +70,20 @@ extension Cluster {
     _ command: JournalCommand, by client: ClientID, expecting expected: CallOutcome,
     _ property: Property = .writerProgress
   ) throws {
+    let messages = coverage[.message]
     let outcome = try attempt(command, by: client)
-    try require(
-      outcome == expected, property,
+    let check: Check =
+      switch (command, expected, outcome) {
+      // The cluster's rules have checked the edits, so a difference concerns only the numbering.
+      case (_, .done, .done?): .convention(property)
+      case (_, .done, _): .progress(property)
+      case (_, _, .done?): .safety(property)
+      // A refusal promises that the batch will never appear in the journal.
+      case (.write, _, .refused?) where coverage[.message] > messages: .safety(property)
+      default: .convention(property)
+      }
+    try conventions.require(
+      outcome == expected, check,
       """
       Expected \(client)'s "\(command)" to report "\(describe(expected))", but it reported "\(describe(outcome))".
       """)
@@ -83,7 +95,7 @@ extension Cluster {
     let outcome = try attempt(command, by: client)
     if case .refused? = outcome, coverage[.message] == messages { return }
     throw Violation(
-      .progress(.writerProgress),
+      .convention(.writerProgress),
       """
       Expected \(client) to refuse "\(command)" without contacting a node, but \(coverage[.message] - messages) \
       messages were sent and it reported "\(describe(outcome))".
@@ -111,8 +123,13 @@ extension Cluster {
     _ command: JournalCommand, by client: ClientID, delivering isDelivered: (JournalRequest, ServerID) -> Bool
   ) throws {
     submit(command, by: client)
-    try deliverEverything(where: isDelivered)
-    try finishCalls(within: .seconds(10))
+    // The filter also applies to requests that the client sends after a timeout.
+    for _ in 1...100 where calls.last?.outcome == nil {
+      try deliverEverything(where: isDelivered)
+      _ = try run(
+        until: { $0.calls.last?.outcome != nil || !$0.simulation.world.inFlightOfClients.isEmpty }, within: .seconds(1))
+    }
+    try finishCalls()
   }
 
   /// Delivers or drops messages, oldest first, until none is in flight. Returns the responses.
@@ -144,8 +161,14 @@ extension Cluster {
   /// Reads the journal through C4, and checks that its edits are the given words.
   mutating func expectLog(_ words: String, through nodes: ServerSet? = nil, or property: Property) throws {
     let actual = try read(through: nodes).flatMap(\.edits)
+    // The cluster's rules have checked that no acknowledged edit is missing. Any other submitted edit may appear once.
+    let submitted = calls.flatMap {
+      if case .write(let edits)? = JournalCommand($0.command) { edits } else { [Edit]() }
+    }
+    let isPossible = Set(actual).intersection(submitted).count == actual.count
+    let check: Check = edits(words).starts(with: actual) ? .convention(property) : .progress(property)
     try require(
-      actual == edits(words), property,
+      actual == edits(words), isPossible ? check : .safety(property),
       "Expected the journal to contain \(edits(words).inWords), but C4 read \(actual.inWords).")
   }
 

@@ -21,10 +21,37 @@ extension Cluster {
     _ property: Property = .nodeReplies
   ) throws {
     let reply = try ask(request, from: client)
-    try require(
-      reply == expected, property,
+    guard reply != expected else { return }
+    // Another way of refusing does not affect the rest of the script.
+    let conventions = expected.isRefusal && reply?.isRefusal != false ? conventions : .all
+    let check = try check(for: reply, to: request, insteadOf: expected, property)
+    try conventions.require(
+      false, check,
       "Expected S1 to answer \"\(request)\" with \"\(expected)\", but it answered \"\(reply?.description ?? "nothing")\"."
     )
+  }
+
+  /// Categorizes an unexpected reply. The cluster's rules have already rejected one that breaks a promise.
+  private func check(
+    for reply: JournalReply?, to request: JournalRequest, insteadOf expected: JournalReply, _ property: Property
+  ) throws -> Check {
+    guard let reply, !reply.isRefusal else { return expected.isRefusal ? .convention(property) : .progress(property) }
+    let isUnsafe: Bool
+    switch (request, expected, reply) {
+    case (_, .granted(let last?), .granted(let named)):
+      // Once a later segment has started, a majority has finalized this one and refuses to start it again.
+      if named ?? .zero < last, try segments(of: 1)?.last?.first != last { return .progress(property) }
+      isUnsafe = named ?? .zero < last
+    case (_, .prepared(let copy?), .prepared(let found)): isUnsafe = found.map { [$0].preserves([copy]) } != true
+    case (_, .prepared(nil), .prepared(let found?)): isUnsafe = !found.edits.isEmpty
+    case (.segment(let first, .finalize(let end), _), .outOfSync, .done): isUnsafe = end > first
+    case (.segment(let first, .append(let edits, let index), let epoch), .outOfSync, .done):
+      // No writer appends to a copy that it has recovered, so a node that allows it does no harm.
+      let copy = try segments(of: 1)?.first { $0.first == first }
+      isUnsafe = copy?.epoch != epoch || copy?.end != index.advanced(by: edits.count)
+    default: isUnsafe = false
+    }
+    return isUnsafe ? .safety(property) : .convention(property)
   }
 
   /// Starts a segment, and appends one edit for each word.
@@ -71,14 +98,17 @@ extension Cluster {
     let (expected, actual) = (
       expected.filter { !$0.edits.isEmpty }, try segments(of: 1)?.filter { !$0.edits.isEmpty } ?? []
     )
-    try require(
-      actual == expected, .convention(.nodeReplies),
-      "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
+    try expect(actual, toBe: expected, .nodeReplies)
   }
 
   /// Checks the node's copies.
   func expectSegments(_ expected: Segment..., or property: Property = .nodeReplies) throws {
-    let actual = try segments(of: 1) ?? []
-    try require(actual == expected, property, "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
+    try expect(segments(of: 1) ?? [], toBe: expected, property)
+  }
+
+  private func expect(_ actual: [Segment], toBe expected: [Segment], _ property: Property) throws {
+    try conventions.require(
+      actual == expected, actual.preserves(expected) ? .convention(property) : .safety(property),
+      "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
   }
 }

@@ -25,7 +25,7 @@ struct Epochs {
         return false
       }
       try require(
-        !asked.isEmpty && asked.allSatisfy { $0 == 8 }, .safety(.oneWriter),
+        !asked.isEmpty && asked.allSatisfy { $0 == 8 }, asked.isEmpty ? .progress(.oneWriter) : .convention(.oneWriter),
         "S1 has promised epoch 7 and the other nodes nothing. Expected C1 to ask for epoch 8, but it asked for \(asked)."
       )
     }
@@ -33,14 +33,14 @@ struct Epochs {
 
   @Test("Writers that take over at the same time never share an epoch", .graded("HDFS-3077"), arguments: [3, 4])
   func race(servers: Int) {
-    lab.examine(servers: servers, seeds: 15, covering: .duplicateMessage) { cluster in
+    lab.enforcing(.oneWriter).examine(servers: servers, seeds: 15, covering: .duplicateMessage) { cluster in
       cluster.addClients()
       cluster.world { $0.network.changeAll { $0.duplication = 0.3 } }
       for client in cluster.clients {
         cluster.submit(.takeOver, by: client)
         cluster.submit(.write(edits("\(client)")), by: client)
       }
-      try cluster.finishCalls(within: .seconds(10))
+      try cluster.finishCalls()
       try cluster.expectRecovery(by: 1)
     }
   }
@@ -67,7 +67,10 @@ struct Epochs {
       try cluster.ask(.newEpoch(5), from: 9, expecting: .granted(lastSegment: nil))
       // S1's refusal arrives first.
       for node in [2, 3] as ServerSet { cluster.world { $0.pause(node, for: .milliseconds(20)) } }
-      try cluster.write("a", by: 1)
+      let outcome = try cluster.attempt(.write(edits("a")), by: 1)
+      try require(
+        outcome.flatMap { JournalResult($0) } != nil, .convention(.writerProgress),
+        "Only S1 has promised a newer epoch. Expected C1's write to succeed, but it did not.")
     }
   }
 }

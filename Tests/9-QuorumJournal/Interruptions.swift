@@ -79,7 +79,7 @@ struct Interruptions {
 
   @Test("A node can crash after any effect of a recovery or a write", .graded("HDFS-3077"))
   func everyEffect() {
-    lab.examine(servers: 3, link: orderly) { cluster in
+    lab.enforcing(.persistBeforeReply, .durability).examine(servers: 3, link: orderly) { cluster in
       try diverge(&cluster)
       var faults = MemoryDisk.Faults()
       faults.tearsWrites = true

@@ -77,7 +77,7 @@ struct LongRuns {
         try cluster.run(for: .milliseconds(cluster.number(in: 2...16)))
       }
       try cluster.heal()
-      try cluster.finishCalls(within: .seconds(10))
+      try cluster.finishCalls()
       // Wait until the delayed requests have arrived, so that none of them fences the last writer.
       try cluster.run(for: .seconds(1))
       try cluster.expectRecovery(by: 1)

@@ -11,7 +11,7 @@ import Vocabulary
 struct Promises {
   @Test("A node grants each epoch once, and only if it is above its promise", .graded("HDFS-3077"))
   func granted() {
-    lab.examine(servers: 1) { cluster in
+    lab.enforcing(.oneWriter, .fencing).examine(servers: 1) { cluster in
       try cluster.ask(.newEpoch(2), expecting: .granted(lastSegment: nil))
       try cluster.ask(.newEpoch(2), from: 2, expecting: .fenced(by: 2), .oneWriter)
       try cluster.ask(.newEpoch(1), from: 2, expecting: .fenced(by: 2), .fencing)
@@ -24,7 +24,7 @@ struct Promises {
 
   @Test("A node refuses every operation from an epoch below its promise, even after a restart", .graded("HDFS-3077"))
   func fenced() {
-    lab.examine(servers: 1) { cluster in
+    lab.enforcing(.fencing).examine(servers: 1) { cluster in
       try cluster.ask(.newEpoch(3), from: 2, expecting: .granted(lastSegment: nil))
       let operations: [SegmentOperation] = [
         .start, .append(edits("a"), at: 1), .finalize(end: 2), .prepare, .accept(edits("a")),

@@ -25,7 +25,7 @@ struct Reading {
 
   @Test("A read fences no one, and a failed read does not stop the writer", .graded("HDFS-3077"))
   func harmless() {
-    lab.examine(servers: 3, link: orderly) { cluster in
+    lab.enforcing(.journalReads).examine(servers: 3, link: orderly) { cluster in
       try cluster.begin()
       try cluster.expectLog("", or: .journalReads)
       cluster.connect(1, to: [1])

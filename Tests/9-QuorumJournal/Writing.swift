@@ -12,7 +12,7 @@ struct Writing {
   @Test(
     "A writer numbers its edits consecutively across batches and segments", .graded("HDFS-3077"), arguments: [1, 3, 5])
   func inOrder(servers: Int) {
-    lab.examine(servers: servers, link: orderly) { cluster in
+    lab.enforcing(.writerProgress).examine(servers: servers, link: orderly) { cluster in
       cluster.addClients()
       try cluster.expectRefusal(of: .write(edits("early")), by: 1)
       try cluster.perform(.takeOver, by: 1, expecting: JournalResult.started(1, in: 1).outcome)
@@ -22,7 +22,11 @@ struct Writing {
       // The second roll finds an empty segment.
       for _ in 1...2 { try cluster.perform(.roll, by: 1, expecting: JournalResult.started(4, in: 1).outcome) }
       try cluster.perform(.write(edits("d")), by: 1, expecting: JournalResult.written(at: 4).outcome)
-      try cluster.expectSegments(segment(1, "a b c", .finalized, in: 1), segment(4, "d", .open, in: 1))
+      let expected = [segment(1, "a b c", .finalized, in: 1), segment(4, "d", .open, in: 1)]
+      let actual = try cluster.segments(of: 1) ?? []
+      try require(
+        actual == expected, .convention(.nodeReplies),
+        "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
     }
   }
 
@@ -35,7 +39,7 @@ struct Writing {
       try cluster.run(for: .milliseconds(30))
       let written = cluster.calls.suffix(3).compactMap { $0.outcome.flatMap { JournalResult($0) } }
       try require(
-        written.count == 3, .progress(.writerProgress),
+        written.count == 3, .convention(.writerProgress),
         "Expected three writes to succeed within 30 ms while only S3 is paused, but \(written.count) did.")
     }
   }
@@ -53,7 +57,7 @@ struct Writing {
       let sent = cluster.simulation.world.traffic(ofRequestsFrom: 1, to: 1).messages
       try cluster.write("c", by: 1)
       try require(
-        cluster.simulation.world.traffic(ofRequestsFrom: 1, to: 1).messages == sent, .progress(.writerProgress),
+        cluster.simulation.world.traffic(ofRequestsFrom: 1, to: 1).messages == sent, .convention(.writerProgress),
         "S1 has replied that it is out of sync. Expected C1 to send it no more batches of this segment, but it did.")
       // S1 still counts toward a majority for other requests.
       for command in [JournalCommand.read, .takeOver] {
@@ -79,7 +83,7 @@ struct Writing {
       try cluster.failToWrite("a", to: ServerSet(first: servers / 2), by: 1)
       // A command that is queued behind a failing one runs next.
       for _ in 1...2 { cluster.submit(.read, by: 1) }
-      try cluster.finishCalls(within: .seconds(10))
+      try cluster.finishCalls()
       try cluster.heal()
       try cluster.expectRefusal(of: .write(edits("b")), by: 1)
       try cluster.expectRefusal(of: .roll, by: 1)
@@ -100,7 +104,7 @@ struct Writing {
       cluster.submit(.write(edits("x")), by: 1)
       try cluster.run(for: .milliseconds(10))
       for response in responses { try cluster.deliver(response) }
-      try cluster.finishCalls(within: .seconds(10))
+      try cluster.finishCalls()
       try require(
         cluster.calls.last?.outcome == .unknown, .progress(.writerProgress),
         "Only S1 received the last batch. Expected C1 to report that its outcome is unknown, but it did not.")

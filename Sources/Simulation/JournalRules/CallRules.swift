@@ -46,7 +46,7 @@ struct CallRules: Sendable {
     case (.takeOver, .started?), (.roll, .started?): break
     case (_, let result):
       throw Violation(
-        .convention(.writerProgress),
+        .progress(.writerProgress),
         """
         Expected \(call.client) to report the result of "\(command)", but it reported \
         \(result.map { "\"\($0)\"" } ?? "bytes that are not a `JournalResult`").

@@ -9,6 +9,7 @@ struct EpochRules: Sendable {
     let node: ServerID
   }
 
+  var conventions = Conventions.all
   private let nodes: ServerSet
   /// The client that received each grant.
   private var grantees: [Grant: ClientID] = [:]
@@ -27,8 +28,9 @@ struct EpochRules: Sendable {
     case .segment(_, _, let epoch): try raisePromise(of: node, to: epoch, for: request)
     case .newEpoch(let epoch):
       if let earlier = grantees.updateValue(client, forKey: Grant(epoch: epoch, node: node)) {
-        throw Violation(
-          .safety(.oneWriter),
+        // Repeating a grant to the same client cannot give the epoch a second writer.
+        try conventions.require(
+          false, earlier == client ? .convention(.oneWriter) : .safety(.oneWriter),
           "Expected \(node) to grant epoch \(epoch) only once, but it granted it to \(earlier) and then to \(client).")
       }
       try raisePromise(of: node, to: epoch, for: request)

@@ -20,6 +20,8 @@ public struct JournalRules: RuleSet {
     var request: (value: JournalRequest, number: UInt64, client: ClientID)?
     /// Whether the node has written to its disk since the last sync.
     var hasUnsyncedWrites = false
+    /// Whether the node has synced since its latest request arrived.
+    var hasSynced = false
   }
 
   private var progress: [ServerID: Progress] = [:]
@@ -28,11 +30,19 @@ public struct JournalRules: RuleSet {
   private var epochs: EpochRules
   private var segments: SegmentRules
   private var calls = CallRules()
+  private var conventions = Conventions.all
 
   /// Creates the rules for a journal that consists of these nodes.
   public init(nodes: ServerSet) {
     epochs = EpochRules(nodes: nodes)
     segments = SegmentRules(nodes: nodes)
+  }
+
+  /// Sets the conventions to enforce.
+  public mutating func enforce(_ conventions: Conventions) {
+    self.conventions = conventions
+    epochs.conventions = conventions
+    segments.conventions = conventions
   }
 
   /// Checks a node's event.
@@ -45,13 +55,14 @@ public struct JournalRules: RuleSet {
       try begin(request, from: client, at: node, isScripted: simulation.client(client) == nil)
     default: break
     }
-    try checkEffects(of: step)
+    let hasConfirmed = try checkEffects(of: step)
     // Until a node has performed all of its effects, its memory is ahead of its disk.
     guard let server = simulation.server(node), !simulation.world.isWaiting(node) else {
       if step.event != .crash { unsettled.insert(node) }
+      if hasConfirmed { segments.unobserved.insert(node) }
       return
     }
-    try require(
+    try conventions.require(
       progress[node]?.request == nil, .convention(.nodeReplies),
       "Expected \(node) to reply to the request, but it did not.")
     try epochs.checkPromise(step.event == .boot ? server.persistent.term : server.status.term, of: node)
@@ -66,7 +77,7 @@ public struct JournalRules: RuleSet {
     do throws(Violation) {
       try calls.check(simulation.clients.moments, simulation.clients.calls, against: &segments)
     } catch {
-      throw Violation(error.property, error.explanation, at: simulation.world.now)
+      throw Violation(error.check, error.explanation, at: simulation.world.now)
     }
   }
 
@@ -75,6 +86,7 @@ public struct JournalRules: RuleSet {
   ) throws(Violation) {
     guard let value = JournalRequest(request) else { return }
     progress[node]?.request = (value, request.number, client)
+    progress[node]?.hasSynced = false
     guard !isScripted, case .segment(let first, let operation, let epoch) = value else { return }
     try epochs.checkOwner(of: epoch, is: client)
     switch operation {
@@ -86,27 +98,36 @@ public struct JournalRules: RuleSet {
   }
 
   /// Checks that the node replies only when its disk is synced, and that the reply honors its promise.
-  private mutating func checkEffects(of step: Step) throws(Violation) {
+  ///
+  /// - Returns: whether the node sent a binding reply.
+  private mutating func checkEffects(of step: Step) throws(Violation) -> Bool {
     let node = step.server
-    var hasReplied = false
+    var (hasReplied, isBinding) = (false, false)
     for effect in step.effects {
       switch effect {
       case .write:
-        try require(
-          !hasReplied, .safety(.persistBeforeReply),
+        // A node that has already saved the request's changes may only be compacting its files.
+        let isUnsafe = isBinding && progress[node]?.hasSynced != true
+        try conventions.require(
+          !hasReplied, isUnsafe ? .safety(.persistBeforeReply) : .convention(.persistBeforeReply),
           "Expected \(node) to write before it replied, but it replied first.")
         progress[node]?.hasUnsyncedWrites = true
-      case .sync: progress[node]?.hasUnsyncedWrites = false
+      case .sync:
+        progress[node]?.hasUnsyncedWrites = false
+        progress[node]?.hasSynced = true
       case .respond(let response, let client):
-        try require(
-          progress[node]?.hasUnsyncedWrites != true, .safety(.persistBeforeReply),
+        let reply = JournalReply(response)
+        isBinding = reply?.isBinding == true
+        try conventions.require(
+          progress[node]?.hasUnsyncedWrites != true,
+          isBinding ? .safety(.persistBeforeReply) : .convention(.persistBeforeReply),
           "Expected \(node) to sync its disk before it replied, but it replied first.")
         hasReplied = true
         guard let request = progress[node]?.request else { continue }
         progress[node]?.request = nil
-        guard let reply = JournalReply(response), response.number == request.number, client == request.client else {
+        guard let reply, response.number == request.number, client == request.client else {
           throw Violation(
-            .convention(.nodeReplies),
+            .progress(.nodeReplies),
             "Expected \(node) to send \(request.client) a `JournalReply` to request #\(request.number), but it sent \(client) \(response)."
           )
         }
@@ -114,6 +135,7 @@ public struct JournalRules: RuleSet {
       default: break
       }
     }
+    return isBinding
   }
 
   /// Returns a node's segments. A node is a value, so reading from a copy of it does not affect the run.
@@ -123,7 +145,17 @@ public struct JournalRules: RuleSet {
       if case .segments(let segments)? = JournalReply(response) { return segments }
     }
     throw Violation(
-      .convention(.nodeReplies), "Expected \(node) to answer a Read request with its segments, but it did not.")
+      .progress(.nodeReplies), "Expected \(node) to answer a Read request with its segments, but it did not.")
+  }
+}
+
+extension JournalReply {
+  /// Whether a writer relies on the node to remember the request after a crash.
+  fileprivate var isBinding: Bool {
+    switch self {
+    case .granted, .prepared, .done: true
+    case .promise, .segments, .fenced, .outOfSync: false
+    }
   }
 }
 

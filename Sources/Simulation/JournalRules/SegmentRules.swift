@@ -30,9 +30,13 @@ struct Batch: Hashable, Sendable, CustomStringConvertible {
 /// The second check is the invariant of Paxos. It does not wait for a recovery to lose an edit, but fails as soon as
 /// some majority's copies would make a correct recovery lose it.
 struct SegmentRules: Sendable {
+  var conventions = Conventions.all
   private let nodes: ServerSet
   /// Each node's copies after its last completed event.
   private var copies: [ServerID: [Segment]] = [:]
+  /// The nodes that have confirmed a request in an event that they have not completed. Their `copies` are out of date,
+  /// so they count toward any majority until the next update.
+  var unobserved: ServerSet = []
   /// The first finalized copy of each segment, and its node.
   private var finalized: [(copy: Segment, node: ServerID)] = []
   /// The acknowledged batches, oldest first.
@@ -44,14 +48,18 @@ struct SegmentRules: Sendable {
   func checkRecovered(_ recovered: [Segment], by node: ServerID) throws(Violation) {
     guard let before = copies[node]?.filter({ !$0.edits.isEmpty }) else { return }
     let after = recovered.filter { !$0.edits.isEmpty }
-    try require(
-      after == before, .safety(.durability),
+    try conventions.require(
+      after == before, after.preserves(before) ? .convention(.durability) : .safety(.durability),
       "Expected \(node) to restart with \(before.inWords), but it restarted with \(after.inWords).")
   }
 
   /// Checks a node's copies after an event.
   mutating func update(_ new: [Segment], of node: ServerID) throws(Violation) {
     let old = copies.updateValue(new, forKey: node) ?? []
+    if unobserved.contains(node) {
+      unobserved.remove(node)
+      for batch in acknowledged { try checkSurvival(of: batch) }
+    }
     guard new != old else { return }
     let unchanged = zip(old, new).prefix { $0 == $1 }.count
     for copy in old[unchanged...] where copy.isFinalized {
@@ -82,7 +90,9 @@ struct SegmentRules: Sendable {
 
   /// Checks that a majority has finalized the segment before one that a writer starts.
   func checkStart(_ first: Index, by client: ClientID) throws(Violation) {
-    func hasFinalized(_ node: ServerID) -> Bool { copies[node]?.contains { $0.isFinalized && $0.end == first } == true }
+    func hasFinalized(_ node: ServerID) -> Bool {
+      unobserved.contains(node) || copies[node]?.contains { $0.isFinalized && $0.end == first } == true
+    }
     try require(
       first == 1 || nodes.majoritySatisfies(hasFinalized), .safety(.segmentRecovery),
       """
@@ -98,7 +108,9 @@ struct SegmentRules: Sendable {
   }
 
   private func checkSurvival(of batch: Batch) throws(Violation) {
-    func stores(_ node: ServerID) -> Bool { copies[node]?.contains(where: batch.isIn) == true }
+    func stores(_ node: ServerID) -> Bool {
+      unobserved.contains(node) || copies[node]?.contains(where: batch.isIn) == true
+    }
     for node in nodes {
       guard let copy = copies[node]?.first(where: batch.isThreatened) else { continue }
       throw Violation(
@@ -119,4 +131,14 @@ struct SegmentRules: Sendable {
 
 extension Segment {
   fileprivate func overlaps(_ other: Segment) -> Bool { first < other.end && other.first < end }
+}
+
+extension [Segment] {
+  /// Returns whether each nonempty copy in `others` is among these, with the same edits and rank in a recovery.
+  package func preserves(_ others: [Segment]) -> Bool {
+    others.filter { !$0.edits.isEmpty }.allSatisfy { other in
+      guard let copy = first(where: { $0.first == other.first }), copy.edits == other.edits else { return false }
+      return copy.isFinalized == other.isFinalized && (copy.isFinalized || copy.epoch == other.epoch)
+    }
+  }
 }

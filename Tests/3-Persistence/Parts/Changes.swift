@@ -10,6 +10,13 @@ struct Changes {
   private let comparison =
     "Compare the saved state with the current state. At which index do the two logs first differ?"
 
+  /// Categorizes a wrong matching index. If it is too high, new entries are not saved. If it is too low, acknowledged
+  /// entries are truncated and rewritten, and a torn write loses them. Beyond the last index, the server traps.
+  private func check(agreement: Index, expected: Index, last: Int) -> Check {
+    guard agreement > expected else { return .safety(.durability) }
+    return agreement.number > last ? .progress(.persistBeforeReply) : .safety(.persistBeforeReply)
+  }
+
   /// The terms of a saved log and of the current log, and the last index at which they match.
   private static let logs: [(saved: [Term], now: [Term], same: Index)] = [
     ([], [], 0), ([], [1], 0), ([1], [1], 1), ([1, 1], [1, 1, 1], 2), ([1, 1, 1], [1], 1),
@@ -23,7 +30,7 @@ struct Changes {
       for (saved, now, same) in noted(Self.logs) {
         let index = TermRuns(of: entries(saved)).agreement(with: entries(now))
         try require(
-          index == same, index > same ? .safety(.persistBeforeReply) : .convention(.cost),
+          index == same, check(agreement: index, expected: same, last: now.count),
           "Expected logs with terms \(saved) and \(now) to match through index \(same), but got \(index).",
           advice: comparison)
       }
@@ -43,7 +50,7 @@ struct Changes {
         let runs = TermRuns(of: entries(saved, after: 3), after: at(2, 3))
         let index = runs.agreement(with: entries(now, after: 3))
         try require(
-          index == same, index > same ? .safety(.persistBeforeReply) : .convention(.cost),
+          index == same, check(agreement: index, expected: same, last: 3 + now.count),
           "Expected logs with base 2.3 and terms \(saved) and \(now) to match through index \(same), but got \(index).",
           advice: comparison)
       }
@@ -58,7 +65,7 @@ struct Changes {
         let log = entries(terms.compactMap { $0 }, after: 3)
         let agreement = runs.agreement(with: log)
         try require(
-          agreement == runs.last, agreement > runs.last ? .safety(.persistBeforeReply) : .convention(.cost),
+          agreement == runs.last, check(agreement: agreement, expected: runs.last, last: 3 + log.count),
           """
           Expected a log with base 1.3 and terms \(log.map(\.term)) to match itself through index \(runs.last), but \
           got \(agreement).
@@ -97,10 +104,11 @@ struct Changes {
   /// Reports missing records, extra records and a wrong order as violations of different rules.
   private func expect(_ records: [Record], toBe expected: [Record], _ story: String) throws {
     let explanation = "\(story): expected the records \(expected), got \(records)."
+    // Other records may save the same state. The crash tests detect whether anything is lost.
     try require(
-      expected.allSatisfy { records.contains($0) }, .safety(.persistBeforeReply), explanation, advice: comparison)
+      expected.allSatisfy { records.contains($0) }, .progress(.persistBeforeReply), explanation, advice: comparison)
     try require(records.count == expected.count, .convention(.cost), explanation, advice: comparison)
-    try require(records == expected, .safety(.recovery), explanation)
+    try require(records == expected, .progress(.recovery), explanation)
   }
 
   private static func state(_ term: Term, _ vote: ServerID?, _ terms: [Term]) -> PersistentState {

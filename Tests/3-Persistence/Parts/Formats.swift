@@ -87,7 +87,7 @@ struct Formats {
         ? "the end of the file" : rest.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined(separator: " ")
     }
     throw Violation(
-      .safety(.recovery), "\(story): expected \(shown(sample.bytes)) at byte \(place), got \(shown(bytes)).")
+      .convention(.recovery), "\(story): expected \(shown(sample.bytes)) at byte \(place), got \(shown(bytes)).")
   }
 
   @Test(
@@ -100,7 +100,7 @@ struct Formats {
         var one = Journal()
         guard case .bytes(let bytes, _, _)? = one.append(sample.records) else {
           throw Violation(
-            .safety(.recovery), "Expected a write when appending \(sample.name) to a journal, but got none.")
+            .progress(.recovery), "Expected a write when appending \(sample.name) to a journal, but got none.")
         }
         try expect(bytes, sample, "A journal with \(sample.name) in one write")
       }
@@ -114,7 +114,8 @@ struct Formats {
     lab.inspect {
       for sample in noted(Self.samples) {
         let state = try Recovery(of: sample.bytes).state
-        try expectState(state, toBe: sample.state, "After reading a journal with \(sample.name)")
+        try expectState(
+          state, toBe: sample.state, "After reading a journal with \(sample.name)", else: .convention(.recovery))
       }
     }
   }
@@ -130,11 +131,11 @@ struct Formats {
         while let payload = try scan.frame(at: place) {
           let longer = Array(payload) + [0]
           try require(
-            (try? Record(decoding: longer[...])) == nil || payload.first == 4, .safety(.recovery),
+            (try? Record(decoding: longer[...])) == nil || payload.first == 4, .convention(.recovery),
             "Expected an error for a record of kind \(payload.first ?? 0) with a trailing byte, but it was decoded.")
           for length in noted(0..<payload.count) where payload.first != 4 && payload.first != 2 {
             try require(
-              (try? Record(decoding: payload.prefix(length))) == nil, .safety(.recovery),
+              (try? Record(decoding: payload.prefix(length))) == nil, .convention(.recovery),
               "Expected an error for a \(payload.count)-byte record truncated to \(length) bytes, but it was decoded.")
           }
           place = payload.endIndex + 4
@@ -148,7 +149,7 @@ struct Formats {
       let entry: [UInt8] = [2] + Array(repeating: 0, count: 16) + [3]
       for bytes in noted([command, vote, kind, entry, []]) {
         try require(
-          (try? Record(decoding: bytes[...])) == nil, .safety(.recovery),
+          (try? Record(decoding: bytes[...])) == nil, .convention(.recovery),
           "Expected an error for the invalid record \(bytes), but it was decoded.")
       }
     }

@@ -16,22 +16,22 @@ struct Frames {
         one.append([]) == nil, .convention(.cost), "Expected no write for an empty list of records, but got one.")
       guard case .bytes(let all, Journal.file, at: 0)? = one.append(sample) else {
         throw Violation(
-          .safety(.recovery),
+          .progress(.recovery),
           "Expected the first append to write bytes to \"\(Journal.file)\" at offset 0, but it did not.")
       }
       let separate = try journal(sample)
       try require(
-        all == separate, .safety(.recovery),
+        all == separate, .convention(.recovery),
         "Expected seven records to produce the same bytes in one write as in seven writes, but they differ.")
       guard case .bytes(_, Journal.file, at: all.count)? = one.append([.term(9, vote: nil)]) else {
         throw Violation(
-          .safety(.recovery),
+          .progress(.recovery),
           "Expected the second write to start at the end of the journal, offset \(all.count), but it did not.")
       }
       try require(
         one.append([]) == nil, .convention(.cost), "Expected no write for an empty list of records, but got one.")
       try require(
-        one.length > all.count, .safety(.recovery),
+        one.length > all.count, .progress(.recovery),
         """
         Expected the journal to be longer than \(all.count) bytes after a second write, but its length is \
         \(one.length).
@@ -54,14 +54,14 @@ struct Frames {
           read == record, .safety(.recovery),
           "Expected the frame at offset \(place) to contain \(record), but got \(read.map { "\($0)" } ?? "nil").")
         try require(
-          payload.map { $0.startIndex == place + 8 } == true, .safety(.recovery),
+          payload.map { $0.startIndex == place + 8 } == true, .convention(.recovery),
           """
           Expected the frame at offset \(place) to be returned as a slice of the file that starts at index \
           \(place + 8), but the slice starts elsewhere.
           """)
       }
       let end = try scan.frame(at: bytes.count)
-      try require(end == nil, .safety(.recovery), "Expected nil at the end of the file, but got a frame.")
+      try require(end == nil, .convention(.recovery), "Expected nil at the end of the file, but got a frame.")
     }
   }
 
@@ -77,7 +77,7 @@ struct Frames {
             payload = try Scan(bytes).frame(at: 8)
           } catch {
             throw Violation(
-              .safety(.recovery),
+              .progress(.recovery),
               """
               A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count). \
               Expected nil for the torn frame, but got an error: \(error)
@@ -102,6 +102,10 @@ struct Frames {
     lab.inspect {
       let first = try journal([.term(1, vote: 2)])
       let whole = try journal([.term(1, vote: 2), .entries([1], after: 0)])
+      try require(
+        try Scan(whole).frame(at: first.count) != nil, .progress(.recovery),
+        "Expected a frame at offset \(first.count) of an intact journal with two records, but got nil.")
+      try expectNoFrameLooksTorn()
       for bit in noted((8 * first.count)..<(8 * whole.count)) {
         var bytes = whole
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
@@ -116,12 +120,26 @@ struct Frames {
           )
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == first.count, .safety(.recovery),
+            corrupt.offset == first.count, .convention(.recovery),
             """
             Expected the error to report the corrupt frame's offset, \(first.count), but it reports \(corrupt.offset).
             """)
         }
       }
+    }
+  }
+
+  /// Tries many checksums, because a frame is mistaken for a torn one if its last byte is zero or one bit away from it.
+  private func expectNoFrameLooksTorn() throws {
+    for term in 1...600 as ClosedRange<UInt64> {
+      var bytes = try journal([.term(Term(term), vote: nil)])
+      guard bytes[bytes.count - 1].nonzeroBitCount <= 1 else { continue }
+      bytes[bytes.count - 1] = 0
+      guard case .success(nil) = Result(catching: { try Scan(bytes).frame(at: 8) }) else { continue }
+      throw Violation(
+        .safety(.recovery),
+        "Expected the frame for term \(term), with at most one flipped bit, not to count as torn, but it does."
+      )
     }
   }
 }

@@ -9,7 +9,7 @@ extension MemoryDisk {
     switch effect {
     case .write(let write): try perform(write)
     case .sync: try sync()
-    default: throw Violation(.safety(.persistBeforeReply), "Expected only writes and syncs, but got \(effect).")
+    default: throw Violation(.convention(.persistBeforeReply), "Expected only writes and syncs, but got \(effect).")
     }
   }
 
@@ -19,7 +19,7 @@ extension MemoryDisk {
       return try Recovery(of: files()[Journal.file]).state
     } catch {
       throw Violation(
-        .safety(.recovery), "Expected to read back the journal that was just written, but got an error: \(error)")
+        .progress(.recovery), "Expected to read back the journal that was just written, but got an error: \(error)")
     }
   }
 }

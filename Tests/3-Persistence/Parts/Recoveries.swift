@@ -16,18 +16,19 @@ struct Recoveries {
         let recovery = try Recovery(of: bytes)
         try expectState(recovery.state, toBe: state(after: count), "After reading a journal with \(count) record(s)")
         try require(
-          recovery.journal.length == bytes.count, .safety(.recovery),
+          recovery.journal.length == bytes.count, .progress(.recovery),
           "Expected length \(bytes.count) for an intact journal, but got \(recovery.journal.length).")
         try require(
-          recovery.repair.isEmpty, .safety(.recovery),
+          recovery.repair.isEmpty, .convention(.recovery),
           "Expected no repair for an intact journal, but got \(recovery.repair).")
       }
       let none = try Recovery(of: nil)
       try expectState(none.state, toBe: PersistentState(), "After recovery without a journal")
       try require(
-        none.repair.isEmpty, .safety(.recovery), "Expected no repair when there is no journal, but got \(none.repair).")
+        none.repair.isEmpty, .convention(.recovery),
+        "Expected no repair when there is no journal, but got \(none.repair).")
       try require(
-        none.journal.length == 0, .safety(.recovery),
+        none.journal.length == 0, .progress(.recovery),
         "Expected length 0 when there is no journal, but got \(none.journal.length).")
     }
   }
@@ -48,7 +49,7 @@ struct Recoveries {
             recovery = try Recovery(of: bytes)
           } catch {
             throw Violation(
-              .safety(.recovery), "\(story). Expected recovery to drop the torn tail, but got an error: \(error)")
+              .progress(.recovery), "\(story). Expected recovery to drop the torn tail, but got an error: \(error)")
           }
           try expectState(recovery.state, toBe: state(after: count), "\(story) (complete records: \(count))")
           try expectContinues(after: recovery, with: bytes)
@@ -70,7 +71,7 @@ struct Recoveries {
       second.state.entries == recovery.state.entries, .safety(.recovery),
       "\(story): \(difference(of: second.state.entries, from: recovery.state.entries)).")
     try require(
-      second.repair.isEmpty, .safety(.recovery), "\(story): expected no further repair, got \(second.repair).")
+      second.repair.isEmpty, .convention(.recovery), "\(story): expected no further repair, got \(second.repair).")
   }
 
   @Test(
@@ -94,7 +95,7 @@ struct Recoveries {
         } catch let corrupt as CorruptJournal {
           let expected = places.last { $0 <= bit / 8 } ?? 0
           try require(
-            corrupt.offset == expected && corrupt.description.contains("\"\(Journal.file)\""), .safety(.recovery),
+            corrupt.offset == expected && corrupt.description.contains("\"\(Journal.file)\""), .convention(.recovery),
             """
             Byte \(bit / 8) is damaged. Expected an error that names the file and offset \(expected), but got: \
             \(corrupt)
@@ -123,7 +124,7 @@ struct Recoveries {
             offset = error.offset
           }
           try require(
-            offset == place, .safety(.recovery),
+            offset == place, offset == nil ? .safety(.recovery) : .convention(.recovery),
             """
             Bytes \(zeros) of a \(whole.count)-byte journal were zeroed. Expected an error at offset \(place), but got \
             \(offset.map { "one at offset \($0)" } ?? "no error").
@@ -145,14 +146,14 @@ struct Recoveries {
         do {
           _ = try Recovery(of: bytes)
           throw Violation(
-            .safety(.recovery),
+            .convention(.recovery),
             """
             Expected `CorruptJournal` because no server could have appended \"\(record)\" to this journal, but the \
             journal was accepted.
             """)
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == end && !corrupt.reason.isEmpty, .safety(.recovery),
+            corrupt.offset == end && !corrupt.reason.isEmpty, .convention(.recovery),
             "Expected an error with offset \(end) and a reason for the invalid record, but got: \(corrupt)")
         }
       }
@@ -169,7 +170,7 @@ struct Recoveries {
       let withoutSecond = Array(terms[..<(8 + frame)] + terms[(8 + 2 * frame)...])
       for bytes in noted([withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]]) {
         try require(
-          (try? Recovery(of: bytes)) == nil, .safety(.recovery),
+          (try? Recovery(of: bytes)) == nil, .convention(.recovery),
           "Expected an error for a frame that was moved to another offset, but the journal was accepted.")
       }
     }
@@ -182,10 +183,10 @@ struct Recoveries {
         guard text != "Raft" else {
           let torn = try Recovery(of: Array(text.utf8))
           try require(
-            torn.journal.length == 0, .safety(.recovery),
+            torn.journal.length == 0, .progress(.recovery),
             "Expected length 0 for a journal with a torn signature, but got \(torn.journal.length).")
           try require(
-            torn.repair == [.cut(Journal.file, to: 0)], .safety(.recovery),
+            torn.repair == [.cut(Journal.file, to: 0)], .convention(.recovery),
             "Expected the repair of a torn signature to truncate the file to 0 bytes, but got \(torn.repair).")
           continue
         }
@@ -196,7 +197,7 @@ struct Recoveries {
             "Expected an error for a file that begins with \"\(text)\", but it was accepted as a journal.")
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == 0, .safety(.recovery),
+            corrupt.offset == 0, .convention(.recovery),
             "Expected an error at offset 0 for a file that begins with \"\(text)\", but got: \(corrupt)")
         }
       }

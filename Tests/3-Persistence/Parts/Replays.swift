@@ -59,15 +59,18 @@ struct Replays {
           try end.replay(record)
         } catch {
           throw Violation(
-            .safety(.recovery), "Expected the valid record \"\(record)\" to be replayed, but it was rejected: \(error)")
+            .progress(.recovery),
+            "Expected the valid record \"\(record)\" to be replayed, but it was rejected: \(error)")
         }
       }
       for (why, record) in noted(Self.impossible) {
         var end = state(after: sample.count)
         try require(
-          (try? end.replay(record)) == nil, .safety(.recovery),
+          (try? end.replay(record)) == nil, .convention(.recovery),
           "Expected the record \"\(record)\" to be rejected because \(why), but it was replayed.")
-        try expectState(end, toBe: state(after: sample.count), "The rejected record \"\(record)\" changed the state")
+        try expectState(
+          end, toBe: state(after: sample.count), "The rejected record \"\(record)\" changed the state",
+          else: .convention(.recovery))
       }
     }
   }
@@ -80,7 +83,7 @@ struct Replays {
         try state.replay(.term(5, vote: 2))
       } catch {
         throw Violation(
-          .safety(.recovery),
+          .progress(.recovery),
           "The server had not voted in term 5. Expected its vote for S2 to be replayed, but it was rejected: \(error)")
       }
       try require(
@@ -107,13 +110,13 @@ struct Replays {
       for (records, why) in noted(cases) {
         var state = PersistentState(term: 3)
         try require(
-          (try? records.forEach { try state.replay($0) }) == nil, .safety(.recovery),
+          (try? records.forEach { try state.replay($0) }) == nil, .convention(.recovery),
           "Expected replay to reject \(why), but it accepted the records.")
       }
       for index in noted([1, Index(1 << 62 - 1)]) {
         var state = PersistentState(term: 3)
         try require(
-          (try? state.replay(metadata(at(3, index)))) != nil, .safety(.recovery),
+          (try? state.replay(metadata(at(3, index)))) != nil, .progress(.recovery),
           "Expected a server in term 3 to accept a snapshot with term 3 and index \(index), but it was rejected.")
       }
     }

@@ -50,7 +50,7 @@ func journal(_ records: [Record]) throws -> [UInt8] {
   guard !records.isEmpty else { return [] }
   let bytes = disk.files()[Journal.file] ?? []
   try require(
-    bytes.count > 12 * records.count, .safety(.recovery),
+    bytes.count > 12 * records.count, .progress(.recovery),
     """
     Expected a journal with \(records.count) record(s) to be longer than \(12 * records.count) bytes, but it has \
     \(bytes.count).

@@ -33,13 +33,16 @@ extension Writes {
       try expectRepaired(first: DiskImage(files: [Journal.file: Array(whole.dropLast(3))]))
       try expectNothingWritten(for: DiskImage(files: [Journal.file: whole]))
       // An interrupted rewrite left a temporary file, which must be ignored.
+      let interrupted = DiskImage(files: [Journal.file: whole, Journal.newFile: try journal([sample[0]])])
+      let server = try lab.start(1, in: Configuration(voters: [1, 2, 3]), from: interrupted).server
+      try expectState(server.persistent, toBe: state(after: sample.count), "After an interrupted rewrite")
       try expectNothingWritten(for: DiskImage(files: [Journal.file: whole, Journal.newFile: [7, 7]]))
       cluster.world { $0.setDisk(DiskImage(files: [Journal.file: Array(whole.dropLast(3))]), of: 1) }
       try cluster.start(1)
       try cluster.crash(1)
       try cluster.start(1)
       try require(
-        cluster.term(1) > 3, .safety(.durability),
+        cluster.term(1) > 3, .convention(.durability),
         """
         S1 is the only voter, and started twice from a torn journal in term 2. Expected it to be in term 4 or higher, \
         but it is in term \(cluster.term(1)).
@@ -68,7 +71,7 @@ extension Writes {
       } catch let failure as BootFailure {
         for words in ["\"\(Journal.file)\"", "byte 8", "must not start"] {
           try require(
-            failure.description.contains(words), .safety(.recovery),
+            failure.description.contains(words), .convention(.recovery),
             "The frame at byte 8 is damaged. Expected the error message to contain '\(words)', but got: \(failure)")
         }
       }
@@ -103,7 +106,8 @@ extension Writes {
         for effect in effects.dropLast() { try disk.perform(effect) }
         let found = try disk.recovered()
         try expectState(
-          found, toBe: PersistentState(term: Term(term)), "State on disk after \(event.name)", else: .persistBeforeReply
+          found, toBe: PersistentState(term: Term(term)), "State on disk after \(event.name)",
+          else: .safety(.persistBeforeReply)
         )
       }
       try expectForwarding(by: server)
@@ -129,7 +133,7 @@ extension Writes {
     ]
     for (name, isForwarded) in facts {
       try require(
-        isForwarded, .safety(.roles),
+        isForwarded, .convention(.roles),
         "Expected `Durable` to forward \(name) from the inner server, but it returned a different value.",
         advice: "Return the inner server's value unchanged.")
     }
@@ -142,7 +146,7 @@ private func expectRepaired(first disk: DiskImage) throws {
     let effects = try startedServer(of: voters, from: disk)
     guard case .write(.cut(Journal.file, _))? = effects.first, effects.dropFirst().first == .sync else {
       throw Violation(
-        .safety(.recovery),
+        .progress(.recovery),
         """
         S1 started with voters \(voters) and a torn journal. Expected its first effects to truncate the file and sync, \
         but got: \(effects.map(\.kind).joined(separator: ", ")).

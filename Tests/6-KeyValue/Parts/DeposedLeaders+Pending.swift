@@ -48,7 +48,7 @@ extension DeposedLeaders {
         and the applied entry is 1.11.
         """)
       try require(
-        pending == PendingRequests() && pending.remove(at: 9, term: 2) == nil, .safety(.ownEntry),
+        pending == PendingRequests() && pending.remove(at: 9, term: 2) == nil, .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after every request was removed, but some state remains.")
     }
   }
@@ -56,14 +56,14 @@ extension DeposedLeaders {
   /// Checks that three requests are pending, and that C1's is request 5.
   private func expectThree(in pending: PendingRequests) throws {
     try require(
-      pending.count == 3 && pending.contains(1, number: 5), .safety(.ownEntry),
+      pending.count == 3 && pending.contains(1, number: 5), .convention(.ownEntry),
       """
       Expected 3 pending requests, including C1's request 5, but found \(pending.count), \
       \(pending.contains(1, number: 5) ? "including" : "not including") that request.
       """)
     for number in noted([4, 6] as [UInt64]) {
       try require(
-        !pending.contains(1, number: number), .safety(.ownEntry),
+        !pending.contains(1, number: number), .convention(.ownEntry),
         "Expected only request 5 to be pending for C1, but `contains` is also true for request \(number).",
         advice: "Compare both the client and the request number.")
     }
@@ -78,7 +78,7 @@ extension DeposedLeaders {
       }
       _ = pending.remove(at: 12, term: 3)
       try require(
-        pending.contains(3, number: 13), .safety(.ownEntry),
+        pending.contains(3, number: 13), .convention(.ownEntry),
         "Expected C3's request 13 to stay pending after its request 12 was removed, but it is no longer pending.")
       _ = pending.remove(at: 13, term: 3)
       for index in noted([7, 3, 5, 9, 8, 2, 6] as [Index]) {
@@ -86,10 +86,10 @@ extension DeposedLeaders {
       }
       let all = pending.removeAll().map { $0.number }
       try require(
-        all == [2, 3, 5, 6, 7, 8, 9], .safety(.ownEntry),
+        all == [2, 3, 5, 6, 7, 8, 9], .convention(.ownEntry),
         "Expected `removeAll` to return the requests in log order, but got \(all).")
       try require(
-        pending == PendingRequests(), .safety(.ownEntry),
+        pending == PendingRequests(), .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after `removeAll`, but some state remains.")
     }
   }

@@ -20,7 +20,8 @@ extension OtherServices {
       let responses = server.receive(.appendEntries(request), from: 2).responses
       let replica = server.replica
       try require(
-        replica.applied == 2 && replica.machine.value == [5] && responses.isEmpty, .safety(.stateMachineSafety),
+        replica.applied == 2 && replica.machine.value == [5] && responses.isEmpty,
+        replica.machine.value == [6] ? .safety(.stateMachineSafety) : .progress(.stateMachineSafety),
         """
         Expected the follower S1 to apply 2 entries, reach the value [5] and send no responses, but it applied \
         \(replica.applied), has the value \(replica.machine.value) and sent \(responses.count). The first committed \

@@ -26,11 +26,13 @@ struct Replicas {
   }
 
   private func expect(
-    _ answers: [Response.Answer?], _ expected: Response.Answer?, at index: Int, _ property: Property
+    _ answers: [Response.Answer?], _ expected: Response.Answer?, at index: Int, withholding result: StoreResult? = nil,
+    _ property: Property
   ) throws {
     let answer = answers.indices.contains(index - 1) ? answers[index - 1] : nil
     try require(
-      answer == expected, isOfStore(answer, expected) ? .convention(.store) : property,
+      answer == expected,
+      .answer(answer, insteadOf: expected, withholding: result, isOfStore(answer, expected) ? .store : property),
       """
       Expected the answer to entry \(index) of the \(answers.count) just applied to be \(words(expected)), but got \
       \(words(answer)).
@@ -77,7 +79,7 @@ struct Replicas {
         command(.get("a"), 3, in: 1, 4), command(.put("a", []), 4, in: 1, 5), command(.get("a"), 3, in: 1, 6),
       ])
       try expect(answers, done(.value(value)), at: 3, .sessions)
-      try expect(answers, .resultNotKept, at: 4, .sessions)
+      try expect(answers, .resultNotKept, at: 4, withholding: .value(value), .sessions)
       try expect(answers, nil, at: 6, .exactlyOnce)
     }
   }
@@ -104,10 +106,10 @@ struct Replicas {
       let later = SessionLimits(lifetime: .seconds(2), count: 5, resultSize: 0)
       _ = replica.apply([open(1), open(2, at: .seconds(1))])
       try require(
-        replica.sessions.time == .seconds(1), .safety(.sessions),
+        replica.sessions.time == .seconds(1), .convention(.sessions),
         "Expected the log time to be 1 s after a session was opened at 1 s, but it is \(replica.sessions.time).")
       try require(
-        replica.sessions.limits == Self.limits, .safety(.sessions),
+        replica.sessions.limits == Self.limits, .convention(.sessions),
         """
         Expected the session limits to be \(Self.limits), from the entry that opened the session, but found \
         \(replica.sessions.limits).
@@ -117,12 +119,12 @@ struct Replicas {
         command(.get("a"), 2, in: 2, 6, at: .seconds(4)),
       ])
       try require(
-        replica.sessions.limits == later, .safety(.sessions),
+        replica.sessions.limits == later, .convention(.sessions),
         """
         Expected the session limits to be \(later), from the latest entry that opened a session, but found \
         \(replica.sessions.limits).
         """)
-      try expect(answers, .resultNotKept, at: 3, .sessions)
+      try expect(answers, .resultNotKept, at: 3, withholding: .done, .sessions)
       try expect(answers, .expired, at: 4, .sessions)
     }
   }
@@ -141,7 +143,7 @@ struct Replicas {
       }
       let size = replica.serialized.count - replica.machine.serialized.count
       try require(
-        size <= 150, .safety(.sessions),
+        size <= 150, .convention(.sessions),
         """
         Expected two sessions with results of at most 8 bytes to take at most 150 bytes in a snapshot, but they take \
         \(size).
@@ -170,7 +172,7 @@ struct Replicas {
         let entry = CommittedEntry(Entry(term: 1, .command(bytes)), at: Index(UInt64(place) + 3))
         let answers = replica.apply([entry])
         try require(
-          answers == [nil] && replica.sessions == sessions && replica.machine == machine, .safety(.sessions),
+          answers == [nil] && replica.sessions == sessions && replica.machine == machine, .convention(.sessions),
           """
           Expected an entry with \(story) to have no answer and change nothing, but the answer is \
           \(words(answers[0])), the sessions \(replica.sessions == sessions ? "are unchanged" : "have changed"), and \
@@ -206,7 +208,7 @@ struct Replicas {
 
   private func expect(_ found: [UInt8], _ expected: [UInt8], _ story: String) throws {
     try require(
-      found == expected, .safety(.serviceSnapshot),
+      found == expected, .convention(.serviceSnapshot),
       "Expected \(story) to be encoded as \(expected), but got \(found).",
       advice: "Compare the order and sizes of the fields with the documented format.")
   }
@@ -240,10 +242,10 @@ struct Replicas {
           """)
       }
       try require(
-        whole.applied == 14, .safety(.stateMachineSafety),
+        whole.applied == 14, .convention(.stateMachineSafety),
         "Expected the last applied index to be 14, but it is \(whole.applied).")
       try require(
-        whole.machine["a"] == [1, 2, 4, 5, 7, 8], .safety(.sessions),
+        whole.machine["a"] == [1, 2, 4, 5, 7, 8], .convention(.sessions),
         "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(whole.machine["a"] ?? []).")
       for seed in noted(1...200 as ClosedRange<UInt64>) { try expectSameInOneCall(randomLog(seed: seed)) }
     }
@@ -287,7 +289,7 @@ struct Replicas {
       let log = [open(1), open(2)] + (1...2).map { command(.get("a"), 2, in: Index($0), Index($0 + 2)) }
       let answers = replica.apply(log)
       try require(
-        replica.machine.batches == [2], .safety(.stateMachineSafety),
+        replica.machine.batches == [2], .convention(.stateMachineSafety),
         """
         Two clients' commands were committed together. Expected them to be executed as one batch of 2, but the batch \
         sizes are \(replica.machine.batches).
@@ -317,12 +319,13 @@ struct Replicas {
       let found = restored.apply(after)
       for place in 1...after.count { try expect(found, expected[place - 1], at: place, .serviceSnapshot) }
       try require(
-        restored.serialized == whole.serialized, .safety(.serviceSnapshot),
+        restored.serialized == whole.serialized, .convention(.serviceSnapshot),
         """
         Expected a restored replica and the original to serialize identically after applying the same entries, but the \
         bytes differ.
         """,
         advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
+      try expect(found, .expired, at: 2, .sessions)
       try expect(found, done(.value([1])), at: 4, .exactlyOnce)
       _ = try replica(restoredFrom: whole)
       for seed in noted(1...30 as ClosedRange<UInt64>) {
@@ -341,7 +344,8 @@ struct Replicas {
     let last = LogPosition(term: 1, index: other.applied)
     try replica.restore(Snapshot(SnapshotMetadata(last: last, configuration: .none), data: other.serialized))
     try require(
-      replica == other, .safety(.serviceSnapshot),
+      replica == other,
+      replica.machine == other.machine ? .convention(.serviceSnapshot) : .safety(.serviceSnapshot),
       """
       Expected a replica restored from a snapshot at index \(other.applied) to equal the original, but its applied \
       index is \(replica.applied), its sessions \(replica.sessions == other.sessions ? "are equal" : "differ"), and \
@@ -367,7 +371,7 @@ struct Replicas {
           "Expected `restore` to throw on a malformed snapshot of \(data.count) bytes, but it succeeded.",
           advice: "Propagate every error from decoding the sessions and the state machine.")
         try require(
-          replica == before, .safety(.serviceSnapshot),
+          replica == before, .convention(.serviceSnapshot),
           """
           Expected the replica to be unchanged after rejecting a malformed snapshot of \(data.count) bytes, but it \
           changed.

@@ -14,8 +14,15 @@ struct SessionTable {
     _ property: Property = .exactlyOnce
   ) throws {
     let found = sessions.check(number, in: session)
+    let check: Check =
+      switch (found, expected) {
+      case (.new, .duplicate), (.duplicate(_?), .new), (.duplicate(_?), .duplicate(_?)): .safety(property)
+      case (.new, .outdated) where number > 0: .safety(property)
+      case (.outdated, .new), (.outdated, .duplicate): .progress(property)
+      default: .convention(property)
+      }
     try require(
-      found == expected, property,
+      found == expected, check,
       "Expected request \(number) in session \(session) to be \(expected) \(story), but `check` returned \(found).")
   }
 
@@ -26,7 +33,7 @@ struct SessionTable {
       for (time, expected) in noted([(5, 5), (15, 15), (3, 15), (15, 15), (16, 16)]) {
         sessions.advance(to: .seconds(time))
         try require(
-          sessions.time == .seconds(expected), .safety(.sessions),
+          sessions.time == .seconds(expected), .convention(.sessions),
           """
           Expected the log time to be \(expected) s after an entry with timestamp \(time) s, but it is \
           \(sessions.time).
@@ -42,14 +49,14 @@ struct SessionTable {
       for (index, expected) in noted([(5, 1), (6, 2), (9, 3), (10, 3), (12, 3)] as [(Index, Int)]) {
         let opened = sessions.open(at: index, limits: limits)
         try require(
-          opened == index, .safety(.sessions),
+          opened == index, .convention(.sessions),
           "Expected the entry at index \(index) to open session \(index), but it opened session \(opened).")
         try require(
-          sessions.count == expected, .safety(.sessions),
+          sessions.count == expected, .convention(.sessions),
           "Expected a session count of \(expected) after opening session \(index), but it is \(sessions.count).")
       }
       try require(
-        sessions.limits == limits, .safety(.sessions),
+        sessions.limits == limits, .convention(.sessions),
         "Expected the limits from the entries, \(limits), but found \(sessions.limits).")
     }
   }
@@ -95,7 +102,7 @@ struct SessionTable {
       try expect(sessions, .expired, 1, in: 3, "because the session was never opened", .sessions)
       sessions.keep([1], of: 1, in: 3)
       try expect(sessions, .expired, 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
-      try require(sessions.count == 2, .safety(.sessions), "Expected 2 sessions, but found \(sessions.count).")
+      try require(sessions.count == 2, .convention(.sessions), "Expected 2 sessions, but found \(sessions.count).")
     }
   }
 
@@ -111,14 +118,14 @@ struct SessionTable {
       sessions.keep([], of: 1, in: 1)
       sessions.advance(to: .seconds(3))
       try require(
-        sessions.time == .seconds(15), .safety(.sessions),
+        sessions.time == .seconds(15), .convention(.sessions),
         "Expected the log time to stay at 15 s after an entry with timestamp 3 s, but it is \(sessions.time).")
       sessions.advance(to: .seconds(16))
       try expect(sessions, .new, 2, in: 1, "one second after the session was used", .sessions)
       try expect(sessions, .expired, 1, in: 2, "after the session was idle for longer than its lifetime", .sessions)
       sessions.advance(to: .seconds(3600))
       try require(
-        sessions.count == 0, .safety(.sessions),
+        sessions.count == 0, .convention(.sessions),
         "Expected no sessions after an hour without commands, but found \(sessions.count)."
       )
     }
@@ -135,7 +142,7 @@ struct SessionTable {
       sessions.keep([], of: 1, in: 1)
       _ = sessions.open(at: 4, limits: limits)
       try require(
-        sessions.count == 3, .safety(.sessions),
+        sessions.count == 3, .convention(.sessions),
         "Expected 3 sessions, the maximum allowed, but found \(sessions.count).")
       try expect(sessions, .expired, 1, in: 2, "because that session was the least recently used", .sessions)
       try expect(sessions, .new, 2, in: 1, "because that session was just used", .sessions)
@@ -163,7 +170,7 @@ struct SessionTable {
       }
       _ = sessions.open(at: 4, limits: SessionLimits(lifetime: .seconds(1), count: 2, resultSize: 0))
       try require(
-        sessions.count == 2, .safety(.sessions),
+        sessions.count == 2, .convention(.sessions),
         "Expected 2 sessions after the limit was lowered to 2, but found \(sessions.count).")
       try expect(sessions, .expired, 1, in: 2, "because lowering the limit evicts that session", .sessions)
       try expect(
@@ -172,7 +179,7 @@ struct SessionTable {
       try expect(sessions, .duplicate(result: nil), 1, in: 4, "after a one-byte result with a size limit of zero")
       sessions.advance(to: .milliseconds(4500))
       try require(
-        sessions.count == 0, .safety(.sessions),
+        sessions.count == 0, .convention(.sessions),
         "Expected no sessions after 1.5 s with the lifetime lowered to 1 s, but found \(sessions.count).")
     }
   }

@@ -19,14 +19,15 @@ struct Choices {
 
   private func expectTie(_ one: Segment, _ other: Segment) throws {
     try require(
-      !one.isBetter(than: other) && !other.isBetter(than: one), .safety(.segmentRecovery),
+      !one.isBetter(than: other) && !other.isBetter(than: one), .convention(.segmentRecovery),
       "Expected a tie between \(one), and \(other), but one of them is better.")
   }
 
   private func expect(_ copies: [Segment], assembles expected: [Segment]) throws {
     let actual = copies.assembled()
+    let hasSameEdits = actual.flatMap(\.edits) == expected.flatMap(\.edits)
     try require(
-      actual == expected, .safety(.journalReads),
+      actual == expected, hasSameEdits ? .convention(.journalReads) : .safety(.journalReads),
       "The copies are \(copies.inWords). Expected `assembled()` to return \(expected.inWords), but it returned \(actual.inWords)."
     )
   }

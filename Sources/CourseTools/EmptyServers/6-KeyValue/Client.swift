@@ -15,15 +15,17 @@ public struct Client: ServiceClient {
 
   /// Submits a command on behalf of the user. If another call is in progress, this call is queued.
   ///
-  /// The client sends the request to the presumed leader: the server that most recently answered a request or was named
-  /// in a redirect. If it knows no leader, it tries the members in ascending order, and then former members. After
-  /// trying each server once, it waits for the retry timer before it starts another round.
+  /// The client sends the request to the presumed leader: the server whose response most recently ended a request, or
+  /// that was named in a redirect. If it knows no leader, it tries the members in any order, and then former members.
+  /// After trying each server once, it waits for the retry timer before it starts another round.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] { [] }
 
   /// Handles a server's response.
   ///
   /// A response to an earlier request only updates the members. If a server other than the last one contacted responds
-  /// to the current request, its response can also end the request, but has no other effect.
+  /// to the current request, its response can still end the request, and that server becomes the presumed leader. Its
+  /// redirect or `.busy` only updates the members. You may, but need not, treat `.busy` from the last server contacted
+  /// as identifying the leader.
   ///
   /// The outcome is `.unknown` if the command may have been executed but its result is unavailable, because the session
   /// has expired or the result was not cached. If the last server contacted redirects the client, the client tries the
@@ -36,6 +38,8 @@ public struct Client: ServiceClient {
   ///
   /// Each time the timer expires, both bounds of its range double. The upper bound is capped at `longestRetry`, and the
   /// lower bound at half of that. The client gives up after `settings.attempts` attempts. The outcome is then
-  /// `.refused` if the command was never sent, and `.unknown` otherwise.
+  /// `.refused` if the command was never sent, and `.unknown` otherwise. Every send counts as an attempt, and each
+  /// request has its own count. If the last attempt gets a redirect or `.busy`, you may give up at once or when the
+  /// timer expires.
   public mutating func retryTimerFired() -> [ClientEffect] { [] }
 }

@@ -1,5 +1,51 @@
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - A session's identifier is the index of its entry. Respond in the event that applies an entry, after its `.apply`,
+//   even if that event deposes the leader or restores a snapshot.
+//   [OtherServices/anyServer, OtherServices/anyEvent, OtherServices/snapshot: 0 points]
+// - A deposed leader answers the requests that were committed, and at once redirects the others in log order.
+//   [DeposedLeaders/committedByTheNext, DeposedLeaders/atOnce, DeposedLeaders/failed: 0 points]
+// - A leader keeps requests pending until they are applied, even several from one session. Reads go through the log.
+//   [Requests/applied, Requests/readsInOrder: 0 points]
+// - A copy of a pending request gets no entry and no response. An outdated request gets no response.
+//   [Requests/twice, SessionStories/numbers: 0 points]
+// - A non-leader redirects to the leader that it follows, and forwards nothing. Every response lists the members.
+//   [Requests/redirection, Requests/members, Partitions/oneServer: 0 points]
+// - Refuse an invalid command before it enters the log. Answer `.busy` if too many requests are pending.
+//   [Requests/limits, OtherServices/lock, Requests/busy: 0 points]
+// - Expire sessions by log time, as specified below.
+//   [SessionStories/expiry, SessionStories/nextLeader, SessionStories/snapshot: 0 points]
+// - Evict the least recently used session, under the limits in the log.
+//   [SessionStories/limit, SessionStories/wholeLog, Requests/limitsOfTheLeader: 0 points]
+// - Cache only a session's last result, and only if it fits the size limit. A snapshot with four sessions and four
+//   short values takes at most 600 bytes.
+//   [Restarts/largeResults, Restarts/bounded: 0 points]
+// - Notify the state machine of each `ServerEvent`, in the order specified below.
+//   [OtherServices/events, OtherServices/snapshot: 0 points]
+// - Handle an unreadable snapshot as `boot` and `receive` specify.
+//   [Restarts/unreadable, OtherServices/failure: 0 points]
+// - The store enforces the size limits, rejects malformed bytes, and serializes equal contents to equal bytes.
+//   [Stores/tooLong, Stores/encodings, Stores/serialized: 0 points]
+// - Do not wait for a timer to propose, respond or start the next call. One client completes 60 calls per second, and
+//   twenty complete 1,000.
+//   [ClientStories/speed, ClientStories/throughput: 0 points]
+// - The client makes one call at a time, keeps its session, retries even a session request unchanged, and cancels its
+//   timer when it is idle.
+//   [Calls/order, Calls/resultNotKept, Calls/retries: 0 points]
+// - The client follows a redirect at once, and tries each server once per round.
+//   [Calls/hints, Calls/rounds, Calls/lateResponses, ClientStories/search: 0 points]
+// - The client stays with the leader, waits for its timer after `.busy`, and reports the reason for a refusal.
+//   [Calls/sameServer, Calls/refusals: 0 points]
+// - The client tracks the members, and falls back on former members.
+//   [Calls/members, Calls/formerMembers: 0 points]
+// - The client's timeout doubles as `retryTimerFired` specifies.
+//   [Calls/backoff: 0 points]
+// - The client gives up after `settings.attempts` attempts, and never if that is nil. Its request numbers keep
+//   increasing across sessions.
+//   [Calls/unknown, Calls/neverSent, Partitions/minority: 0 points]
+
 /// Lesson 6's server: a replicated state machine that serves client requests (§8). The design is up to you.
 ///
 /// The wrapped server elects a leader and replicates the log, but knows nothing about clients or state machines. Its
@@ -21,6 +67,8 @@ import Vocabulary
 /// - Opening a session and executing a command count as using it. Duplicates and lower numbers do not.
 /// - A leader writes the session limits from its settings into each entry that opens a session. From that entry onward,
 ///   those limits apply to all sessions on all servers.
+///
+/// You may pass commands to the state machine one at a time or in batches. `upgradeFormat1` is not required.
 public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Service {
   /// The wrapped server.
   public private(set) var server: Server
@@ -43,7 +91,11 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// Handles a message from another server.
   ///
   /// If the message delivers a snapshot that the state machine cannot decode, the server fails: it stops applying
-  /// entries, never starts an election, and redirects its clients.
+  /// entries, never starts an election, and redirects its clients. It notifies the state machine with `.failed`, and
+  /// still passes messages and all other timers to the wrapped server.
+  ///
+  /// To let a real host stop a failed server, report the reason in `stateMachineFailure`, and also fail once
+  /// `machine.fatalErrorMessage` is set. Neither is graded.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     handle { server in ((), server.receive(message, from: sender)) }.1
   }

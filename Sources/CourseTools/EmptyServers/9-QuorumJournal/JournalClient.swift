@@ -22,14 +22,15 @@ public struct JournalClient: ServiceClient {
 
   /// Submits an encoded `JournalCommand`. If another command is in progress, this one is queued.
   ///
-  /// The client sends each request once, wrapped with `Request(number:journal:)`, and moves on as soon as a majority has
-  /// executed it. A minority's refusals do not end a command. The client refuses an empty batch. Once a node has replied `outOfSync` to a request of the current segment,
-  /// the client sends that node no more batches until it starts a segment.
+  /// The client wraps each request with `Request(number:journal:)`, and moves on as soon as a majority has executed it.
+  /// A minority's refusals do not end a command. The client refuses an empty batch. Once a node has replied `outOfSync`
+  /// to a request of the current segment, the client sends that node no more batches until it starts a segment.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] { [] }
 
   /// Handles a node's reply, which may be late or a duplicate.
   public mutating func receive(_ response: Response, from node: ServerID) -> [ClientEffect] { [] }
 
-  /// Gives up on the command. The timer is armed with `settings.longestRetry` whenever a request is sent.
+  /// Gives up on the command, with the outcome `.unknown`. The timer is armed with `settings.longestRetry` whenever a
+  /// request is sent. You may resend the request a few times first, but the tests wait for every command to end.
   public mutating func retryTimerFired() -> [ClientEffect] { [] }
 }
