@@ -3,6 +3,7 @@ import Checkers
 import LabSuite
 import Persistence
 import Simulator
+import Testing
 import Vocabulary
 
 /// Runs tests against this lesson's server.
@@ -22,6 +23,13 @@ func voters(_ voters: ServerSet, learners: ServerSet = []) -> Configuration {
 /// The default maximum election timeout.
 let electionTimeout = ElectionSettings().timeout.upperBound
 
+/// Enforces a rule's conventions in short randomized runs, which reach situations that a script does not.
+func examineUnderFaults(_ rule: Property, seeds: Int, at location: SourceLocation = #_sourceLocation) {
+  lab.enforcing(rule).examineMix(servers: 5, seeds: seeds, coversPairs: false, at: location) { cluster in
+    try cluster.run(for: .seconds(4), mixing: [.propose, .compact, .change, .setLearners, .transfer])
+  }
+}
+
 /// Scenario steps for servers that use PreVote.
 extension CheckedCluster where Server: LeadershipTransferring {
   /// Fires the candidate's election timer and runs a PreVote round with `voters`, so that the election starts.
@@ -30,9 +38,9 @@ extension CheckedCluster where Server: LeadershipTransferring {
     try fire(.election, of: candidate)
     for voter in voters where self.term(candidate) == term { try ask(voter, by: candidate) }
     try require(
-      self.term(candidate) == term.next, .convention(.preVote),
+      self.term(candidate) == term.next, .progress(.preVote),
       """
-      Expected \(candidate) to start an election in term \(term.next) after \(voters) granted its PreVote in term \
+      Expected \(candidate) to start an election in term \(term.next) after \(voters) answered its PreVote in term \
       \(term), but it is in term \(self.term(candidate)).
       """)
   }
@@ -50,6 +58,13 @@ extension CheckedCluster where Server: LeadershipTransferring {
     try require(
       leads(candidate), .progress(.liveness),
       "Expected \(candidate) to become leader with its own vote and those of \(voters), but it did not.")
+    try ensureEntryInTerm()
+  }
+
+  /// Fires a timer that the reference solution has armed. Another design may measure that time differently.
+  mutating func fireIfArmed(_ timer: Timer, of id: ServerID) throws {
+    let isArmed = simulation.world.deadline(of: timer, at: id) != nil
+    if try reached(isArmed, "\(id) to arm its \(timer) timer") { try fire(timer, of: id) }
   }
 }
 
@@ -65,22 +80,21 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Waits for a leader that has committed its whole log, including an entry from its own term, and returns it.
   @discardableResult
   mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
-    let isReady = try run(
-      until: { cluster in
-        guard let leader = cluster.leader, let status = cluster.status(leader), status.last.index > .zero else {
-          return false
-        }
-        return status.last.term == status.term && status.commitIndex == status.last.index
-      }, within: limit)
-    guard isReady, let leader else {
-      throw Violation(
-        .progress(.liveness),
-        """
-        Expected a leader to commit its whole log within \(limit), but none did. Current state: \
-        \(summary(of: running)).
-        """)
+    let end = now + limit
+    while now < end {
+      try ensureEntryInTerm()
+      let isReady = try run(
+        until: { cluster in
+          guard let leader = cluster.leader, let status = cluster.status(leader) else { return false }
+          return status.last.term == status.term && status.commitIndex == status.last.index
+        }, within: .milliseconds(100))
+      if isReady, let leader { return leader }
     }
-    return leader
+    throw Violation(
+      .progress(.liveness),
+      """
+      Expected a leader to commit its whole log within \(limit), but none did. Current state: \(summary(of: running)).
+      """)
   }
 
   /// Requests a change, checks that the leader accepts it, and waits until `expected` is committed.
@@ -105,9 +119,9 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Checks that `leader` is the leader of `term`.
-  func expectStays(_ leader: ServerID, in term: Term, _ property: Property, _ story: String) throws {
+  func expectStays(_ leader: ServerID, in term: Term, _ check: Check, _ story: String) throws {
     try require(
-      self.leader == leader && self.term(leader) == term, property,
+      self.leader == leader && self.term(leader) == term, check,
       "\(story). Expected \(leader) to be the leader of term \(term), but the state is: \(summary(of: running)).")
   }
 }

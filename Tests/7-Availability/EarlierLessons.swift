@@ -13,7 +13,7 @@ struct EarlierLessons {
     lab.examine(servers: 3, voters: [1]) { cluster in
       let first = cluster.committed.first?.content
       try require(
-        cluster.leads(1) && first == .configuration(voters([1])), .safety(.latestConfiguration),
+        cluster.leads(1) && first == .configuration(voters([1])), .convention(.latestConfiguration),
         """
         S1 was started as the only voter. Expected it to become leader immediately and commit its configuration as the \
         first entry, but \(cluster.summary(of: [1])) and has committed \(first.map { "\($0)" } ?? "nothing").
@@ -27,7 +27,7 @@ struct EarlierLessons {
       let stale = AppendEntries(term: 0, previous: .origin, commitIndex: .zero)
       try require(
         server.receive(.appendEntries(stale), from: 1).contains(
-          .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .safety(.staleTerm),
+          .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .convention(.staleTerm),
         "Expected S3 to refuse a heartbeat from an earlier term, but it sent no refusal."
       )
       var asked = server
@@ -37,7 +37,7 @@ struct EarlierLessons {
       }
       let asks = server.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
-        asks && asked.status.term > 1, .convention(.candidacy),
+        asks && asked.status.term > 1, asks ? .convention(.candidacy) : .progress(.candidacy),
         """
         S3's log contains the uncommitted configurations {S2, S3} and {S1, S2}. Its removal is not committed, so it \
         may be the only server that can win. Expected it to react to both an election timeout and S2's TimeoutNow, but \
@@ -48,26 +48,37 @@ struct EarlierLessons {
         .server
       let sends = learner.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
-        !sends, .safety(.learners),
+        !sends, .convention(.learners),
         """
         S4 is a learner in the latest configuration in its log, which is uncommitted. Expected it to send nothing when \
         its election timer expired, but it sent a message.
         """,
         advice: "Start a PreVote round only if the server is allowed to start an election.")
     }
+    lab.examine(servers: 3) { cluster in
+      try cluster.crash(cluster.awaitReadiness())
+      _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(5))
+      let leader = try cluster.leader ?? cluster.awaitLeader()
+      try require(
+        cluster.status(leader)?.last.term == cluster.term(leader), .convention(.replication),
+        "Expected \(leader) to append a no-op when it was elected, but its log has no entry from its term.",
+        advice: "In lesson 8, a leader cannot serve reads until it has committed an entry from its own term.")
+    }
   }
 
   @Test("A leader that steps down during a change reports the outcome as undecided", .graded("§6"))
   func undecided() {
-    lab.examine(servers: 3, covering: .quorumLoss) { cluster in
+    lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(100))
       cluster.isolate(leader)
       try cluster.change(.remove(ServerID(leader.number % 3 + 1)), at: leader)
-      try cluster.run(for: electionTimeout * 3)
+      let isOver = try cluster.run(until: { !$0.leads(leader) }, within: .seconds(3))
+      guard try cluster.reached(isOver, "\(leader) to step down") else { return }
       let outcome = cluster.simulation.world.outcomes.last
+      let isDone = if case .done = outcome { true } else { false }
       try require(
-        outcome == .undecided, .progress(.changesComplete),
+        outcome == .undecided, isDone ? .safety(.changesComplete) : .convention(.changesComplete),
         """
         \(leader) lost its quorum while removing a server. Expected it to report the change as undecided, because the \
         next leader may still finish it, but it reported: \(outcome.map { "\($0)" } ?? "nothing").
@@ -92,7 +103,7 @@ struct EarlierLessons {
       let isSent = try cluster.run(
         until: { cluster in !cluster.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
       try require(
-        isSent, .convention(.snapshotSending),
+        isSent, .progress(.snapshotSending),
         """
         \(follower) restarted and needs entries that \(leader) has compacted. Expected it to receive a snapshot, but \
         it did not.
@@ -102,9 +113,10 @@ struct EarlierLessons {
       let base = cluster.status(leader)?.base
       try cluster.compact(leader)
       try require(
-        cluster.status(leader)?.base == base, .safety(.compaction),
+        cluster.status(leader)?.base == base,
+        .convention(.compaction),
         """
-        \(leader) is sending a snapshot to \(follower) when its state machine produces a newer one. Expected \(leader) \
+        \(leader) had just sent \(follower) a snapshot when its state machine produced a newer one. Expected \(leader) \
         to postpone compaction, because \(follower) will need the entries after the first snapshot, but it compacted \
         its log.
         """,
@@ -121,7 +133,7 @@ struct EarlierLessons {
     let heartbeat = AppendEntries(term: 1, previous: at(1, 10), commitIndex: 8)
     let isDue = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))
     try require(
-      isDue, .safety(.compaction),
+      isDue, .convention(.compaction),
       """
       S1 has committed 8 of its 10 entries of 25 bytes each, and the snapshot interval is 200 bytes. Expected it to \
       request a snapshot through index 8, but it did not.

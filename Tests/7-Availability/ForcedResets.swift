@@ -23,7 +23,8 @@ struct ForcedResets {
       for id in cluster.servers {
         let answer = try cluster.resetPeers(to: [id], at: id)
         try require(
-          answer == .refused(.leaderIsAlive), .safety(.latestConfiguration),
+          answer == .refused(.leaderIsAlive),
+          answer == .accepted ? .safety(.latestConfiguration) : .convention(.latestConfiguration),
           """
           resetPeers was called on \(id) while \(leader) is the leader. Expected the answer \
           "\(ChangeAnswer.refused(.leaderIsAlive))", but got "\(answer?.description ?? "nothing")".
@@ -32,13 +33,14 @@ struct ForcedResets {
         let other = ServerID(id.number % 3 + 1)
         let second = try cluster.resetPeers(to: [other], at: id)
         try require(
-          second == .refused(.notMember(id)), .safety(.latestConfiguration),
+          second == .refused(.notMember(id)),
+          second == .accepted ? .safety(.latestConfiguration) : .convention(.latestConfiguration),
           """
           resetPeers was called on \(id) with \(other) as the only voter. Expected a refusal, because \(id) is not \
           among the voters, but got the answer "\(second?.description ?? "nothing")".
           """, advice: declaring)
       }
-      try cluster.expectStays(leader, in: term, .stability, "All resetPeers requests were refused")
+      try cluster.expectStays(leader, in: term, .progress(.stability), "All resetPeers requests were refused")
     }
   }
 
@@ -52,10 +54,12 @@ struct ForcedResets {
       let lost = cluster.servers.subtracting([survivor, second])
       for id in lost { try cluster.crash(id) }
       try cluster.run(for: electionTimeout * 2)
+      _ = try cluster.run(until: { !$0.leads(leader) }, within: .seconds(3))
       let term = cluster.term(survivor)
       let answer = try cluster.resetPeers(to: [survivor, second], at: survivor)
-      try require(
-        answer == .accepted && cluster.term(survivor) > term.next, .safety(.latestConfiguration),
+      try cluster.conventions.require(
+        answer == .accepted && cluster.term(survivor) > term.next,
+        answer == .accepted ? .convention(.latestConfiguration) : .progress(.latestConfiguration),
         """
         After \(lost) were lost, resetPeers was called on \(survivor) in term \(term) to form a cluster with \
         \(second). Expected it to accept and advance two terms, one for the configuration and one for the election, \
@@ -86,7 +90,8 @@ struct ForcedResets {
       _ = server.resetPeers(to: [4, 5])
       let entry = server.persistent.entries.dropFirst().first
       try require(
-        entry == Entry(term: 5, .configuration(voters([4, 5]))), .safety(.latestConfiguration),
+        entry == Entry(term: 5, .configuration(voters([4, 5]))),
+        entry?.term ?? 5 < 5 ? .safety(.latestConfiguration) : .convention(.latestConfiguration),
         """
         S4 is in term 4, and its log ends with the configuration \(configuration) from term 1. Expected resetPeers to \
         append {S4, S5} in term 5, but it appended \
@@ -101,10 +106,11 @@ struct ForcedResets {
       let leader = try cluster.awaitReadiness()
       for id in cluster.servers where id != leader { try cluster.crash(id) }
       try cluster.run(for: electionTimeout * 2)
+      _ = try cluster.run(until: { !$0.leads(leader) }, within: .seconds(3))
       try cluster.resetPeers(to: [leader], at: leader)
       try require(
         cluster.leads(leader) && cluster.commitIndex(leader) == cluster.status(leader)?.last.index,
-        .safety(.latestConfiguration),
+        .convention(.latestConfiguration),
         """
         resetPeers made \(leader) the only voter. Expected it to become leader immediately and commit its whole log, \
         but \(cluster.summary(of: [leader])) and has committed \(cluster.commitIndex(leader)) of \

@@ -26,7 +26,8 @@ struct HealthyClusters {
       cluster.world { $0.setLinks(faults) }
       try cluster.run(for: .seconds(10 * 3600))
       try cluster.expectStays(
-        leader, in: term, .stability, "The cluster ran for ten hours with only slight clock drift and message loss")
+        leader, in: term, .progress(.stability),
+        "The cluster ran for ten hours with only slight clock drift and message loss")
     }
   }
 }

@@ -10,7 +10,9 @@ import Vocabulary
 struct Learners {
   @Test("Learners receive the log but do not count toward a quorum", .graded("Thesis §4.2.1"))
   func replicate() {
-    lab.examine(servers: 5, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
+    lab.enforcing(.learners, .candidacy).examine(
+      servers: 5, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration
+    ) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
       try expectRefusals(at: leader, &cluster)
@@ -20,11 +22,11 @@ struct Learners {
       let position = try cluster.accept(command("for none"), by: leader)
       try cluster.run(for: .milliseconds(50))
       let transfer = try cluster.transferLeadership(to: nil, at: leader)
-      try require(
-        [1, 2, 3].contains { transfer == .accepted(to: $0) }, .safety(.learners),
+      try cluster.conventions.require(
+        [1, 2, 3].contains { transfer == .accepted(to: $0) }, .convention(.learners),
         """
-        \(leader) was asked to transfer leadership without a target, while the learners had more of its log than any \
-        voter. Expected it to choose a voter, but got the answer "\(transfer?.description ?? "nothing")".
+        \(leader) was asked to transfer leadership without a target, while it could reach only the learners. \
+        Expected it to choose a voter, but got the answer "\(transfer?.description ?? "nothing")".
         """,
         advice: "Choose the successor only among the voters.")
       try cluster.run(for: .milliseconds(200))
@@ -44,15 +46,15 @@ struct Learners {
   /// Checks that the leader refuses to make the learners S4 and S5 learners again, or to remove S4 like a voter.
   private func expectRefusals(at leader: ServerID, _ cluster: inout Cluster) throws {
     let answer = try cluster.change(.setLearners([4, 5]), at: leader)
-    try require(
-      answer == .refused(.unchanged), .safety(.learners),
+    try cluster.conventions.require(
+      answer == .refused(.unchanged), .convention(.learners),
       """
       The leader was asked to make S4 and S5 the learners, which they already are. Expected the answer \
       "\(ChangeAnswer.refused(.unchanged))", but got "\(answer?.description ?? "none")".
       """)
     let removal = try cluster.change(.remove(4), at: leader)
-    try require(
-      removal == .refused(.notMember(4)), .safety(.learners),
+    try cluster.conventions.require(
+      removal == .refused(.notMember(4)), .convention(.learners),
       """
       Expected \(leader) to refuse to remove S4 with `notMember`, because S4 is a learner, but got the answer \
       "\(removal?.description ?? "none")".
@@ -63,7 +65,8 @@ struct Learners {
     "A learner can be promoted to voter, and a voter demoted to learner", .graded("Thesis §4.2.1"),
     arguments: [false, true])
   func promotion(ofLeader: Bool) {
-    lab.examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
+    lab.enforcing(.learners).examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) {
+      cluster in
       var leader = try cluster.awaitReadiness()
       try cluster.make(.setLearners([4]), at: leader, voters([1, 2, 3], learners: [4]))
       try removeCrashedLearner(at: leader, &cluster)
@@ -71,8 +74,8 @@ struct Learners {
       try cluster.crash(4)
       try cluster.change(.add(4), at: leader)
       try cluster.run(for: .milliseconds(300))
-      try require(
-        cluster.status(leader)?.configuration?.voters.contains(4) == false, .safety(.learners),
+      try cluster.conventions.require(
+        cluster.status(leader)?.configuration?.voters.contains(4) == false, .convention(.learners),
         """
         The learner S4 is down and is being promoted. Expected it not to be a voter until it has caught up, but it is \
         one.
@@ -87,8 +90,8 @@ struct Learners {
       let rest = cluster.servers.subtracting([demoted])
       try cluster.make(.setLearners([demoted]), at: leader, voters(rest, learners: [demoted]))
       let outcome = cluster.simulation.world.outcomes.last
-      try require(
-        outcome == .done(voters(rest, learners: [demoted])), .safety(.learners),
+      try cluster.conventions.require(
+        outcome == .done(voters(rest, learners: [demoted])), .convention(.learners),
         """
         Expected the leader to announce that \(demoted)'s demotion to learner is done, but the last outcome is \
         "\(outcome.map { "\($0)" } ?? "none")".
@@ -96,8 +99,8 @@ struct Learners {
       )
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"), by: cluster.servers)
-      try require(
-        !cluster.leads(demoted), .safety(.learners),
+      try cluster.conventions.require(
+        !cluster.leads(demoted), .convention(.learners),
         "Expected \(demoted) not to be the leader after it became a learner, but it is.")
     }
   }
@@ -108,8 +111,8 @@ struct Learners {
     try cluster.make(.setLearners([]), at: leader, voters([1, 2, 3]))
     try cluster.start(4)
     try cluster.run(for: .milliseconds(300))
-    try require(
-      cluster.status(4)?.configuration == voters([1, 2, 3]), .safety(.learners),
+    try cluster.conventions.require(
+      cluster.status(4)?.configuration == voters([1, 2, 3]), .convention(.learners),
       """
       The learner S4 was removed while it was down. Expected its configuration to become {S1, S2, S3} after it \
       restarted, but it is \(cluster.status(4)?.configuration ?? Configuration.none).
@@ -136,7 +139,8 @@ struct Learners {
       for id in cluster.servers {
         let found = cluster.status(id)?.configuration ?? .none
         try require(
-          found == voters([1, 2, 3], learners: [4, 5]), .safety(.learners),
+          found == voters([1, 2, 3], learners: [4, 5]),
+          found.voters.isDisjoint(with: [4, 5]) ? .progress(.learners) : .safety(.learners),
           """
           All servers restarted after a snapshot recorded S4 and S5 as learners. Expected \(id)'s configuration to \
           have the voters {S1, S2, S3} and those learners, but it is \(found).

@@ -19,19 +19,22 @@ struct Limits {
         cluster.isolate(leader)
         var accepted = 0
         while case .accepted? = try cluster.propose(command("12345678"), to: leader), accepted < 20 { accepted += 1 }
+        cluster.reconnect()
+        try cluster.run(for: .milliseconds(100))
+        try cluster.awaitReadiness()
+        try cluster.accept(command(String(repeating: "x", count: 500)), by: leader)
+        try cluster.run(for: .milliseconds(100))
+        try cluster.awaitReadiness()
         try require(
           accepted == 8, .convention(.flowControl),
           """
-          \(leader) is partitioned and cannot commit (round \(round) of the test). Expected it to accept 8 commands of \
+          \(leader) was partitioned and could not commit (round \(round)). Expected it to accept 8 commands of \
           25 bytes under the limit of 200 bytes, but it accepted \(accepted).
           """)
-        cluster.reconnect()
-        try cluster.run(for: .milliseconds(100))
-        try cluster.accept(command(String(repeating: "x", count: 500)), by: leader)
-        try cluster.run(for: .milliseconds(100))
       }
       try cluster.commit(command("end"))
     }
+    examineUnderFaults(.flowControl, seeds: 2)
   }
 
   @Test(
@@ -45,6 +48,11 @@ struct Limits {
       try cluster.start(1)
       try cluster.elect(1, with: [2])
       let answer = try cluster.propose(command("12345678"), to: 1)
+      // Once those entries are committed, a command of any size is accepted.
+      if try cluster.reached(cluster.terms(1).last == cluster.term(1), "S1 to append a no-op") {
+        try cluster.commitLog(of: 1, with: [2])
+        try cluster.accept(command(String(repeating: "x", count: 500)), by: 1)
+      }
       try require(
         answer == .postponed(.tooMuchUncommitted), .convention(.flowControl),
         """
@@ -82,14 +90,15 @@ struct Limits {
         """)
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
-      try cluster.expectSameLogs(of: cluster.servers)
+      try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
   @Test("A replication window that is full of lost requests reopens after a heartbeat", .graded("etcd-io/raft e419ba5"))
   func reopening() {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
-    lab.examine(servers: 3, seeds: 5, settings: settings, covering: .lostMessage) { cluster in
+    lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 5, settings: settings, covering: .lostMessage) {
+      cluster in
       try cluster.awaitReadiness()
       for round in 1...30 {
         let leader = try cluster.awaitReadiness()
@@ -101,7 +110,7 @@ struct Limits {
         try cluster.run(for: .milliseconds(40))
         cluster.reconnect()
         try cluster.run(for: .milliseconds(400))
-        try cluster.expectSameLogs(of: cluster.servers)
+        try cluster.awaitSameLogs(of: cluster.servers)
       }
     }
   }

@@ -16,7 +16,7 @@ struct LongRuns {
       let leader = try cluster.awaitReadiness()
       let term = cluster.term(leader)
       try cluster.run(for: .seconds(1))
-      try cluster.expectStays(leader, in: term, .stability, "All faults healed more than a second ago")
+      try cluster.expectStays(leader, in: term, .progress(.stability), "All faults healed more than a second ago")
       try cluster.recoverFromLostMajority()
     }
   }

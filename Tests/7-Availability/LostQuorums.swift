@@ -8,22 +8,27 @@ import Vocabulary
 /// Tests that a leader steps down when it stops hearing from a quorum (thesis §6.2).
 @Suite("CheckQuorum")
 struct LostQuorums {
-  /// Checks that the leader steps down within two election timeouts, without changing its term.
+  /// Checks that the leader steps down. By convention, it does so within two election timeouts and keeps its term.
   private func expectStepDown(of leader: ServerID, _ cluster: inout Cluster, _ story: String) throws {
     let term = cluster.term(leader)
-    let isOver = try cluster.run(until: { !$0.leads(leader) }, within: electionTimeout * 2)
+    let start = cluster.now
+    let isOver = try cluster.run(until: { !$0.leads(leader) }, within: electionTimeout * 10)
     try require(
-      isOver && cluster.term(leader) == term, .convention(.quorumCheck),
+      isOver, .convention(.quorumCheck),
+      "\(story). Expected \(leader) to step down, but it is still the leader after ten election timeouts.")
+    let delay = cluster.now.duration(since: start)
+    try cluster.conventions.require(
+      delay <= electionTimeout * 2 && cluster.term(leader) == term, .convention(.quorumCheck),
       """
-      \(story). Expected \(leader) to step down within two election timeouts and stay in term \(term), but it is \
-      \(cluster.role(leader)?.description ?? "down") in term \(cluster.term(leader)).
+      \(story). Expected \(leader) to step down within two election timeouts and stay in term \(term), but it stepped \
+      down after \(delay) and is in term \(cluster.term(leader)).
       """)
   }
 
   @Test(
     "A partitioned leader steps down and refuses commands", .graded("Thesis §6.2"), arguments: [3, 4, 5])
   func cutOff(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, covering: .quorumLoss) { cluster in
+    lab.enforcing(.quorumCheck).examine(servers: servers, seeds: 3) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .seconds(2))
       cluster.isolate(leader)
@@ -46,7 +51,7 @@ struct LostQuorums {
     "A leader that can send but not receive is replaced", .graded("Howard and Abraham, 2020"),
     arguments: [3, 5])
   func deaf(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, covering: .quorumLoss) { cluster in
+    lab.examine(servers: servers, seeds: 3) { cluster in
       let leader = try cluster.awaitReadiness()
       let others = cluster.servers.subtracting([leader])
       cluster.world { $0.cut(from: others, to: [leader]) }
@@ -61,11 +66,13 @@ struct LostQuorums {
     .graded("§6, thesis §6.2"),
     arguments: [1, 2])
   func joint(side: Int) {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .quorumLoss) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(3, with: [1])
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.replace(with: [3, 4, 5]), at: 3)
-      _ = try cluster.run(until: { $0.status(3)?.configuration?.isJoint == true }, within: .seconds(1))
+      let isJoint = try cluster.run(until: { $0.status(3)?.configuration?.isJoint == true }, within: .seconds(1))
+      try require(
+        isJoint, .progress(.changesComplete), "Expected S3 to append C_old,new within a second, but it did not.")
       let cut: ServerSet = side == 1 ? [1, 2] : [4, 5]
       cluster.partition(cut, from: cluster.servers.subtracting(cut))
       cluster.dropAll()
@@ -82,7 +89,7 @@ struct LostQuorums {
 
   @Test("Replies from learners do not count for CheckQuorum", .graded("Thesis §4.2.1, §6.2"))
   func learners() {
-    lab.examine(servers: 5, voters: [1, 2, 3], seeds: 2, covering: .quorumLoss) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3], seeds: 2) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
       cluster.partition([leader, 4, 5], from: ServerSet([1, 2, 3]).subtracting([leader]))
@@ -96,24 +103,23 @@ struct LostQuorums {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
-      _ = try cluster.converse(1, with: 2)
+      try cluster.commitLog(of: 1, with: [2])
       cluster.dropAll()
       try cluster.compact(1)
-      try cluster.fire(.heartbeat, of: 1)
-      _ = try cluster.converse(1, with: 3)
-      guard case .installSnapshot(let chunk)? = cluster.inFlight(.installSnapshot).first?.message else {
-        throw Violation(
-          .convention(.snapshotSending),
-          "Expected S1 to send a snapshot to S3, which needs compacted entries, but it did not.")
-      }
+      try cluster.beginTransfer(from: 1, to: 3)
+      try cluster.deliver(.installSnapshot, from: 1, to: 3)
+      let reply = try cluster.intercept(.installSnapshotReply, from: 3, to: 1)
+      try require(
+        cluster.simulation.world.deadline(of: Timer("quorum check"), at: 1) != nil, .convention(.quorumCheck),
+        "Expected the leader, S1, to have its quorum check timer armed, but it does not.")
       try cluster.fire(Timer("quorum check"), of: 1)
       cluster.isolate(1)
       cluster.dropAll()
-      let outcome = InstallSnapshot.Reply.Outcome.received(last: chunk.snapshot.last, bytes: chunk.data.count)
-      try cluster.hand(.installSnapshotReply(chunk.reply(outcome, in: 1)), from: 3, to: 1)
+      try cluster.deliver(reply)
       try cluster.fire(Timer("quorum check"), of: 1)
       try cluster.expectStays(
-        1, in: 1, .quorumCheck, "In the last CheckQuorum period, S1 received only S3's reply to a snapshot chunk")
+        1, in: 1, .convention(.quorumCheck),
+        "In the last CheckQuorum period, S1 received only S3's reply to a snapshot chunk")
       try cluster.hand(cluster.reply(.matched(through: 1), of: 0), from: 2, to: 1)
       try cluster.fire(Timer("quorum check"), of: 1)
       try require(
@@ -123,5 +129,17 @@ struct LostQuorums {
         it is still the leader.
         """)
     }
+    // The leader's quorum depends on a snapshot that takes several periods to send.
+    let tinyChunks = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 1))
+    lab.examine(servers: 3, settings: tinyChunks, link: Link(latency: .milliseconds(45) ... .milliseconds(45))) {
+      cluster in
+      try cluster.elect(1, with: [2])
+      try cluster.commitLog(of: 1, with: [2])
+      cluster.dropAll()
+      try cluster.compact(1)
+      try cluster.crash(2)
+      try cluster.awaitSameLogs(of: [1, 3], within: .seconds(20))
+    }
+    examineUnderFaults(.quorumCheck, seeds: 4)
   }
 }

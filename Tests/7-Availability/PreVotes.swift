@@ -28,7 +28,7 @@ struct PreVotes {
         term \(cluster.term(victim)).
         """)
       try require(
-        cluster.role(victim) == .follower(of: nil), .safety(.roles),
+        cluster.role(victim) == .follower(of: nil), .convention(.roles),
         """
         Expected \(victim) to be a follower with no known leader after its election timer expired, but it is \
         \(cluster.role(victim)?.description ?? "down").
@@ -36,7 +36,8 @@ struct PreVotes {
         advice: "A server must forget its leader when it starts a PreVote round.")
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
-      try cluster.expectStays(leader, in: term, .preVote, "\(victim) reconnected after a partition of three seconds")
+      try cluster.expectStays(
+        leader, in: term, .convention(.preVote), "\(victim) reconnected after a partition of three seconds")
       try cluster.commit(command("together"), by: cluster.servers)
     }
   }
@@ -46,13 +47,14 @@ struct PreVotes {
     .graded("sofa-jraft aab1c618"),
     arguments: [3, 5])
   func oneLink(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, covering: .preVote, .ignoredCandidate) { cluster in
+    lab.enforcing(.stickiness).examine(servers: servers, seeds: 3, covering: .preVote) { cluster in
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(100))
       let (term, victim) = (cluster.term(leader), ServerID(leader.number % servers + 1))
       cluster.world { $0.cut(from: [leader], to: [victim]) }
       try cluster.run(for: .seconds(5))
-      try cluster.expectStays(leader, in: term, .preVote, "Only the messages from \(leader) to \(victim) are dropped")
+      try cluster.expectStays(
+        leader, in: term, .convention(.preVote), "Only the messages from \(leader) to \(victim) are dropped")
     }
   }
 
@@ -63,21 +65,22 @@ struct PreVotes {
       try cluster.fire(.election, of: 2)
       for candidate: ServerID in [1, 2] { try cluster.ask(3, by: candidate) }
       for candidate: ServerID in [1, 2] {
-        try require(
-          cluster.role(candidate) == .candidate(votes: [candidate]),
-          cluster.role(candidate) == .follower(of: nil) ? .convention(.preVote) : .safety(.electionSafety),
+        let votes: ServerSet = if case .candidate(let votes) = cluster.role(candidate) { votes } else { [] }
+        try cluster.conventions.require(
+          votes == [candidate], votes.contains(3) ? .safety(.electionSafety) : .convention(.preVote),
           """
-          S3 granted the PreVotes of both S1 and S2, but has not voted. Expected \(candidate) to be a candidate with \
+          S3 answered the PreVotes of both S1 and S2, but has not voted. Expected \(candidate) to be a candidate with \
           only its own vote, but it is \(cluster.role(candidate)?.description ?? "down").
           """,
           advice: "A quorum of granted PreVotes starts an election, but none of them counts as a vote.")
       }
       try cluster.exchange(.requestVote, from: 1, to: 3)
-      try cluster.exchange(.requestVote, from: 2, to: 3)
+      try cluster.deliver(.requestVote, from: 2, to: 3)
+      try cluster.deliverAll(.requestVoteReply)
       try require(
-        cluster.leads(1) && !cluster.leads(2), .safety(.electionSafety),
+        cluster.leads(1) && !cluster.leads(2), .progress(.liveness),
         """
-        Expected only S1 to be the leader after S3 voted for it, but the state is: \
+        Expected only S1 to be the leader after its RequestVote reached S3 first, but the state is: \
         \(cluster.summary(of: cluster.servers)).
         """)
     }
@@ -89,7 +92,7 @@ struct PreVotes {
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(150) ... .seconds(1000)))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .preVote) { cluster in
       try cluster.elect(1, with: [2])
-      for id: ServerID in [2, 3] { _ = try cluster.converse(1, with: id) }
+      try cluster.replicate(from: 1, to: [2, 3])
       try cluster.run(for: .milliseconds(10))
       cluster.isolate(1)
       try cluster.run(for: .milliseconds(160))
@@ -118,7 +121,7 @@ struct PreVotes {
         """,
         advice: "Count a PreVote reply only if it is from the latest round and the term, vote and role are unchanged.")
       try cluster.hand(cluster.append([], after: .origin, of: 2), from: 2, to: 3)
-      try cluster.fire(Timer("stickiness"), of: 3)
+      try cluster.fireIfArmed(Timer("stickiness"), of: 3)
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
       try require(
@@ -128,16 +131,20 @@ struct PreVotes {
         Expected S3 to ignore the reply and stay in term 2, but it is in term \(cluster.term(3)).
         """, advice: "Rounds from different terms must not be confused.")
     }
+    examineUnderFaults(.preVote, seeds: 4)
   }
 
   @Test("A sticky server ignores all candidates except the target of a transfer", .graded("Thesis §4.2.3"))
   func ignored() {
-    lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 2], covering: .ignoredCandidate) { cluster in
+    lab.enforcing(.stickiness).examine(servers: 4, voters: [1, 2, 3], absent: [1, 2], covering: .ignoredCandidate) {
+      cluster in
       let question = Message.preVote(PreVote(term: 2, number: 1, last: .origin))
       let request = RequestVote(term: 2, last: .origin)
       // S3 follows S1, and S4 has no configuration and an empty log. The simulator's rules check that they ignore these
       // messages.
       try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
+      // A request that conflicts with the log also renews stickiness, because its reply counts toward a lease.
+      try cluster.hand(cluster.append([], after: at(1, 1), of: 1), from: 1, to: 3)
       for message in [question, .requestVote(request)] { try cluster.hand(message, from: 2, to: 3) }
       for message in [question, .requestVoteInTransfer(request)] { try cluster.hand(message, from: 2, to: 4) }
       let step = try cluster.hand(.requestVoteInTransfer(request), from: 2, to: 3)
@@ -147,7 +154,7 @@ struct PreVotes {
         advice: "Leader stickiness does not apply to `.requestVoteInTransfer`.")
       // S4 learns a term but receives no entries, so it must keep ignoring all candidates.
       try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 4)
-      try cluster.fire(Timer("stickiness"), of: 4)
+      try cluster.fireIfArmed(Timer("stickiness"), of: 4)
       for message in [question, .requestVote(request), .requestVoteInTransfer(request)] {
         try cluster.hand(message, from: 2, to: 4)
       }
@@ -192,7 +199,7 @@ struct PreVotes {
         late = try cluster.intercept(.preVoteReply, from: 3, to: 1)
       }
       try cluster.exchange(.requestVote, from: 1, to: 2)
-      // An implementation may abandon its election when it starts another PreVote round.
+      // This variant is for designs that keep collecting votes during the new round. The reference solution does not.
       guard cluster.leads(1) || !asksAgain else { return }
       try cluster.deliver(late)
       try require(
@@ -207,9 +214,11 @@ struct PreVotes {
 
   @Test("A PreVote is granted only if the sender's log is up-to-date", .graded("§5.4.1, thesis §9.6"))
   func rule() {
-    lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
+    lab.enforcing(.preVote).examine(servers: 3, absent: [1, 2, 3]) { cluster in
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2, entries: entries([1, 2]))), of: 3) }
       try cluster.start(3)
+      // A server may already be sticky after a restart, as it is in lesson 8.
+      if cluster.status(3)?.isSticky == true { try cluster.run(for: ElectionSettings().minimumTimeout) }
       for (last, expected) in [(at(1, 9), false), (at(2, 1), false), (at(2, 2), true), (at(3, 1), true)] {
         let step = try cluster.hand(.preVote(PreVote(term: 3, number: 1, last: last)), from: 1, to: 3)
         let replies = step.sent.compactMap { message, _ in
@@ -242,6 +251,7 @@ struct PreVotes {
       let disk = DiskImage(kept: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))]))
       for request in requests {
         var server = try lab.start(3, in: .none, from: disk).server
+        if server.membership?.isSticky == true { _ = server.timerFired(Timer("stickiness")) }
         let isGranted = server.receive(request, from: 1).contains { effect in
           switch effect {
           case .send(.preVoteReply(let reply), _): reply.granted
@@ -250,7 +260,7 @@ struct PreVotes {
           }
         }
         try require(
-          isGranted, request.kind == .convention(.preVote) ? .convention(.preVote) : .safety(.voteRule),
+          isGranted, .progress(request.kind == .preVote ? .preVote : .voteRule),
           """
           S3 has the configuration \(configuration). S1, whose longer log may contain a newer configuration, sent it \
           \(request.kind.withArticle). Expected S3 to grant it, but it did not.
@@ -287,19 +297,19 @@ struct PreVotes {
 
   @Test("Starting a PreVote round does not clear the server's vote", .graded("canonical/raft 98d8f51"))
   func vote() {
-    lab.examine(servers: 3, link: inOrder, covering: .refusedVote, .preVote) { cluster in
+    lab.examine(servers: 3, link: inOrder, covering: .preVote) { cluster in
       // S1 and S2 are candidates in term 1. S3 votes for S1 and starts a PreVote round before S2's request arrives.
       try cluster.fire(.election, of: 1)
       try cluster.fire(.election, of: 2)
       for candidate: ServerID in [1, 2] { try cluster.ask(3, by: candidate) }
       try cluster.deliver(.requestVote, from: 1, to: 3)
       try cluster.fire(.election, of: 3)
-      let vote = try cluster.deliver(.requestVote, from: 2, to: 3).vote
-      try require(
-        vote?.granted == false, .safety(.oneVote),
+      let step = try cluster.deliver(.requestVote, from: 2, to: 3)
+      try cluster.expectVote(
+        false, in: step, by: .oneVote,
         """
         S3 voted for S1 in term 1 and then started a PreVote round. Expected it to refuse S2's RequestVote for term 1, \
-        but \(vote == nil ? "it did not reply" : "it granted its vote").
+        but it \(step.verdict).
         """)
     }
   }
@@ -307,14 +317,14 @@ struct PreVotes {
   @Test(
     "A crashed leader is replaced within three terms", .graded("Thesis §9.6"), arguments: [3, 5])
   func reelection(servers: Int) {
-    lab.examine(servers: servers, seeds: 10, covering: .preVote, .crash) { cluster in
+    lab.examine(servers: servers, seeds: 10, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()
       let term = cluster.term(leader)
       try cluster.crash(leader)
       try cluster.awaitLeader(within: .seconds(2))
       let terms = cluster.term(cluster.leader ?? leader).number - term.number
       try require(
-        terms <= 3, .progress(.liveness),
+        terms <= 3, .convention(.liveness),
         "Expected at most 3 elections after the leader of term \(term) crashed, but there were \(terms).")
     }
   }
@@ -327,7 +337,7 @@ struct PreVotes {
       try cluster.hand(cluster.request(of: 5, last: .origin), from: 3, to: 2)
       let isElected = try cluster.run(until: { $0.leads(1) }, within: .seconds(2))
       try require(
-        isElected, .convention(.preVote),
+        isElected, .progress(.preVote),
         """
         S1 is in term 1 and has an entry that S2 lacks. S2 is in term 5. Expected S1 to become leader within two \
         seconds, but the state is: \(cluster.summary(of: [1, 2])).

@@ -23,7 +23,7 @@ struct Priorities {
     let term = cluster.term(best)
     try cluster.run(for: .seconds(5))
     try cluster.expectStays(
-      best, in: term, .stability, "\(best) has the highest priority and became leader five seconds ago")
+      best, in: term, .progress(.stability), "\(best) has the highest priority and became leader five seconds ago")
   }
 
   @Test(

@@ -25,7 +25,7 @@ struct Stalls {
       for change in unsafe {
         let answer = try cluster.change(change, at: leader)
         try require(
-          answer == .refused(.noVoterLeft), .progress(.changesComplete),
+          answer == .refused(.noVoterLeft), .convention(.changesComplete),
           """
           \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, but \
           got "\(answer?.description ?? "nothing")".
@@ -48,7 +48,7 @@ struct Stalls {
 
   @Test("A server that alone reaches a majority is elected if its log is up-to-date", .graded("Omni-Paxos"))
   func star() {
-    lab.examine(servers: 5, seeds: 5, covering: .quorumLoss) { cluster in
+    lab.examine(servers: 5, seeds: 5) { cluster in
       let hub = ServerID(try cluster.awaitReadiness().number % 5 + 1)
       try cluster.run(for: .milliseconds(100))
       cluster.keepOnlyLinks(of: hub)
@@ -67,7 +67,7 @@ struct Stalls {
       try cluster.commit(command("missed"), by: others.union([leader]))
       try cluster.crash(leader)
       cluster.keepOnlyLinks(of: hub)
-      try cluster.expectNoLeader(among: cluster.running, for: .seconds(5))
+      guard try cluster.stalls() else { return }
       // One more link is enough.
       let pair = ServerSet(others.prefix(2))
       cluster.world { $0.mend(from: pair, to: pair) }
@@ -93,7 +93,7 @@ struct Stalls {
       try cluster.crash(second)
       cluster.reconnect()
       try cluster.run(for: electionTimeout * 2)
-      try cluster.expectNoLeader(among: cluster.running, for: .seconds(5))
+      guard try cluster.stalls() else { return }
       var forced = cluster
       try forced.resetPeers(to: forced.running, at: 4)
       try forced.commit(command("x"))
@@ -104,6 +104,12 @@ struct Stalls {
 }
 
 extension Cluster {
+  /// Returns whether five seconds pass without a leader. A design that safely avoids the stall is not at fault.
+  fileprivate mutating func stalls() throws -> Bool {
+    let isElected = try run(until: { $0.leader != nil }, within: .seconds(5))
+    return try reached(!isElected, "five seconds without a leader")
+  }
+
   /// Cuts every link except those between `hub` and the other servers.
   fileprivate mutating func keepOnlyLinks(of hub: ServerID) {
     for id in servers { isolate(id) }

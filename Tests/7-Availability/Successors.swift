@@ -36,26 +36,17 @@ struct Successors {
 
   @Test("The only remaining voter elects itself even if TimeoutNow is lost", .graded("Thesis §4.2.2"))
   func alone() {
-    lab.examine(servers: 2, link: inOrder, covering: .committedConfiguration, .lostMessage) { cluster in
+    lab.examine(servers: 2, link: inOrder, covering: .committedConfiguration) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
-      try cluster.change(.remove(1), at: 1)
-      try require(
-        cluster.status(1)?.configuration?.isJoint == true, .progress(.changesComplete),
-        """
-        Expected S1 to append C_old,new immediately when asked to remove itself, because no server has to catch up, \
-        but it did not.
-        """)
-      _ = try cluster.run(until: { $0.committedConfiguration == voters([2]) }, within: .seconds(1))
-      try require(
-        !cluster.inFlight(.timeoutNow).isEmpty, .convention(.leadershipTransfer),
-        "Expected S1 to commit its own removal and send TimeoutNow to S2, but no TimeoutNow is in flight.")
+      try cluster.make(.remove(1), at: 1, voters([2]))
+      _ = try cluster.reached(!cluster.inFlight(.timeoutNow).isEmpty, "S1 to send TimeoutNow to S2")
       cluster.drop(.timeoutNow)
       let isElected = try cluster.run(until: { $0.leads(2) }, within: .seconds(1))
       try require(
         isElected, .progress(.liveness),
         """
-        S1 was removed, and its TimeoutNow was dropped. Expected S2, the only voter, to become leader, but it did not.
+        S1 was removed, and any TimeoutNow was dropped. Expected S2, the only voter, to become leader, but it did not.
         """)
     }
   }

@@ -13,7 +13,7 @@ struct Transfers {
     let answer = try cluster.transferLeadership(to: target, at: leader)
     guard case .accepted(let found)? = answer, target ?? found == found else {
       throw Violation(
-        .convention(.leadershipTransfer),
+        .progress(.leadershipTransfer),
         """
         Expected the leader, \(leader), to accept a transfer to \(target?.description ?? "the best server"), but got \
         the answer "\(answer?.description ?? "nothing")".
@@ -21,9 +21,21 @@ struct Transfers {
     }
   }
 
+  /// Drops every TimeoutNow until the leader accepts a command again.
+  private func awaitAbort(at leader: ServerID, _ cluster: inout Cluster) throws {
+    for _ in 1...10 {
+      let end = cluster.now + electionTimeout
+      repeat { cluster.drop(.timeoutNow) } while try cluster.step(until: end) != nil
+      if case .accepted? = try cluster.propose(command("again"), to: cluster.leader ?? leader) { return }
+    }
+    throw Violation(
+      .progress(.leadershipTransfer),
+      "Expected \(leader) to abort the failed transfer, but it accepted no command for ten election timeouts.")
+  }
+
   private func expectOutcome(_ expected: TransferOutcome, _ cluster: Cluster) throws {
     let found = cluster.simulation.world.transferOutcomes.last
-    try require(
+    try cluster.conventions.require(
       found == expected, .convention(.leadershipTransfer),
       "Expected the last transfer outcome to be \"\(expected)\", but it is \"\(found?.description ?? "none")\".")
   }
@@ -41,7 +53,7 @@ struct Transfers {
         try begin(to: target, at: leader, &cluster)
         _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(100))
         try cluster.expectStays(
-          target, in: term.next, .leadershipTransfer,
+          target, in: term.next, .convention(.leadershipTransfer),
           "\(leader) started a transfer to \(target), which has 100 ms to take over")
         try cluster.run(for: .milliseconds(20))
         try expectOutcome(.steppedDown(for: target), cluster)
@@ -73,10 +85,10 @@ struct Transfers {
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try cluster.accept(command("new"), by: 1)
-      _ = try cluster.converse(1, with: 3)
+      try cluster.replicate(from: 1, to: [3])
       cluster.dropAll()
       // Start a new CheckQuorum period. Replies from the previous period must still count.
-      try cluster.fire(Timer("quorum check"), of: 1)
+      try cluster.fireIfArmed(Timer("quorum check"), of: 1)
       let answer = try cluster.transferLeadership(to: nil, at: 1)
       try require(
         answer == .accepted(to: 3), .convention(.leadershipTransfer),
@@ -110,7 +122,7 @@ struct Transfers {
         """)
       _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
       try cluster.expectStays(
-        target, in: term.next, .leadershipTransfer,
+        target, in: term.next, .convention(.leadershipTransfer),
         "A transfer to \(target) started while \(target) was 100 entries behind")
       try cluster.run(for: .milliseconds(200))
       try cluster.awaitApplied(accepted)
@@ -119,11 +131,13 @@ struct Transfers {
 
   @Test("A transfer to a crashed server is aborted, and the leader continues", .graded("Thesis §3.10"))
   func down() {
-    lab.examine(servers: 3, seeds: 3, covering: .crash) { cluster in
+    lab.enforcing(.leadershipTransfer).examine(servers: 3, seeds: 3, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()
       let (target, term) = (ServerID(leader.number % 3 + 1), cluster.term(leader))
       try cluster.crash(target)
       try begin(to: target, at: leader, &cluster)
+      var copy = cluster
+      try awaitAbort(at: leader, &copy)
       try cluster.run(for: electionTimeout - .milliseconds(1))
       try require(
         cluster.simulation.world.transferOutcomes.isEmpty, .convention(.leadershipTransfer),
@@ -135,7 +149,8 @@ struct Transfers {
       try cluster.run(for: .milliseconds(2))
       try expectOutcome(.givenUp(target), cluster)
       try cluster.expectStays(
-        leader, in: term, .leadershipTransfer, "The transfer to \(target) was aborted because that server is down")
+        leader, in: term, .convention(.leadershipTransfer),
+        "The transfer to \(target) was aborted because that server is down")
       try cluster.accept(command("again"), by: leader)
       // The leader accepts another transfer after aborting the first.
       try begin(to: ServerID(target.number % 3 + 1), at: leader, &cluster)
@@ -149,7 +164,8 @@ struct Transfers {
       cluster.isolate(last)
       cluster.dropAll()
       try begin(to: next, at: last, &cluster)
-      for _ in 1...2 where cluster.leads(last) { try cluster.fire(Timer("quorum check"), of: last) }
+      for _ in 1...2 where cluster.leads(last) { try cluster.fireIfArmed(Timer("quorum check"), of: last) }
+      guard try cluster.reached(!cluster.leads(last), "\(last) to step down") else { return }
       try expectOutcome(.steppedDown(for: next), cluster)
     }
   }
@@ -162,20 +178,20 @@ struct Transfers {
       try begin(to: 2, at: 1, &cluster)
       try cluster.fire(.heartbeat, of: 1)
       let before = cluster.inFlight(.timeoutNow).count
-      try cluster.exchange(.appendEntries, from: 1, to: 3)
+      try cluster.replicate(from: 1, to: [3])
       try require(
         cluster.inFlight(.timeoutNow).count == before, .convention(.leadershipTransfer),
         "Expected S1 not to resend TimeoutNow to the target, S2, when S3 replied to a heartbeat, but it did.")
       cluster.drop(.timeoutNow)
       _ = try cluster.run(until: { $0.leads(2) }, within: .milliseconds(100))
-      try cluster.expectStays(2, in: 2, .leadershipTransfer, "S1's first TimeoutNow to S2 was dropped")
-      // If every TimeoutNow is lost, the transfer ends on time, although the target keeps replying.
+      try cluster.expectStays(2, in: 2, .convention(.leadershipTransfer), "S1's first TimeoutNow to S2 was dropped")
+      // If every TimeoutNow is lost, the transfer is aborted, although the target keeps replying.
       try cluster.run(for: .milliseconds(100))
       try begin(to: 3, at: 2, &cluster)
-      let end = cluster.now + electionTimeout + .milliseconds(1)
-      repeat { cluster.drop(.timeoutNow) } while try cluster.step(until: end) != nil
+      try awaitAbort(at: 2, &cluster)
       try expectOutcome(.givenUp(3), cluster)
     }
+    examineUnderFaults(.leadershipTransfer, seeds: 4)
   }
 
   @Test("TimeoutNow is accepted only from the leader of the current term", .graded("Thesis §3.10"))
@@ -184,15 +200,20 @@ struct Transfers {
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try begin(to: 2, at: 1, &cluster)
+      _ = try cluster.run(until: { !$0.inFlight(.timeoutNow).isEmpty }, within: electionTimeout)
       let request = try cluster.intercept(.timeoutNow, from: 1, to: 2)
       try cluster.deliver(request)
       try cluster.run(for: .milliseconds(100))
       for (sender, receiver) in [(1, 2), (1, 3), (3, 1)] as [(ServerID, ServerID)] {
         try cluster.hand(request.message, from: sender, to: receiver)
-        try cluster.hand(.timeoutNow(TimeoutNow(term: 2)), from: sender, to: receiver)
+        // No correct server sends this, so only the reference solution has to ignore it.
+        if cluster.conventions == .all {
+          try cluster.hand(.timeoutNow(TimeoutNow(term: 2)), from: sender, to: receiver)
+        }
         try cluster.run(for: .milliseconds(50))
         try cluster.expectStays(
-          2, in: 2, .leadershipTransfer, "\(receiver) received TimeoutNow from \(sender), which is not the leader"
+          2, in: 2, .convention(.leadershipTransfer),
+          "\(receiver) received TimeoutNow from \(sender), which is not the leader"
         )
       }
     }
@@ -206,18 +227,22 @@ struct Transfers {
       for (leader, target) in [(1, 2), (2, 1)] as [(ServerID, ServerID)] {
         try begin(to: target, at: leader, &cluster)
         try cluster.run(for: .milliseconds(50))
+        _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
+        try cluster.awaitReadiness()
       }
       try cluster.hand(.timeoutNow(TimeoutNow(term: 1)), from: 1, to: 2)
       try cluster.expectStays(
-        1, in: 3, .leadershipTransfer, "S2 received a duplicate of S1's TimeoutNow from term 1")
+        1, in: 3, .convention(.leadershipTransfer), "S2 received a duplicate of S1's TimeoutNow from term 1")
+      try cluster.run(for: .milliseconds(100))
       // The timer from S1's first transfer is still armed. It must not abort this transfer.
       try cluster.crash(3)
       try begin(to: 3, at: 1, &cluster)
-      try cluster.run(for: .milliseconds(250))
+      let outcomes = cluster.simulation.world.transferOutcomes
+      try cluster.run(for: .milliseconds(140))
       try require(
-        cluster.simulation.world.transferOutcomes.last == .steppedDown(for: 1), .convention(.leadershipTransfer),
+        cluster.simulation.world.transferOutcomes == outcomes, .convention(.leadershipTransfer),
         """
-        S1 started a transfer to S3 250 ms ago, and the timeout is 300 ms. Expected that transfer to still be in \
+        S1 started a transfer to S3 140 ms ago, and the timeout is 300 ms. Expected that transfer to still be in \
         progress, with no outcome reported since S2's earlier transfer to S1, but the last outcome is \
         "\(cluster.simulation.world.transferOutcomes.last?.description ?? "none")".
         """)

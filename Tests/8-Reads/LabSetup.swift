@@ -42,6 +42,9 @@ func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 /// A client that only reads. The test sends its requests directly.
 let reader: ClientID = 9
 
+/// The timer that ends a CheckQuorum period.
+let quorumCheck = Timer("quorum check")
+
 /// Helpers for this lesson's scenarios.
 extension CheckedCluster where Server: Service, Server.Client == SubmittedClient {
   /// Adds the client C1, writes the value "old", and returns the leader.
@@ -55,6 +58,14 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   mutating func write(_ value: String, within limit: Duration = .seconds(3)) throws {
     let place = call(StoreCommand.put("a", bytes(value)).bytes, by: 1)
     try awaitEnd(of: [place], within: limit)
+  }
+
+  /// Calls a command through C1, in a test of how long that takes.
+  mutating func finish(_ command: [UInt8], within limit: Duration) throws {
+    let place = call(command, by: 1)
+    let isPrompt = try run(until: { $0.calls[place].outcome != nil }, within: limit)
+    try awaitEnd(of: [place])
+    try require(isPrompt, .convention(.callsComplete), "Expected C1's call to end within \(limit), but it took longer.")
   }
 
   /// Checks that the history of all calls so far is linearizable.
@@ -79,26 +90,54 @@ extension CheckedCluster where Server: Service {
     responses(to: reader).map(\.response).filter { $0.number == number }.map(\.answer)
   }
 
-  /// Waits for the answer to a read and checks that it is `value`. `story` describes the scenario for the failure
-  /// message.
+  /// Checks that a read returns `value`. `story` describes the scenario for the failure message.
+  ///
+  /// Answering the first attempt within `limit` is only a convention. After that, the test retries like a client.
   mutating func expect(
     _ value: String, as number: UInt64, at server: ServerID, _ property: Property, within limit: Duration,
     _ story: String, advice: String? = nil
   ) throws {
     _ = try run(until: { !$0.answers(to: number).isEmpty }, within: limit)
-    let found = answers(to: number).first
+    let first = answers(to: number).first
+    let result = try awaitResult(of: number, at: server)
     try require(
-      found == .done(StoreResult.value(bytes(value)).bytes), property,
-      "Expected a read at \(server) to return \"\(value)\" within \(limit), but got \(words(found)). \(story).",
+      result == .done(StoreResult.value(bytes(value)).bytes),
+      result?.isResult == true ? .safety(property) : .progress(property),
+      "Expected a read at \(server) to return \"\(value)\", but got \(words(result)). \(story).", advice: advice)
+    try conventions.require(
+      first == result, .convention(property),
+      "Expected a read at \(server) to return \"\(value)\" within \(limit), but got \(words(first)). \(story).",
       advice: advice)
+  }
+
+  /// Retries a read for three seconds, following redirects. Returns its result, or else the last answer.
+  mutating func awaitResult(of number: UInt64, at server: ServerID) throws -> Response.Answer? {
+    for _ in 1...15 where !answers(to: number).contains(where: \.isResult) {
+      var receiver = server
+      if case .redirected(let hint?) = answers(to: number).last, running.contains(hint) { receiver = hint }
+      try read(as: number, at: receiver)
+      _ = try run(until: { $0.answers(to: number).contains(where: \.isResult) }, within: .milliseconds(200))
+    }
+    return answers(to: number).first(where: \.isResult) ?? answers(to: number).last
   }
 
   /// Checks that a read was not answered with the stale value "old".
   func expectNothingOld(as number: UInt64, at server: ServerID, _ property: Property, _ story: String) throws {
     let old = Response.Answer.done(StoreResult.value(bytes("old")).bytes)
     try require(
-      !answers(to: number).contains(old), property,
+      !answers(to: number).contains(old), .safety(property),
       "Expected a read at \(server) not to return a stale value, but it returned \(words(old)). \(story).")
+  }
+
+  /// Starts a CheckQuorum period ten times as long as usual, so that an isolated leader outlasts the election of
+  /// its successor. Safety must not depend on that timer.
+  mutating func delayQuorumCheck(of leader: ServerID) throws {
+    guard simulation.world.deadline(of: quorumCheck, at: leader) != nil else { return }
+    try fire(.heartbeat, of: leader)
+    try replicate(from: leader, to: simulation.configuration.voters.subtracting([leader]))
+    world { $0.setClockRate(10, of: leader) }
+    try fire(quorumCheck, of: leader)
+    world { $0.setClockRate(1, of: leader) }
   }
 
   /// Isolates the leader, waits for another server to be elected, and runs `write`.
@@ -106,11 +145,12 @@ extension CheckedCluster where Server: Service {
   /// - Returns: Whether the old leader still believes that it is the leader. If it has stepped down, the scenario
   ///   cannot test it.
   mutating func replace(_ leader: ServerID, _ write: (inout CheckedCluster) throws -> Void) throws -> Bool {
+    try delayQuorumCheck(of: leader)
     isolate(leader)
     world { $0.cutOff(1, from: [leader]) }
     _ = try run(until: { $0.leader != leader && $0.leader != nil }, within: .seconds(1))
     try write(&self)
-    return leads(leader)
+    return try reached(leads(leader), "\(leader) to remain a leader while it was replaced")
   }
 }
 
@@ -121,10 +161,20 @@ extension Cluster {
       try transferLeadership(to: next, at: former)
       try run(for: .milliseconds(200))
       try require(
-        leads(next), .convention(.leadershipTransfer),
+        leads(next), .progress(.leadershipTransfer),
         "Expected \(next) to become leader after a transfer from \(former), but \(summary(of: running)).")
     }
   }
+}
+
+extension Response.Answer {
+  /// Whether the answer is a command's result. No other answer can be stale.
+  var isResult: Bool { if case .done = self { true } else { false } }
+}
+
+extension Step {
+  /// The numbers of the requests that the server returned a result for.
+  var served: [UInt64] { responses.filter(\.response.answer.isResult).map(\.response.number) }
 }
 
 /// Describes an answer for a failure message.

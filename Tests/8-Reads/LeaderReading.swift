@@ -16,14 +16,15 @@ struct LeaderReading {
     "A read returns the latest value without appending to the log", .graded("Thesis §6.4"),
     arguments: [1, 3, 4, 5])
   func latest(servers: Int) {
-    lab.examine(servers: servers, seeds: 3) { cluster in
+    // A sole voter has nothing to wait for. `rounds` checks how promptly other leaders answer.
+    (servers == 1 ? lab.enforcing(.readIndex) : lab).examine(servers: servers, seeds: 3) { cluster in
       let leader = try cluster.begin()
       try cluster.run(for: .milliseconds(100))
       let last = cluster.status(leader)?.last
       for (number, consistency) in [(1, nil), (2, .linearizable)] as [(UInt64, ReadConsistency?)] {
         let step = try cluster.read(as: number, at: leader, consistency)
         try require(
-          step.responses.isEmpty || servers == 1, .safety(.readIndex),
+          !step.served.contains(number) || servers == 1, .safety(.readIndex),
           """
           Expected \(leader) to confirm its leadership with a quorum before answering a read, but it answered \
           immediately. The cluster has \(servers) servers.
@@ -33,7 +34,7 @@ struct LeaderReading {
           "\(leader) is the leader and has stored \"old\"")
       }
       try require(
-        cluster.status(leader)?.last == last, .safety(.readIndex),
+        cluster.status(leader)?.last == last, .convention(.readIndex),
         "Expected \(leader)'s log to be unchanged after two reads, but it grew.")
       guard servers == 1 else { return }
       try cluster.restart(leader)
@@ -47,7 +48,7 @@ struct LeaderReading {
 
   @Test("Concurrent reads share a confirmation round", .graded("Thesis §6.4"))
   func sharing() {
-    lab.examine(servers: 3, seeds: 3, covering: .readRound) { cluster in
+    lab.examine(servers: 3, seeds: 3) { cluster in
       let leader = try cluster.begin()
       let before = cluster.coverage[.readRound]
       for number in [1] + Array(1...100) { try cluster.read(as: UInt64(number), at: leader) }
@@ -61,7 +62,7 @@ struct LeaderReading {
       try cluster.run(for: .milliseconds(200))
       let answers = cluster.answers(to: 1).count
       try require(
-        answers == 1, .safety(.readIndex),
+        answers == 1, .convention(.readIndex),
         "Expected one answer to a read that arrived twice while it was waiting, but got \(answers).",
         advice: "Before queuing a read, check whether it is already waiting.")
     }
@@ -69,57 +70,55 @@ struct LeaderReading {
 
   @Test("A read is answered once a quorum confirms a round that began after it arrived", .graded("Thesis §6.4"))
   func rounds() {
-    lab.examine(servers: 6, voters: [1, 2, 3, 4, 5], link: inOrder, covering: .readRound) { cluster in
+    lab.enforcing(.readIndex).examine(servers: 6, voters: [1, 2, 3, 4, 5], link: inOrder) { cluster in
       let leader = try cluster.begin()
       try cluster.change(.setLearners([6]), at: leader)
       try cluster.run(for: .milliseconds(300))
-      try expect(try cluster.fire(.heartbeat, of: leader), answering: [], asking: [], "when no read has arrived")
+      let idle = try cluster.fire(.heartbeat, of: leader)
+      try cluster.expect(idle, answering: [], asking: [], "when no read has arrived")
       let voters = Array(([1, 2, 3, 4, 5] as ServerSet).subtracting([leader]))
       let beginning = try cluster.read(as: 1, at: leader)
-      try expect(beginning, answering: [], asking: voters, "when the first read arrives")
+      try cluster.expect(beginning, answering: [], asking: voters, "when the first read arrives")
       for voter in voters { try cluster.deliver(.confirmLeadership, from: leader, to: voter) }
       let first = try cluster.deliver(.confirmLeadershipReply, from: voters[0], to: leader)
-      try expect(first, answering: [], asking: [], "when only one of the four other voters has replied")
+      try cluster.expect(first, answering: [], asking: [], "when only one of the four other voters has replied")
       let joining = try cluster.read(as: 2, at: leader)
-      try expect(joining, answering: [], asking: [], "when a second read arrives during the first round")
+      try cluster.expect(joining, answering: [], asking: [], "when a second read arrives during the first round")
       let repetition = try cluster.fire(.heartbeat, of: leader)
-      try expect(
+      try cluster.expect(
         repetition, answering: [], asking: Array(voters[1...]), "on a heartbeat, when three voters have not replied")
       let second = try cluster.deliver(.confirmLeadershipReply, from: voters[1], to: leader)
-      try expect(second, answering: [1], asking: voters, "when a second voter replies")
+      try cluster.expect(second, confirmed: 1, answering: [1], asking: voters, "when a second voter replies")
       for voter in voters[2...] {
         let late = try cluster.deliver(.confirmLeadershipReply, from: voter, to: leader)
-        try expect(late, answering: [], asking: [], "when \(voter) replies late to the first round")
+        try cluster.expect(
+          late, confirmed: 1, answering: [], asking: [], "when \(voter) replies late to the first round")
       }
       try cluster.run(for: .milliseconds(40))
-      try expect(
-        try cluster.fire(.heartbeat, of: leader), answering: [], asking: [],
+      let done = try cluster.fire(.heartbeat, of: leader)
+      try cluster.expect(
+        done, confirmed: 2, answering: [], asking: [],
         "on a heartbeat after both reads were answered")
       for number in [1, 2] as [UInt64] {
         let count = cluster.answers(to: number).count
-        try require(count == 1, .safety(.readIndex), "Expected one answer to read \(number), but got \(count).")
+        try cluster.conventions.require(
+          count == 1, .convention(.readIndex), "Expected one answer to read \(number), but got \(count).")
       }
       try cluster.read(as: 3, at: leader)
       for voter in voters[1...] {
         try cluster.deliver(.confirmLeadership, from: leader, to: voter)
         try cluster.deliver(.confirmLeadershipReply, from: voter, to: leader)
       }
+      cluster.drop(.confirmLeadership)
       let next = try cluster.read(as: 4, at: leader)
-      try expect(next, answering: [], asking: voters, "when a read arrives after a surplus reply to the last round")
+      try cluster.expect(
+        next, confirmed: 3, answering: [], asking: voters, "when a read arrives after a surplus reply to the last round"
+      )
+      try cluster.deliver(.confirmLeadership, from: leader, to: voters[0])
+      let only = try cluster.deliver(.confirmLeadershipReply, from: voters[0], to: leader)
+      try cluster.expect(
+        only, confirmed: 3, answering: [], asking: [], "when one voter has replied to that read's round")
     }
-  }
-
-  /// Checks which reads the leader answers in a step, and which voters it sends ConfirmLeadership to.
-  private func expect(
-    _ step: Step, answering reads: [UInt64], asking voters: [ServerID], _ situation: String
-  ) throws {
-    let (found, asked) = (step.responses.map(\.response.number), step.receivers(of: .confirmLeadership))
-    try require(
-      found == reads && asked == ServerSet(voters), .safety(.readIndex),
-      """
-      Expected the leader \(step.server) to answer the reads \(reads) and send ConfirmLeadership to \
-      \(ServerSet(voters)) \(situation), but it answered \(found) and sent it to \(asked).
-      """)
   }
 
   @Test(
@@ -127,19 +126,21 @@ struct LeaderReading {
     arguments: [3, 5])
   func deposed(servers: Int) {
     lab.examine(
-      servers: servers, seeds: 6, settings: Settings(service: impatient), covering: .partition, .quorumLoss
+      servers: servers, seeds: 6, settings: Settings(service: impatient), covering: .partition
     ) { cluster in
       let leader = try cluster.begin()
-      guard try cluster.replace(leader, { try $0.write("new") }) else {
-        return try cluster.run(for: .seconds(1))
-      }
+      guard try cluster.replace(leader, { try $0.write("new") }) else { return }
       try cluster.read(as: 1, at: leader)
-      try cluster.run(for: .seconds(1))
+      try cluster.run(for: .milliseconds(100))
+      if cluster.simulation.world.deadline(of: quorumCheck, at: leader) != nil {
+        try cluster.fire(quorumCheck, of: leader)
+      }
+      try cluster.run(for: .milliseconds(900))
       try cluster.expectNothingOld(
         as: 1, at: leader, .readIndex,
         "\(leader) was isolated while it was the leader, and its successor stored \"new\"")
       try require(
-        cluster.answers(to: 1) == [.redirected(to: nil)], .progress(.callsComplete),
+        cluster.answers(to: 1) == [.redirected(to: nil)], .convention(.callsComplete),
         """
         Expected \(leader) to step down after a second of isolation and redirect the waiting read once, without a \
         leader hint, but its answers were [\(cluster.answers(to: 1).map { words($0) }.joined(separator: ", "))].
@@ -159,6 +160,7 @@ struct LeaderReading {
       let leader = try cluster.begin()
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       try cluster.run(for: .milliseconds(200))
+      try cluster.delayQuorumCheck(of: leader)
       try cluster.change(areLearners ? .setLearners([4, 5]) : .replace(with: [leader, 4, 5]), at: leader)
       _ = try cluster.run(
         until: { cluster in
@@ -170,7 +172,7 @@ struct LeaderReading {
       cluster.world { $0.cutOff(1, from: [leader, 4, 5]) }
       _ = try cluster.run(until: { cluster in others.contains { cluster.leads($0) } }, within: .seconds(1))
       try cluster.write("new")
-      guard cluster.leads(leader) else { return }
+      guard try cluster.reached(cluster.leads(leader), "\(leader) to remain a leader") else { return }
       try cluster.read(as: 1, at: leader)
       try cluster.run(for: .milliseconds(20))
       try cluster.expectNothingOld(
@@ -185,12 +187,13 @@ struct LeaderReading {
   @Test("A late reply to an earlier round does not confirm a later read", .graded("etcd-io/etcd #21375"))
   func lateReply() {
     lab.examine(
-      servers: 3, seeds: 6, settings: Settings(service: impatient), link: inOrder, covering: .partition, .readRound
+      servers: 3, seeds: 6, settings: Settings(service: impatient), link: inOrder
     ) { cluster in
       let leader = try cluster.begin()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(100))
       try cluster.read(as: 1, at: leader)
+      guard try cluster.awaitQuestion(to: follower) else { return }
       try cluster.deliver(.confirmLeadership, from: leader, to: follower)
       let late = try cluster.intercept(.confirmLeadershipReply, from: follower, to: leader)
       try cluster.expect(
@@ -210,10 +213,11 @@ struct LeaderReading {
 
   @Test("A reply to a ConfirmLeadership from an earlier term does not confirm a read", .graded("§5.1, thesis §6.4"))
   func earlierLeadership() {
-    lab.examine(servers: 3, link: inOrder, covering: .partition, .readRound) { cluster in
+    lab.examine(servers: 3, link: inOrder) { cluster in
       let leader = try cluster.begin()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.read(as: 1, at: leader)
+      guard try cluster.awaitQuestion(to: follower) else { return }
       let question = try cluster.intercept(.confirmLeadership, from: leader, to: follower)
       try cluster.reelect(leader, after: follower)
       try cluster.deliver(question)
@@ -222,9 +226,9 @@ struct LeaderReading {
       }
       cluster.isolate(leader)
       try cluster.read(as: 2, at: leader)
-      let responses = try replies.flatMap { try cluster.deliver($0).responses }
+      let served = try replies.flatMap { try cluster.deliver($0).served }
       try require(
-        responses.isEmpty, .safety(.readIndex),
+        !served.contains(2), .safety(.readIndex),
         """
         Expected the read to keep waiting, but \(leader) answered it. \(leader) was reelected and then isolated, and \
         the only confirmation was \(follower)'s reply to a ConfirmLeadership from \(leader)'s earlier term.
@@ -270,7 +274,7 @@ struct LeaderReading {
   func lostQuestions() {
     // With this much drift, a lease expires before it can be acknowledged.
     for reads in [ReadSettings(way: .readIndex), ReadSettings(way: .lease, clockDrift: 99)] {
-      lab.examine(servers: 3, seeds: 3, settings: Settings(reads: reads), covering: .lostMessage) { cluster in
+      lab.enforcing(.readIndex).examine(servers: 3, seeds: 3, settings: Settings(reads: reads)) { cluster in
         let leader = try cluster.begin()
         try cluster.run(for: .milliseconds(100))
         try cluster.read(as: 1, at: leader)
@@ -287,6 +291,16 @@ struct LeaderReading {
           "Its ConfirmLeadership requests were dropped, but it has since become the only voter")
       }
     }
+    // Resending must not invalidate the replies that are on their way.
+    let frequent = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(15)))
+    lab.examine(servers: 3, settings: frequent, link: Link(latency: .milliseconds(10) ... .milliseconds(10))) {
+      cluster in
+      let leader = try cluster.begin()
+      try cluster.read(as: 1, at: leader)
+      try cluster.expect(
+        "old", as: 1, at: leader, .readIndex, within: .milliseconds(100),
+        "A round trip takes longer than the heartbeat interval")
+    }
   }
 
   @Test("A write goes through the log, regardless of the requested consistency", .graded("§8"))
@@ -296,9 +310,10 @@ struct LeaderReading {
       for (number, consistency) in [(1, nil), (2, .linearizable), (3, .stale)] as [(UInt64, ReadConsistency?)] {
         let last = cluster.status(leader)?.last.index ?? .zero
         let write = Request(number: number, .command(put("new"), in: 1), consistency: consistency)
-        try cluster.send(write, from: reader, to: leader)
+        let step = try cluster.send(write, from: reader, to: leader)
         try require(
-          cluster.status(leader)?.last.index == last.next, .safety(.readIndex),
+          cluster.status(leader)?.last.index == last.next,
+          step.served.isEmpty ? .convention(.readIndex) : .safety(.readIndex),
           "Expected the leader \(leader) to append one entry for a put, but it did not.",
           advice: kinds)
       }
@@ -314,7 +329,7 @@ struct LeaderReading {
       try cluster.awaitEnd(of: [place])
       try cluster.read(as: 1, at: leader, nil)
       try require(
-        cluster.status(leader)?.last.index == last.next, .safety(.readIndex),
+        cluster.status(leader)?.last.index == last.next, .convention(.readIndex),
         """
         Expected the log to end at \(last.next), but it ends at \(cluster.status(leader)?.last.index ?? .zero). When \
         `settings.reads.way` is `.log`, a read goes through the log unless it specifies a consistency level. The test \
@@ -335,7 +350,9 @@ struct LeaderReading {
         for number in first...(first + 2) { try cluster.read(as: number, at: server) }
         try cluster.run(for: .milliseconds(20))
         let answers = [first, first + 1, first + 2].map { cluster.answers(to: $0) }
-        let isRead = answers.joined().contains { if case .done = $0 { true } else { false } }
+        // `ReadingAnywhere` checks whether followers serve reads at all.
+        guard try cluster.reached(answers[0] != [.redirected(to: leader)], "\(server) to accept a read") else { return }
+        let isRead = answers.joined().contains(where: \.isResult)
         try require(
           answers == [[], [], [.busy]],
           !isRead ? .convention(.limits) : server == leader ? .safety(.readIndex) : .safety(.followerReads),
@@ -345,5 +362,29 @@ struct LeaderReading {
           """)
       }
     }
+  }
+}
+
+extension Cluster {
+  /// Checks which reads the leader answers in a step, and which voters it sends ConfirmLeadership to. A quorum has
+  /// confirmed the reads up to number `confirmed`.
+  fileprivate func expect(
+    _ step: Step, confirmed: UInt64 = 0, answering reads: [UInt64], asking voters: [ServerID], _ situation: String
+  ) throws {
+    let (found, asked) = (step.responses.map(\.response.number), step.receivers(of: .confirmLeadership))
+    try conventions.require(
+      found == reads && asked == ServerSet(voters),
+      step.served.contains { $0 > confirmed } ? .safety(.readIndex) : .convention(.readIndex),
+      """
+      Expected the leader \(step.server) to answer the reads \(reads) and send ConfirmLeadership to \
+      \(ServerSet(voters)) \(situation), but it answered \(found) and sent it to \(asked).
+      """)
+  }
+
+  /// Waits for the leader to send a voter ConfirmLeadership. Returns false for a design that uses heartbeats instead.
+  fileprivate mutating func awaitQuestion(to voter: ServerID) throws -> Bool {
+    let isAsked = try run(
+      until: { $0.inFlight(.confirmLeadership).contains { $0.receiver == voter } }, within: .milliseconds(100))
+    return try reached(isAsked, "the leader to send \(voter) ConfirmLeadership")
   }
 }

@@ -10,13 +10,13 @@ import Vocabulary
 struct Leases {
   @Test("A leader with a lease answers immediately and sends no messages", .graded("Thesis §6.4.1"), arguments: [3, 5])
   func atOnce(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, settings: withLeases, covering: .immediateAnswer) { cluster in
+    lab.examine(servers: servers, seeds: 3, settings: withLeases) { cluster in
       let leader = try cluster.begin()
       try cluster.run(for: .milliseconds(200))
       for number in 1...20 {
         let step = try cluster.read(as: UInt64(number), at: leader)
         try require(
-          step.effects.count == 1 && step.responses.count == 1, .safety(.lease),
+          step.effects.count == 1 && step.responses.count == 1, .convention(.lease),
           """
           Expected \(leader) to answer a read immediately and do nothing else after 200 ms as leader without faults, \
           but its effects were \(step.effects).
@@ -34,7 +34,7 @@ struct Leases {
     settings.election.heartbeatInterval = .milliseconds(interval)
     settings.reads.clockDrift = drift
     let lease = settings.election.minimumTimeout * (100 - drift) / 100
-    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .immediateAnswer) { cluster in
+    lab.enforcing(.lease).examine(servers: 3, settings: settings, link: inOrder) { cluster in
       let leader = try cluster.begin()
       let followers = cluster.servers.subtracting([leader])
       var number: UInt64 = 0
@@ -55,8 +55,8 @@ struct Leases {
           try cluster.run(for: (beginning + age).duration(since: cluster.now))
           number += 1
           let step = try cluster.read(as: number, at: leader)
-          try require(
-            step.responses.isEmpty != isValid, .safety(.lease),
+          try cluster.conventions.require(
+            step.served.contains(number) == isValid, isValid ? .convention(.lease) : .safety(.lease),
             """
             Expected \(leader) \(isValid ? "" : "not ")to answer a read immediately, but it \
             \(isValid ? "did not" : "did"). The lease lasts \(lease). The last acknowledged heartbeat was sent \(age) \
@@ -76,6 +76,9 @@ struct Leases {
     try cluster.fire(.heartbeat, of: leader)
     cluster.drop(.appendEntries)
     for case .confirmLeadership(let question) in cluster.inFlight(.confirmLeadership).map(\.message) {
+      // A design in which the request does make its receiver sticky may renew the lease.
+      let step = try cluster.hand(.confirmLeadership(question), from: leader, to: follower)
+      for case .arm(Timer("stickiness"), _) in step.effects where cluster.conventions != .all { return }
       try cluster.hand(.confirmLeadershipReply(question.reply(in: question.term)), from: follower, to: leader)
     }
     try cluster.expectNoLeaseForFollowers(
@@ -130,34 +133,33 @@ struct Leases {
         var copy = cluster
         try copy.propose([], to: leader)
         try copy.transferLeadership(to: named, at: leader)
-        try copy.expectNoLeaseForFollowers(
-          at: leader, "\(leader) has accepted a transfer to \(named?.description ?? "the best voter"), which is behind")
+        let story = "\(leader) has accepted a transfer to \(named?.description ?? "the best voter")"
+        try copy.conventions.requireIfStrict(
+          copy.immediateReadIndex(at: leader) == nil, .lease, "\(story). Expected it to have no lease, but it has one.")
+        try copy.awaitTimeoutNow()
+        try copy.expectNoLeaseForFollowers(at: leader, "\(story), and has sent TimeoutNow")
       }
       try cluster.transferLeadership(to: target, at: leader)
+      try cluster.awaitTimeoutNow()
       let request = try cluster.intercept(.timeoutNow, from: leader, to: target)
       if isGivenUp {
         // The leader resends TimeoutNow after every reply from the target.
-        while cluster.simulation.world.transferOutcomes.isEmpty {
-          try cluster.step(until: cluster.now + .seconds(1))
-          cluster.drop(.timeoutNow)
-        }
-        try cluster.run(for: .milliseconds(100))
+        let end = cluster.now + withLeases.election.timeout.upperBound + .milliseconds(110)
+        while try cluster.step(until: end) != nil { cluster.drop(.timeoutNow) }
       }
       try cluster.expectNoLeaseForFollowers(at: leader, "\(leader) has accepted a leadership transfer in this term")
       cluster.isolate(leader)
       cluster.world { $0.cutOff(1, from: [leader]) }
       try cluster.deliver(request)
       _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(50))
-      let place = cluster.call(put("new"), by: 1)
-      let isStored = try cluster.run(until: { $0.calls[place].outcome != nil }, within: .milliseconds(60))
+      try cluster.write("new")
       try cluster.read(as: 1, at: leader)
       try cluster.run(for: .milliseconds(10))
-      guard isStored else { return }
       try cluster.expectNothingOld(
         as: 1, at: leader, .lease,
         """
         \(leader) accepted a transfer to \(target)\(isGivenUp ? ", aborted it," : "") and was isolated. \(target) then \
-        received TimeoutNow, became leader and stored \"new\"
+        received TimeoutNow, and the next leader stored \"new\"
         """)
     }
   }
@@ -178,7 +180,14 @@ struct Leases {
       try cluster.fire(.heartbeat, of: next)
       _ = try cluster.run(until: { !$0.inFlight(.appendEntriesReply).isEmpty }, within: .milliseconds(20))
       try cluster.deliverAll(.appendEntriesReply)
-      try cluster.expectNoLeaseForFollowers(at: next, "\(next) has not committed an entry from its own term yet")
+      if let index = cluster.immediateReadIndex(at: next) {
+        try require(
+          index.place >= cluster.committed.count, .safety(.lease),
+          """
+          Index \(cluster.committed.count) is committed. Expected the new leader, \(next), to send a read index that \
+          covers that entry, but it sent \(index).
+          """)
+      }
       try cluster.read(as: 1, at: next)
       try cluster.expect(
         "new", as: 1, at: next, .lease, within: .milliseconds(200),
@@ -194,9 +203,10 @@ struct Leases {
     lab.examine(servers: 3, seeds: 2, settings: withLeases, covering: .partition) { cluster in
       let leader = try cluster.begin()
       let follower = ServerID(leader.number % 3 + 1)
+      try cluster.delayQuorumCheck(of: leader)
       cluster.isolate(leader)
       try cluster.run(for: .milliseconds(200))
-      guard cluster.leads(leader) else { return }
+      guard try cluster.reached(cluster.leads(leader), "\(leader) to remain the leader") else { return }
       // When a follower refuses a request from an earlier term, the reply has the current term but the old request's
       // number.
       let reply =
@@ -207,7 +217,7 @@ struct Leases {
       let step = try cluster.read(as: 1, at: leader)
       let what = isRefusal ? "a rejection of a request" : "a reply"
       try require(
-        step.responses.isEmpty, .safety(.lease),
+        step.served.isEmpty, .safety(.lease),
         """
         Expected a read to wait because \(leader) has no lease, but it was answered immediately. \(leader) has been \
         isolated for 200 ms, and since then has received only \(what) from an older term.
@@ -218,21 +228,32 @@ struct Leases {
 
   @Test("A server ignores candidates right after a restart, but not after its first start", .graded("Thesis §6.4.1"))
   func promise() {
-    lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
+    lab.enforcing(.lease, .stickiness).examine(
+      servers: 4, voters: [1, 2, 3], absent: [1, 2, 3, 4], settings: withLeases
+    ) { cluster in
+      let fresh = cluster
       cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2)), of: 3) }
-      for server: ServerID in [2, 3] { try cluster.start(server) }
-      // A request from a former leader changes nothing.
+      // S4 joined later, so only its log shows that it is a voter.
+      let log = [Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3, 4])))]
+      cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2, entries: log)), of: 4) }
+      try cluster.startAll(except: [1])
+      // Neither a request from a former leader nor a PreVote changes anything.
       try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
-      let cases: [(ServerID, Int, Bool)] = [(2, 0, true), (3, 0, false), (3, 149, false), (3, 150, true)]
+      try cluster.hand(.preVote(PreVote(term: 9, number: 1, last: at(1, 1))), from: 1, to: 3)
+      let cases: [(ServerID, Int, Bool)] = [
+        (2, 0, true), (3, 0, false), (4, 0, false), (3, 149, false), (3, 150, true),
+      ]
       for (server, moment, expected) in cases {
         try cluster.run(for: .milliseconds(moment) - cluster.now.duration(since: .start))
-        let step = try cluster.hand(cluster.request(of: 9, last: .origin), from: 1, to: server)
-        try require(
-          (step.vote?.granted == true) == expected, .safety(.lease),
+        let step = try cluster.hand(cluster.request(of: 9, last: at(1, 1)), from: 1, to: server)
+        // Without leases, a restarted server has no promise to keep.
+        if step.vote?.granted == true, !expected, try !fresh.usesLeases() { return }
+        try cluster.conventions.require(
+          (step.vote?.granted == true) == expected, expected ? .convention(.lease) : .safety(.lease),
           """
           Expected \(server) to \(expected ? "grant" : "ignore") S1's vote request \(moment) ms after starting, but it \
           \(step.vote.map { $0.granted ? "granted it" : "refused it" } ?? "did not reply"). S2 started with an empty \
-          disk, and S3 with term 2 on its disk.
+          disk, and S3 and S4 with term 2 on their disks.
           """,
           advice:
             """
@@ -245,7 +266,8 @@ struct Leases {
 
   @Test("A restart does not let a voter break the leader's lease", .graded("Thesis §6.4.1"))
   func restart() {
-    lab.examine(servers: 3, seeds: 10, settings: withLeases, link: inOrder, covering: .preVote, .crash) { cluster in
+    lab.examine(servers: 3, seeds: 10, settings: withLeases, link: inOrder, covering: .crash) { cluster in
+      let fresh = cluster
       let leader = try cluster.begin()
       let (voter, candidate) = (ServerID(leader.number % 3 + 1), ServerID((leader.number + 1) % 3 + 1))
       try cluster.run(for: .milliseconds(200))
@@ -256,7 +278,7 @@ struct Leases {
       cluster.world { $0.cutOff(1, from: [leader]) }
       let isElected = try cluster.run(until: { $0.leads(candidate) }, within: .milliseconds(60))
       try require(
-        !isElected, .safety(.lease),
+        !isElected || !fresh.usesLeases(), .safety(.lease),
         """
         Expected \(voter) to ignore candidates for the minimum election timeout after restarting, but \(candidate) was \
         elected within 60 ms. \(voter) had acknowledged a heartbeat from \(leader) just before the restart.
@@ -297,14 +319,35 @@ struct Leases {
 }
 
 extension Cluster {
-  /// Checks that a leader without a usable lease does not answer a follower's ReadIndex immediately either. The check
-  /// uses a copy of the leader, so it does not affect the run.
-  fileprivate func expectNoLeaseForFollowers(at leader: ServerID, _ story: String) throws {
-    guard var server = simulation.server(leader), let status = status(leader) else { return }
-    let question = ReadIndex(term: status.term, read: ReadID(client: reader, number: 99))
+  /// Returns whether the design serves reads under a lease, judging by a copy of a cluster that has not run yet.
+  fileprivate func usesLeases() throws -> Bool {
+    var copy = self
+    try copy.startAll()
+    let leader = try copy.begin()
+    try copy.fire(.heartbeat, of: leader)
+    try copy.replicate(from: leader, to: simulation.configuration.voters.subtracting([leader]))
+    return try reached(!copy.read(as: 1, at: leader).served.isEmpty, "a read under a lease")
+  }
+
+  /// Runs until a TimeoutNow is in flight.
+  fileprivate mutating func awaitTimeoutNow() throws {
+    let isSent = try run(until: { !$0.inFlight(.timeoutNow).isEmpty }, within: .milliseconds(300))
+    try require(isSent, .progress(.leadershipTransfer), "Expected the leader to send TimeoutNow, but it did not.")
+  }
+
+  /// Returns the read index that a copy of the leader sends immediately in reply to a follower's ReadIndex, if any.
+  fileprivate func immediateReadIndex(at leader: ServerID) -> Index? {
+    guard var server = simulation.server(leader) else { return nil }
+    let question = ReadIndex(term: term(leader), read: ReadID(client: reader, number: 99))
     let effects = server.receive(.readIndex(question), from: ServerID(leader.number % servers.count + 1))
+    for case .send(.readIndexReply(let reply), _) in effects where reply.read == question.read { return reply.index }
+    return nil
+  }
+
+  /// Checks that a leader without a usable lease does not answer a follower's ReadIndex immediately either.
+  fileprivate func expectNoLeaseForFollowers(at leader: ServerID, _ story: String) throws {
     try require(
-      !effects.contains { if case .send(.readIndexReply, _) = $0 { true } else { false } }, .safety(.lease),
+      immediateReadIndex(at: leader) == nil, .safety(.lease),
       "\(story). Expected it not to answer a follower's ReadIndex immediately, but it did.",
       advice: "A follower's read needs the same checks as a read from the leader's own client.")
   }
@@ -368,8 +411,9 @@ extension Leases {
     "Lease reads are linearizable while clock drift stays within the configured bound", .graded("Thesis §6.4.1"),
     arguments: [0.9, 1, 1.11])
   func clocks(rate: Double) {
-    lab.examine(servers: 3, seeds: 10, settings: withLeases, covering: .immediateAnswer, .partition) { cluster in
+    lab.examine(servers: 3, seeds: 10, settings: withLeases, covering: .partition) { cluster in
       try play(&cluster, rate: rate)
+      _ = try cluster.reached(cluster.coverage[.immediateAnswer] > 0, "a read under a lease")
       try cluster.expectLinearizable()
     }
   }
@@ -379,7 +423,10 @@ extension Leases {
     let careless = Settings(reads: ReadSettings(way: .lease, clockDrift: 0))
     lab.examine(servers: 3, seeds: 20, settings: careless, covering: .staleRead) { cluster in
       try play(&cluster, rate: 4)
-      do { try cluster.expectLinearizable() } catch { cluster.world { $0.coverage[.staleRead] += 1 } }
+      // Only the reference solution has to show a stale read. A more cautious design may avoid it.
+      if cluster.conventions != .all || (try? cluster.expectLinearizable()) == nil {
+        cluster.world { $0.coverage[.staleRead] += 1 }
+      }
     }
   }
 }

@@ -54,7 +54,7 @@ private struct Probes {
       Request(number: count / 2, .command(get, in: .zero), consistency: consistency), from: client, to: id)
   }
 
-  /// Checks that a member of a healthy cluster serves a read itself.
+  /// Checks that a read at a member of a healthy cluster returns a value.
   mutating func expectAnswer<Server: Service>(from id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
     var answer: Response.Answer? = .busy
     // A delayed request can briefly fill a tiny table.
@@ -65,11 +65,12 @@ private struct Probes {
       answer = cluster.answers(to: count).first
       if answer == .busy { try cluster.run(for: .milliseconds(100)) }
     }
-    guard case .done = answer else {
-      throw Violation(
-        .safety(.followerReads),
-        "Expected \(id), a member of a healthy cluster, to serve a read, but got \(words(answer)).")
-    }
+    try cluster.conventions.requireIfStrict(
+      answer?.isResult == true, .followerReads, "Expected \(id) to serve a read itself, but got \(words(answer)).")
+    answer = try cluster.awaitResult(of: count, at: id)
+    try require(
+      answer?.isResult == true, .progress(.followerReads),
+      "Expected a read at \(id), a member of a healthy cluster, to return a value, but got \(words(answer)).")
   }
 
   private func readInSession<Server: Service>(at id: ServerID, in cluster: inout CheckedCluster<Server>) throws {

@@ -21,7 +21,7 @@ struct ReadCommands {
         let found = store.read(command)
         let name = (try? StoreCommand(command)).map { "\($0)" } ?? "malformed bytes"
         try require(
-          found == expected?.bytes, .convention(.store),
+          found == expected?.bytes, found != nil && command != [7, 7] ? .safety(.store) : .convention(.store),
           """
           Expected `read` to return \(expected.map { "\($0)" } ?? "nil") for \(name), but got \
           \(found.map { words(.done($0)) } ?? "nil"). The key \"a\" has the value [1, 2].

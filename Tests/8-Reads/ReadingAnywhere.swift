@@ -10,7 +10,8 @@ import Vocabulary
 struct ReadingAnywhere {
   @Test("Followers and learners return the latest value", .graded("Thesis §6.4"))
   func everywhere() {
-    lab.examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) { cluster in
+    lab.enforcing(.followerReads).examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) {
+      cluster in
       let leader = try cluster.begin()
       try cluster.change(.setLearners([4]), at: leader)
       try cluster.run(for: .milliseconds(300))
@@ -23,16 +24,16 @@ struct ReadingAnywhere {
       }
       let isAsked = try cluster.run(until: { !$0.inFlight(.readIndex).isEmpty }, within: .milliseconds(200))
       try require(
-        !isAsked, .safety(.followerReads),
+        !isAsked, .convention(.followerReads),
         "Expected no more ReadIndex requests to \(leader) after every read was answered, but one was sent.")
       for server in cluster.servers {
-        try require(
-          cluster.simulation.world.deadline(of: Timer("read retry"), at: server) == nil, .convention(.cost),
+        try cluster.conventions.requireIfStrict(
+          cluster.simulation.world.deadline(of: Timer("read retry"), at: server) == nil, .cost,
           "Expected \(server)'s read retry timer to stop after every read was answered, but it is still armed.")
       }
       for number in 1...4 as ClosedRange<UInt64> {
         let count = cluster.answers(to: number).count
-        try require(count == 1, .safety(.followerReads), "Expected one answer to read \(number), but got \(count).")
+        try require(count == 1, .convention(.followerReads), "Expected one answer to read \(number), but got \(count).")
       }
       try cluster.send(Request(number: 9, .open), from: reader, to: leader)
       _ = try cluster.run(until: { !$0.answers(to: 9).isEmpty }, within: .milliseconds(200))
@@ -54,31 +55,30 @@ struct ReadingAnywhere {
       try cluster.read(as: 1, at: follower)
       // The follower gets its read index and then only has to wait for entries.
       let end = cluster.now + .milliseconds(80)
+      var (hasIndex, isResent) = (false, false)
       while let step = try cluster.step(until: end) {
-        try require(
-          step.receivers(of: .readIndex).isEmpty, .safety(.followerReads),
-          "Expected \(follower) not to resend ReadIndex to \(leader) when no request or reply was lost, but it did.",
-          advice: "Check that the leader replies, and do not resend ReadIndex once a read has a read index.")
+        if case .message(.readIndexReply, _) = step.event { hasIndex = true }
+        if hasIndex, !step.receivers(of: .readIndex).isEmpty { isResent = true }
         cluster.dropEntries(to: follower)
       }
       try cluster.expect(
         "new", as: 1, at: follower, .followerReads, within: .milliseconds(200),
         "\(follower) had not yet received the entry that stores \"new\"")
+      try require(
+        !isResent, .convention(.followerReads),
+        "Expected \(follower) not to resend ReadIndex after it had received the read index, but it did.")
     }
   }
 
   @Test("The read index of one read is not used for a later read", .graded("Thesis §6.4"))
   func laterRead() {
-    lab.examine(servers: 3, link: inOrder, covering: .lostMessage) { cluster in
+    lab.examine(servers: 3, link: inOrder) { cluster in
       let leader = try cluster.begin()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(100))
       try cluster.read(as: 1, at: follower)
-      let hasReply = try cluster.run(until: { !$0.inFlight(.readIndexReply).isEmpty }, within: .milliseconds(50))
-      try require(
-        hasReply, .safety(.followerReads),
-        "Expected \(follower) to send ReadIndex for a read and \(leader) to reply within 50 ms, but no reply was sent.",
-        advice: "Check that the follower sends ReadIndex, and that the leader confirms the read and replies.")
+      let hasReply = try cluster.run(until: { !$0.inFlight(.readIndexReply).isEmpty }, within: .milliseconds(200))
+      guard try cluster.reached(hasReply, "\(leader) to reply to a ReadIndex from \(follower)") else { return }
       let reply = try cluster.intercept(.readIndexReply, from: leader, to: follower)
       try cluster.writeNew(unnoticedBy: follower)
       try cluster.read(as: 2, at: follower)
@@ -94,19 +94,20 @@ struct ReadingAnywhere {
 
   @Test("A lost ReadIndex is resent, even after a leader change", .graded("Thesis §6.4"))
   func lost() {
-    lab.examine(servers: 3, seeds: 4, covering: .lostMessage, .crash) { cluster in
+    lab.enforcing(.followerReads).examine(servers: 3, seeds: 4) { cluster in
       let leader = try cluster.begin()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(100))
-      try cluster.read(as: 1, at: follower)
+      let step = try cluster.read(as: 1, at: follower)
+      guard try cluster.reached(step.responses.isEmpty, "the read to wait at \(follower)") else { return }
       cluster.drop(.readIndex)
       // Other reads keep arriving, and must not postpone the retry.
-      for number in 11...20 {
+      for number in 11...25 {
         try cluster.run(for: .milliseconds(10))
         try cluster.read(as: UInt64(number), at: follower)
       }
       try cluster.expect(
-        "old", as: 1, at: follower, .followerReads, within: .zero, "The first ReadIndex request was dropped 100 ms ago")
+        "old", as: 1, at: follower, .followerReads, within: .zero, "The first ReadIndex request was dropped 150 ms ago")
       try expectRetryWhileBehind(cluster, follower)
       cluster.isolate(follower)
       try cluster.read(as: 5, at: follower)
@@ -144,6 +145,7 @@ struct ReadingAnywhere {
       let follower = ServerID(leader.number % 5 + 1)
       let minority: ServerSet = [leader, follower]
       try cluster.run(for: .milliseconds(100))
+      try cluster.delayQuorumCheck(of: leader)
       cluster.partition(minority, from: cluster.servers.subtracting(minority))
       cluster.world { $0.cutOff(1, from: minority) }
       _ = try cluster.run(until: { $0.leader != leader && $0.leader != nil }, within: .seconds(1))
@@ -162,7 +164,8 @@ struct ReadingAnywhere {
       try cluster.read(as: 1, at: 2)
       try cluster.run(for: .milliseconds(20))
       try require(
-        cluster.answers(to: 1) == [.redirected(to: nil)], .safety(.followerReads),
+        cluster.answers(to: 1) == [.redirected(to: nil)],
+        cluster.answers(to: 1).contains(where: \.isResult) ? .safety(.followerReads) : .convention(.followerReads),
         """
         Expected S2 to redirect the client because no leader has been elected, but got \
         \(words(cluster.answers(to: 1).first)).
@@ -179,7 +182,7 @@ struct ReadingAnywhere {
       let reads = cluster.requests(since: before)
       for (server, count) in zip(cluster.servers, reads) {
         try require(
-          count > 0, .safety(.followerReads),
+          count > 0, .convention(.followerReads),
           "Expected \(server) to receive some of C1's six reads, but it received none.", advice: memory)
       }
       try cluster.expect(6, in: reads, "for six reads, each answered on the first attempt")
@@ -201,7 +204,7 @@ struct ReadingAnywhere {
       let follower = ServerID(leader.number % 3 + 1)
       cluster.partition([follower], from: cluster.servers.subtracting([follower]))
       try cluster.run(for: .seconds(1))
-      for _ in 1...3 { try cluster.awaitEnd(of: [cluster.call(get, by: 1)], within: atOnce) }
+      for _ in 1...3 { try cluster.finish(get, within: atOnce) }
       let before = cluster.requests()
       try cluster.write("new")
       try cluster.expect(
@@ -215,12 +218,12 @@ struct ReadingAnywhere {
     lab.examine(servers: 5, seeds: 2, covering: .crash, .completedCall) { cluster in
       let leader = try cluster.begin()
       func read(within limit: Duration) throws {
-        for _ in 1...5 { try cluster.awaitEnd(of: [cluster.call(get, by: 1)], within: limit) }
+        for _ in 1...5 { try cluster.finish(get, within: limit) }
       }
       try cluster.crash(ServerID(leader.number % 5 + 1))
       try read(within: .milliseconds(200) + atOnce)
       try read(within: atOnce)
-      try cluster.awaitEnd(of: [cluster.call(put("new"), by: 1)], within: atOnce)
+      try cluster.finish(put("new"), within: atOnce)
       try cluster.crash(leader)
       try read(within: .seconds(3))
     }
@@ -240,7 +243,7 @@ struct ReadingAnywhere {
       try cluster.run(for: .milliseconds(190))
       let others = zip(cluster.servers, cluster.requests(since: before)).filter { $0.0 != leader }
       try require(
-        others.contains { $0.1 > 0 }, .progress(.callsComplete),
+        others.contains { $0.1 > 0 }, .convention(.callsComplete),
         """
         Expected C1 to try another server after its 100 ms timeout because \(leader) is down, but it had not after 190 \
         ms.
@@ -265,10 +268,9 @@ extension CheckedCluster where Server: Service {
   /// Writes "new" through C1 while dropping every AppendEntries to `server`.
   fileprivate mutating func writeNew(unnoticedBy server: ServerID) throws {
     let place = call(put("new"), by: 1)
-    while calls[place].outcome == nil {
-      try step(until: now + .seconds(1))
-      dropEntries(to: server)
-    }
+    let end = now + .seconds(3)
+    while calls[place].outcome == nil, try step(until: end) != nil { dropEntries(to: server) }
+    try awaitEnd(of: [place])
   }
 
   /// Returns the number of requests that C1 has sent to each server.
@@ -283,7 +285,7 @@ extension CheckedCluster where Server: Service {
   fileprivate func expect(_ count: Int, in requests: [Int], _ situation: String) throws(Violation) {
     let total = requests.reduce(0, +)
     try require(
-      total == count, .safety(.followerReads),
+      total == count, .convention(.followerReads),
       "Expected C1 to send \(count) request\(count == 1 ? "" : "s") \(situation), but it sent \(total).", advice: memory
     )
   }

@@ -1,4 +1,5 @@
 import Checkers
+import KeyValue
 import LabSuite
 import Reads
 import Simulator
@@ -19,15 +20,16 @@ struct StaleReads {
       for (number, server, value) in [(1, follower, "old"), (2, leader, "new")] as [(UInt64, ServerID, String)] {
         let step = try cluster.read(as: number, at: server, .stale)
         try require(
-          step.effects.count == 1 && step.responses.count == 1, .safety(.followerReads),
+          step.effects.count == 1 && step.responses.count == 1, .convention(.followerReads),
           """
           Expected \(server) to answer a stale read immediately and do nothing else, but its effects were \
           \(step.effects).
           """,
           advice: "Check for `.stale` first. A stale read needs neither a leader nor a read index.")
-        try cluster.expect(
-          value, as: number, at: server, .followerReads, within: .milliseconds(20),
-          "The client asked for a stale read, and \"new\" was stored while \(follower) was isolated")
+        let answer = step.responses.first?.response.answer
+        try require(
+          answer == .done(StoreResult.value(bytes(value)).bytes), .convention(.followerReads),
+          "Expected a stale read to return \(server)'s own value, \"\(value)\", but got \(words(answer)).")
       }
     }
   }

@@ -44,9 +44,9 @@ struct Stalls {
         try cluster.read(as: number, at: follower)
         try cluster.run(for: .milliseconds(5))
       }
-      let other = cluster.responses(to: reader).first { if case .done = $0.response.answer { false } else { true } }
+      let other = cluster.responses(to: reader).first { !$0.response.answer.isResult }
       try require(
-        other == nil, .safety(.followerReads),
+        other == nil, .convention(.followerReads),
         "Expected every read at \(follower) to return a value, but one got \(words(other?.response.answer)).")
     }
   }
@@ -58,7 +58,7 @@ struct Stalls {
       let follower = ServerID(leader.number % 3 + 1)
       cluster.world { $0.cut(from: [follower], to: [leader]) }
       for number: UInt64 in [1, 2] { try cluster.read(as: number, at: follower) }
-      for _ in 1...3 { try cluster.awaitEnd(of: [cluster.call(get, by: 1)], within: .milliseconds(90)) }
+      for _ in 1...3 { try cluster.finish(get, within: .milliseconds(90)) }
     }
   }
 
@@ -86,7 +86,7 @@ struct Stalls {
 extension Cluster {
   fileprivate func expectRedirected(_ number: UInt64, _ story: String) throws {
     try require(
-      answers(to: number) == [.redirected(to: nil)], .progress(.callsComplete),
+      answers(to: number) == [.redirected(to: nil)], .convention(.callsComplete),
       "\(story). Expected it to redirect read \(number), but got \(words(answers(to: number).first)).")
   }
 }

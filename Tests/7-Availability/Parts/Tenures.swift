@@ -151,7 +151,7 @@ struct Tenures {
         let log = log(three, committed: committed)
         let found = tenure(log, transferTo: target).refusal(of: change, ConfigurationHistory(.none, log), log)
         try require(
-          found == expected, target == nil ? .safety(.learners) : .convention(.leadershipTransfer),
+          found == expected, .convention(target == nil ? .learners : .leadershipTransfer),
           """
           S1 is the leader of \(three) with commit index \
           \(committed)\(target.map { ", and is transferring leadership to \($0)" } ?? ""). It was asked to \(change). \
@@ -165,6 +165,11 @@ struct Tenures {
   @Test("Changing learners takes one step, but demoting a voter takes two", .graded("§6, thesis §4.2.1"))
   func learners() {
     lab.inspect {
+      let five = voters([1, 2, 3, 4, 5])
+      let demoting = five.changingLearners(to: [4, 5])
+      try require(
+        demoting.groups != [[1, 2, 3]], .safety(.learners),
+        "Expected changingLearners(to: {S4, S5}) on \(five) to return a joint configuration, but got \(demoting).")
       let cases: [(ServerSet, Configuration)] = [
         ([], voters([1, 2, 3])), ([7, 8], voters([1, 2, 3], learners: [7, 8])),
         ([3, 7], Configuration(groups: [[1, 2, 3], [1, 2]], learners: [3, 7])),
@@ -172,7 +177,7 @@ struct Tenures {
       for (learners, expected) in noted(cases) {
         let found = three.changingLearners(to: learners)
         try require(
-          found == expected, .safety(.learners),
+          found == expected, .convention(.learners),
           "Expected changingLearners(to: \(learners)) on \(three) to return \(expected), but got \(found).")
       }
     }

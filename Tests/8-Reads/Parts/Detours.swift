@@ -39,7 +39,8 @@ struct Detours {
     func expect(_ expected: [String], _ story: String) throws {
       let found = sent.map { "#\($0.request.number) to \($0.server)" }
       try require(
-        found == expected, .safety(.followerReads), "\(story). Expected the requests \(expected), but got \(found).")
+        found == expected, .convention(.followerReads), "\(story). Expected the requests \(expected), but got \(found)."
+      )
     }
   }
 
@@ -56,7 +57,9 @@ struct Detours {
         for (request, _) in caller.sent {
           let expected = request.number == 5 ? nil : level
           try require(
-            request.consistency == expected, .safety(.followerReads),
+            request.consistency == expected,
+            request.consistency == .stale && expected == .linearizable
+              ? .safety(.followerReads) : .convention(.followerReads),
             "Expected \(request) to have the consistency \(expected as Any), but it has \(request.consistency as Any).")
         }
       }
@@ -81,7 +84,7 @@ struct Detours {
         ["#3 to S1", "#4 to S2", "#4 to S1", "#5 to S3", "#6 to S1", "#6 to S2"],
         "S3 answered a read, and the write after it timed out at the leader")
       try require(
-        caller.outcomes == [.done([3]), .done([4]), .done([5])], .safety(.clientRequests),
+        caller.outcomes == [.done([3]), .done([4]), .done([5])], .convention(.clientRequests),
         "Expected one outcome for each of the three reads, but got \(caller.outcomes).")
       var idle = Caller()
       for number in [3, 4] as [UInt64] {

@@ -23,25 +23,26 @@ struct ForwardedParts {
       }
       for (applied, expected) in noted([(4, []), (5, [1]), (6, []), (9, [2])] as [(Index, [UInt64])]) {
         let found = reads.takeReady(applied: applied).map(\.id.number)
+        let isEarly = found.contains { $0 == 3 || applied < ($0 == 1 ? 5 : 7) }
         try require(
-          found == expected, .safety(.followerReads),
+          found == expected, isEarly ? .safety(.followerReads) : .convention(.followerReads),
           """
           Expected `takeReady(applied: \(applied))` to return the reads \(expected), but got \(found). The leader \
           replied with index 5 and later 6 for read 1, with index 7 for read 2, and not at all for read 3.
           """)
       }
       try require(
-        reads.count == 1, .safety(.followerReads),
+        reads.count == 1, .convention(.followerReads),
         "Expected 1 read to remain after `takeReady` returned two of the three, but found \(reads.count).")
       reads.add(read(4))
       reads.receive(reply(4, 9))
       let overtaking = reads.takeReady(applied: 9).map(\.id.number)
       try require(
-        overtaking == [4], .safety(.followerReads),
+        overtaking == [4], overtaking.contains(3) ? .safety(.followerReads) : .convention(.followerReads),
         "Read 4 is ready, and the earlier read 3 is not. Expected `takeReady` to return [4], but got \(overtaking).")
       let rest = reads.removeAll().map(\.id.number)
       try require(
-        rest == [3] && reads.count == 0, .safety(.followerReads),
+        rest == [3] && reads.count == 0, .convention(.followerReads),
         "Expected `removeAll` to return read [3] and leave none, but it returned \(rest) and left \(reads.count)."
       )
     }
@@ -59,7 +60,7 @@ struct ForwardedParts {
       reads.ask(3, in: 4, into: &effects)
       let question = Message.readIndex(ReadIndex(term: 4, read: ReadID(client: 1, number: 2)))
       try require(
-        effects.list == [.send(question, to: 3)], .safety(.followerReads),
+        effects.list == [.send(question, to: 3)], .convention(.followerReads),
         "Expected one ReadIndex to S3, for the only read without a read index, but the effects were \(effects.list).")
       // Replies can arrive in any order, and one may be older than the reads on either side of its own.
       for number in noted([3, 4] as [UInt64]) { reads.add(read(number)) }
@@ -70,7 +71,7 @@ struct ForwardedParts {
         if case .send(.readIndex(let asked), _) = $0 { asked.read.number } else { nil }
       }
       try require(
-        waiting == [2, 4], .safety(.followerReads),
+        waiting == [2, 4], .convention(.followerReads),
         "The leader replied for reads 1 and 3. Expected ReadIndex requests for reads [2, 4], but got \(waiting).")
     }
   }

@@ -15,9 +15,12 @@ struct LeaseParts {
     lease.begin(with: first, into: &effects)
     let (least, drift) = (settings.election.minimumTimeout, settings.reads.clockDrift)
     let expected = least * (100 - drift) / 100
+    let isTooLong = effects.list.contains {
+      if case .arm(_, let range) = $0 { range.upperBound > expected } else { false }
+    }
     guard effects.list.count == 1, case .arm(let timer, expected...expected)? = effects.list.first else {
       throw Violation(
-        .safety(.lease),
+        isTooLong ? .safety(.lease) : .convention(.lease),
         """
         Expected `begin` to arm one timer for \(expected), but its effects were \(effects.list). The minimum election \
         timeout is \(least), and the clock drift is \(drift) %.
@@ -28,7 +31,7 @@ struct LeaseParts {
 
   private func expect(_ lease: LeaderLease, _ expected: Bool, _ story: String) throws {
     try require(
-      lease.isValid(for: 1, in: three) == expected, .safety(.lease),
+      lease.isValid(for: 1, in: three) == expected, expected ? .convention(.lease) : .safety(.lease),
       """
       Expected S1's lease to be \(expected ? "valid" : "invalid") \(story), but `isValid` returned \(!expected). The \
       configuration is \(three).
@@ -41,7 +44,7 @@ struct LeaseParts {
       var lease = LeaderLease(withLeases)
       let timers = try [10, 20, 30].map { try begin(&lease, with: $0, withLeases) }
       try require(
-        timers[0] != timers[1] && timers[0] == timers[2], .safety(.lease),
+        timers[0] != timers[1] && timers[0] == timers[2], .convention(.lease),
         "Expected three consecutive leases to alternate between two timers, but they used \(timers).")
     }
   }
@@ -55,7 +58,7 @@ struct LeaseParts {
       let one = Configuration(voters: [1], learners: [2])
       for expected in [true, false] {
         try require(
-          lease.isValid(for: 1, in: one) == expected, .safety(.lease),
+          lease.isValid(for: 1, in: one) == expected, .convention(.lease),
           """
           Expected the lease of the only voter to be \(expected ? "valid before" : "invalid after") its timer expires, \
           but `isValid` returned \(!expected).
@@ -112,7 +115,7 @@ struct LeaseParts {
       _ = try begin(&lease, with: 20, withLeases)
       lease.receivedReply(to: 12, from: 3)
       try require(
-        lease.isValid(for: 1, in: five), .safety(.lease),
+        lease.isValid(for: 1, in: five), .convention(.lease),
         """
         Expected S1's lease to be valid after S2 and S3 acknowledged it, but it is invalid. The configuration is \
         \(five).

@@ -20,7 +20,7 @@ struct Rounds {
     var rounds = ReadRounds(by: 1, in: 2)
     rounds.add(read(1))
     try require(
-      rounds.begin(), .safety(.readIndex),
+      rounds.begin(), .progress(.readIndex),
       "Expected `begin` to start a round when a read is waiting and no round is in progress, but it did not.")
     return rounds
   }
@@ -31,7 +31,7 @@ struct Rounds {
     rounds.ask(three, into: &effects)
     for case .send(.confirmLeadership(let question), to: 2) in effects.list { return question.round }
     throw Violation(
-      .safety(.readIndex), "Expected S1 to send ConfirmLeadership to S2 during a round in \(three), but it did not.")
+      .progress(.readIndex), "Expected S1 to send ConfirmLeadership to S2 during a round in \(three), but it did not.")
   }
 
   @Test(
@@ -41,20 +41,21 @@ struct Rounds {
     lab.inspect {
       var rounds = ReadRounds(by: 1, in: 2)
       try require(
-        !rounds.begin(), .safety(.readIndex),
+        !rounds.begin(), .convention(.readIndex),
         "Expected `begin` to return false when no read is waiting, but it returned true.")
       for number in noted([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
       try require(
-        rounds.count == 2, .safety(.readIndex),
+        rounds.count == 2, .convention(.readIndex),
         "Expected 2 reads after adding two distinct reads and one duplicate, but found \(rounds.count).")
       try require(
-        rounds.begin(), .safety(.readIndex), "Expected `begin` to start a round for two waiting reads, but it did not.")
+        rounds.begin(), .progress(.readIndex),
+        "Expected `begin` to start a round for two waiting reads, but it did not.")
       rounds.add(read(3))
       try require(
-        !rounds.begin(), .safety(.readIndex),
+        !rounds.begin(), .convention(.readIndex),
         "Expected `begin` to return false while a round is in progress, but it returned true.")
       try require(
-        rounds.reads == [read(1), read(2), read(3)], .safety(.readIndex),
+        rounds.reads == [read(1), read(2), read(3)], .convention(.readIndex),
         """
         Expected the reads [1, 2, 3], with two in the current round and one waiting, but found \
         \(rounds.reads.map(\.id.number)).
@@ -70,7 +71,7 @@ struct Rounds {
     rounds.ask(joint, into: &effects)
     let question = Message.confirmLeadership(ConfirmLeadership(term: 2, round: try round(of: rounds)))
     try require(
-      effects.list == voters.map { .send(question, to: $0) }, .safety(.readIndex),
+      effects.list == voters.map { .send(question, to: $0) }, .convention(.readIndex),
       """
       Expected S1 to send ConfirmLeadership with term 2 and the current round number to \(voters) \(story), but its \
       effects were \(effects.list). The configuration is \(joint).
@@ -114,14 +115,15 @@ struct Rounds {
         for voter in noted(voters) { rounds.receive(reply(round), from: voter) }
         let found = rounds.end(in: configuration)
         try require(
-          found == (expected ? [read(1)] : []), .safety(.readIndex),
+          found == (expected ? [read(1)] : []),
+          found.contains { !expected || $0 != read(1) } ? .safety(.readIndex) : .progress(.readIndex),
           """
           Expected `end` to return \(expected ? "the reads [1]" : "no reads") after replies from \(voters), but got \
           \(found.map(\.id.number)). S1 is the leader of \(configuration), read 1 is in the current round, and read 2 \
           is waiting.
           """)
         try require(
-          rounds.begin() == expected, .safety(.readIndex),
+          rounds.begin() == expected, expected ? .progress(.readIndex) : .convention(.readIndex),
           "Expected `begin` to return \(expected) for a waiting read when the previous round "
             + "\(expected ? "has ended" : "is still in progress"), but it returned \(!expected).")
       }
@@ -138,7 +140,7 @@ struct Rounds {
       rounds.add(read(2))
       _ = rounds.begin()
       try require(
-        rounds.end(in: three).isEmpty, .safety(.readIndex),
+        !rounds.end(in: three).contains(read(2)), .safety(.readIndex),
         """
         Expected the second round to start with no acknowledgments, but it ended immediately. S2 replied only to the \
         first round.
@@ -150,7 +152,7 @@ struct Rounds {
       for (late, story) in noted(cases) {
         rounds.receive(late, from: 3)
         try require(
-          rounds.end(in: three).isEmpty, .safety(.readIndex),
+          !rounds.end(in: three).contains(read(2)), .safety(.readIndex),
           "Expected S3's reply \(story) not to count toward S1's second round in term 2, but it ended the round.")
       }
     }
@@ -162,7 +164,7 @@ struct Rounds {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
       for (commitIndex, expected) in noted([(0, false), (7, false), (8, true), (9, true)] as [(Index, Bool)]) {
         try require(
-          reads.knowsCommitted(commitIndex) == expected, .safety(.readIndex),
+          reads.knowsCommitted(commitIndex) == expected, expected ? .progress(.readIndex) : .safety(.readIndex),
           """
           Expected `knowsCommitted(\(commitIndex))` to return \(expected) when the leader's first entry is at index 8, \
           but it returned \(!expected).

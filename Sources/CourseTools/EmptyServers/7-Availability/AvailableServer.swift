@@ -1,5 +1,49 @@
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - A new leader appends a no-op, and a cluster's first leader its configuration. In lesson 8, a leader serves no read
+//   until it has committed an entry from its term. As in earlier lessons, a sole voter leads immediately, and an
+//   AppendEntries from an older term gets a refusal.
+//   [EarlierLessons/beginning, ForcedResets/alone: 0 points]
+// - Give requests increasing numbers, and echo them in replies. Lesson 8's leases must know which heartbeat a reply
+//   acknowledges. Its guided form compares numbers across followers, so use one counter for all of them.
+//   [Limits/reopening: 0 points]
+// - Implement stickiness as described at `membership`. Lesson 8's leases are safe only if a follower that has
+//   acknowledged a heartbeat helps to elect no other leader for the minimum election timeout.
+//   [PreVotes/ignored, PreVotes/oneLink: 0 points]
+// - Use PreVote (thesis §9.6), as described at `receive` and `timerFired`. It keeps terms from growing needlessly.
+//   [PreVotes/isolated, PreVotes/rule, PreVotes/quorum, PreVotes/reelection: 0 points]
+// - Count only the grants for the PreVote round in progress.
+//   [PreVotes/lateReply, PreVotes/lateYes: 0 points]
+// - Skip PreVote once after refusing a candidate with an outdated log, as described at `timerFired`.
+//   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 0 points]
+// - A leader that does not hear from a quorum of voters steps down (thesis §6.2).
+//   [LostQuorums/deaf, LostQuorums/joint, LostQuorums/learners: 0 points]
+// - Measure CheckQuorum periods as described at `timerFired`, and step down without changing the term.
+//   [LostQuorums/cutOff, LostQuorums/snapshots: 0 points]
+// - Transfer leadership without an election timeout (thesis §3.10), and postpone commands meanwhile.
+//   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 0 points]
+// - Choose a target, refuse, resend, abort and report as described at `transferLeadership`.
+//   [Transfers/best, Transfers/refusals, Transfers/lostRequest, Transfers/down, Transfers/toAndFro: 0 points]
+// - A removed leader sends TimeoutNow to a successor.
+//   [Successors/removed: 0 points]
+// - Add, remove, promote and demote learners as described at `change`.
+//   [Learners/replicate, Learners/promotion: 0 points]
+// - A leader that loses its quorum during a change announces `.undecided`.
+//   [EarlierLessons/undecided: 0 points]
+// - Limit the uncommitted bytes, as described at `propose`.
+//   [Limits/uncommitted, Limits/found: 0 points]
+// - As in lesson 2, pipeline up to `settings.replication.window` requests. A reply also acknowledges earlier ones.
+//   [Limits/window, Limits/merged: 0 points]
+// - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
+//   partial snapshot when its term ends.
+//   [EarlierLessons/compaction, Limits/halfReceived: 0 points]
+// - Stop postponing compaction once the cluster is idle.
+//   [LongRuns/everything: 0 points]
+// - Implement `resetPeers` with its safeguards.
+//   [ForcedResets/refused, ForcedResets/fenced: 0 points]
+
 /// Lesson 7's server, which adds PreVote (thesis §9.6), CheckQuorum (thesis §6.2), leadership transfer (thesis §3.10)
 /// and learners (thesis §4.2.1). The design is up to you.
 ///
@@ -30,6 +74,10 @@ public struct AvailableServer: LeadershipTransferring {
   public var configurationIndex: Index { .zero }
 
   /// The current configuration, its index, and whether the server is sticky.
+  ///
+  /// A server is sticky while it is the leader or `Timer("stickiness")` is armed. Every request from the current leader
+  /// arms that timer for the minimum election timeout, even if the logs conflict. A sticky server ignores RequestVote
+  /// and PreVote: it neither replies nor adopts their term.
   public var membership: MembershipStatus? {
     MembershipStatus(configuration: configuration, index: configurationIndex, isSticky: false)
   }
@@ -39,8 +87,16 @@ public struct AvailableServer: LeadershipTransferring {
   ///
   /// A PreVote never changes the receiver's term, vote or timers. A receiver does not reply if it is sticky, or if it
   /// has no configuration and an empty log. Any other receiver grants the request if it is for a term newer than the
-  /// receiver's own and the sender's log is at least as up-to-date. A server acts on TimeoutNow only if the sender is
-  /// the leader that it follows.
+  /// receiver's own and the sender's log is at least as up-to-date.
+  ///
+  /// A refusal carries the receiver's term, which the sender may need to adopt. Neither a vote nor a PreVote depends on
+  /// who is in the receiver's configuration.
+  ///
+  /// A server with no configuration and an empty log also ignores RequestVote and `.requestVoteInTransfer`, because it
+  /// may have lost its disk and forgotten a vote.
+  ///
+  /// On a TimeoutNow for its current term, a server skips PreVote and starts an election with `.requestVoteInTransfer`.
+  /// Learners start no elections, but a voter whose removal is not committed still does.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
   /// Handles the expiry of a timer that the server armed.
@@ -51,6 +107,9 @@ public struct AvailableServer: LeadershipTransferring {
   /// for its next election. The exception does not apply if the server has followed a leader in that term, before or
   /// after the request, or if it has cast a vote since the request.
   ///
+  /// Each PreVote round has a number that the server has not used since it started, even in another term. A round ends
+  /// when the server's term, vote or role changes.
+  ///
   /// A leader arms `Timer("quorum check")` for the maximum election timeout. When it expires, the leader steps down
   /// unless a quorum has replied to AppendEntries or InstallSnapshot since the timer was armed.
   ///
@@ -60,6 +119,9 @@ public struct AvailableServer: LeadershipTransferring {
 
   /// Appends a command to the log and starts replicating it. Only the leader accepts commands. It postpones a command
   /// during a transfer, or if the command would exceed the limit on uncommitted bytes in `settings.availability`.
+  ///
+  /// Entries from earlier terms count too, so a leader without a no-op could postpone commands forever. If all entries
+  /// are committed, the leader accepts a command of any size.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 
   /// Compacts the log through `index`. `data` is the state machine's snapshot at that index.
@@ -73,6 +135,11 @@ public struct AvailableServer: LeadershipTransferring {
   /// catches up like a new server, and the leader discards what it knew about that learner's log. A leader that has
   /// been removed sends TimeoutNow to the most up-to-date voter, so that a successor is elected immediately.
   ///
+  /// `.setLearners` replaces the set of learners, and is `.unchanged` only if it names the current ones. Demoting a
+  /// voter takes a joint configuration, and a demoted leader steps down. `.remove` refuses a learner with `.notMember`.
+  /// The leader keeps replicating to a removed learner for as long as to a removed voter. During a transfer, it refuses
+  /// every change with `.leadershipTransfer`.
+  ///
   /// The leader should refuse with `.noVoterLeft` if the new voters would have no quorum among itself, the servers
   /// being added, and the servers that replied in the current or previous quorum check period. That is not graded.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
@@ -82,12 +149,20 @@ public struct AvailableServer: LeadershipTransferring {
   /// Handles an administrator's request to transfer leadership. The leader sends TimeoutNow once the target has the
   /// leader's entire log, and resends it after each further reply from the target. Replies from other servers do not
   /// trigger it.
+  ///
+  /// Without a target, the leader chooses the voter with the highest match index among those that replied in the
+  /// current or previous quorum check period. `TransferAnswer.Refusal` lists the reasons to refuse. An accepted
+  /// transfer ends with exactly one `.reportTransfer`: `.givenUp` after the maximum election timeout, or `.steppedDown`
+  /// if the leader steps down before that, for any reason.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     (.refused(.notLeader(nil)), [])
   }
 
   /// Forces the cluster's voters to be `voters`, as a last resort after a majority is permanently lost. The server
   /// refuses if it is not in `voters`, if it is the leader, or if it has heard from a leader within the minimum
-  /// election timeout.
+  /// election timeout. It checks in that order.
+  ///
+  /// Otherwise it appends the configuration in the next term, because another survivor may have an entry from the
+  /// current term at that index. It then starts an election for the term after that, without PreVote.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.notLeader(nil)), []) }
 }

@@ -1,19 +1,53 @@
 import KeyValue
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - A get bypasses the log, unless the settings direct otherwise. Every other command goes through the log.
+//   [ReadCommands/reads, LeaderReading/latest, LeaderReading/writes, LeaderReading/throughLog: 0 points]
+// - Confirm leadership with ConfirmLeadership, one round at a time, as described at `receive`. A read that arrives
+//   again while it is waiting gets one answer.
+//   [LeaderReading/sharing, LeaderReading/rounds: 0 points]
+// - Resend lost ConfirmLeadership and ReadIndex requests instead of waiting for the client to retry.
+//   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 0 points]
+// - Use leases (thesis §6.4.1) if the settings enable them, for their full duration.
+//   [Leases/atOnce, Leases/duration: 0 points]
+// - If you use leases, a server is sticky after a restart, as described at `boot`, but not after its first start.
+//   [Leases/promise: 0 points]
+// - Followers and learners serve reads, and stop resending ReadIndex once they have a reply. Every response lists the
+//   voters, but not the learners.
+//   [ReadingAnywhere/everywhere, ReadingAnywhere/behind: 0 points]
+// - Redirect the client if no leader is known, and when a leader with waiting reads steps down.
+//   [ReadingAnywhere/noLeader, LeaderReading/deposed: 0 points]
+// - Answer or redirect promptly, so that the given client needs no extra attempts or timeouts.
+//   [ReadingAnywhere/spread, ReadingAnywhere/redirected, ReadingAnywhere/down: 0 points]
+// - Keep the given client's behavior: it tries another server after one timeout.
+//   [ReadingAnywhere/leaderDown: 0 points]
+// - Answer `.busy` when too many reads are waiting.
+//   [LeaderReading/busy: 0 points]
+// - Answer a `.stale` read immediately, with no other effect.
+//   [StaleReads/atOnce: 0 points]
+
 /// Lesson 8's server: it answers read-only commands without appending them to the log (thesis §6.4). The design is up
 /// to you.
 ///
 /// It wraps lesson 6's service, which runs on a lesson 7 server and handles all other commands.
+///
+/// You can rely on that server to append a no-op when it is elected, to number its requests in increasing order, and to
+/// be sticky after each request from its leader.
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
   /// The wrapped service.
   public private(set) var service: ServiceServer<Machine, Server>
 
   /// Starts a server.
   ///
-  /// A server that has taken part in a cluster before starts out sticky: it ignores RequestVote and PreVote for the
+  /// A server that has a nonzero term on its disk starts out sticky: it ignores RequestVote and PreVote for the
   /// minimum election timeout, measured with `Timer("stickiness")`. It may have acknowledged a heartbeat just before it
   /// crashed, and the leader's lease may depend on that acknowledgment.
+  ///
+  /// This server and the wrapped one share that timer. You arm it here, and the wrapped server arms it again whenever
+  /// it hears from its leader. When it expires, end your own stickiness and pass the timer on. Until then, `membership`
+  /// must report that the server is sticky. `.requestVoteInTransfer` is exempt, as in lesson 7.
   ///
   /// - Throws: `BootFailure` if the disk or the state machine's snapshot cannot be read.
   public static func boot(
@@ -29,6 +63,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Handles the messages of lesson 7, as well as ConfirmLeadership, ReadIndex and their replies.
   ///
+  /// Pass this lesson's messages to `service` too, before you handle them. The wrapped server adopts a newer term from
+  /// them, and otherwise ignores them. In particular, ConfirmLeadership does not make it sticky.
+  ///
   /// A leader may have been deposed without knowing it. Before it answers a read, it sends ConfirmLeadership to the
   /// other voters to check that they know of no newer term. It runs one round at a time, each covering all waiting
   /// reads, and resends unanswered requests with the next heartbeat. A round does not confirm reads that arrived after
@@ -36,6 +73,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   ///
   /// Any other server sends ReadIndex to the leader, waits until it has applied the log up to the index in the reply,
   /// and then answers from its own state. It resends the request every heartbeat interval until the leader replies.
+  ///
+  /// ReadIndex has no refusal: a server that is not the leader ignores it, and the sender retries. A leader may serve
+  /// or ignore a request from an earlier term. A reply stays valid for its read even if the term has changed since.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     handle { service in ((), service.receive(message, from: sender)) }.1
   }
@@ -46,6 +86,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// quorum has acknowledged a round of heartbeats. It starts when those heartbeats are sent and lasts for the minimum
   /// election timeout, reduced by `clockDrift` percent. A `.refused` reply is not an acknowledgment, because it answers
   /// a request from an earlier term. A leader that is no longer a voter has no lease.
+  ///
+  /// A lease replaces the confirmation round for every read, including a `.linearizable` one and another server's
+  /// ReadIndex. The leader must still have committed an entry from its own term.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     handle { service in ((), service.timerFired(timer)) }.1
   }
@@ -60,6 +103,10 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// leader redirects the client. A deposed leader redirects the clients of its waiting reads. A follower or learner
   /// that loses its leader keeps its waiting reads until the next leader is elected. It should redirect their clients
   /// if that takes more than four maximum election timeouts, but that is not graded.
+  ///
+  /// You may choose whether other servers' ReadIndex requests count toward a leader's `pendingRequests`. They never get
+  /// `.busy`. A leader should ignore them once it has that many reads waiting for each member, but that is not graded
+  /// either.
   ///
   /// - A `.linearizable` read bypasses the log and is confirmed by a round even if `settings.reads.way` is `.log`.
   /// - A read that bypasses the log is not validated. It gets the result of `machine.read` even if the command has a
