@@ -87,7 +87,7 @@ struct Pipelines {
     }
   }
 
-  @Test("Every request from a leader to a follower has a higher number", .graded("Figure 2, AppendEntries RPC"))
+  @Test("Every request from a leader has a unique number", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
@@ -95,12 +95,12 @@ struct Pipelines {
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
       try cluster.fire(.heartbeat, of: 1)
       let numbers = cluster.inFlight(.appendEntries).compactMap { envelope in
-        if envelope.receiver == 2, case .appendEntries(let request) = envelope.message { request.number } else { nil }
+        if case .appendEntries(let request) = envelope.message { request.number } else { nil }
       }
       try require(
         numbers.count > 1 && Set(numbers).count == numbers.count,
         .convention(numbers.count > 1 ? .requestNumbers : .replication),
-        "Expected at least two requests in flight to S2, each with a unique number, but got \(numbers).")
+        "Expected at least two requests in flight, each with a unique number, but got \(numbers).")
     }
     lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }

@@ -178,7 +178,7 @@ struct Receiver {
         cluster.append([], after: far, of: 1), cluster.append(entries([1]), after: far, of: 1),
         cluster.reply(.matched(through: Index(.max)), of: 1), cluster.reply(.conflict(at: far, hint: far), of: 1),
         cluster.reply(.refused, of: 1),
-        .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: true)),
+        .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: false)),
       ] {
         try cluster.hand(message, from: 1, to: 2)
         try expect([1, 1], cluster, "S2 received \"\(message)\"")

@@ -335,6 +335,7 @@ struct Compacting {
       try cluster.start(2)
       try cluster.hand(cluster.append(entries([1, 1, 2]), after: .origin, of: 2, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
+      try cluster.endStickiness()
       for (last, isGranted) in [(at(1, 9), false), (at(2, 2), false), (at(2, 3), true)] {
         let term = cluster.term(2).next
         let step = try cluster.hand(cluster.request(of: term, last: last), from: 3, to: 2)

@@ -102,7 +102,10 @@ struct Restarts {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .restart) { cluster in
       try cluster.start(2)
       try cluster.hand(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
-      try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
+      try cluster.endStickiness()
+      let first = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
+      try cluster.expectVote(
+        true, in: first, "Expected S2 to vote for S1, the only candidate, but it \(first.verdict).")
       try cluster.compact(2)
       try cluster.restart(2)
       let story = "S2 voted for S1 in term 5, compacted its log, and restarted"

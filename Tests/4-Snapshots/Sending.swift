@@ -193,6 +193,7 @@ struct Sending {
     begin { cluster in
       try cluster.startTerm(of: 2, with: [3])
       try cluster.replicate(from: 2, to: [1])
+      try cluster.restart(2)
       cluster.dropAll()
       try cluster.startTerm(of: 1, with: [2])
       cluster.dropAll()

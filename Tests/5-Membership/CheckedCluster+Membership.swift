@@ -152,7 +152,7 @@ extension CheckedCluster where Server: Reconfigurable {
       committedConfiguration == Configuration(voters: voters), .progress(.changesComplete),
       "Expected the committed configuration to be \(voters), but it is \(committedConfiguration).")
     let group = voters.intersection(running)
-    try awaitLeader(of: group, within: limit)
+    _ = try runWithClient(until: { $0.agree(group) }, within: limit)
     try commit(command("ok"), by: group, within: limit)
   }
 

@@ -170,7 +170,7 @@ struct NewServers {
       }
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(30))
       try require(
-        isMade, .progress(.changesComplete),
+        isMade, .convention(.changesComplete),
         "Expected S4 to catch up on 2,000 entries and be added within 30 seconds, but it was not.")
       try cluster.conventions.require(
         cluster.log(4).count > 2000, .convention(.changesComplete),

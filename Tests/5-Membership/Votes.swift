@@ -93,9 +93,9 @@ struct Votes {
       for (id, may) in [(1, true), (2, true), (3, true), (4, false)] as [(ServerID, Bool)] {
         var server = try lab.start(id, in: .none, from: DiskImage(kept: PersistentState(term: 1, entries: log))).server
         let before = server.status.term
-        _ = server.timerFired(.election)
+        let asks = server.timerFired(.election).contains { if case .send(.preVote, _) = $0 { true } else { false } }
         try require(
-          (server.status.term > before) == may, may ? .progress(.candidacy) : .convention(.candidacy),
+          (asks || server.status.term > before) == may, may ? .progress(.candidacy) : .convention(.candidacy),
           """
           \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
           \(may ? "to start an" : "not to start an") election when its election timer expires, but it is \

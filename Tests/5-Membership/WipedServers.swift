@@ -40,13 +40,13 @@ struct WipedServers {
       try cluster.crash(1)
       try cluster.wipe(2)
       try cluster.startBlank(2)
-      let request = cluster.request(of: cluster.term(3).next, last: at(9, 9))
-      let step = try cluster.hand(request, from: 3, to: 2)
+      cluster.reconnect()
+      try cluster.campaign(3)
+      let step = try cluster.deliver(.requestVote, from: 3, to: 2)
       try require(
         step.sent.isEmpty, .convention(.stickiness),
         "Expected S2, which has no configuration and an empty log, to ignore S3's RequestVote, but it replied.",
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
-      cluster.reconnect()
       try cluster.expectNoLeader(among: [2, 3], for: .seconds(2))
       try cluster.start(1)
       try cluster.run(for: .seconds(1))

@@ -14,7 +14,7 @@ extension CheckedCluster where Server: CompactedLog {
       }
     }
     try require(
-      pending.isEmpty, .convention(.compaction),
+      pending.isEmpty, .progress(.compaction),
       "Expected \(pending) to compact the log within ten seconds without commands, but every snapshot was turned down.",
       advice: "A leader postpones compaction only for a few heartbeats after an InstallSnapshot reply.")
   }

@@ -20,6 +20,7 @@ extension CheckedCluster {
   @discardableResult
   public mutating func campaign(_ candidate: ServerID) throws -> Step {
     let term = status(candidate)?.term ?? .zero
+    try endStickiness()
     var step = try fire(.election, of: candidate)
     // A design with PreVote asks before it starts an election. The test answers in place of the other servers.
     for case (.preVote(let request), let voter) in step.sent where conventions != .all && self.term(candidate) == term {
@@ -34,6 +35,16 @@ extension CheckedCluster {
       term \(status(candidate)?.term ?? .zero).
       """)
     return step
+  }
+
+  /// Fires all stickiness timers, in case a design ignores candidates after hearing from a leader (§6). Leases depend
+  /// on those timers, and the reference solution never needs this.
+  public mutating func endStickiness() throws {
+    guard conventions != .all, simulation.settings.reads.way != .lease else { return }
+    let timer = Timer("stickiness")
+    for id in running where isResponsive(id) && simulation.world.deadline(of: timer, at: id) != nil {
+      try fire(timer, of: id)
+    }
   }
 
   /// Checks the reply to a RequestVote. Not replying counts as a refusal.

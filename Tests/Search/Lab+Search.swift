@@ -40,6 +40,10 @@ extension Lab {
           .progress(.determinism), "The search's initial scenario failed, but it passed when it was repeated.")
       }
     }
+    // Without a no-op, logs grow only by commands. Figure 8 needs two that differ.
+    if lesson > 1, Printout.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
+      bounds.requests += bounds.checksReactions ? [.propose("x")] : [.propose("x"), .propose("y")]
+    }
     let tracer = { [self, blank] in
       let trace = streamedTrace(of: Run(servers: servers, seed: 1))
       var runner = ScheduleRunner(blank.tracing(trace), requests: schedules.requests)
@@ -58,6 +62,13 @@ extension Lab {
     EventStream.write(.status(search.finding == nil ? result.covered : result.finding), of: test)
     if let (violation, schedule) = search.finding { return report(violation, in: schedule, from: blank, at: location) }
     inspect(at: location) { try result.requireConclusive(commits: lesson > 1) }
+  }
+
+  /// Returns whether a new leader appends no entry.
+  private func omitsNoop(_ blank: CheckedCluster<Server>) -> Bool {
+    var cluster = blank
+    guard (try? cluster.startAll()) != nil, let leader = try? cluster.awaitLeader(of: [1, 2, 3]) else { return false }
+    return cluster.log(leader).isEmpty
   }
 
   /// Runs the scenario, and returns a runner that has executed its schedule.

@@ -16,7 +16,7 @@ struct Search4 {
   private func leaveBehind(_ cluster: inout CheckedCluster<Durable<CompactingServer>>) throws {
     try cluster.elect(1, with: [2, 3])
     try cluster.propose(command("a"), to: 1)
-    _ = try cluster.converse(1, with: 2)
+    try cluster.commitLog(of: 1, with: [2])
     try cluster.compact(1)
   }
 

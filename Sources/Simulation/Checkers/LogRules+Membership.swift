@@ -116,6 +116,8 @@ extension LogRules {
       \(id) is a voter in \(current). Expected it to remain the leader of term \(before.term), but it stepped down.
       """)
     guard current.isJoint || !current.voters.contains(id) else { return }
+    // Another design may implement CheckQuorum with any timer.
+    if case .timer = step.event, conventions != .all { return }
     try conventions.require(
       isOutside && after.term == before.term && after.role == .follower(of: nil), .convention(.removedLeader),
       isOutside

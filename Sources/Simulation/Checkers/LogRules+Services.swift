@@ -27,9 +27,11 @@ extension LogRules {
       states[applied] = (data, step.server)
       return
     }
-    try require(
-      expected[...].hasSameBytes(as: data[...]), .safety(.stateMachineSafety),
-      "The state machines of \(owner) and \(step.server) differ after index \(applied).")
+    // The same bytes in another order suggest equal states, serialized in the order of a hash table.
+    try conventions.require(
+      expected[...].hasSameBytes(as: data[...]),
+      expected.sorted() == data.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
+      "The serialized state machines of \(owner) and \(step.server) differ after index \(applied).")
   }
 }
 

@@ -12,8 +12,8 @@ extension Property {
       Compare the logs by index and term. Where do they first differ, and which code added or removed that entry?
       """,
     remark: """
-      This course also requires messages to follow Figure 2 exactly. By contrast, etcd's heartbeats have no previous \
-      position, and its followers answer a request that starts below their commit index without storing it.
+      Storing the whole request is a convention: etcd's followers answer a request that starts below their commit \
+      index without storing it.
       """)
 
   /// A leader only appends to its log.
@@ -53,7 +53,8 @@ extension Property {
     advice: """
       Check every assignment to the commit index. What if the message is stale, or the log is shorter than the \
       leader's?
-      """)
+      """,
+    remark: "A lower commit index is harmless as long as no entry is applied twice.")
 
   /// The leader's view of each follower is accurate.
   public static let followerProgress = Property(
@@ -66,7 +67,7 @@ extension Property {
     advice: """
       Which reply caused the leader to set this value? Could that reply be stale, or from an earlier term?
       """,
-    remark: "Only matchIndex affects safety; a wrong nextIndex only slows replication.")
+    remark: "Only a matchIndex that is too high is unsafe. Other wrong values delay replication.")
 
   /// The former name of `followerProgress`.
   @available(*, deprecated, renamed: "followerProgress")
@@ -106,8 +107,8 @@ extension Property {
       machine. Which step is missing?
       """,
     remark: """
-      This rule is about liveness. etcd differs in one detail: it caps the commit index in a heartbeat separately for \
-      each follower.
+      How soon that happens is a convention. A heartbeat may carry a lower commit index than the leader has, as in \
+      etcd.
       """)
 
   /// How servers respond to commands.

@@ -65,8 +65,8 @@ extension Property {
     meaning: """
       A leader ignores RequestVote: it neither votes nor adopts the term. Any other server ignores RequestVote if it \
       has heard from its leader within the minimum election timeout, or if it has no configuration and no entries. \
-      From lesson 7 on, the rule also covers PreVote, but does not apply to requests from the target of a leadership \
-      transfer.
+      From lesson 7 on, the rule also covers PreVote. The target of a leadership transfer is ignored only by a server \
+      with no configuration and no entries.
       """,
     advice: """
       When does stickiness start, and when does it end? Which messages may change the server's state in between?

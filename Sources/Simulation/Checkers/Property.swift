@@ -1,6 +1,6 @@
 /// A rule that must hold in every run. Failure reports name the rule that was violated.
 public struct Property: Hashable, Sendable {
-  /// Why the course checks a rule.
+  /// Why the course has a rule. What a failure means depends on the individual `Check`.
   public enum Kind: Hashable, Sendable {
     /// Without it, committed data can be lost or a client can see a wrong result.
     case safety
@@ -108,7 +108,7 @@ extension Property {
     "Older terms are refused", "§5.1, Figure 2 (Receiver implementation, 1)", kind: .safety,
     meaning: "A server refuses a request from an older term, and replies with its own term.",
     advice: "Is the request's term compared with the server's term before the request has any other effect?",
-    remark: "This course requires a reply, whereas etcd ignores a vote request from an older term.")
+    remark: "The reply is a convention: etcd ignores a vote request from an older term.")
 
   /// Messages carry the sender's current term.
   public static let currentTerm = Property(
@@ -141,8 +141,8 @@ extension Property {
       """,
     advice: "What was the server's role before this event, what is it now, and which events may change it?",
     remark: """
-      This course is stricter about stepping down: in etcd and raft-rs, a candidate becomes a follower in the same \
-      term when a majority rejects it.
+      Stepping down is always safe. The tests allow it at other times too, for example when a majority rejects a \
+      candidate, as in etcd.
       """)
 
   /// A leader is elected in bounded time.

@@ -128,8 +128,10 @@ struct TimerRules: Sendable {
     guard let after = step.after else { return }
     if after.configuration != nil {
       let runs = world.deadline(of: .stickiness, at: id) != nil
+      // A server that has lost its leader may ignore the timer instead of canceling it.
+      var isObsolete: Bool { runs && after.role.followed == nil && !after.isLeader && conventions != .all }
       try conventions.require(
-        after.isSticky == (runs || after.isLeader), .convention(.stickiness),
+        after.isSticky == (runs || after.isLeader) || isObsolete, .convention(.stickiness),
         """
         \(id) is \(after.role), and its stickiness timer is \(runs ? "armed" : "not armed"). Expected `isSticky` to be \
         \(!after.isSticky), but it is \(after.isSticky).

@@ -11,7 +11,7 @@ struct LogRuleTests {
 
   /// A cluster of three, of which only the steps exist.
   private struct Play {
-    private var rules = LogRules(Configuration(voters: [1, 2, 3]), servers: 3)
+    var rules = LogRules(Configuration(voters: [1, 2, 3]), servers: 3)
     private var views: [ServerID: ServerView] = [:]
     /// The configuration of servers in the next steps. If it has an index, it is the last entry of their logs.
     var membership: MembershipStatus?
@@ -67,14 +67,17 @@ struct LogRuleTests {
     .send(.appendEntries(AppendEntries(term: 1, number: number, previous: .origin, commitIndex: committed)), to: 2)
   }
 
-  private func guilt(_ story: Story) -> Property? {
+  private func guilt(_ story: Story) -> Property? { violation(enforcing: .all, story)?.property }
+
+  private func violation(enforcing conventions: Conventions, _ story: Story) -> Violation? {
     var play = Play()
+    play.rules.conventions = conventions
     do {
       for id in [1, 2, 3] as [ServerID] { try play.step(id, .boot, []) }
       try story(&play)
       return nil
     } catch {
-      return (error as? Violation)?.property
+      return error as? Violation
     }
   }
 
@@ -91,6 +94,48 @@ struct LogRuleTests {
         2, append([], after: LogPosition(term: 1, index: 1), committed: 1), [1], committed: 1, [play.apply(1, 1)])
     }
     #expect(property == nil)
+  }
+
+  /// Expects that the first story breaks only a convention, and that the second is unsafe even without conventions.
+  private func expect(harmless: Story, unsafe harmful: Story, at location: SourceLocation = #_sourceLocation) {
+    #expect(violation(enforcing: .all, harmless)?.category == .convention, sourceLocation: location)
+    #expect(violation(enforcing: .ignored, harmless) == nil, sourceLocation: location)
+    #expect(violation(enforcing: .ignored, harmful)?.category == .safety, sourceLocation: location)
+  }
+
+  @Test("a follower may store part of a request, but may not acknowledge the rest")
+  func partialStorage() {
+    func acknowledge(_ index: Index) -> Story {
+      { try $0.step(2, append([1, 1]), [1], [reply(.matched(through: index))]) }
+    }
+    expect(harmless: acknowledge(1), unsafe: acknowledge(2))
+  }
+
+  @Test("a follower may remove an entry that conflicts with the previous position, but no earlier one")
+  func earlyTruncation() {
+    func keep(_ terms: [Term]) -> Story {
+      { play in
+        try play.step(2, append([1, 1]), [1, 1])
+        try play.step(2, append([], after: LogPosition(term: 2, index: 2), of: 2), term: 2, terms)
+      }
+    }
+    expect(harmless: keep([1]), unsafe: keep([]))
+  }
+
+  @Test("an entry from an earlier term may be committed only if every server is known to store it")
+  func commitOnAll() {
+    func commit(matchOfS3: Index) -> Story {
+      { play in
+        for id in [1, 2, 3] as [ServerID] { try play.step(id, append([1]), [1]) }
+        try play.step(1, term: 2, leads: true, [1])
+        let matches = [
+          Status.Follower(id: 2, matchIndex: 1, nextIndex: 2),
+          Status.Follower(id: 3, matchIndex: matchOfS3, nextIndex: 2),
+        ]
+        try play.step(1, term: 2, leads: true, [1], committed: 1, knows: matches, [play.apply(1, 1)])
+      }
+    }
+    expect(harmless: commit(matchOfS3: 1), unsafe: commit(matchOfS3: 0))
   }
 
   @Test("mismatched entries and unjustified log changes are detected")
@@ -143,7 +188,8 @@ struct LogRuleTests {
       guilt { try $0.step(2, append([1, 1], committed: 9), [1, 1], committed: 2, [$0.apply(1, 1)]) } == .replication)
     let beyond = guilt { play in
       try play.step(2, append([1, 1]), [1, 1])
-      try play.step(2, append([1], committed: 9), [1, 1], committed: 2, [play.apply(1, 1), play.apply(1, 2)])
+      try play.step(
+        2, append([1], of: 2, committed: 9), term: 2, [1, 1], committed: 2, [play.apply(1, 1), play.apply(1, 2)])
     }
     #expect(beyond == .stateMachineSafety)
     let backwards = guilt { play in
@@ -182,27 +228,28 @@ struct LogRuleTests {
   @Test("a leader's matchIndex and nextIndex must be consistent with the logs")
   func progress() {
     let knows = { (match: Index, next: Index) in [Status.Follower(id: 2, matchIndex: match, nextIndex: next)] }
-    #expect(guilt { try $0.step(1, leads: true, [1], knows: knows(1, 2)) } == .progress)
+    #expect(guilt { try $0.step(1, leads: true, [1], knows: knows(1, 2)) } == .followerProgress)
     let later = { (match: Index, next: Index) in
       guilt { play in
         try play.step(1, leads: true, [1], knows: knows(0, 1))
         try play.step(1, leads: true, [1, 1], knows: knows(match, next))
       }
     }
-    #expect(later(1, 2) == .progress)
-    #expect(later(0, 4) == .progress)
-    #expect(later(0, 0) == .progress)
+    #expect(later(1, 2) == .followerProgress)
+    #expect(later(0, 4) == .followerProgress)
+    #expect(later(0, 0) == .followerProgress)
     #expect(later(0, 3) == nil)
   }
 
   @Test("a follower's reply must be consistent with its log")
   func answers() {
-    #expect(guilt { try $0.step(2, append([1]), [1], [reply(.matched(through: 2))]) } == .progress)
+    #expect(guilt { try $0.step(2, append([1]), [1], [reply(.matched(through: 2))]) } == .followerProgress)
     #expect(guilt { try $0.step(2, append([1]), [1], [reply(.matched(through: 0))]) } == .replication)
     #expect(guilt { try $0.step(2, append([1]), [1], [reply(.conflict(at: .origin, hint: .origin))]) } == .replication)
     let far = LogPosition(term: 1, index: 5)
     #expect(guilt { try $0.step(2, append([], after: far), [], [reply(.matched(through: 5))]) } == .logMatching)
-    #expect(guilt { try $0.step(2, append([], after: far), [], [reply(.conflict(at: far, hint: far))]) } == .progress)
+    #expect(
+      guilt { try $0.step(2, append([], after: far), [], [reply(.conflict(at: far, hint: far))]) } == .followerProgress)
   }
 
   @Test("request numbers must increase, and a reply must echo its request's number")
@@ -238,9 +285,9 @@ struct LogRuleTests {
       AppendEntries.Reply.Outcome.conflict(at: LogPosition(term: 1, index: index), hint: .origin)
     }
     #expect(fall(to: 0, number: 1, conflict(2)) == nil)
-    #expect(fall(to: 0, number: 0, conflict(2)) == .progress, "The conflict is stale.")
-    #expect(fall(to: 1, number: 1, conflict(2)) == .progress, "matchIndex does not drop to zero.")
-    #expect(fall(to: 0, number: 1, conflict(3)) == .progress, "The conflict is above matchIndex.")
-    #expect(fall(to: 0, number: 1, .matched(through: 2)) == .progress, "The reply reports no conflict.")
+    #expect(fall(to: 0, number: 0, conflict(2)) == .followerProgress, "The conflict is stale.")
+    #expect(fall(to: 1, number: 1, conflict(2)) == .followerProgress, "matchIndex does not drop to zero.")
+    #expect(fall(to: 0, number: 1, conflict(3)) == .followerProgress, "The conflict is above matchIndex.")
+    #expect(fall(to: 0, number: 1, .matched(through: 2)) == .followerProgress, "The reply reports no conflict.")
   }
 }

@@ -33,15 +33,15 @@ struct RuleReferenceTests {
   }
 
   @Test(
-    "a failure report states the kind of the violated rule",
-    arguments: [
-      (Property.electionSafety, "Required for Raft's safety."), (.requestNumbers, "A choice of this course"),
-      (.roles, "etcd"),
-    ])
-  func reportsKind(rule: Property, text: String) {
+    "a failure report states the category of the check, whatever its rule",
+    arguments: [(Check.safety(.roles), "safety"), (.progress(.roles), "progress"), (.convention(.roles), "convention")])
+  func reportsCategory(check: Check, text: String) throws {
     let report = FailureReport(
-      lesson: 1, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(rule, "It failed."),
+      lesson: 1, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(check, "It failed."),
       evidence: Evidence(), failingSeeds: [1], seedsPlayed: 1, holes: [])
-    #expect(report.failure.report.contains(text))
+    #expect(report.failure.report.contains("Category: \(text)."))
+    let line = String(decoding: try SuiteEvent(.failed(report.failure), of: "A/a").line(), as: UTF8.self)
+    #expect(line.contains(#""category":"\#(text)""#))
+    #expect(SuiteEvent.Kind.failed.starts(line))
   }
 }

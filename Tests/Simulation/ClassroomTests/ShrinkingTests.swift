@@ -78,7 +78,7 @@ struct ShrinkingTests {
   func isSound(seed: UInt64) throws {
     let setup = MixSetup(servers: 5, lesson: 8, seed: seed)
     var blank = CheckedCluster<StoreServer>(of: 5, voters: setup.voters, settings: setup.settings, seed: seed)
-    blank.audit = Audit(lesson: 8, servers: 5, settings: setup.settings)
+    blank.startAudit(lesson: 8)
     var original = blank.tracing(Trace(schedulingServers: 5))
     try original.startAll()
     original.add((1...3).map { _ in StoreServer.Client(of: original.servers, setup.settings.service) })
@@ -109,7 +109,7 @@ struct ShrinkingTests {
       Request(number: 1, .command(StoreCommand.get("k").bytes, in: .zero), consistency: .linearizable), from: 1,
       to: leader)
 
-    blank.audit = Audit(lesson: 8, servers: 3, settings: settings)
+    blank.startAudit(lesson: 8)
     var runner = ScheduleRunner(blank, requests: .transferring)
     for command in try #require(original.trace).schedule {
       // A heartbeat would also end a lease, by starting the next one.

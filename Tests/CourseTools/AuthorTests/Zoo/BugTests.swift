@@ -100,7 +100,7 @@ struct BugTests {
       ("E01: A\nproperty: P\nfile: A.swift\n---- replace\nb", "out of order"),
       ("E01: A\nproperty: P\nfile: A.swift\n---- find\na", "ends before"),
       ("E01: A\nproperty: P\nfile: A.swift\n---- find\n---- replace\nb", "a ---- find section is empty"),
-      ("E01: A\nproprety: P\n", "expected property:, file:"),
+      ("E01: A\nproprety: P\n", "expected property:, category:, file:"),
     ])
   func refuses(text: String, words: String) throws {
     let problem = try #require(throws: CommandError.self) { try Bug(parsing: text) }

@@ -30,6 +30,23 @@ struct BugVerdictTests {
     #expect(!misnamed.isRight)
   }
 
+  @Test("a bug must be caught in its category, and only a safety bug may be reported as unsafe")
+  func categories() throws {
+    func accepted(for category: String) throws -> [Failure.Category] {
+      let bug = try Bug(
+        parsing: "E01: A\nproperty: Votes\ncategory: \(category)\nfile: A.swift\n---- find\na\n---- replace\nb")
+      return Failure.Category.allCases.filter { found in
+        var result = passing
+        result.failures = [Failure(property: "Votes", section: "", category: found, headline: "", report: "")]
+        return BugVerdict(of: bug, from: [result], areAll: false).isRight
+      }
+    }
+    #expect(try accepted(for: "safety") == [.safety])
+    #expect(try accepted(for: "progress") == [.progress])
+    #expect(try accepted(for: "convention") == [.progress, .convention])
+    #expect(throws: (any Error).self) { try accepted(for: "liveness") }
+  }
+
   @Test("the test that fails on the largest share of its seeds is chosen")
   func shares() throws {
     let results = [

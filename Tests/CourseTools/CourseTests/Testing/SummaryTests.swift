@@ -12,7 +12,7 @@ struct SummaryTests {
   /// A report whose failing run has this many events. The second one is a cause, and the last one the violation.
   private func report(events count: Int, on terminal: Terminal = Terminal(columns: 80)) -> Report {
     var diagnosis = Diagnosis()
-    (diagnosis.meaning, diagnosis.advice, diagnosis.isSafety) = ("At most one leader.", "Trace the votes.", true)
+    (diagnosis.meaning, diagnosis.advice) = ("At most one leader.", "Trace the votes.")
     diagnosis.shrinking = Shrinking(from: 5000, to: count)
     diagnosis.events = (0..<count).map {
       Diagnosis.Event(
@@ -21,6 +21,7 @@ struct SummaryTests {
     }
     var failure = Failure(
       run: Run(servers: 3, seed: 7), failing: 2, played: 9, property: "Election Safety", section: "§5.2",
+      category: .safety,
       headline: "Expected one leader, but there are two.", report: "REPORT")
     failure.diagnosis = diagnosis
     let results = [
@@ -33,6 +34,14 @@ struct SummaryTests {
       terminal: terminal)
   }
 
+  @Test("a rare safety failure is shown before a convention that fails in a short script")
+  func safetyFirst() {
+    let convention = Failure(property: "Votes", section: "", category: .convention, headline: "", report: "")
+    let script = TestResult(test: "Votes/short", title: "", points: 1, section: "", failures: [convention])
+    let grade = Grade(lesson: lesson, source: .labs, results: [script] + report(events: 3).grade.results)
+    #expect(grade.focus?.test == "LongRuns/bad")
+  }
+
   @Test("it has the score, the rule, the events with their output, where to look, and the next commands")
   func layout() {
     #expect(
@@ -42,7 +51,7 @@ struct SummaryTests {
         1 of 2 tests passed, 1 failed, 1 of 2 points.
 
         FAIL  LongRuns/bad: a title
-        Rule: Election Safety (§5.2; required for safety)
+        Rule: Election Safety (§5.2; safety)
         At most one leader.
 
         Expected one leader, but there are two.
