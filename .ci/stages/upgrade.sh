@@ -2,9 +2,10 @@
 # Checks handouts and submissions that earlier releases made. Paths in the releases are those of the old layout.
 source .ci/common.sh
 
-first=a69725d2 second=cd285d9e
+first=a69725d2 second=cd285d9e third=1179732d
 need_release $first
 need_release $second
+need_release $third
 install_lab
 course=$PWD
 handout=$CI_WORK/handout
@@ -38,6 +39,14 @@ expect 0 "holes are open" lab start 4
 expect 0 "^restored " lab reset 1 Quorum.swift
 cmp {.,"$course"}/Labs/1-LeaderElection/Quorum.swift
 cd "$course"
+
+step "A handout of version 3 with solved labs is updated, and keeps the student's work"
+extract $third "$CI_WORK/third"
+(cd "$CI_WORK/third" && swift run author handout "$CI_WORK/recent" --labs 1-3)
+extract $third:Sources/1-LeaderElection "$CI_WORK/recent/Labs/1-LeaderElection"
+expect 0 "^Updated .*, with lesson 4" lab handout "$CI_WORK/recent" --update
+diff -r -x Labs -x .handout.json -x .replaced "$CI_WORK/recent" "$CI_WORK/new"
+(cd "$CI_WORK/recent" && expect 0 "100 of 100 points" lab test 1)
 
 step "A solution of version 1 is graded with that version's tests"
 extract $first:Sources/LeaderElection "$CI_WORK/old/Labs/1-LeaderElection"
