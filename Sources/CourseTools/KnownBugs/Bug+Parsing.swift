@@ -51,13 +51,15 @@ extension Bug {
     }
 
     private mutating func readField(_ line: String) throws {
-      if let name = ["property", "category", "file", "why", "inside", "test"].first(where: { line.hasPrefix("\($0):") }) {
+      if let name = ["property", "category", "file", "why", "inside", "test"].first(where: { line.hasPrefix("\($0):") })
+      {
         lastField = name
         fields[name] = String(line.dropFirst(name.count + 1).drop { $0 == " " })
       } else if lastField == "why" || lastField == "inside" {
         fields[lastField, default: ""] += " " + line.trimmed
       } else if !line.isEmpty {
-        throw CommandError.failed("expected property:, category:, file:, why:, inside:, test: or ---- find, not \"\(line)\"")
+        throw CommandError.failed(
+          "expected property:, category:, file:, why:, inside:, test: or ---- find, not \"\(line)\"")
       }
     }
 

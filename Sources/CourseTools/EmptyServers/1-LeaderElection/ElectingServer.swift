@@ -1,5 +1,20 @@
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - Arm the timers with exactly the configured durations.
+//   [Timers/range, Timers/pace: 2 points]
+// - Restart the election timer only for the reasons listed at `timerFired`. A higher term alone is not one of them.
+//   [Timers/replies, Timers/election: 2 points]
+// - Reply to a request from an older term, as Figure 2 does. Some implementations drop it instead.
+//   [NewerTerms/formerLeader, NewerTerms/partitionedLeader, Votes/outdated: 5 points]
+// - Echo a request's number in the reply. `request.reply(_:in:)` does that.
+//   [NewerTerms/echoesNumber: 2 points]
+// - Send only one RequestVote and one first heartbeat to each server, and nothing in response to a late vote.
+//   [FirstLeader/cost, Votes/reordered: 3 points]
+// - Ignore unknown timers, and the messages of later lessons except for their term.
+//   [NewerTerms/laterLessons: 2 points]
+
 /// The server for lesson 1. It elects a leader, which then maintains its authority with heartbeats (§5.2). The design
 /// is up to you.
 ///
@@ -7,7 +22,7 @@ import Vocabulary
 public struct ElectingServer: RaftServer {
   /// Starts or restarts a server. After a crash, `disk.kept` contains the last value of `persistent`.
   ///
-  /// A server starts as a follower and arms its election timer. If its own vote is a quorum, it becomes leader
+  /// A server starts as a follower and arms its election timer. If its own vote is a quorum, it may become leader
   /// immediately instead.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
@@ -36,10 +51,9 @@ public struct ElectingServer: RaftServer {
   ///
   /// Followers and candidates run the `.election` timer. Always arm it with the full range `settings.election.timeout`.
   /// Arm or restart it only when the server boots, receives a message from the current leader, grants a vote, starts an
-  /// election, or steps down as leader. A candidate remains a candidate until it wins, hears from the leader, or sees a
-  /// higher term, even if a majority refuses it.
+  /// election, or steps down as leader.
   ///
   /// A leader runs the `.heartbeat` timer with `settings.election.heartbeatInterval`, and sends its first heartbeats as
-  /// soon as it is elected. When the role changes, cancel the timer that the new role does not use.
+  /// soon as it is elected. When the role changes, cancel or ignore the timer that the new role does not use.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 }

@@ -1,5 +1,35 @@
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - A new leader appends a `.noop` entry and sends it immediately, in place of the first heartbeats. Without it,
+//   entries from earlier terms stay uncommitted until the next command (§8).
+//   [Agreement/beginsWithNoop, Agreement/firstEntryIsSent: 4 points]
+// - Number a leader's requests from one increasing counter, and echo the number in the reply. Lessons 5 and 8 need the
+//   numbers to recognize stale replies.
+//   [Pipelines/numbers, Receiver/echoesNumber: 2 points]
+// - Pipeline: send each command at once, until `settings.replication.window` requests to the follower are unanswered.
+//   [Pipelines/window: 1 point]
+// - Limit each request to `settings.replication.batch`.
+//   [Pipelines/batches: 1 point]
+// - Send each entry only once unless it is lost, and batch the commands that have to wait.
+//   [Pipelines/bytes, Pipelines/burst: 2 points]
+// - A command takes one request and one reply per follower, and is committed as soon as a majority has replied.
+//   Followers learn the commit index from the next request or heartbeat, not from a message of its own.
+//   [Pipelines/single: 1 point]
+// - A conflict's hint is the last entry whose index and term do not exceed those of the rejected position.
+//   [Receiver/hint: 1 point]
+// - The leader uses the hint to skip a whole term at a time.
+//   [Figures/figure7, Repair/perTerm, Repair/farBehind: 4 points]
+// - A late reply or a refusal never lowers `matchIndex` or `nextIndex`.
+//   [LateReplies/reversed, LateReplies/lateConflict, LateReplies/refused: 5 points]
+// - A follower stores and acknowledges the whole request, and never lowers its commit index.
+//   [Receiver/commitIndex: 1 point]
+// - A server that refuses a command names the leader that it follows.
+//   [Agreement/refuses, Agreement/proposals: 4 points]
+// - Timers, requests from older terms and unknown messages are handled as in lesson 1.
+//   [Pipelines/idle, Receiver/deposed, Receiver/impossible: 3 points]
+
 /// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,
 /// §5.4). The design is up to you.
 ///
@@ -25,24 +55,17 @@ public struct ReplicatingServer: ReplicatedLog {
   /// Handles RequestVote and AppendEntries requests, and the replies to both (Figure 2).
   ///
   /// As soon as a server learns that entries are committed, it returns one `.apply` effect for each, in log order.
-  /// `AppendEntries.Reply.Outcome` documents a follower's possible replies. A conflict reply includes a hint that lets
-  /// the leader skip a whole term at a time (§5.3).
+  /// `AppendEntries.Reply.Outcome` documents a follower's possible replies.
   ///
-  /// A heartbeat is an `AppendEntries` request with no entries. Its previous position is that of the last entry sent to
-  /// the follower. If that entry was lost, the follower reports a conflict and the leader resends it.
+  /// Heartbeats must repair lost requests. They can either resend the unacknowledged entries, or name the last entry
+  /// sent as their previous position, so that the follower reports a conflict.
   ///
-  /// When a leader handles a reply, it must update its commit index before it sends further requests. A message may
-  /// contain any index up to `Index(.max)`, so check bounds before doing arithmetic that could overflow.
+  /// A message may contain any index up to `Index(.max)`, so check bounds before doing arithmetic that could overflow.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
   /// Handles an expired `.election` or `.heartbeat` timer, as in lesson 1.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 
-  /// If this server is the leader, appends a command to the log and starts replicating it immediately.
-  ///
-  /// A new leader first appends a `.noop` entry (§8) and sends it immediately, in place of the initial heartbeats.
-  /// Followers learn the commit index from the next request or heartbeat; do not send a separate message when it
-  /// advances. `settings.replication` limits the size of each request and the number of requests in flight to each
-  /// follower.
+  /// If this server is the leader, appends a command to the log and starts replicating it.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 }

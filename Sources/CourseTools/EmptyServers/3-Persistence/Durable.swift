@@ -3,15 +3,15 @@ import Vocabulary
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - Save an event's changes, and only those, with one write and one sync. Even a leader syncs before it sends entries.
-//   [Writes/ownEntries: 0 points]
+//   [Writes/ownEntries: 7 points]
 // - Sync a candidate's term and vote before it sends RequestVote.
-//   [Writes/candidates: 0 points]
+//   [Writes/candidates: 4 points]
 // - Do not write or sync if nothing has changed, even at startup.
-//   [Writes/idle, Crashes/everyPart: 0 points]
+//   [Writes/idle, Crashes/everyPart: 6 points]
 // - Save a new term at once, even if the event sends no message.
-//   [Restarts/term: 0 points]
+//   [Restarts/term: 4 points]
 // - Refuse to start if any byte of any file is damaged, even if the state could still be recovered.
-//   [Crashes/damage: 0 points]
+//   [Crashes/damage: 4 points]
 
 /// Makes a server survive crashes. `Durable` wraps the server of any lesson, which does no disk I/O itself, and saves
 /// that server's persistent state (Figure 2, "updated on stable storage before responding to RPCs"). The design and the

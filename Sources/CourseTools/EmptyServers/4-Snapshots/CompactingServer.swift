@@ -1,5 +1,33 @@
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - Request snapshots with the threshold that is described at `compact`.
+//   [Compacting/interval, Compacting/restart, Compacting/again: 6 points]
+// - Request them on every server, through the last applied entry, and never if the interval is nil.
+//   [Compacting/policy, Compacting/request, Compacting/never: 6 points]
+// - Answer an outdated or uncommitted snapshot as `Compaction` specifies.
+//   [Compacting/refusals: 2 points]
+// - Postpone compaction during a transfer, as described at `compact`. Otherwise a follower may need one snapshot after
+//   another, and never catch up under load.
+//   [Sending/compactionWaits, CatchingUp/underLoad, CatchingUp/goesDown: 6 points]
+// - Accept an AppendEntries request that starts before the base, and store its entries after the base.
+//   [Compacting/late, Compacting/over: 4 points]
+// - Send chunks of the configured size, and back off when resending one, so that heartbeats get through a slow link.
+//   [Sending/chunkSize, Sending/slowLink: 4 points]
+// - Send a snapshot only to a follower that needs it, to several followers at once, and not across terms.
+//   [Sending/ahead, Sending/several, Sending/forgets: 3 points]
+// - Send the next entries as soon as the snapshot is acknowledged. Number all requests as in lesson 2.
+//   [Sending/takesOver: 1 point]
+// - Reply to each chunk with the number of contiguous bytes received, or with `.installed`.
+//   [Installing/whole, Installing/two: 4 points]
+// - Discard a partial snapshot as soon as the term changes.
+//   [Installing/leaderIsGone: 1 point]
+// - Make `.restore` the first effect after a restart.
+//   [Restarts/start: 1 point]
+// - Timers and requests from older terms are handled as in lesson 1.
+//   [Installing/patience, Installing/oldTerm: 4 points]
+
 /// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
 /// (§7). The design is up to you.
 ///
@@ -31,13 +59,11 @@ public struct CompactingServer: CompactedLog {
   ///
   /// If the next entry for a follower has been compacted, the leader sends its snapshot in chunks of
   /// `settings.snapshots.chunkSize` bytes (at least one). It sends each chunk when the previous one is acknowledged. It
-  /// retransmits an unacknowledged chunk after two heartbeats, and then at increasing intervals. A transfer continues
+  /// retransmits an unacknowledged chunk after a few heartbeats, then at increasing intervals. A transfer continues
   /// with its original snapshot, even if the leader takes a newer one.
   ///
-  /// A follower accepts each chunk once, in order, and ignores out-of-order chunks. It discards a partial snapshot when
-  /// it receives a chunk of a different snapshot, or as soon as it moves to a higher term. If its log contains the
-  /// snapshot's last entry, it does not need the snapshot and keeps the entries that follow. An AppendEntries request
-  /// that starts before the follower's base is not a conflict.
+  /// A follower never combines chunks of different snapshots or leaders. If its log contains the snapshot's last entry,
+  /// it keeps the entries that follow. It may then reply `.installed` at once, and commit through that entry.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
   /// Handles the expiry of a timer that the server armed: `.election` or `.heartbeat`.

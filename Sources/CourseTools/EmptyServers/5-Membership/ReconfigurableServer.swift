@@ -1,13 +1,46 @@
 import Vocabulary
 
+// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+//
+// - A new leader appends a no-op. It may continue or accept a change only after it has committed an entry from its
+//   term, and must not depend on a client for that. Without this wait, single-server changes are unsafe.
+//   [Interruptions/found, Interruptions/foundAndRequested, Requests/early: 5 points]
+// - A cluster's first leader appends its initial configuration instead, so that new servers learn it from the log.
+//   [Restarts/alone: 1 point]
+// - New servers catch up before they vote, and a server that does not reply is not added.
+//   [NewServers/begins, NewServers/absent: 4 points]
+// - Catching up proceeds in rounds and has limits, as described at `change`.
+//   [NewServers/caughtUp, NewServers/uncommitted, NewServers/stuck: 6 points]
+// - A new server catches up quickly: use conflict hints as in lesson 2, and postpone compaction as in lesson 4.
+//   [NewServers/availability, NewServers/underLoad: 4 points]
+// - Refuse a request with the reason that `ChangeAnswer.Refusal` specifies.
+//   [Requests/accepted, Requests/nonsense, Requests/overlapping: 3 points]
+// - Announce exactly one outcome for each accepted change.
+//   [Changes/steps, Requests/deposed, Requests/again, RemovedLeaders/stepsDown: 6 points]
+// - Support single-server changes (thesis §4.1).
+//   [Changes/singleStep: 2 points]
+// - Replicate to a removed server for `patience` heartbeats after its removal is committed, and no longer.
+//   [RemovedServers/told, RemovedServers/toldLate, RemovedServers/leak, RemovedServers/compacted: 4 points]
+// - Implement the stickiness of §6 as described at `membership`. A sticky server does not even reply.
+//   [Stickiness/sticky, Stickiness/leader, RemovedServers/removed: 3 points]
+// - A server with no configuration and an empty log ignores RequestVote, because it may have lost its disk.
+//   [Stickiness/blank, WipedServers/wiped: 2 points]
+// - When a server is added again, forget its progress, and use request numbers to ignore its earlier replies.
+//   [WipedServers/lateReply, WipedServers/delays, WipedServers/removedAndAdded, NewServers/addedAgain: 5 points]
+// - Reset `matchIndex` to zero if a current reply reports a conflict at or below it: the follower has lost its disk.
+//   [WipedServers/startsOver: 1 point]
+// - Implement `resetPeers`.
+//   [Restarts/lastResort, Restarts/soleSurvivor, Restarts/declared: 3 points]
+// - Only a voter of the last committed configuration or a later one starts elections. Timers work as in lesson 1.
+//   [Votes/electionTimer: 1 point]
+
 /// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///
 /// Elections, replication and compaction work as in lesson 4. If you designed that server yourself, copy what you
 /// need from it.
 ///
 /// A server always uses the latest configuration in its log: a configuration takes effect when its entry is appended,
-/// and is rolled back if the entry is truncated. A cluster's first leader appends its initial configuration instead of
-/// a no-op.
+/// and is rolled back if the entry is truncated.
 public struct ReconfigurableServer: Reconfigurable {
   /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash. If it contains a
   /// configuration, the latest one takes precedence over `configuration`.

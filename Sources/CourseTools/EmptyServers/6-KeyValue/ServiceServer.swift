@@ -4,47 +4,47 @@ import Vocabulary
 //
 // - A session's identifier is the index of its entry. Respond in the event that applies an entry, after its `.apply`,
 //   even if that event deposes the leader or restores a snapshot.
-//   [OtherServices/anyServer, OtherServices/anyEvent, OtherServices/snapshot: 0 points]
+//   [OtherServices/anyServer, OtherServices/anyEvent, OtherServices/snapshot: 3 points]
 // - A deposed leader answers the requests that were committed, and at once redirects the others in log order.
-//   [DeposedLeaders/committedByTheNext, DeposedLeaders/atOnce, DeposedLeaders/failed: 0 points]
+//   [DeposedLeaders/committedByTheNext, DeposedLeaders/atOnce, DeposedLeaders/failed: 6 points]
 // - A leader keeps requests pending until they are applied, even several from one session. Reads go through the log.
-//   [Requests/applied, Requests/readsInOrder: 0 points]
+//   [Requests/applied, Requests/readsInOrder: 2 points]
 // - A copy of a pending request gets no entry and no response. An outdated request gets no response.
-//   [Requests/twice, SessionStories/numbers: 0 points]
+//   [Requests/twice, SessionStories/numbers: 2 points]
 // - A non-leader redirects to the leader that it follows, and forwards nothing. Every response lists the members.
-//   [Requests/redirection, Requests/members, Partitions/oneServer: 0 points]
+//   [Requests/redirection, Requests/members, Partitions/oneServer: 3 points]
 // - Refuse an invalid command before it enters the log. Answer `.busy` if too many requests are pending.
-//   [Requests/limits, OtherServices/lock, Requests/busy: 0 points]
+//   [Requests/limits, OtherServices/lock, Requests/busy: 4 points]
 // - Expire sessions by log time, as specified below.
-//   [SessionStories/expiry, SessionStories/nextLeader, SessionStories/snapshot: 0 points]
+//   [SessionStories/expiry, SessionStories/nextLeader, SessionStories/snapshot: 3 points]
 // - Evict the least recently used session, under the limits in the log.
-//   [SessionStories/limit, SessionStories/wholeLog, Requests/limitsOfTheLeader: 0 points]
+//   [SessionStories/limit, SessionStories/wholeLog, Requests/limitsOfTheLeader: 3 points]
 // - Cache only a session's last result, and only if it fits the size limit. A snapshot with four sessions and four
 //   short values takes at most 600 bytes.
-//   [Restarts/largeResults, Restarts/bounded: 0 points]
+//   [Restarts/largeResults, Restarts/bounded: 2 points]
 // - Notify the state machine of each `ServerEvent`, in the order specified below.
-//   [OtherServices/events, OtherServices/snapshot: 0 points]
+//   [OtherServices/events, OtherServices/snapshot: 3 points]
 // - Handle an unreadable snapshot as `boot` and `receive` specify.
-//   [Restarts/unreadable, OtherServices/failure: 0 points]
+//   [Restarts/unreadable, OtherServices/failure: 3 points]
 // - The store enforces the size limits, rejects malformed bytes, and serializes equal contents to equal bytes.
-//   [Stores/tooLong, Stores/encodings, Stores/serialized: 0 points]
+//   [Stores/tooLong, Stores/encodings, Stores/serialized: 3 points]
 // - Do not wait for a timer to propose, respond or start the next call. One client completes 60 calls per second, and
 //   twenty complete 1,000.
-//   [ClientStories/speed, ClientStories/throughput: 0 points]
+//   [ClientStories/speed, ClientStories/throughput: 4 points]
 // - The client makes one call at a time, keeps its session, retries even a session request unchanged, and cancels its
 //   timer when it is idle.
-//   [Calls/order, Calls/resultNotKept, Calls/retries: 0 points]
+//   [Calls/order, Calls/resultNotKept, Calls/retries: 6 points]
 // - The client follows a redirect at once, and tries each server once per round.
-//   [Calls/hints, Calls/rounds, Calls/lateResponses, ClientStories/search: 0 points]
+//   [Calls/hints, Calls/rounds, Calls/lateResponses, ClientStories/search: 8 points]
 // - The client stays with the leader, waits for its timer after `.busy`, and reports the reason for a refusal.
-//   [Calls/sameServer, Calls/refusals: 0 points]
+//   [Calls/sameServer, Calls/refusals: 4 points]
 // - The client tracks the members, and falls back on former members.
-//   [Calls/members, Calls/formerMembers: 0 points]
+//   [Calls/members, Calls/formerMembers: 4 points]
 // - The client's timeout doubles as `retryTimerFired` specifies.
-//   [Calls/backoff: 0 points]
+//   [Calls/backoff: 2 points]
 // - The client gives up after `settings.attempts` attempts, and never if that is nil. Its request numbers keep
 //   increasing across sessions.
-//   [Calls/unknown, Calls/neverSent, Partitions/minority: 0 points]
+//   [Calls/unknown, Calls/neverSent, Partitions/minority: 5 points]
 
 /// Lesson 6's server: a replicated state machine that serves client requests (§8). The design is up to you.
 ///

@@ -5,44 +5,42 @@ import Vocabulary
 // - A new leader appends a no-op, and a cluster's first leader its configuration. In lesson 8, a leader serves no read
 //   until it has committed an entry from its term. As in earlier lessons, a sole voter leads immediately, and an
 //   AppendEntries from an older term gets a refusal.
-//   [EarlierLessons/beginning, ForcedResets/alone: 0 points]
+//   [EarlierLessons/beginning, ForcedResets/alone: 4 points]
 // - Give requests increasing numbers, and echo them in replies. Lesson 8's leases must know which heartbeat a reply
 //   acknowledges. Its guided form compares numbers across followers, so use one counter for all of them.
-//   [Limits/reopening: 0 points]
+//   [Limits/reopening: 1 point]
 // - Implement stickiness as described at `membership`. Lesson 8's leases are safe only if a follower that has
 //   acknowledged a heartbeat helps to elect no other leader for the minimum election timeout.
-//   [PreVotes/ignored, PreVotes/oneLink: 0 points]
+//   [PreVotes/ignored, PreVotes/oneLink: 4 points]
 // - Use PreVote (thesis §9.6), as described at `receive` and `timerFired`. It keeps terms from growing needlessly.
-//   [PreVotes/isolated, PreVotes/rule, PreVotes/quorum, PreVotes/reelection: 0 points]
+//   [PreVotes/isolated, PreVotes/rule, PreVotes/quorum, PreVotes/reelection: 6 points]
 // - Count only the grants for the PreVote round in progress.
-//   [PreVotes/lateReply, PreVotes/lateYes: 0 points]
+//   [PreVotes/lateReply, PreVotes/lateYes: 2 points]
 // - Skip PreVote once after refusing a candidate with an outdated log, as described at `timerFired`.
-//   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 0 points]
+//   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 7 points]
 // - A leader that does not hear from a quorum of voters steps down (thesis §6.2).
-//   [LostQuorums/deaf, LostQuorums/joint, LostQuorums/learners: 0 points]
+//   [LostQuorums/deaf, LostQuorums/joint, LostQuorums/learners: 7 points]
 // - Measure CheckQuorum periods as described at `timerFired`, and step down without changing the term.
-//   [LostQuorums/cutOff, LostQuorums/snapshots: 0 points]
+//   [LostQuorums/cutOff, LostQuorums/snapshots: 4 points]
 // - Transfer leadership without an election timeout (thesis §3.10), and postpone commands meanwhile.
-//   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 0 points]
+//   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 10 points]
 // - Choose a target, refuse, resend, abort and report as described at `transferLeadership`.
-//   [Transfers/best, Transfers/refusals, Transfers/lostRequest, Transfers/down, Transfers/toAndFro: 0 points]
+//   [Transfers/best, Transfers/refusals, Transfers/lostRequest, Transfers/down, Transfers/toAndFro: 11 points]
 // - A removed leader sends TimeoutNow to a successor.
-//   [Successors/removed: 0 points]
+//   [Successors/removed: 3 points]
 // - Add, remove, promote and demote learners as described at `change`.
-//   [Learners/replicate, Learners/promotion: 0 points]
+//   [Learners/replicate, Learners/promotion: 6 points]
 // - A leader that loses its quorum during a change announces `.undecided`.
-//   [EarlierLessons/undecided: 0 points]
+//   [EarlierLessons/undecided: 2 points]
 // - Limit the uncommitted bytes, as described at `propose`.
-//   [Limits/uncommitted, Limits/found: 0 points]
+//   [Limits/uncommitted, Limits/found: 4 points]
 // - As in lesson 2, pipeline up to `settings.replication.window` requests. A reply also acknowledges earlier ones.
-//   [Limits/window, Limits/merged: 0 points]
+//   [Limits/window, Limits/merged: 2 points]
 // - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
 //   partial snapshot when its term ends.
-//   [EarlierLessons/compaction, Limits/halfReceived: 0 points]
-// - Stop postponing compaction once the cluster is idle.
-//   [LongRuns/everything: 0 points]
+//   [EarlierLessons/compaction, Limits/halfReceived: 3 points]
 // - Implement `resetPeers` with its safeguards.
-//   [ForcedResets/refused, ForcedResets/fenced: 0 points]
+//   [ForcedResets/refused, ForcedResets/fenced: 5 points]
 
 /// Lesson 7's server, which adds PreVote (thesis §9.6), CheckQuorum (thesis §6.2), leadership transfer (thesis §3.10)
 /// and learners (thesis §4.2.1). The design is up to you.

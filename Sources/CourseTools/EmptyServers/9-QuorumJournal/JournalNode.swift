@@ -1,35 +1,35 @@
 import JournalProtocol
 import Vocabulary
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// Beyond safety, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - Answer every request at once, with exactly the reply and the resulting copy that `SegmentOperation` specifies.
-//   [Acceptors/everyCopy: 0 points]
+//   [Acceptors/everyCopy: 4 points]
 // - Refuse an old epoch with `fenced` and the current promise.
-//   [Promises/granted, Promises/fenced: 0 points]
+//   [Promises/granted, Promises/fenced: 4 points]
 // - Never grant an epoch that equals the promise, even to the client that already has it.
-//   [Promises/raised, Epochs/race: 0 points]
+//   [Promises/raised, Epochs/race: 6 points]
 // - Treat an empty copy as missing in `newEpoch`, `prepare` and `finalize`.
-//   [Promises/lastSegment, Acceptors/prepared, Segments/wrongCopy: 0 points]
+//   [Promises/lastSegment, Acceptors/prepared, Segments/wrongCopy: 6 points]
 // - Let `start` replace an accepted copy with an empty one, which `read` reports.
-//   [Acceptors/startedAgain: 0 points]
+//   [Acceptors/startedAgain: 2 points]
 // - Refuse to append to a copy that is accepted, finalized or from another epoch, and to start a finalized one.
-//   [Acceptors/closed, Segments/finalized, Segments/otherEpoch: 0 points]
+//   [Acceptors/closed, Segments/finalized, Segments/otherEpoch: 6 points]
 // - Sync all writes before any reply, write nothing after it, and restart with exactly the same nonempty copies.
-//   [Interruptions/everyEffect: 0 points]
+//   [Interruptions/everyEffect: 3 points]
 // - A writer asks for the epoch just above the highest promise that a majority reports.
-//   [Epochs/highest, Writing/inOrder: 0 points]
+//   [Epochs/highest, Writing/inOrder: 4 points]
 // - A client refuses an empty batch without sending anything. It also refuses to write or roll before a takeover, and
 //   after a failed write until the next takeover.
-//   [Writing/inOrder, Writing/noMajority, Epochs/oldWriter: 0 points]
+//   [Writing/inOrder, Writing/noMajority, Epochs/oldWriter: 8 points]
 // - A writer sends each request to all nodes, but waits only for a majority, and ignores the refusals of a minority.
-//   [Writing/inOrder, Writing/slowNode, Epochs/minorityRefuses: 0 points]
+//   [Writing/inOrder, Writing/slowNode, Epochs/minorityRefuses: 5 points]
 // - A writer sends no more batches of a segment to a node that is out of sync.
-//   [Writing/rejoin: 0 points]
+//   [Writing/rejoin: 2 points]
 // - A recovery keeps all edits of the best copy, including unacknowledged ones.
-//   [Recoveries/lengths: 0 points]
+//   [Recoveries/lengths: 4 points]
 // - A read that reaches no majority ends with `.unknown`, and does not stop the writer.
-//   [Reading/harmless: 0 points]
+//   [Reading/harmless: 1 point]
 
 /// A journal node, which stores copies of segments and answers the requests of clients. The design is up to you.
 ///

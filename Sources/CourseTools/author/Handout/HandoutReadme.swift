@@ -11,6 +11,7 @@ struct HandoutReadme {
 
     In this course you build the Raft consensus algorithm in Swift, one layer at a time. Each lab in `Labs/` has *holes*:
     missing function bodies that you fill in until the tests pass. The tests run your servers in a simulated network.
+    You can instead design each server yourself, for the same points: add `--open` to `lab start`.
 
     ```
     swift run lab        # show your progress and the next step

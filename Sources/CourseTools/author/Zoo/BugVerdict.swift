@@ -79,7 +79,8 @@ enum BugVerdict: Equatable, Sendable {
     if let reason = bug.equivalence {
       self = failing.first.map { .caughtThoughEquivalent(first: $0.test) } ?? .equivalent(reason)
     } else if let expected = bug.category, !failing.isEmpty, !bug.agrees(with: failing.flatMap(\.categories)) {
-      self = .miscategorized(expected: expected, found: Failure.Category.allCases.filter(failing.flatMap(\.categories).contains))
+      self = .miscategorized(
+        expected: expected, found: Failure.Category.allCases.filter(failing.flatMap(\.categories).contains))
     } else if let best = Catch(of: bug, in: failing) {
       self = .caught(best, tests: areAll ? failing.count : nil)
     } else if let first = failing.first {

@@ -22,7 +22,7 @@ struct StartSummary {
     let title = terminal.paint("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
     let next = (foundation ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
     let work = self.form == .open ? design : holes
-    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, next]
+    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, next]
     return parts.joined(separator: "\n\n").reflowed(to: terminal.reportColumns)
   }
 
@@ -47,13 +47,20 @@ struct StartSummary {
     return (["Read first:"] + handout + [text.wrapped(after: "  - ")]).joined(separator: "\n")
   }
 
+  /// Offers the form that is not active.
+  private var otherForm: String {
+    let (choice, option) =
+      form == .open ? ("fill holes in a given design", "--guided") : ("design the server yourself", "--open")
+    return "To \(choice) instead, for the same points, run `swift run lab start \(lesson.number) \(option)`.".wrapped()
+  }
+
   /// The instructions for the open form.
   private var design: String {
     let files = files.map(\.path).filter { $0.hasPrefix(lesson.openFolder) }
     return """
       In the open form, you design the server yourself. The tests call only the API declared in \(listed(files)), \
-      where comments specify each function. The message and effect types are in \
-      \(Layout.folder(of: "Vocabulary")). You can add any types and files that you need.
+      where comments specify each function and list what is required beyond the paper. The message and effect types \
+      are in \(Layout.folder(of: "Vocabulary")). You can add any types and files that you need.
       """.wrapped()
   }
 

@@ -22,6 +22,7 @@ struct LabMaxima {
     guard !labs.isEmpty else { return "" }
     let maxima = "Maximum points: \(labs.map { "\($0.of) in \($0.name)" }.joined(separator: ", "))."
     guard labs.contains(where: { $0.of < 100 }) else { return maxima }
-    return maxima + " `lab test` shows 100 because it also counts the component tests."
+    return maxima
+      + " `lab test` shows 100 because it also counts the component tests, or scales an open-form lab to 100."
   }
 }

@@ -92,7 +92,8 @@ struct GradescopeTests {
         lab 1: 3 of 5 points, graded
         lab 2: 0 of 4 points, does not compile
 
-        Maximum points: 5 in lab 1, 4 in lab 2. `lab test` shows 100 because it also counts the component tests.
+        Maximum points: 5 in lab 1, 4 in lab 2. `lab test` shows 100 because it also counts the component tests, \
+        or scales an open-form lab to 100.
 
         lab 2, compiler output:
 

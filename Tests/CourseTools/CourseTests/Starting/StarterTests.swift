@@ -1,0 +1,32 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+
+/// `RAFTLABS_TELL=1` regenerates the points in the open form's starters.
+@Suite("The starters' lists of requirements")
+struct StarterTests {
+  private let checkout = Checkout.own
+
+  @Test("each item names tests of the open form, and states their points", arguments: Lesson.all)
+  func points(lesson: Lesson) throws {
+    let points = try checkout.testNames(of: lesson, in: .open).points
+    var listed: [String] = []
+    for (path, text) in try checkout.sources(in: lesson.emptyServerFolder) {
+      let expected = text.replacing(/\[(.+): \d+ points?\]/) { item in
+        let tests = item.1.components(separatedBy: ", ")
+        listed += tests
+        return "[\(item.1): \(counted(tests.reduce(0) { $0 + points[$1, default: 0] }, "point"))]"
+      }
+      if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
+        try checkout.write(expected, to: path)
+      } else {
+        #expect(text == expected, "The points in \(path) are out of date. Regenerate them with RAFTLABS_TELL=1.")
+      }
+    }
+    #expect(!listed.isEmpty)
+    #expect(listed.filter { points[$0, default: 0] == 0 } == [])
+  }
+}
