@@ -33,7 +33,7 @@ struct BadNetworks {
         "Expected \(leader) to remain the leader of term \(term), but \(cluster.summary(of: [leader])).")
       try require(
         !cluster.leads(leader) || cluster.agree(cluster.servers), .progress(.stability),
-        "Expected all servers to follow \(leader), whose heartbeats arrive, but \(cluster.summary(of: cluster.servers))."
+        "Expected all servers to follow \(leader) while it leads, but \(cluster.summary(of: cluster.servers))."
       )
       try cluster.heal()
       try cluster.awaitLeader()

@@ -139,6 +139,10 @@ struct Timers {
 
   @Test("Vote requests and replies do not restart a candidate's election timer", .graded("§5.2, Figure 2"))
   func election() {
+    lab.enforcing(.electionTimer).examine(servers: 3, seeds: 8) { cluster in
+      let faults = cluster.simulation.world.drawFaults()
+      try cluster.run(for: .seconds(4), under: faults)
+    }
     lab.examine(servers: 5, covering: .refusedVote) { cluster in
       try cluster.campaign(1)
       try cluster.campaign(2)
@@ -155,10 +159,6 @@ struct Timers {
           new election.
           """)
       }
-    }
-    lab.enforcing(.electionTimer).examine(servers: 3, seeds: 8) { cluster in
-      let faults = cluster.simulation.world.drawFaults()
-      try cluster.run(for: .seconds(4), under: faults)
     }
   }
 

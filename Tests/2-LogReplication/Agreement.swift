@@ -165,6 +165,7 @@ struct Agreement {
     "Only the leader accepts commands, and followers redirect to it", .graded("§8"),
     arguments: [3, 5])
   func proposals(servers: Int) {
+    lab.enforcing(.proposals, .roles).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let before = try cluster.propose(command("early"), to: 1)
       try require(
@@ -197,7 +198,6 @@ struct Agreement {
         )
       }
     }
-    lab.enforcing(.proposals, .roles).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 
   @Test(

@@ -44,6 +44,7 @@ struct LateReplies {
 
   @Test("The leader tolerates reordered and duplicated replies", .graded("§5.3"))
   func reversed() {
+    lab.enforcing(.followerProgress).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
     lab.enforcing(.followerProgress).examine(servers: 3, link: inOrder, covering: .duplicateMessage) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       let replies = try record(.appendEntriesReply, ["a", "b", "c"], in: &cluster)
@@ -51,7 +52,6 @@ struct LateReplies {
       for reply in replies.reversed() + replies { try cluster.deliver(reply) }
       try cluster.commitLog(of: 1, with: [2])
     }
-    lab.enforcing(.followerProgress).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 
   @Test("A follower tolerates reordered and duplicated requests", .graded("§5.3"))

@@ -89,6 +89,7 @@ struct Pipelines {
 
   @Test("Every request from a leader has a unique number", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
+    lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
@@ -102,7 +103,6 @@ struct Pipelines {
         .convention(numbers.count > 1 ? .requestNumbers : .replication),
         "Expected at least two requests in flight, each with a unique number, but got \(numbers).")
     }
-    lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 
   @Test("A burst of commands is batched into a few requests", .graded("§5.3"))
@@ -148,6 +148,9 @@ struct Pipelines {
 
   @Test("An idle leader sends only heartbeats, and timers work as in lesson 1", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
+    if servers == 3 {
+      lab.enforcing(.electionTimer, .stability).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
+    }
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))
@@ -169,7 +172,5 @@ struct Pipelines {
         \(sent) messages.
         """)
     }
-    guard servers == 3 else { return }
-    lab.enforcing(.electionTimer, .stability).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
   }
 }

@@ -118,6 +118,9 @@ struct Receiver {
   @Test(
     "A follower commits no further than the last entry of the request", .graded("§5.3, Figure 2"))
   func commitIndex() {
+    lab.enforcing(.replication, .commitIndex, .logMatching).examine(servers: 3, seeds: 8) {
+      try $0.proposeUnderFaults()
+    }
     examine([1, 1, 1, 1]) { cluster in
       let stages: [(message: Message, committed: Index)] = [
         (cluster.append([], after: at(1, 1), of: 2, committed: 0), 0),
@@ -139,9 +142,6 @@ struct Receiver {
           \(cluster.commitIndex(2)).
           """)
       }
-    }
-    lab.enforcing(.replication, .commitIndex, .logMatching).examine(servers: 3, seeds: 8) {
-      try $0.proposeUnderFaults()
     }
   }
 

@@ -120,6 +120,7 @@ struct Compacting {
 
   @Test("A snapshot is requested after the entries that it covers are applied", .graded("§7"))
   func request() {
+    lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
     lab.examine(servers: 1, absent: [1]) { _ in
       var server = try lab.startSoleVoter(settings: often)
       var applied = Index(1)
@@ -145,7 +146,6 @@ struct Compacting {
         .convention(.compaction),
         "Expected a snapshot request within 40 committed entries at an interval of 150 bytes, but got none.")
     }
-    lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
   }
 
   @Test("Entries recovered at startup count toward the next snapshot", .graded("§7"))

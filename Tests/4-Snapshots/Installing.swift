@@ -72,7 +72,7 @@ struct Installing {
       for order in orders {
         var copy = cluster
         for place in order { try copy.hand(chunks[place], from: 1, to: 2) }
-        // A duplicate of the first chunk may restart the transfer (Figure 13, step 2). The leader then resends the rest.
+        // A duplicate of the first chunk may restart the transfer (Figure 13, step 2). The leader resends the rest.
         for chunk in chunks where copy.base(2) == .origin { try copy.hand(chunk, from: 1, to: 2) }
         try copy.expect(
           2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order), and then in sequence")
@@ -114,6 +114,9 @@ struct Installing {
 
   @Test("Every chunk from the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
+    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: often) {
+      try $0.proposeUnderFaults()
+    }
     examine { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.hand(chunk, from: 1, to: 2)
@@ -121,9 +124,6 @@ struct Installing {
           step.arms(.election), .convention(.electionTimer),
           "Expected S2 to restart its election timer on a chunk from its leader, but it did not.")
       }
-    }
-    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: often) {
-      try $0.proposeUnderFaults()
     }
   }
 

@@ -23,6 +23,7 @@ struct Sending {
 
   @Test("An up-to-date follower is not sent a snapshot", .graded("§7"))
   func ahead() {
+    lab.enforcing(.snapshotSending).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
     lab.examine(servers: 3, seeds: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
@@ -37,7 +38,6 @@ struct Sending {
         """)
       try cluster.awaitSameLogs(of: cluster.servers)
     }
-    lab.enforcing(.snapshotSending).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
   }
 
   @Test("A follower that lacks a single compacted entry receives the snapshot", .graded("§7"))
@@ -163,6 +163,9 @@ struct Sending {
 
   @Test("Log replication resumes immediately after the last chunk", .graded("§7"))
   func takesOver() {
+    lab.enforcing(.followerProgress, .requestNumbers).examine(servers: 3, seeds: 8, settings: often) {
+      try $0.proposeUnderFaults()
+    }
     begin { cluster in
       try finishTransfer(&cluster)
       cluster.drop(.installSnapshot)
@@ -182,9 +185,6 @@ struct Sending {
         "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
       try cluster.store(6, from: 1, at: 3)
       try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
-    }
-    lab.enforcing(.followerProgress, .requestNumbers).examine(servers: 3, seeds: 8, settings: often) {
-      try $0.proposeUnderFaults()
     }
   }
 

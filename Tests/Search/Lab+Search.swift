@@ -42,7 +42,9 @@ extension Lab {
     }
     // Without a no-op, logs grow only by commands. Figure 8 needs two that differ.
     if lesson > 1, Printout.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
-      bounds.requests += bounds.checksReactions ? [.propose("x")] : [.propose("x"), .propose("y")]
+      let hasProposal = bounds.requests.contains { if case .proposal = $0 { true } else { false } }
+      if !hasProposal { bounds.requests.append(.propose("x")) }
+      if !bounds.checksReactions { bounds.requests.append(.propose("y")) }
     }
     let tracer = { [self, blank] in
       let trace = streamedTrace(of: Run(servers: servers, seed: 1))

@@ -81,7 +81,7 @@ struct Demo: Sendable {
     } else {
       guard stage.cluster.now >= sceneEnd else { return false }
       try require(
-        stage.cluster.now < lastEnd, .liveness,
+        stage.cluster.now < lastEnd, .progress(.liveness),
         "Expected the scene \"\(scene.title)\" to end within \(Scene.patience) of simulated time, but it did not.")
     }
     if !scene.isOpen, stage.cluster.now >= sceneBegan + scene.length, scene.isOver(stage) { try beginNext() }

@@ -48,7 +48,8 @@ struct LayoutTests {
     let tested = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }
     let untested = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
       // CoverageHook is a target only in instrumented builds.
-      !tested.contains(where: path.hasPrefix) && !path.contains(/\/(OtherDesigns|DesignVariants|Dependent|CoverageHook)\//)
+      !tested.contains(where: path.hasPrefix)
+        && !path.contains(/\/(OtherDesigns|DesignVariants|Dependent|CoverageHook)\//)
     }
     #expect(untested == [], "these files belong to no target")
     #expect(checkout.courseVersion == .current)
