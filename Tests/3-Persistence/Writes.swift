@@ -88,7 +88,7 @@ struct Writes {
     arguments: [1, 3])
   func ownEntries(servers: Int) {
     lab.examine(servers: servers, link: inOrder) { cluster in
-      if servers > 1 { try cluster.elect(1, with: [2]) }
+      if servers > 1 { try cluster.elect(1, with: [2]) } else { try cluster.awaitLeader() }
       cluster.dropAll()
       try cluster.accept([UInt8](repeating: 1, count: 10_000), by: 1)
       guard let (answer, step) = cluster.simulation.propose(command("a"), to: 1), case .accepted = answer else {

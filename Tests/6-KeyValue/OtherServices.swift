@@ -113,6 +113,9 @@ struct OtherServices {
         Expected \(old)'s state machine to observe \(end), but it observed \(later). \(old) was deposed before its \
         membership change was committed.
         """)
+      // The new leader's first entry replaces the uncommitted change.
+      try cluster.ensureEntryInTerm()
+      try cluster.awaitSameLogs(of: cluster.servers)
       try expectSnapshotEvents(of: old, after: new, in: &cluster)
     }
   }
