@@ -101,7 +101,9 @@ struct Stickiness {
 
   @Test("A leader ignores RequestVote but steps down for a newer leader", .graded("§6, §5.1"))
   func leader() {
-    lab.enforcing(.stickiness).examine(servers: 3, seeds: 8, settings: compacting) { try $0.proposeUnderFaults() }
+    lab.enforcing(.stickiness, .electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: compacting) {
+      try $0.proposeUnderFaults()
+    }
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.hand(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)

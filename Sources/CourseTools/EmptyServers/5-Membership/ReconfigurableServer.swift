@@ -31,8 +31,10 @@ import Vocabulary
 //   [WipedServers/startsOver: 1 point]
 // - Implement `resetPeers`.
 //   [Restarts/lastResort, Restarts/soleSurvivor, Restarts/declared: 3 points]
-// - Only a voter of the last committed configuration or a later one starts elections. Timers work as in lesson 1.
+// - Only a voter of the last committed configuration or a later one starts elections.
 //   [Votes/electionTimer: 1 point]
+// - Timers work as in lesson 1.
+//   [Stickiness/leader: 1 point]
 
 /// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///
