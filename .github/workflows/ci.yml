@@ -29,7 +29,7 @@ jobs:
     runs-on: ubuntu-latest
     # Use the Debian image, because Ubuntu provides Chromium only as a snap.
     container: swift:6.3.1-bookworm
-    timeout-minutes: 45
+    timeout-minutes: 75
     strategy:
       fail-fast: false
       matrix:

@@ -101,6 +101,7 @@ struct DocumentationTests {
   func stages(path: String) throws {
     let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
       .flatMap { $0.1.split(separator: " ") }.filter { !["all", "list"].contains($0) }
-    #expect(named.filter { !checkout.exists(".ci/stages/\($0.hasPrefix("zoo-") ? "zoo" : $0).sh") } == [])
+    let scripts = named.map { $0.firstMatch(of: /^(zoo|designs)-/)?.1 ?? $0 }
+    #expect(scripts.filter { !checkout.exists(".ci/stages/\($0).sh") } == [])
   }
 }
