@@ -28,7 +28,8 @@ struct Agreement {
       try cluster.fire(.election, of: 1)
       try require(
         cluster.terms(1) == [1, 10], .convention(.replication),
-        "S1 is the only voter. Expected no-ops from terms [1, 10], but its log has terms \(cluster.terms(1)).")
+        "S1 is the only voter. Expected no-ops from terms [1, 10], but its log has terms \(cluster.terms(1)).",
+        advice: "Check what a server appends when it becomes leader (§8).")
     }
   }
 
