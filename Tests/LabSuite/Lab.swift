@@ -29,6 +29,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   private var makeCluster: ClusterFactory?
   /// The conventions that end a run. The reference solution is held to all of them.
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
+  private var fixedSeeds: [UInt64] = []
 
   /// Creates a cluster with the given number of servers, settings, links, seed and trace.
   package typealias ClusterFactory = @Sendable (Int, Settings, Link, UInt64, Trace?) -> CheckedCluster<Server>
@@ -66,6 +67,14 @@ public struct Lab<Server: RaftServer>: Sendable {
   public func enforcing(_ rules: Property...) -> Lab {
     var lab = self
     if case .only(let others) = conventions { lab.conventions = .only(others + rules) }
+    return lab
+  }
+
+  /// Returns a harness whose randomized scenarios also run these seeds, whatever the seed base is. Use it for a
+  /// schedule that exposes a rare safety bug, so that catching the bug does not depend on luck.
+  public func alwaysRunning(seeds: UInt64...) -> Lab {
+    var lab = self
+    lab.fixedSeeds += seeds
     return lab
   }
 
@@ -124,7 +133,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     CodeOrigin.announce(lesson)
     // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
-    let runs = options.runs(servers: servers, seeds: seeds)
+    let runs = options.runs(servers: servers, seeds: seeds, fixedSeeds: fixedSeeds)
     let scenario = scenario.enforcing(conventions)
     if let player = options.player {
       return runs.prefix(1).forEach { open(scenario, $0, isRandom: seeds > 1, for: player) }
@@ -160,17 +169,19 @@ public struct Lab<Server: RaftServer>: Sendable {
       lenient.conventions = .ignored
       return lenient.examine(scenario, servers: servers, seeds: seeds, covering: counters, pairs, at: location)
     }
-    for run in options.furtherRuns(after: runs) where failed.isEmpty && openHole == nil && gap != nil { play(run) }
+    for run in options.furtherRuns(after: runs) where failed.isEmpty && gap != nil { play(run) }
     EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
     if let (run, found, _) = failed.min(by: { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) })
     {
       let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)
       fail(scenario.test, run, violation, failed.map(\.run.seed), of: played, leaving: evidence, at: location)
-    } else if let run = runs.first, let violation = openHole ?? gap {
+    } else if let run = runs.first, let violation = gap {
       fail(scenario.test, run, violation, [], of: played, leaving: Evidence(printed: printed), at: location)
     } else if TestedCode.isRemote, let run = runs.first, let violation = scenario.repetition(of: run, as: outline) {
       fail(scenario.test, run, violation, [run.seed], of: runs.count, at: location)
+    } else if let run = runs.first, let violation = openHole {
+      fail(scenario.test, run, violation, [], of: played, leaving: Evidence(printed: printed), at: location)
     }
   }
 

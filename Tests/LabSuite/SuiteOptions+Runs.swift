@@ -2,10 +2,11 @@ import SuiteProtocol
 
 extension SuiteOptions {
   /// The runs of a test that takes `count` seeds by default. A test with one seed is a script, and always uses seed 1.
-  func runs(servers: Int, seeds count: Int) -> [Run] {
+  func runs(servers: Int, seeds count: Int, fixedSeeds: [UInt64] = []) -> [Run] {
     if let onlyRun { return onlyRun.servers == servers ? [onlyRun] : [] }
     guard count > 1 else { return [Run(servers: servers, seed: 1)] }
-    return (0..<UInt64(seeds ?? count)).map { Run(servers: servers, seed: (seedBase ?? 1) &+ $0) }
+    let varying = onlyFixedSeeds == true ? [] : (0..<UInt64(seeds ?? count)).map { (seedBase ?? 1) &+ $0 }
+    return (fixedSeeds.filter { !varying.contains($0) } + varying).map { Run(servers: servers, seed: $0) }
   }
 
   /// Extra runs for a test that has not yet observed what it must cover, such as a crash, which depends on the seed.
@@ -22,5 +23,5 @@ extension SuiteOptions {
   }
 
   /// Whether every test simulates all of its usual runs.
-  var playsWholeTests: Bool { onlyRun == nil && seeds == nil }
+  var playsWholeTests: Bool { onlyRun == nil && seeds == nil && onlyFixedSeeds != true }
 }

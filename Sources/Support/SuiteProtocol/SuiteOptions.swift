@@ -19,6 +19,8 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
   package var seeds: Int?
   /// The first seed; nil for 1.
   package var seedBase: UInt64?
+  /// Whether to skip the runs that depend on the seed base.
+  package var onlyFixedSeeds: Bool?
   /// Whether the tests were selected by name, in which case exercises run too.
   package var runsExercises = false
   /// What each test is worth; nil to read the `PointsTable` next to its source file.
