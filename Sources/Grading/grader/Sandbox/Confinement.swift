@@ -26,6 +26,7 @@ struct Confinement {
     ResourceLimit.set(.processorTime, to: UInt(policy.processorSeconds))
     try enterSandbox()
     let error = withCStrings(command) { execv(command[0], $0) == 0 ? 0 : errno }
+    if error == EACCES, let problem = FolderAccess.obstacle(before: URL(filePath: command[0])) { throw problem }
     throw CommandError.environment("cannot run \(command[0]): \(String(cString: strerror(error)))")
   }
 

@@ -21,6 +21,7 @@ struct Sandbox: TestSandbox {
     folder = place.appending(path: "\(Self.prefix)\(UUID().uuidString)")
     output = place.appending(path: "tests.txt")
     (self.limits, self.servers) = (limits, servers)
+    try FolderAccess.require(toReach: servers ?? place)
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
