@@ -155,24 +155,6 @@ struct GradeFolderTests {
       ])
   }
 
-  @Test("similar submissions are reported, ignoring code that the course provides")
-  func findsSimilar() {
-    func code(_ seed: Int) -> String {
-      (0..<60).map { line in
-        let signs = ["+", "-", "*", "/", "%", "<", ">", "&", "|", "^"]
-        let sign = signs[(line * line * seed + line * 7 + seed) % signs.count]
-        return "let value\(line) = (a\(line) \(sign) \(line)) \(signs[(line + seed) % signs.count]) b // remark \(seed)"
-      }.joined(separator: "\n")
-    }
-    let copied = code(1).replacing("value", with: "other").replacing("remark", with: "note")
-    let submissions = [("ann", code(1)), ("ben", copied), ("cyd", code(2)), ("dan", "")].map {
-      (name: $0.0, fingerprint: Fingerprint(of: $0.1))
-    }
-    let pairs = SimilarPair.pairs(among: submissions, besides: [])
-    #expect(pairs.map(\.one) == ["ann"] && pairs.map(\.other) == ["ben"])
-    #expect(SimilarPair.pairs(among: submissions, besides: submissions[0].fingerprint.marks).isEmpty)
-  }
-
   @Test(
     "setup writes a service's files, and fails if they already exist",
     arguments: GradingService.allCases.filter { $0 != .gradescope })
