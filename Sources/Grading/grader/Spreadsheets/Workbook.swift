@@ -1,8 +1,7 @@
 import Console
 import Foundation
 
-/// The visible worksheets of an xlsx file (ECMA-376, part 1, chapter 18). Formats are ignored: a cell is its stored
-/// value, so a date or a duration is a number of days.
+/// The visible worksheets of an xlsx file (ECMA-376, part 1, chapter 18).
 struct Workbook {
   private(set) var sheets: [(name: String, table: ValueTable)] = []
 
@@ -17,17 +16,20 @@ struct Workbook {
       throw Unreadable("it is a zip, ods or Numbers file, not an xlsx file; save it as CSV or xlsx")
     }
     let strings = try part("xl/sharedStrings.xml")?["si"].map(Self.text) ?? []
+    let formats = try part("xl/styles.xml").map { NumberFormat.all(in: $0, of: workbook) } ?? []
     for sheet in workbook["sheets", "sheet"] where (sheet.attributes["state"] ?? "visible") == "visible" {
       let name = sheet.attributes["name"] ?? ""
       let target = links["Relationship"].first { $0.attributes["Id"] == sheet.attributes["id"] }?.attributes["Target"]
       guard let target, let tree = try part(target.hasPrefix("/") ? String(target.dropFirst()) : "xl/\(target)") else {
         throw .damaged("the sheet \"\(name)\" is missing")
       }
-      sheets.append((name, try Self.table(of: tree, strings: strings)))
+      sheets.append((name, try Self.table(of: tree, strings: strings, formats: formats)))
     }
   }
 
-  private static func table(of sheet: XMLTree, strings: [String]) throws(Unreadable) -> ValueTable {
+  private static func table(of sheet: XMLTree, strings: [String], formats: [NumberFormat]) throws(Unreadable)
+    -> ValueTable
+  {
     var cells: [Int: [Int: String]] = [:]
     var line = 0
     for row in sheet["sheetData", "row"] {
@@ -35,7 +37,7 @@ struct Workbook {
       var column = -1
       for cell in row["c"] {
         column = cell.attributes["r"].flatMap { position(of: $0[...]) }?.column ?? column + 1
-        let text = try value(of: cell, strings: strings)
+        let text = try value(of: cell, strings: strings, formats: formats)
         if !text.trimmed.isEmpty { cells[line, default: [:]][column] = text }
       }
     }
@@ -52,7 +54,7 @@ struct Workbook {
     return table
   }
 
-  private static func value(of cell: XMLTree, strings: [String]) throws(Unreadable) -> String {
+  private static func value(of cell: XMLTree, strings: [String], formats: [NumberFormat]) throws(Unreadable) -> String {
     let stored = cell["v"].first?.text ?? ""
     let name = cell.attributes["r"] ?? "?"
     switch cell.attributes["t"] {
@@ -65,8 +67,9 @@ struct Workbook {
       guard !stored.isEmpty || cell["f"].isEmpty else {
         throw Unreadable("the formula in cell \(name) was never calculated; open the file in a spreadsheet and save it")
       }
-      // Like a spreadsheet, show 15 digits: 41.03 may be stored as 41.030000000000001, and 4101 as 4.101E3.
-      return Double(stored).map { String(format: "%.15g", $0) } ?? stored
+      let style = cell.attributes["s"].flatMap { Int($0) } ?? 0
+      let format = formats.indices.contains(style) ? formats[style] : .plain
+      return Double(stored).map(format.text) ?? stored
     default: return stored
     }
   }

@@ -88,7 +88,7 @@ struct RosterFormatTests {
 
   // MARK: xlsx
 
-  private func workbook(_ sheets: String...) -> [UInt8] {
+  private func workbook(_ sheets: String..., styles: String = "") -> [UInt8] {
     let numbers = sheets.indices.map { $0 + 1 }
     let list = numbers.map { #"<sheet name="S\#($0)" r:id="r\#($0)"/>"# }.joined()
     let links = numbers.map { #"<Relationship Id="r\#($0)" Target="worksheets/\#($0).xml"/>"# }.joined()
@@ -97,7 +97,7 @@ struct RosterFormatTests {
       [
         ("workbook.xml", #"<workbook xmlns:r="urn:r"><sheets>\#(list)</sheets></workbook>"#),
         ("_rels/workbook.xml.rels", "<Relationships>\(links)</Relationships>"),
-        ("sharedStrings.xml", "<sst>\(strings)</sst>"),
+        ("styles.xml", "<styleSheet>\(styles)</styleSheet>"), ("sharedStrings.xml", "<sst>\(strings)</sst>"),
       ] + zip(numbers, sheets).map { ("worksheets/\($0).xml", "<worksheet>\($1)</worksheet>") }
     return ZipMaker.archive(parts.map { .init(path: "xl/\($0)", bytes: Array($1.utf8)) })
   }
@@ -127,5 +127,24 @@ struct RosterFormatTests {
     #expect(try SampleClass(grades, workbook("<sheetData>")).refusal.contains("not valid XML"))
     #expect(try SampleClass(grades, [0xD0, 0xCF, 0x11, 0xE0, 0]).refusal.contains("an xls file"))
     #expect(try SampleClass(grades, ZipMaker.archive([.init(path: "content.xml")])).refusal.contains("ods"))
+  }
+
+  @Test(
+    "xlsx: a cell's format tells durations and dates from numbers",
+    arguments: [
+      (46, "", "70.00"), (164, "[hh]:mm", "70.00"), (164, "d h:mm", "70.00"), (2, "", "90.00"),
+      (164, "[Red]0.0 &quot;hours&quot;", "90.00"), (22, "", "in column \"hours late\""),
+    ])
+  func readsDurations(id: Int, code: String, expected: String) throws {
+    let sheet = """
+      <sheetData><row><c t="s"><v>1</v></c><c t="str"><v>hours late</v></c></row>
+      <row><c><v>7</v></c><c s="1"><v>2.08333333333333</v></c></row></sheetData>
+      """
+    let styles = """
+      <numFmts><numFmt numFmtId="164" formatCode="\(code)"/></numFmts><cellXfs><xf/><xf numFmtId="\(id)"/></cellXfs>
+      """
+    let result = try SampleClass(
+      [SampleClass.grade("7", 100)], workbook(sheet, styles: styles), settings: #"{"late": {"percentPerDay": 10}}"#)
+    #expect(result.marks()[0].contains(expected))
   }
 }
