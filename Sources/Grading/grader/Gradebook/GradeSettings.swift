@@ -10,6 +10,8 @@ struct GradeSettings: Equatable {
     let percentPerDay: Double
     /// The largest total penalty, in percent.
     var atMost = 100.0
+    /// The time that is subtracted from the lateness before it is rounded up to days.
+    var graceMinutes = 0.0
   }
 
   /// The weight of each lab by its number. Without weights, every point counts the same.
@@ -25,6 +27,8 @@ struct GradeSettings: Equatable {
   var lateColumn: String??
   /// The student or group that a submission belongs to, by the submission's name; nil leaves it out.
   var submissions: [String: String?] = [:]
+  /// The assignment whose rows get the marks, if the roster has a row per student and assignment.
+  var assignment: String?
   var sheet: String?
   var encoding: String?
 
@@ -75,7 +79,7 @@ extension GradeSettings {
   }
 
   private mutating func read(_ settings: SettingsValue) throws(Unreadable) {
-    try settings.accept(["weights", "late", "column", "columns", "submissions", "sheet", "encoding"])
+    try settings.accept(["weights", "late", "column", "columns", "submissions", "assignment", "sheet", "encoding"])
     for (lab, weight) in try settings["weights"]?.fields() ?? [] {
       guard let number = Int(lab) else {
         throw Unreadable("the keys of \"weights\" must be lab numbers, as in { \"1\": 40 }")
@@ -90,6 +94,7 @@ extension GradeSettings {
     for (name, owner) in try settings["submissions"]?.fields() ?? [] {
       submissions[name] = try .some(owner.textOrNull())
     }
+    assignment = try settings["assignment"]?.text()
     sheet = try settings["sheet"]?.text()
     encoding = try settings["encoding"]?.text().lowercased()
     let encodings = DecodedText.legacyEncodings.map(\.key)
@@ -100,10 +105,11 @@ extension GradeSettings {
   }
 
   private mutating func readLateRule(_ rule: SettingsValue) throws(Unreadable) {
-    try rule.accept(["percentPerDay", "atMost"])
+    try rule.accept(["percentPerDay", "atMost", "graceMinutes"])
     guard let rate = try rule["percentPerDay"]?.number() else { throw Unreadable("\"late\" needs \"percentPerDay\"") }
     let limit = min(100, try rule["atMost"]?.number() ?? 100)
-    if rate > 0, limit > 0 { late = LateRule(percentPerDay: rate, atMost: limit) }
+    let grace = try rule["graceMinutes"]?.number() ?? 0
+    if rate > 0, limit > 0 { late = LateRule(percentPerDay: rate, atMost: limit, graceMinutes: grace) }
   }
 
   private mutating func readColumns(_ columns: SettingsValue) throws(Unreadable) {

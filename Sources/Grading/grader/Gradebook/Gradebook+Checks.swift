@@ -15,6 +15,7 @@ extension Gradebook {
       return try checkLatenessSource()
     }
     try checkAssignments()
+    try checkAuthors()
     guard entries.contains(where: { !$0.students.isEmpty }) else {
       throw CommandError.usage(
         "no submission matches a student in \(roster.file.name). Check that it is the roster of this assignment, or"

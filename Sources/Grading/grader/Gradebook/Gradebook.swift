@@ -13,6 +13,8 @@ struct Gradebook {
     var remarks: [String] = []
     /// The student's position on the roster.
     var studentIndex: Int?
+    /// Whether a penalty ignores the grace period, because the lateness is only known in days.
+    var lacksGrace = false
   }
 
   /// What the import file gets for a student on the roster.
@@ -29,6 +31,8 @@ struct Gradebook {
     let name: String
     let author: Attempt
     let grade: SubmissionGrade?
+    /// The readings of an ambiguous Blackboard name; empty for any other name.
+    var possibleUsernames: [String] = []
     var match = RosterMatcher.Match.unmatched(RosterMatcher.notListed)
   }
 
@@ -59,8 +63,9 @@ struct Gradebook {
       grades.filter { $0.submission != SubmissionList.gradescopeMetadata }
       .map { Entry(name: $0.submission, author: $0.author, grade: $0) }
       + ungraded.map { Entry(name: $0.submission, author: $0.attempt, grade: nil) }
-    self.entries = entries
-    matcher = roster.map { RosterMatcher($0, authors: entries.map(\.author)) }
+    let identified = Self.identifyingAuthors(of: entries, in: roster)
+    self.entries = identified
+    matcher = roster.map { RosterMatcher($0, authors: identified.map(\.author)) }
     if let roster, let matcher { addStudents(of: roster, matcher) }
     addUnmatched()
   }
@@ -147,11 +152,14 @@ struct Gradebook {
   }
 
   private func row(_ grade: SubmissionGrade, of student: String, lateness: Lateness) -> Row {
-    let days = if case .days(let days) = lateness { days } else { grade.author.isLate ? 1 : 0 }
+    let grace = settings.late?.graceMinutes ?? 0
+    let days = lateness.days(graceMinutes: grace) ?? (grade.author.isLate ? 1 : 0)
+    let forgiven = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
     return Row(
       student: student, grade: grade,
       result: grade.reviewReason == nil ? settings.result(of: grade, daysLate: days) : nil,
-      remarks: days > 0 ? [days == 1 ? "late" : "\(days) days late"] : [])
+      remarks: (days > 0 ? [days == 1 ? "late" : "\(days) days late"] : []) + forgiven,
+      lacksGrace: grace > 0 && days > 0 && !lateness.isExact)
   }
 }
 

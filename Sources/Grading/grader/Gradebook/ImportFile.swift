@@ -46,6 +46,12 @@ struct ImportFile {
       if let existing, ["ex", "excused", "exempt"].contains(existing.key) {
         return toReview.append("\(name): kept \(existing.quoted), although the submission earned \(mark)")
       }
+      let cells = Set(student.rows.map { roster.cell($0, roster.result.index) }.map(\.number))
+      guard cells.count == 1 || cells == [nil, mark.number] else {
+        return toReview.append(
+          "\(name): earned \(mark), but \(roster.lines(student.rows)) have different marks, and may be for different"
+            + " assignments; keep one row")
+      }
       if let existing, existing.number != mark.number { replaced.append("\(name): \(existing.quoted) is now \(mark)") }
       write(mark, for: student)
       markCount += 1

@@ -6,10 +6,13 @@ struct ReceivedSubmission: Codable, Equatable {
 
   /// Whether one of the grades is for this submission, or replaces it.
   func isGraded(among grades: [SubmissionGrade], counting rule: AttemptRule) -> Bool {
-    grades.contains { grade in
+    let stem = attempt.blackboardStem(in: submission)
+    return grades.contains { grade in
       let other = grade.author
-      return other.hasAuthor(of: attempt) && !other.isBefore(attempt)
-        && (rule == .latest || other.number == attempt.number)
+      guard !other.isBefore(attempt), rule == .latest || other.number == attempt.number else { return false }
+      guard let stem else { return other.hasAuthor(of: attempt) }
+      // Two runs may have split the same Blackboard name differently.
+      return grade.submission.contains(stem) && other.blackboardStem(in: grade.submission) == stem
     }
   }
 }

@@ -14,6 +14,12 @@ struct RosterReport {
     return list("Graded, but not counted because the settings give them no weight", labs.map(\.name))
   }
 
+  private var withoutGrace: String {
+    list(
+      "The grace period could not be applied, because only whole days or Canvas's LATE marker are known; use a roster"
+        + " column \"minutes late\"", book.rows.filter { $0.lacksGrace && $0.result != nil }.map(\.student))
+  }
+
   private var details: String {
     let assumed = list(
       "Marked LATE by Canvas and counted as 1 day late; a roster column \"days late\" overrides this",
@@ -22,15 +28,16 @@ struct RosterReport {
       let ungraded = book.rows.filter { $0.result == nil }.map {
         "\($0.student): \($0.grade?.reviewReason ?? $0.absence)"
       }
-      return paragraphs([list("No result; review these", ungraded), assumed])
+      return paragraphs([list("No result; review these", ungraded), assumed, withoutGrace])
     }
     let unmatched = book.entries.compactMap { entry in entry.mismatch.map { "\(entry.name): \($0)" } }
     let teams = book.teamsWithoutMembers.map(\.name)
     return paragraphs(
       [
         reading(of: roster), list("Unmatched submissions, for which no mark was written", unmatched),
+        unmatched.isEmpty ? "" : #"To assign a submission, add "submissions": { "NAME": "ID" } to the settings."#,
         list("Possibly team submissions, matched to one student only; add a \"group\" column for the others", teams),
-        list("Marks that come from a teammate's submission", sharedMarks(in: roster)), assumed,
+        list("Marks that come from a teammate's submission", sharedMarks(in: roster)), assumed, withoutGrace,
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
 
@@ -45,6 +52,7 @@ struct RosterReport {
     let source = sources.isEmpty ? "no column" : sources.joined(separator: ", ")
     let rule = book.settings.late.map {
       "; each day or part of a day costs \($0.percentPerDay.compact) %, up to \($0.atMost.compact) %"
+        + ($0.graceMinutes > 0 ? ", after a grace period of \($0.graceMinutes.compact) min" : "")
     }
     let repeated = roster.students.count { $0.rows.count > 1 }
     let maximum = result.maxPoints.compact + (result.isMaximumAssumed ? " (the default; --points changes it)" : "")

@@ -46,9 +46,13 @@ struct SubmissionList: Equatable {
     }
     let ignored = ignoring.map { Self.place(of: URL(filePath: $0)) }
     found.removeAll { ignored.contains(Self.place(of: $0)) || $0.lastPathComponent == Self.gradescopeMetadata }
-    places = Self.places(of: Self.withoutDownloads(try unpackingDownloads(found, into: scratch)))
+    let uploads = Self.withoutDownloads(try unpackingDownloads(found, into: scratch))
+    try Self.checkCanvasIDs(of: uploads)
+    places = Self.places(of: uploads)
     nameByFolders()
-    if rule == .latest { keepLatest() }
+    nameByAncestors()
+    findBlackboardUsernames()
+    if rule == .latest { try keepLatest() }
     tellApart()
   }
 
@@ -57,7 +61,7 @@ struct SubmissionList: Equatable {
   /// A folder that contains only one subfolder is normally an archive that was unpacked under the student's name. If it
   /// is the only operand, it is treated as a class folder with one submission.
   private static func submissions(in folder: URL, without output: String, isAlone: Bool = false) -> [URL]? {
-    // Moodle and Gradescope create one folder per student. Names inside it are chosen by the student, so they are not
+    // Some learning systems create one folder per student. Names inside it are chosen by the student, so they are not
     // trusted to identify anyone.
     guard UploadName(folder.lastPathComponent)?.file.isEmpty != true else { return nil }
     let names = folder.visibleNames
@@ -104,6 +108,27 @@ extension SubmissionList {
     return found.flatMap { folders.contains($0) ? $0.visible : [$0] }
   }
 
+  /// Refuses names that only look like Canvas's, such as `lab_2026_101_ann` and `lab_2026_101_ben`, which would count
+  /// as one student's. Canvas gives each file its own ID.
+  private static func checkCanvasIDs(of uploads: [URL]) throws {
+    var names: [Attempt: String] = [:]
+    for name in uploads.filter({ $0.isArchive || $0.isFolder }).map(Submission.name) {
+      let attempt = Attempt(named: name)
+      guard attempt.system == .canvas, let other = names.updateValue(name, forKey: attempt), other != name else {
+        continue
+      }
+      throw CommandError.usage(
+        "\(other.quoted) and \(name.quoted) are named like the same Canvas upload, but may be from different students;"
+          + " remove the numbers that the names share, or remove the duplicate")
+    }
+  }
+
+  private mutating func findBlackboardUsernames() {
+    let stems = places.map { $0.attempt.blackboardStem(in: $0.name) }
+    let usernames = BlackboardNames(stems: stems.compactMap(\.self)).usernames
+    for case (let index, let stem?) in stems.enumerated() { places[index].attempt.student = usernames[stem] ?? stem }
+  }
+
   /// Groups the files that a student uploaded individually into one submission. If none of them is a Swift file, each
   /// archive is a submission, and other files, such as a report, are ignored.
   private static func places(of found: [URL]) -> [Place] {
@@ -136,6 +161,8 @@ extension SubmissionList.Place {
     attempt.isBefore(other.attempt) || (!other.attempt.isBefore(attempt) && url.path < other.url.path)
   }
 
+  fileprivate mutating func rename(_ new: String) { (name, attempt) = (new, attempt.renamed(new)) }
+
   /// The last components of the path.
   fileprivate func tail(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }
 }
@@ -153,21 +180,37 @@ extension SubmissionList {
     for index in usual {
       let folder = places[index].url.deletingLastPathComponent()
       let isOnly = folders[folder.path]?.count == 1 || UploadName(folder.lastPathComponent) != nil
-      let changed = places[index].attempt.changed
-      places[index].name = folder.lastPathComponent + (isOnly ? "" : "/\(places[index].name)")
-      places[index].attempt = Attempt(named: places[index].name)
-      places[index].attempt.changed = changed
+      places[index].rename(folder.lastPathComponent + (isOnly ? "" : "/\(places[index].name)"))
     }
   }
 
+  /// Separates submissions that share a name which identifies nobody, as in `ann/lab1.zip` and `ben/lab1.zip`.
+  private mutating func nameByAncestors() {
+    for (name, indices) in Dictionary(grouping: places.indices, by: { places[$0].name }) where indices.count > 1 {
+      let folders = indices.map { places[$0].url.pathComponents.dropLast().last { !Self.isGeneric($0) } ?? name }
+      guard Set(folders).count > 1, Self.isGeneric(name) || folders.allSatisfy({ UploadName($0) != nil }) else {
+        continue
+      }
+      for (index, folder) in zip(indices, folders) { places[index].rename(folder) }
+    }
+  }
+
+  /// Whether a name describes the work instead of its author.
+  private static func isGeneric(_ name: String) -> Bool {
+    let word = /raft|labs?|submission|handin|solution|assignment|homework|hw|project|archive|work|code|src|repo|main/
+    let rest = Lesson.all.reduce(name.key) { $0.replacing($1.name.key, with: "") }.replacing(word, with: "")
+    return rest != name.key && rest.count <= 2 && rest.allSatisfy(\.isNumber) && UploadName(name) == nil
+  }
+
   /// Keeps the latest submission of each student.
-  private mutating func keepLatest() {
+  private mutating func keepLatest() throws {
     var latest: [Place] = []
     for place in places {
       guard let index = latest.firstIndex(where: { $0.attempt.hasAuthor(of: place.attempt) }) else {
         latest.append(place)
         continue
       }
+      try Self.checkOrder(of: latest[index], and: place)
       let isLater = latest[index].isBefore(place)
       var (kept, other) = isLater ? (place, latest[index]) : (latest[index], place)
       kept.remarks = other.remarks + kept.remarks + ["skipped the earlier submission \(other.tail(2).printable)"]
@@ -176,12 +219,23 @@ extension SubmissionList {
     places = latest
   }
 
-  /// Disambiguates equal names with the shortest path suffix that distinguishes them.
+  private static func checkOrder(of one: Place, and other: Place) throws {
+    guard one.attempt.system == .brightspace, one.attempt.number == 0 || other.attempt.number == 0,
+      UploadName(one.name)?.upload != UploadName(other.name)?.upload
+    else { return }
+    throw CommandError.usage(
+      "cannot tell whether \(one.name.quoted) or \(other.name.quoted) is later; download them with Brightspace set to"
+        + " English, remove the earlier one, or pass --attempts best")
+  }
+
+  /// Disambiguates equal names with the shortest path suffix that distinguishes them. The suffix includes the name,
+  /// because other students may have called their archives the same.
   private mutating func tellApart() {
     let alike = Dictionary(grouping: places.indices) { places[$0].name }.values.filter { $0.count > 1 }
     for indices in alike {
       let length = (1...20).first { length in
         Set(indices.map { places[$0].tail(length) }).count == indices.count
+          && indices.allSatisfy { places[$0].tail(length).contains(places[$0].name) }
       }
       for index in indices { places[index].name = places[index].tail(length ?? 20) }
     }
@@ -223,7 +277,7 @@ extension URL {
   fileprivate var visible: [URL] { visibleNames.map { appending(path: $0) } }
 
   fileprivate var visibleNames: [String] {
-    ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [])
-      .filter { !Archive.isOutOfSight($0) && $0 != SubmissionList.gradescopeMetadata }.sorted()
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+    return ClassDownload.withoutMetadata(names).filter { !Archive.isOutOfSight($0) }.sorted()
   }
 }

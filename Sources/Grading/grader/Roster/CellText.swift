@@ -35,6 +35,9 @@ extension StringProtocol {
     return Double(text.replacing(",", with: ".")).flatMap { $0.isFinite ? $0 : nil }
   }
 
+  /// Whether a number such as `1,440` means different things in different locales.
+  var mayGroupThousands: Bool { trimmed.wholeMatch(of: /[1-9]\d{0,2}[.,]\d{3}/) != nil }
+
   /// Whether a cell is empty, or holds something that people write instead of leaving it empty.
   var isPlaceholder: Bool { ["", "none", "na", "nan", "null", "nil", "no", "false"].contains(key) }
 

@@ -2,11 +2,23 @@ import Console
 
 /// The lateness of a submission, as stated in a roster cell.
 enum Lateness: Equatable {
-  /// Partial days are rounded up: one minute counts as one day.
+  /// Only the number of days is known.
   case days(Int)
+  case seconds(Double)
   case blank
   /// The cell cannot be interpreted, for this reason.
   case unknown(String)
+
+  var isExact: Bool { if case .seconds = self { true } else { false } }
+
+  /// The days to penalize; nil if they are not known. After the grace period, one minute counts as one day.
+  func days(graceMinutes: Double) -> Int? {
+    switch self {
+    case .days(let days): days
+    case .seconds(let seconds): Int((max(0, seconds - graceMinutes * 60) / 86_400).rounded(.up))
+    case .blank, .unknown: nil
+    }
+  }
 
   /// Whether a heading certainly names lateness, such as "days late", "Late days" or "Lateness (H:M:S)".
   static func isHeading(_ heading: String) -> Bool {
@@ -17,26 +29,32 @@ enum Lateness: Equatable {
 
   /// Reads a number in the unit of the heading, a duration such as `26:11:00`, or words such as "2 days 3 hours".
   init(_ cell: String, heading: String) {
-    let isDuration = heading.key.hasSuffix("hms")
-    let unit = heading.words.compactMap(RosterTerms.seconds).max()
-    let saysDays = heading.key.contains("days")
     if cell.isBlank {
       self = .blank
     } else if cell.key == "ontime" || cell.words.last == "early" || cell.number.map({ $0 <= 0 }) == true {
       self = .days(0)
     } else if let number = cell.number {
-      // A spreadsheet stores a duration as a number of days.
-      guard let seconds = isDuration ? 86_400 : unit ?? (saysDays ? 86_400 : nil) else {
-        self = .unknown("has no unit; add \"days\" or \"hours\" to the heading")
-        return
-      }
-      let isPartOfDay = !isDuration && seconds == 86_400 && number != number.rounded()
-      self = isPartOfDay ? .unknown("is not a whole number of days") : Self(seconds: number * seconds)
-    } else if let time = cell.trimmed.wholeMatch(of: /(\d+):(\d\d):(\d\d)/) {
-      self.init(seconds: [time.1, time.2, time.3].reduce(0) { $0 * 60 + (Double($1) ?? 0) })
+      self.init(number, writtenAs: cell, heading: heading)
+    } else if let time = cell.trimmed.wholeMatch(of: /(-)?(\d+):(\d\d):(\d\d)/) {
+      let seconds: Double = [time.2, time.3, time.4].reduce(0) { $0 * 60 + (Double($1) ?? 0) }
+      self.init(seconds: time.1 == nil ? seconds : 0, precision: 1)
     } else {
       self.init(duration: cell[...])
     }
+  }
+
+  private init(_ number: Double, writtenAs cell: String, heading: String) {
+    let unit = heading.words.compactMap(RosterTerms.seconds).max() ?? (heading.key.contains("days") ? 86_400 : nil)
+    self =
+      switch unit {
+      // A spreadsheet stores a duration as a number of days.
+      case _ where heading.key.hasSuffix("hms"): Self(seconds: number * 86_400, precision: 1)
+      case nil: .unknown("has no unit; add \"days\" or \"hours\" to the heading")
+      case 86_400? where number != number.rounded(): .unknown("is not a whole number of days")
+      case let unit? where unit <= 60 && cell.mayGroupThousands:
+        .unknown("may have decimals or a thousands separator; write it as a whole number")
+      case let unit?: Self(seconds: number * unit, precision: unit)
+      }
   }
 
   /// Reads Moodle's status, such as "Submitted for grading - 2 days 3 hours late - Graded".
@@ -51,13 +69,23 @@ enum Lateness: Equatable {
 
   private init(duration text: Substring) {
     let amounts = text.matches(of: /([-.,\d]*\d)\s*([^\d\s]*)/).map { match in
-      RosterTerms.seconds(in: match.2.key).flatMap { unit in UInt32(match.1).map { Double($0) * unit } }
+      RosterTerms.seconds(in: match.2.key).flatMap { unit in
+        UInt32(match.1).map { (seconds: Double($0) * unit, unit: unit) }
+      }
     }
-    let isRead = !amounts.isEmpty && !amounts.contains(nil)
-    self = isRead ? Self(seconds: amounts.reduce(0) { $0 + ($1 ?? 0) }) : .unknown("is not a number of days")
+    let known = amounts.compactMap(\.self)
+    guard known.count == amounts.count, let precision = known.map(\.unit).min() else {
+      self = .unknown("is not a number of days, or a duration such as 26:11:00")
+      return
+    }
+    self.init(seconds: known.map(\.seconds).reduce(0, +), precision: precision)
   }
 
-  private init(seconds: Double) { self = .days(Int(min(seconds / 86_400, 1e6).rounded(.up))) }
+  /// - Parameter precision: the smallest unit in which the lateness was stated, in seconds.
+  private init(seconds: Double, precision: Double) {
+    let seconds = min(seconds, 1e11).rounded()
+    self = precision < 86_400 ? .seconds(seconds) : .days(Int((seconds / 86_400).rounded(.up)))
+  }
 }
 
 /// The status column of Moodle's worksheet: phrases that are separated by " - ".

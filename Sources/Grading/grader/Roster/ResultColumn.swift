@@ -18,16 +18,22 @@ struct ResultColumn {
     index = existing ?? file.headings.count
     heading = existing.map { file.headings[$0] } ?? settings.column ?? Self.defaultHeading
     isNew = existing == nil
-    let inputs = columns.identities.map(\.column) + columns.lateness + [columns.group].compactMap(\.self)
+    let inputs =
+      columns.identities.map(\.column) + columns.lateness + [columns.group, columns.assignment].compactMap(\.self)
     guard !inputs.contains(index) else {
       throw CommandError.usage(
         "\(file.name): the marks would overwrite \(heading.quoted), which is needed to compute them")
     }
-    let stated = try Self.statedMaximum(of: index, heading, in: file, columns)
+    let described = ResultHeading(heading)
+    guard described.takesPoints else {
+      throw CommandError.usage("\(file.name): \(heading.quoted) does not hold points; set \"column\" to a numeric one")
+    }
+    let cells = try Self.maximumCells(of: index, heading, in: file, columns)
+    let stated = try Self.maximum(in: cells, of: heading, in: file, points: points)
     if let stated, let points, stated != points {
       throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
     }
-    guard stated ?? points != nil || !heading.key.hasSuffix("real") else {
+    guard stated ?? points != nil || !described.needsMaximum || isNew || columns.layout == .canvas else {
       throw CommandError.usage("\(file.name) does not state the maximum of \(heading.quoted); specify it with --points")
     }
     isMaximumAssumed = stated == nil && points == nil
@@ -37,7 +43,7 @@ struct ResultColumn {
   /// The column that the settings name; nil if it may be added. A learning system's export already has the column.
   private static func find(_ wanted: String, in file: RosterFile, _ columns: RosterColumns) throws -> Int? {
     if let column = try lookUp(wanted, in: file) { return column }
-    let titles = file.headings.map(\.assignmentTitle)
+    let titles = file.headings.map { ResultHeading($0).title }
     let similar = Spelling.nearest(to: wanted, among: titles)
     let isMisspelled = similar?.filter(\.isNumber) == wanted.filter(\.isNumber)
     let isExport = columns.layout == .canvas ? titles != file.headings : columns.layout != .list
@@ -59,6 +65,11 @@ struct ResultColumn {
       return column
     case .gradescope: return try lookUp("Total Score", in: file) ?? lookUp(defaultHeading, in: file)
     case .canvas: return try lookUp(defaultHeading, in: file)
+    case .brightspace:
+      if let column = try lookUp(defaultHeading, in: file) { return column }
+      throw CommandError.usage(
+        "\(file.name) has the columns \(listed(file.headings.map(\.quoted))); name the grade item for the marks in the"
+          + " settings: { \"column\": \"…\" }")
     case .list: return try lookUp("Grade", in: file) ?? lookUp(defaultHeading, in: file)
     }
   }
@@ -66,7 +77,9 @@ struct ResultColumn {
   /// The column with this heading, or with this assignment title.
   private static func lookUp(_ wanted: String, in file: RosterFile) throws -> Int? {
     if file.headings.contains(where: { $0.words == wanted.words }) { return try file.column(wanted) }
-    let found = file.headings.filter { $0.key == wanted.key || $0.assignmentTitle.key == wanted.key }
+    let titled = file.headings.filter { $0.key == wanted.key || ResultHeading($0).title.key == wanted.key }
+    let numeric = titled.filter { ResultHeading($0).takesPoints }
+    let found = numeric.isEmpty ? titled : numeric
     guard found.count <= 1 else {
       throw CommandError.usage(
         "\(file.name) has the columns \(listed(found.map(\.quoted))); set \"column\" to the full heading of one")
@@ -74,30 +87,38 @@ struct ResultColumn {
     return try found.first.map(file.column)
   }
 
-  private static func statedMaximum(
+  /// The texts that state a column's maximum: in a row of maximums, in another column, or in its heading.
+  private static func maximumCells(
     of index: Int, _ heading: String, in file: RosterFile, _ columns: RosterColumns
-  ) throws -> Double? {
+  ) throws -> [String] {
     let rows = file.table.rows
-    let cells: [String]
-    if let points = columns.pointsRow.map({ rows[$0] }) {
-      cells = index < points.count ? [points[index]] : []
-    } else if let blackboard = heading.firstMatch(of: /\[Total Pts: *(?:up to )?([\d.,]+)/) {
-      cells = [String(blackboard.1)]
-    } else {
-      let keys = file.headings.map(\.key)
-      let next = index + 1 < keys.count && RosterTerms.outOf.contains(keys[index + 1]) ? index + 1 : nil
-      let shaped = columns.layout == .moodle ? RosterColumns.maxGradeColumn(in: rows[...]) : nil
-      let column =
-        next ?? keys.firstIndex(of: heading.key + "maxpoints") ?? keys.firstIndex(where: RosterTerms.maxGrade.contains)
-        ?? shaped
-      guard column != nil || columns.layout != .moodle || !keys.contains(where: RosterTerms.scale.contains) else {
-        throw CommandError.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
-      }
-      guard column != index else {
-        throw CommandError.usage("\(file.name): \(heading.quoted) contains the maximum, not marks")
-      }
-      cells = column.map { column in columns.studentRows.map { rows[$0][column] } } ?? []
+    if let row = columns.pointsRow { return index < rows[row].count ? [rows[row][index]] : [] }
+    if columns.layout != .gradescope, let maximum = ResultHeading(heading).maximum { return [maximum] }
+    let found = maximumColumns(of: index, heading, in: file, columns)
+    if found.isEmpty, columns.layout == .moodle, file.headings.map(\.key).contains(where: RosterTerms.scale.contains) {
+      throw CommandError.usage("\(file.name): the assignment uses a scale; set its grade type to points in Moodle")
     }
+    guard !found.contains(index) else {
+      throw CommandError.usage("\(file.name): \(heading.quoted) contains the maximum, not marks")
+    }
+    return found.flatMap { column in columns.studentRows.map { rows[$0][column] } }
+  }
+
+  /// The column that belongs to the marks, or else all columns that state a maximum. Those then have to agree.
+  private static func maximumColumns(
+    of index: Int, _ heading: String, in file: RosterFile, _ columns: RosterColumns
+  ) -> [Int] {
+    let (keys, terms) = (file.headings.map(\.key), RosterTerms.outOf.union(RosterTerms.maxGrade))
+    if index + 1 < keys.count, terms.contains(keys[index + 1]) { return [index + 1] }
+    if let own = keys.firstIndex(where: terms.map { heading.key + $0 }.contains) { return [own] }
+    let general = keys.indices.filter { (columns.assignment == nil ? RosterTerms.maxGrade : terms).contains(keys[$0]) }
+    guard general.isEmpty, columns.layout == .moodle else { return general }
+    return RosterColumns.maxGradeColumn(in: file.table.rows[...]).map { [$0] } ?? []
+  }
+
+  private static func maximum(in cells: [String], of heading: String, in file: RosterFile, points: Double?) throws
+    -> Double?
+  {
     let values = cells.filter { !$0.isBlank }
     guard let first = values.first else { return nil }
     if let odd = values.first(where: { $0.number == nil || $0.number != first.number }) {
@@ -105,15 +126,13 @@ struct ResultColumn {
       throw CommandError.usage("\(file.name): the maximum of \(heading.quoted) must be one number, but is \(found)")
     }
     // A Canvas assignment that is worth no points receives percentages.
-    return first.number.flatMap { $0 > 0 ? $0 : nil }
-  }
-}
-
-extension String {
-  /// A heading without what the gradebooks of Canvas, Moodle and Blackboard add to an assignment's title.
-  fileprivate var assignmentTitle: String {
-    let moodle = wholeMatch(of: /[^:]+: (.+) \(Real\)/)?.1
-    let blackboard = wholeMatch(of: /(.+?) *\[Total Pts:.*/)?.1
-    return canvasAssignment ?? (moodle ?? blackboard).map(String.init) ?? self
+    guard let number = first.number, number > 0 else { return nil }
+    guard first.mayGroupThousands, number < 10, points != number else { return number }
+    guard points != nil else {
+      throw CommandError.usage(
+        "\(file.name): the maximum of \(heading.quoted) is \(first.quoted), which may have decimals or a thousands"
+          + " separator; specify it with --points")
+    }
+    return (number * 1000).rounded()
   }
 }

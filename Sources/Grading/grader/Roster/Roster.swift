@@ -15,9 +15,11 @@ struct Roster {
   let columns: RosterColumns
   let result: ResultColumn
   private(set) var students: [Student] = []
+  private let graceMinutes: Double
 
   init(_ file: RosterFile, settings: GradeSettings, points: Double? = nil) throws {
     self.file = file
+    graceMinutes = settings.late?.graceMinutes ?? 0
     columns = try RosterColumns(of: file, settings: settings)
     result = try ResultColumn(in: file, columns, settings: settings, points: points)
     var known: [[String]: Int] = [:]
@@ -78,10 +80,10 @@ struct Roster {
       groups: groups.filter { !$0.isPlaceholder && !RosterTerms.noTeam.contains($0.key) })
   }
 
-  /// What two rows of the same student have in common. Without an identifier they must be equal: names are not unique.
+  /// What two rows of the same student have in common. They need an identifier, because names are not unique.
   private func signature(of row: Int) -> [String] {
     let hasIdentifier = columns.identities.contains { !$0.kind.isName && !cell(row, $0.column).isPlaceholder }
-    guard hasIdentifier else { return file.table.rows[row].map { $0.trimmed.lowercased() } }
+    guard hasIdentifier else { return ["", "row \(row)"] }
     return columns.identities.map { column, kind in
       kind.isName ? cell(row, column).words.sorted().joined() : cell(row, column).lowercased()
     }
@@ -118,7 +120,9 @@ struct Roster {
         return .unknown("\(file.name), \(lines([row])): \(text.quoted) in column \(heading.quoted) \(why)")
       }
       guard let first = stated.first else { continue }
-      if case .days = first, stated.contains(where: { $0 != first }) {
+      if let days = first.days(graceMinutes: graceMinutes),
+        stated.contains(where: { $0.days(graceMinutes: graceMinutes) != days })
+      {
         return .unknown("\(file.name), \(lines(student.rows)): \(heading.quoted) differs for the same student")
       }
       return first

@@ -7,6 +7,7 @@ struct RosterColumns {
     case canvas = "Canvas gradebook"
     case moodle = "Moodle grading worksheet"
     case gradescope = "Gradescope export"
+    case brightspace = "Brightspace gradebook"
     case list = "student list"
   }
 
@@ -30,9 +31,11 @@ struct RosterColumns {
   private(set) var lateness: [Int] = []
   /// Moodle's submission status.
   let status: Int?
-  /// The row in which Canvas states the maximum of each assignment.
+  /// The row that states the maximum of each assignment.
   private(set) var pointsRow: Int?
   private(set) var studentRows: [Int] = []
+  /// The column that names each row's assignment.
+  private(set) var assignment: Int?
 
   init(of file: RosterFile, settings: GradeSettings) throws {
     let (rows, keys) = (file.table.rows[...], file.headings.map(\.key))
@@ -44,6 +47,8 @@ struct RosterColumns {
       || keys.starts(with: ["student", "id"]) && file.headings.contains(where: { $0.canvasAssignment != nil })
     {
       layout = .canvas
+    } else if keys.contains("endoflineindicator") {
+      layout = .brightspace
     } else {
       layout = keys.contains("sid") && keys.contains { $0.hasSuffix("maxpoints") } ? .gradescope : .list
     }
@@ -52,6 +57,7 @@ struct RosterColumns {
     status = layout == .moodle ? keys.firstIndex(where: RosterTerms.status.contains) : nil
     if !settings.identityHeadings.isEmpty { try useIdentities(of: settings, in: file) }
     findRows(in: file)
+    try selectAssignment(settings.assignment, in: file)
     try findGroup(in: file, settings)
     // Without a late rule, lateness only appears in remarks, and is not worth a refusal.
     do { try findLateness(in: file, settings) } catch  where settings.late == nil && settings.lateColumn == nil {}
@@ -75,6 +81,12 @@ struct RosterColumns {
         row[id].trimmed.isEmpty && zip(headings, row).contains { $0.canvasAssignment != nil && $1.number != nil }
       }
     }
+    if layout == .list {
+      pointsRow = rows.indices.dropFirst().first { row in
+        let cells = identities.map { rows[row][$0.column].key }.filter { !$0.isEmpty }
+        return cells.count == 1 && RosterTerms.maximumRow.contains(cells[0])
+      }
+    }
     studentRows = rows.indices.filter { row in
       let cells = identities.map { (key: rows[row][$0.column].key, heading: headings[$0.column].key) }
         .filter { !$0.key.isEmpty }
@@ -82,6 +94,38 @@ struct RosterColumns {
         cells.allSatisfy { $0.key == $0.heading }
         || RosterTerms.summary.contains(cells[0].key) && cells.dropFirst().allSatisfy(\.key.isDigits)
       return row != pointsRow && !isLabel && (layout != .moodle || rows[row].contains { $0.participant != nil })
+    }
+  }
+
+  /// Leaves out the rows of other assignments.
+  private mutating func selectAssignment(_ wanted: String?, in file: RosterFile) throws {
+    assignment = assignmentColumn(in: file, isExpected: wanted != nil)
+    guard let column = assignment else {
+      if wanted == nil { return }
+      throw CommandError.usage("the settings name an assignment, but \(file.name) has no column \"assignment\"")
+    }
+    let rows = Dictionary(grouping: studentRows) { file.table.rows[$0][column].groupKey }.filter { !$0.key.isEmpty }
+    guard !studentRows.isEmpty, wanted != nil || rows.count > 1 else { return }
+    guard let selected = wanted.flatMap({ rows[$0.groupKey] }) else {
+      let names = rows.values.map { file.table.rows[$0[0]][column].quoted }.sorted()
+      throw CommandError.usage(
+        "\(file.name) has rows for \(listed(names)) in column \(file.headings[column].quoted); choose the rows for the"
+          + " marks in the settings: { \"assignment\": \"NAME\" }")
+    }
+    studentRows = selected
+  }
+
+  private func assignmentColumn(in file: RosterFile, isExpected: Bool) -> Int? {
+    let (rows, keys) = (studentRows.map { file.table.rows[$0] }, file.headings.map(\.key))
+    let students = Dictionary(grouping: rows) { row in identities.map { row[$0.column].trimmed } }.values
+    let candidates = [RosterTerms.assignment, RosterTerms.possibleAssignment].flatMap { terms in
+      keys.indices.filter { terms.contains(keys[$0]) }
+    }
+    return candidates.first { column in
+      // A column named "Assignment" may also hold the marks.
+      let hasTitles = rows.allSatisfy { $0[column].number == nil && $0[column].key.count > 2 }
+      return isExpected || hasTitles && RosterTerms.assignment.contains(keys[column])
+        || students.contains { Set($0.map { $0[column].groupKey }).subtracting([""]).count > 1 }
     }
   }
 

@@ -19,13 +19,15 @@ struct RosterMatcher {
   private var loose: [String: Set<Int>] = [:]
   private var names: [String: Set<Int>] = [:]
   private var logins: [String: Set<Int>] = [:]
+  /// The students by the part of their email address before the `@`.
+  private var mailboxes: [String: Set<Int>] = [:]
   private var submissions: [String: Set<Int>] = [:]
   private var groups: [String: Set<Int>] = [:]
   /// The students and columns that hold a number.
   private var numbers: [String: [(student: Int, column: Int, kind: Identity)]] = [:]
   /// The columns that hold the learning system's account numbers. A different number there is a different person.
   private var accountColumns: Set<Int> = []
-  /// What GitHub Classroom has put before each username or team name, such as `lab-1-`.
+  /// What repository names have before each username or team name, such as `lab-1-`.
   private(set) var repositoryPrefix: String?
 
   init(_ roster: Roster, authors: [Attempt]) {
@@ -36,14 +38,16 @@ struct RosterMatcher {
     where kind == .participant || kind == .account && roster.columns.layout == .canvas {
       accountColumns.insert(column)
     }
-    repositoryPrefix = commonPrefix(of: authors.filter { $0.account == nil }.map { $0.student.lowercased() })
+    repositoryPrefix = commonPrefix(
+      of: authors.filter { $0.account == nil && !$0.hasUsername }.map { $0.student.lowercased() })
   }
 
   private mutating func index(_ index: Int) {
     let student = roster.students[index]
     var fullNames = student.names
     for (column, kind) in roster.columns.identities where !kind.isName {
-      let cell = roster.cell(student.rows[0], column)
+      // Brightspace puts `#` before identifiers, and spreadsheets an apostrophe.
+      let cell = String(roster.cell(student.rows[0], column).drop(while: "#'".contains))
       guard !cell.isPlaceholder else { continue }
       if kind == .submission {
         submissions[cell.identifierKey, default: []].insert(index)
@@ -54,8 +58,11 @@ struct RosterMatcher {
       loose[key, default: []].insert(index)
       if key.isDigits { numbers[key, default: []].append((index, column, kind)) }
       if kind == .login { logins[cell.lowercased(), default: []].insert(index) }
-      if let at = cell.firstIndex(of: "@") { loose[cell[..<at].key, default: []].insert(index) }
-      // GitHub Classroom's identifier is whatever the instructor chose, often a name.
+      if let at = cell.firstIndex(of: "@") {
+        loose[cell[..<at].key, default: []].insert(index)
+        mailboxes[cell[..<at].lowercased(), default: []].insert(index)
+      }
+      // An identifier is whatever the instructor chose, often a name.
       if kind == .account, cell.contains(" ") { fullNames.append(cell) }
     }
     for name in fullNames {
@@ -72,20 +79,27 @@ struct RosterMatcher {
   func matches(for entries: [(name: String, author: Attempt)], assigned: [String: String?]) -> [Match] {
     let decisions = entries.map { assigned[$0.name] ?? assigned[$0.author.student] }
     let matches = zip(entries, decisions).map { entry, decision in
-      decision.map { $0.map(match(name:)) ?? .ignored } ?? match(entry.author)
+      decision.map { $0.map { match(name: $0) } ?? .ignored } ?? match(entry.author)
     }
-    // Two accounts that have the same student's name are two people, and the name cannot tell which is on the roster.
-    var accounts: [Set<Int>: Set<String>] = [:]
+    var authors: [Set<Int>: [Attempt]] = [:]
     for case (let entry, .students(let students)) in zip(entries, matches) where students.count == 1 {
-      if let account = entry.author.account { accounts[students, default: []].insert(account) }
+      authors[students, default: []].append(entry.author)
     }
     return entries.indices.map { index in
-      let author = entries[index].author
-      guard case .students(let students) = matches[index], decisions[index] == nil, author.account != nil,
-        accounts[students, default: []].count > 1, holders(of: author).isEmpty
+      guard case .students(let students) = matches[index], decisions[index] == nil,
+        authors[students, default: []].contains(where: { isInDoubt(entries[index].author, beside: $0) })
       else { return matches[index] }
       return .unmatched("ambiguous: several accounts have the name of \(describe(students))", candidates: students)
     }
+  }
+
+  /// Whether two authors who match the same student may be two people, and no identifier confirms the first.
+  private func isInDoubt(_ author: Attempt, beside other: Attempt) -> Bool {
+    if let account = author.account { return other.account ?? account != account && holders(of: author).isEmpty }
+    let name = author.student.lowercased()
+    guard other.account == nil, name != other.student.lowercased(), exact[name] == nil else { return false }
+    if author.hasUsername, other.hasUsername { return true }
+    return name.key == other.student.key && names[name.key] == nil && mailboxes[name] == nil
   }
 
   /// The students and the other members of their teams.
@@ -94,16 +108,18 @@ struct RosterMatcher {
     return students.union(students.flatMap { roster.students[$0].groups }.flatMap { groups[$0.groupKey] ?? [] })
   }
 
+  func lists(username: String) -> Bool { !students(withUsername: username).isEmpty || isGroup(username) }
+
   func isGroup(_ name: String) -> Bool { groups[name.groupKey] != nil }
 
   // MARK: Submissions with an account number
 
   private func match(_ author: Attempt) -> Match {
-    guard let account = author.account else { return match(name: author.student) }
+    guard let account = author.account else { return match(name: author.student, isUsername: author.hasUsername) }
     let group = groups[author.student.groupKey] ?? []
     let named = names[author.student.key] ?? logins[author.student.lowercased()] ?? []
-    // Moodle puts a group's number where a participant's would be. Canvas uses the number of one member.
-    if author.system == .moodle, !group.isEmpty, named.isEmpty { return .students(group) }
+    // Canvas uses the number of one member of a group. The others use the group's own number.
+    if author.system != .canvas, !group.isEmpty, named.isEmpty { return .students(group) }
     let holders = Set(holders(of: author).map(\.student))
     if !holders.isEmpty { return holders.isSubset(of: group) ? .students(group) : one(of: holders) }
     if !group.isEmpty, named.isEmpty { return .students(group) }
@@ -125,6 +141,8 @@ struct RosterMatcher {
       let isOwnColumn = kind == (author.system == .moodle ? .participant : .account)
       if author.system == .canvas, isOwnColumn, roster.columns.layout == .canvas { return true }
       if !named.isEmpty { return named.contains(index) }
+      // Brightspace does not export the numbers in its file names.
+      if author.system == .brightspace { return false }
       if student.names.isEmpty { return kind == .account || isOwnColumn || roster.columns.layout == .list }
       if author.system == .canvas, isOwnColumn { return true }
       // With blind marking, Moodle calls everyone "Participant".
@@ -138,20 +156,31 @@ struct RosterMatcher {
 
   static let notListed = "not on the roster"
 
-  private func match(name: String) -> Match {
+  private func match(name: String, isUsername: Bool = false) -> Match {
     let gradescopeID = name.wholeMatch(of: /submission_(\d+)/)?.1
     if let students = submissions[gradescopeID?.identifierKey ?? name.identifierKey] { return .students(students) }
     if gradescopeID != nil { return .unmatched("no row has this Submission ID; export the scores again") }
     if UploadName.isAnonymous(name) {
       return .unmatched("anonymous; download it again with anonymous grading turned off")
     }
-    let found = exact[name.trimmed.lowercased()] ?? loose[name.identifierKey] ?? []
+    let found = isUsername ? students(withUsername: name) : students(named: name)
     if let group = groups[name.groupKey] {
       return found.isSubset(of: group) ? .students(group) : one(of: found.union(group))
     }
     if !found.isEmpty { return one(of: found) }
     guard let prefix = repositoryPrefix, name.lowercased().hasPrefix(prefix) else { return .unmatched(Self.notListed) }
     return owner(ofRepository: name.lowercased().dropFirst(prefix.count)) ?? .unmatched(Self.notListed)
+  }
+
+  private func students(named name: String) -> Set<Int> {
+    exact[String(name.trimmed.lowercased().trimmingPrefix("#"))] ?? loose[name.identifierKey] ?? []
+  }
+
+  /// Punctuation is significant in a username: `a_one` and `aone` are two accounts.
+  private func students(withUsername name: String) -> Set<Int> {
+    let found = exact[name.lowercased()] ?? mailboxes[name.lowercased()]
+    let named = names[name.key]?.filter { roster.values(of: roster.students[$0], .login).isEmpty }
+    return found ?? (name.isDigits ? loose[name.identifierKey] : named) ?? []
   }
 
   private func owner(ofRepository suffix: Substring) -> Match? {

@@ -45,11 +45,20 @@ enum RosterTerms {
     Apelidos, Sobrenome, Abizena(k), Nom de famille, Achternaam, Nume de familie, Efternamn, Soyadı, Επίθετο, Фамилия,
     Прізвище, 姓, 성
     """)
-  /// Gradescope's and GitHub Classroom's name for a submission. The members of a team share it.
+  /// Gradescope's ID for a submission, or the name of a repository. The members of a team share it.
   static let submission = keys("submission id, student repository name, repository, repo")
 
   /// The labels of a row below the students.
   static let summary = keys("total, totals, grand total, sum, average, class average, mean, median, Summe, Gesamt")
+
+  // MARK: Assignments
+
+  /// The headings that name a row's assignment, in a table with one row per student and assignment.
+  static let assignment = keys("assignment, assignment name, assignment title, assignment id, assessment, grade item")
+  /// Headings that may also name a student's section or topic.
+  static let possibleAssignment = keys("lab, task, homework, exercise, activity, item, project, problem set")
+  /// The labels of a row that states each column's maximum. "Max" could be a student.
+  static let maximumRow = outOf.union(maxGrade).subtracting(["max", "of"])
 
   // MARK: Groups
 

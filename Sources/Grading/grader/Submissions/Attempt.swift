@@ -1,7 +1,7 @@
 /// Whose a submission is, and which of theirs. Learning systems write it into the names of what they hand over; any
 /// other name is that of the student.
 struct Attempt: Codable, Hashable {
-  let student: String
+  var student: String
   /// The student's number in the learning system.
   var account: String?
   /// Whether the learning system marks it as late.
@@ -10,12 +10,17 @@ struct Attempt: Codable, Hashable {
   var number = 0
   /// When its file was last changed, in seconds since 1970.
   var changed = 0
+  /// The learning system, if the other fields do not imply it.
+  var origin: System?
 
   /// The learning systems that put an account number into their file names.
-  enum System { case canvas, moodle }
+  enum System: String, Codable { case canvas, moodle, brightspace }
 
-  /// Only Canvas also numbers its files.
-  var system: System? { account == nil ? nil : number > 0 ? .canvas : .moodle }
+  /// Canvas numbers its files, and Moodle does not.
+  var system: System? { origin ?? (account == nil ? nil : number > 0 ? .canvas : .moodle) }
+
+  /// Whether `student` is a username from Blackboard or Autolab, in which every character is significant.
+  var hasUsername: Bool { account == nil && number > 0 }
 
   /// Whether this was submitted before another one of the same student.
   func isBefore(_ other: Attempt) -> Bool { (number, changed) < (other.number, other.changed) }
@@ -27,6 +32,13 @@ struct Attempt: Codable, Hashable {
 extension Attempt {
   /// Reads the name of a submission.
   init(named name: String) { self = UploadName(name)?.attempt ?? Attempt(student: name) }
+
+  /// The same file, attributed to the author in another name.
+  func renamed(_ name: String) -> Attempt {
+    var attempt = Attempt(named: name)
+    attempt.changed = changed
+    return attempt
+  }
 }
 
 /// Which of several submissions of a student count.

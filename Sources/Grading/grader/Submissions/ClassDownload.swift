@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// A zip archive with the submissions of a whole class, as Canvas, Moodle, Blackboard and Gradescope offer it.
+/// A zip archive with the submissions of a whole class, as learning systems offer it.
 struct ClassDownload {
   private let url: URL
   private let files: [(path: SubmittedPath, entry: Archive.Entry)]
@@ -30,8 +30,14 @@ struct ClassDownload {
     guard Self.areSubmissions(outermost) || Self.areSubmissions(inner) else { return nil }
   }
 
+  /// The names without the lists of submissions that Gradescope and Brightspace add to a download.
+  static func withoutMetadata(_ names: [String]) -> [String] {
+    let hasIndex = names.contains("index.html") && names.contains { Attempt(named: $0).system == .brightspace }
+    return names.filter { $0 != SubmissionList.gradescopeMetadata && !(hasIndex && $0 == "index.html") }
+  }
+
   private static func areSubmissions(_ names: Set<String>) -> Bool {
-    let names = names.subtracting([SubmissionList.gradescopeMetadata])
+    let names = withoutMetadata(Array(names))
     let uploads = names.count { UploadName($0) != nil }
     let archives = names.count { Submission.archiveEnding(of: URL(filePath: $0)) != nil }
     return uploads * 2 > names.count || archives > 1 && archives == names.count
@@ -44,6 +50,12 @@ struct ClassDownload {
     var total = 0
     for (path, entry) in files {
       let file = folder.appending(path: path.text)
+      let hasOwner = path.components.contains { UploadName($0) != nil }
+      guard hasOwner || Submission.archiveEnding(of: file) == nil || FileStatus(of: file) == nil else {
+        throw CommandError.usage(
+          "\(url.lastPathComponent) contains two archives named \(path.text.printable), which may be from different"
+            + " students; unpack them under different names, and grade the folder")
+      }
       do {
         let bytes = try entry.contents()
         total += bytes.count

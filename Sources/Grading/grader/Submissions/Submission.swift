@@ -42,9 +42,11 @@ extension Submission {
     return name.count > ending.count ? String(name.dropLast(ending.count)) : name
   }
 
-  /// The archive extension of a file name, or nil if it has none.
+  /// The archive extension of a file name, or nil if it has none. Canvas renames a second `a.tar.gz` to `a.tar-1.gz`.
   static func archiveEnding(of url: URL) -> String? {
-    endings.first { url.lastPathComponent.lowercased().hasSuffix($0) }
+    let name = url.lastPathComponent.lowercased()
+    return endings.first(where: name.hasSuffix)
+      ?? name.firstMatch(of: /\.tar(?:-\d+| ?\(\d+\))+\.gz$/).map { String($0.0) }
   }
 
   /// Archive extensions, including unsupported ones. Compound extensions come first.

@@ -69,7 +69,11 @@ struct ImportFileTests {
 
   @Test(
     "the maximum is read from the heading or the next column",
-    arguments: [("Lab 1 [Total Pts: 20 Score] |123", ""), ("Lab 1,Points Possible", ",20"), ("Lab 1,Out of", ",20")])
+    arguments: [
+      ("Lab 1 [Total Pts: 20 Score] |123", ""), ("Lab 1,Points Possible", ",20"), ("Lab 1,Out of", ",20"),
+      ("Lab 1 Points Grade <Numeric MaxPoints:20 Weight:5>,Lab 1 Scheme Symbol,End-of-Line Indicator", ",,#"),
+      ("Lab 1,Max Points,Quiz,Max Points", ",20,,5"),
+    ])
   func findsMaximum(headings: String, cells: String) throws {
     let result = try SampleClass(["stu1": 50], "ID,\(headings)\nstu1,\(cells)\n", settings: #"{"column": "Lab 1"}"#)
     #expect(result.importFile == "ID,\(headings)\nstu1,10.00\(cells)\n")
@@ -82,6 +86,9 @@ struct ImportFileTests {
       ("Identifier,Full name,Grade,Scale\nParticipant 1,ann,,\"No\nYes\"", "Grade", "uses a scale"),
       ("name,Assignment: Raft (Real)\nann,-", "Raft", "--points"),
       ("Student,ID,Raft (1),Raft (2)\nann,1,,", "Raft", "full heading"), ("name,id\nann,1", "id", "would overwrite"),
+      ("name,Raft Points Grade\nann,", "Raft", "--points"), ("name,Raft (20)\nann,", "Raft", "--points"),
+      ("name,Raft Text Grade <Text>\nann,", "Raft", "does not hold points"),
+      ("name;Raft [Total Pts: 1,000 Score]\nann;", "Raft", "thousands"),
     ])
   func refusesColumn(roster: String, column: String, cause: String) throws {
     let refusal = try SampleClass(["ann": 50], roster, settings: #"{"column": "\#(column)"}"#).refusal
@@ -92,5 +99,25 @@ struct ImportFileTests {
   func escapes() throws {
     let result = try SampleClass(["1": 50], "name,id,comment\n=1+1,1,- fine (really)\n@SUM(A1),2,-3\n")
     #expect(result.importFile == "name,id,comment,Raft\n'=1+1,1,- fine (really),50.00\n'@SUM(A1),2,-3,\n")
+  }
+
+  @Test(
+    "a handwritten maximum is read",
+    arguments: ["Lab 1 /20", "Lab 1 (20 pts)", "Lab 1 (out of 20)", "Lab 1\nMax points,20"])
+  func readsWrittenMaximum(header: String) throws {
+    let heading = String(header.prefix { $0 != "\n" })
+    let result = try SampleClass(["ann": 50], "name,\(header)\nann,", settings: #"{"column": "\#(heading)"}"#)
+    #expect(result.marks(in: heading).last == "10.00")
+  }
+
+  @Test("the rows of other assignments are never overwritten")
+  func keepsOtherAssignments() throws {
+    let roster = "assignment,student_id,score,max_score\nps1,ann,7,10\nps2,ann,,20\nps1,ben,,10\n"
+    #expect(try SampleClass(["ann": 50], roster).refusal.contains(#"rows for "ps1" and "ps2""#))
+    let chosen = try SampleClass(
+      ["ann": 50], roster, settings: #"{"column": "score", "assignment": "ps2"}"#, options: zero)
+    #expect(chosen.marks(in: "score") == ["7", "10.00", ""])
+    #expect(try SampleClass(["ann": 50], "what,id,Grade\nx,ann,7\ny,ann,").marks(in: "Grade") == ["7", ""])
+    #expect(try SampleClass(["ann": 50], "id,Lab,Assignment\nann,Mon,7\nben,Tue,8").marks() == ["50.00", ""])
   }
 }

@@ -37,7 +37,7 @@ struct LatenessTests {
     "missing or ambiguous lateness data is an error only if a late penalty is configured",
     arguments: [
       ("name\nann", "no lateness data"), ("name,days late\nann,1.5", "line 2: \"1.5\""),
-      ("name,late\nann,2", "no unit"),
+      ("name,late\nann,2", "no unit"), ("name;minutes late\nann;1,500", "thousands"),
       ("name,days late\nann,#N/A", "not a number of days"),
       ("id,name,Status,Grade\nParticipant 5,ann,Draft - Assignment is overdue by: 2 days,", "download"),
       ("name,late\nann,yes", "not a number of days"), ("name,late days left\nann,2", "may be the late column"),
@@ -69,5 +69,20 @@ struct LatenessTests {
     #expect(marked.marks() == ["90.00"] && marked.report.contains("counted as 1 day late"))
     let best = try SampleClass(points, "name,id,days late\nann,101,3", settings: rule, options: ["--attempts", "best"])
     #expect(best.marks() == ["80.00"])
+  }
+
+  @Test(
+    "the grace period is subtracted before rounding, or reported if only days are known",
+    arguments: [
+      ("minutes late", "15", "100.00", true), ("late", "0:15:01", "90.00", true),
+      ("late", "1 day 10 mins", "90.00", true),
+      ("Lateness (H:M:S)", "0.0104166667", "100.00", true), ("days late", "0", "100.00", true),
+      ("days late", "1", "90.00", false), ("late", "2 days", "80.00", false), ("minutes late", "", "90.00", false),
+    ])
+  func grace(heading: String, cell: String, mark: String, isApplied: Bool) throws {
+    let settings = #"{"late": {"percentPerDay": 10, "graceMinutes": 15}}"#
+    let result = try SampleClass(["ann_LATE_101_901_a": 100], "name,\(heading)\nann,\(cell)", settings: settings)
+    #expect(result.marks() == [mark])
+    #expect(result.report.contains("grace period could not be applied") != isApplied)
   }
 }

@@ -80,8 +80,8 @@ struct MatchingTests {
     #expect(!result.table.contains("metadata"))
   }
 
-  @Test("GitHub Classroom: a repository matches the username or team after the assignment's prefix")
-  func classroom() throws {
+  @Test("a repository matches the username or team after the assignment's prefix")
+  func repositories() throws {
     let roster = """
       identifier,github_username,github_id,name,group_name
       a,ada-a,1,,

@@ -156,4 +156,38 @@ struct SubmissionListTests {
   func refuses() {
     #expect(throws: CommandError.self) { try names(["missing"], among: []) }
   }
+
+  @Test(
+    "different students' submissions are never taken for attempts of one student",
+    arguments: [
+      (["one", "a_one"].map { "Lab_1_\($0)_attempt_2026-10-05-10-00-00_a.zip" }, ["one", "a_one"]),
+      (["ann/lab1.zip", "ben/lab1.zip"], ["ann", "ben"]),
+      (["ann/RaftLabs/submission.zip", "ben/RaftLabs/submission.zip"], ["ann", "ben"]),
+      (["Ann_1_assignsubmission_file/x.zip", "Ben_2_assignsubmission_file/x.zip"], ["Ann", "Ben"]),
+    ])
+  func separates(files: [String], students: [String]) throws {
+    #expect(try places(files, among: files).map(\.attempt.student) == students)
+  }
+
+  @Test("attempts get unique names even if students call their archives the same")
+  func namesAttempts() throws {
+    let files = ["1/ann/x.zip", "1/ben/x.zip", "2/ann/y.zip", "2/ben/y.zip"]
+    #expect(try Set(places(["1", "2"], among: files, counting: .best).map(\.name)).count == 4)
+  }
+
+  @Test(
+    "names whose author or order is uncertain are rejected together, but accepted alone",
+    arguments: [
+      ["lab_2026_101_ann.zip", "lab_2026_101_ben.zip"],
+      ["5 mei", "6 mei"].map { "1-7 - Ann - \($0) 2026 1200 - a.zip" },
+    ])
+  func refusesDoubt(files: [String]) throws {
+    #expect(throws: CommandError.self) { try names(files, among: files) }
+    #expect(try names([files[0]], among: files).count == 1)
+  }
+
+  @Test("a tar.gz that Canvas has renumbered is an archive")
+  func findsRenumbered() throws {
+    #expect(try names(["all"], among: ["all/a_101_901_work.tar-1.gz", "all/a_101_902_b.pdf"]) == ["a_101_901_work"])
+  }
 }

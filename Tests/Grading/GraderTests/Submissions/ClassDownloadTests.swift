@@ -40,6 +40,14 @@ struct ClassDownloadTests {
         ["export/submission_7/\(lab)", "export/submission_8/a.zip", "export/submission_metadata.yml"],
         ["submission_7 1", "submission_8 1"]
       ),
+      (["index.html", "1-7 - Ada - Oct 5, 2026 1159 PM/a.zip"], ["Ada 1"]),
+      (
+        [
+          "index.html", "1-7 - Ada - Oct 5, 2026 905 AM - Election.swift",
+          "2-7 - Ada - Oct 5, 2026 905 AM - b_222_999_a.zip",
+        ], ["Ada 1", "Ada 1"]
+      ),
+      (["a@x.edu_1_handin.zip", "a@x.edu_2_handin.zip"], ["a@x.edu 1"]),
       (["all/ada.zip", "all/ben.zip"], ["ada 1", "ben 1"]), ([lab, "old.zip", "older.zip"], ["download 1"]),
     ])
   func unpacks(paths: [String], expected: [String]) throws {
@@ -58,5 +66,10 @@ struct ClassDownloadTests {
     let damaged = ZipMaker.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
     let problem = #expect(throws: CommandError.self) { try students(in: ["download.zip": damaged]) }
     #expect(problem?.message.contains("ada_4101_901_a.zip from download.zip: it is damaged") == true)
+  }
+
+  @Test("an archive in a download does not overwrite another one with the same name")
+  func refusesDuplicates() {
+    #expect(throws: CommandError.self) { try students(in: ["all.zip": download(["ada.zip", "sam.zip", "sam.zip"])]) }
   }
 }

@@ -1,0 +1,41 @@
+import Console
+
+extension Gradebook {
+  /// Determines the authors again, from the roster and the names of the whole class. The run that stored a grade may
+  /// have seen only one late submission, or have been a release that did not know the learning system.
+  static func identifyingAuthors(of entries: [Entry], in roster: Roster?) -> [Entry] {
+    let authors = entries.map(\.author).map { $0.account == nil && $0.number == 0 ? $0.renamed($0.student) : $0 }
+    let stems = zip(entries, authors).map { $1.blackboardStem(in: $0.name) }
+    let matcher = stems.contains { $0 != nil } ? roster.map { RosterMatcher($0, authors: []) } : nil
+    let names = BlackboardNames(stems: stems.compactMap(\.self)) { matcher?.lists(username: $0) == true }
+    return entries.indices.map { index in
+      var (author, grade) = (authors[index], entries[index].grade)
+      author.student = stems[index].flatMap { names.usernames[$0] } ?? author.student
+      if author != entries[index].author { grade?.attempt = author }
+      return Entry(
+        name: entries[index].name, author: author, grade: grade,
+        possibleUsernames: stems[index].flatMap { names.ambiguous[$0] } ?? [])
+    }
+  }
+
+  /// Refuses a file name or a setting that could give one student the mark of another.
+  func checkAuthors() throws {
+    let unassigned = entries.filter { settings.submissions[$0.name] == nil }
+    for entry in unassigned where !entry.possibleUsernames.isEmpty && settings.submissions[entry.author.student] == nil
+    {
+      throw CommandError.usage(
+        "the username in \(entry.name.printable) is ambiguous: it may be"
+          + " \(entry.possibleUsernames.map(\.quoted).joined(separator: " or ")). Grade it into the same folder as the"
+          + " rest of the class, or assign it in the settings:"
+          + " \"submissions\": { \"\(entry.name.printable)\": \"USERNAME\" }"
+      )
+    }
+    for case (let name, let owner?) in settings.submissions.sorted(by: { $0.key < $1.key }) {
+      let namesakes = unassigned.filter { $0.author.student == name }
+      guard Set(namesakes.compactMap(\.author.account)).count > 1, matcher?.isGroup(owner) != true else { continue }
+      throw CommandError.usage(
+        "the settings assign \(name.quoted) to \(owner.quoted), but several accounts have that name; assign"
+          + " \(shortList(namesakes.map(\.name))) separately")
+    }
+  }
+}
