@@ -92,8 +92,9 @@ struct Contacts: Sendable {
 }
 
 extension Configuration {
-  /// Returns whether these servers are a quorum. The checkers cannot use `hasQuorum`, which is code under test.
+  /// Returns whether these servers are a quorum. The checkers must not rely on the code under test.
   func isQuorum(_ servers: ServerSet) -> Bool {
-    !groups.isEmpty && groups.allSatisfy { 2 * $0.intersection(servers).count > $0.count }
+    let margins = groups.lazy.map { $0.reduce(0) { $0 + (servers.contains($1) ? 1 : -1) } }
+    return (margins.min() ?? 0) > 0
   }
 }
