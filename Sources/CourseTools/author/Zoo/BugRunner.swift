@@ -17,6 +17,8 @@ struct BugRunner: Sendable {
   let tests: [String: TestResult.Kind]
   let quickTests: [String]
   var compiler: ModuleCompiler
+  /// Whether to skip the runs that depend on the seed base.
+  var onlyFixedSeeds = false
 
   private var lesson: Lesson { base.build.lesson }
   private var program: URL { compiler.folder.appending(path: "tests") }
@@ -51,14 +53,14 @@ struct BugRunner: Sendable {
     let runner = try suiteRunner()
     var results: [TestResult] = []
     // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
-    let certain = tests.keys.filter { tests[$0] != .random || likely.contains($0) }
+    let certain = tests.keys.filter { tests[$0] != .random }
     if extent == .allRandom {
       var choice = SuiteRunner.Choice()
       (choice.among, choice.maxHangs) = (tests.keys.filter { tests[$0] == .random }, 1)
       return .played(try runner.run(choice).results)
     }
     for group in extent == .allScripts ? [certain, nil] : [likely, quickTests, nil] {
-      var choice = SuiteRunner.Choice(isEnough: isLast)
+      var choice = choice(until: isLast)
       choice.skipped = results.map(\.test)
       choice.among = group?.filter { !choice.skipped.contains($0) }
       if choice.among?.isEmpty == true { continue }
@@ -71,6 +73,12 @@ struct BugRunner: Sendable {
       return .played(lesson.inOrder(results))
     }
     throw CommandError.environment("the test process for lesson \(lesson.number) exited before \(missing) ran")
+  }
+
+  private func choice(until isEnough: (@Sendable (TestResult) -> Bool)?) -> SuiteRunner.Choice {
+    var choice = SuiteRunner.Choice(isEnough: isEnough)
+    choice.options.onlyFixedSeeds = onlyFixedSeeds
+    return choice
   }
 
   /// The coverage map of the latest edit. Nil if the build is not instrumented, or the edit has already been undone.
@@ -93,6 +101,6 @@ struct BugRunner: Sendable {
     for (path, text) in texts { try package.bring(text, to: path) }
     if let output = try base.build.build(on: .silent) { return .doesNotCompile(output) }
     let runner = SuiteRunner(build: base.build, terminal: .silent)
-    return .played(lesson.inOrder(try runner.run(SuiteRunner.Choice(isEnough: isEnough)).results))
+    return .played(lesson.inOrder(try runner.run(choice(until: isEnough)).results))
   }
 }

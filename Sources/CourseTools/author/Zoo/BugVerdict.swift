@@ -53,6 +53,8 @@ enum BugVerdict: Equatable, Sendable {
   case misnamed(tests: Int, first: String, properties: [String])
   /// Tests failed, but not in the category of the bug.
   case miscategorized(expected: Failure.Category, found: [Failure.Category])
+  /// A safety bug is caught only by a run that another seed base may not include.
+  case dependsOnSeeds(Catch)
   case notCaught
   /// The edit is equivalent to correct code, for the given reason.
   case equivalent(String)
@@ -64,7 +66,7 @@ enum BugVerdict: Equatable, Sendable {
   var isRight: Bool {
     switch self {
     case .caught, .equivalent: true
-    case .misnamed, .miscategorized, .notCaught, .caughtThoughEquivalent, .doesNotCompile: false
+    case .misnamed, .miscategorized, .dependsOnSeeds, .notCaught, .caughtThoughEquivalent, .doesNotCompile: false
     }
   }
 
@@ -106,6 +108,7 @@ enum BugVerdict: Equatable, Sendable {
       "caught by \(counted(tests, "test")) (first: \(first)), but reported as \(properties.joined(separator: ", "))"
     case .miscategorized(let expected, let found):
       "a \(expected.rawValue) bug, but reported as \(found.map(\.rawValue).joined(separator: " and "))"
+    case .dependsOnSeeds(let best): "caught only by luck (\(best.text)); add a script or a fixed seed"
     case .notCaught: "NOT CAUGHT"
     case .equivalent(let reason): "equivalent to correct code: \(reason)"
     case .caughtThoughEquivalent(let first): "marked as equivalent to correct code, but \(first) fails"
@@ -156,7 +159,7 @@ struct BugsDocument: Encodable {
   let bugs: [Entry]
   let caught: Int
   let of: Int
-  /// The bugs that are caught on fewer than half of the seeds.
+  /// The bugs that are caught on fewer than half of the seeds. Safety bugs are caught on a fixed one.
   let rare: [String]
 
   init(_ lesson: Lesson, _ verdicts: [(bug: Bug, verdict: BugVerdict)]) {
@@ -165,6 +168,6 @@ struct BugsDocument: Encodable {
     let counting = verdicts.filter { $0.bug.equivalence == nil }
     caught = counting.filter { $0.verdict.isRight }.count
     of = counting.count
-    rare = verdicts.filter { $0.verdict.isRare }.map(\.bug.id)
+    rare = verdicts.filter { $0.verdict.isRare && $0.bug.category != .safety }.map(\.bug.id)
   }
 }

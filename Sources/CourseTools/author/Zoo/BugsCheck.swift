@@ -3,7 +3,7 @@ import Course
 import Foundation
 import KnownBugs
 
-/// `lab bugs --check`: checks that every known bug applies to the sources and compiles, without running tests.
+/// `lab bugs --check`: checks that every known bug is unique, applies and compiles, without running tests.
 struct BugsCheck {
   let request: BugsRequest
   let context: Context
@@ -61,7 +61,8 @@ struct BugsCheck {
     let unreadable = entries.compactMap { entry in
       if case .failure(let problem) = entry.bug { Fault(of: entry, problem) } else { nil }
     }
-    try tell(unreadable)
+    let duplicates = try Self.duplicates(among: entries, in: zoo)
+    try tell(unreadable + duplicates)
     let queue = WorkQueue<BugGroup, [Fault]>(BugGroup.groups(of: entries, in: zoo)) { [terminal] group, faults in
       terminal.progress(group.entries.map(\.id).joined(separator: " "))
       try tell(faults)
@@ -69,7 +70,20 @@ struct BugsCheck {
     let compilers = try (1...request.jobs).map { try base.compiler(number: $0) }
     let broken = try queue.run(with: compilers) { compiler, group in try Self.faults(in: group, zoo, &compiler) }
     terminal.endProgress()
-    return Document(lesson: lesson.number, bugs: entries.count, faults: unreadable + broken.joined())
+    return Document(lesson: lesson.number, bugs: entries.count, faults: unreadable + duplicates + broken.joined())
+  }
+
+  /// The entries that produce the same code as another bug of their lesson, apart from spacing and comments.
+  static func duplicates(among entries: [Zoo.Entry], in zoo: Zoo) throws -> [Fault] {
+    let bugs = try zoo.entries().compactMap { try? $0.bug.get() }
+    let groups = try Dictionary(grouping: bugs) {
+      try zoo.edited($0).mapValues { Tokenizer.tokens(of: $0).map(\.text) }
+    }
+    let twins = groups.values.filter { $0.count > 1 }.map { $0.map(\.id) }
+    return entries.compactMap { entry in
+      guard let others = twins.first(where: { $0.contains(entry.id) })?.filter({ $0 != entry.id }) else { return nil }
+      return Fault(file: entry.path, message: "makes the same edit as \(listed(others)); keep only one of them")
+    }
   }
 
   private func tell(_ faults: [Fault]) throws {

@@ -13,7 +13,7 @@ struct BugsCommand {
   /// The outcome of testing one bug.
   private struct Judged {
     let bug: Bug
-    let verdict: BugVerdict
+    var verdict: BugVerdict
     /// A failing test, preferably one with a recorded run.
     let failing: TestResult?
     /// What a student would see. It is set only with `--all`.
@@ -76,10 +76,18 @@ struct BugsCommand {
     return judged
   }
 
-  /// Runs tests on a bug until one catches it.
+  /// Runs tests on a bug until one catches it. A safety bug must be caught whatever the seed base is.
   private static func judge(_ bug: Bug, in zoo: Zoo, runner: inout BugRunner, likely: [String]) throws -> Judged {
-    let outcome = try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
-    return Judged(bug, outcome, areAll: false)
+    func judge(onlyFixedSeeds: Bool) throws -> Judged {
+      runner.onlyFixedSeeds = onlyFixedSeeds
+      let outcome = try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
+      return Judged(bug, outcome, areAll: false)
+    }
+    let judged = try judge(onlyFixedSeeds: bug.category == .safety)
+    guard bug.category == .safety, !judged.verdict.isRight else { return judged }
+    var retried = try judge(onlyFixedSeeds: false)
+    if case .caught(let best, _) = retried.verdict { retried.verdict = .dependsOnSeeds(best) }
+    return retried
   }
 
   /// Runs all non-randomized tests on a bug. The randomized tests also run if the verdict is still unsettled, or if the

@@ -1,4 +1,6 @@
 import Course
+import CourseTestSupport
+import KnownBugs
 import Testing
 
 @testable import author
@@ -16,5 +18,19 @@ struct BugsCheckTests {
   @Test("a single lesson needs only its own build", arguments: Lesson.all.map(\.number))
   func buildsOneLesson(number: Int) {
     #expect(BugsCheck.builds(for: [Lesson.all[number - 1]]).map(\.built.number) == [number])
+  }
+
+  @Test("two bugs that produce the same code are duplicates, however their edits are written")
+  func duplicates() throws {
+    try withCheckout(of: []) { course in
+      let zoo = Zoo(lesson: Lesson.all[0], checkout: course)
+      try course.write("return a < b\n", to: "\(zoo.lesson.sourceFolder)/A.swift")
+      for (id, old, new) in [("A1", "<", "<="), ("A2", "a < b", "a  <= b // too lax"), ("A3", "<", ">")] {
+        let bug = "\(id): A bug\nproperty: Votes\nfile: A.swift\n---- find\n\(old)\n---- replace\n\(new)\n"
+        try course.write(bug, to: "\(zoo.lesson.zooFolder)/\(id).bug")
+      }
+      #expect(
+        try BugsCheck.duplicates(among: zoo.entries(), in: zoo).map { $0.file.suffix(6) } == ["A1.bug", "A2.bug"])
+    }
   }
 }
