@@ -11,7 +11,7 @@ let mine: Set<Int> = []
 let handout: (solutions: Int, labs: Int)? = nil
 
 /// Must equal `CourseVersion.current`. An installed `lab` reads it to detect a version mismatch.
-let courseVersion = 3
+let courseVersion = 4
 
 // MARK: Targets
 
@@ -178,15 +178,17 @@ func targets(ofLesson number: Int) -> [Target] {
   let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
   let rules = uses.contains("JournalProtocol") ? "JournalRules" : ""
   let coverage = Build.variant.contains("coverage-\(number)") ? [Build.coverage] : []
+  let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
+  let hiddenPoints = ["Hidden/points.txt", "Parts/Hidden/points.txt"].filter { exists("Tests/\(folder)/\($0)") }
   return [
     // Student code is neither optimized nor strict, so a debugger can show its variables and warnings are allowed.
     isMine || (handout != nil && !exists("Sources/\(folder)"))
-      ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: ["README.md"], coverage)
+      ? library(name, "\(uses) Vocabulary Holes", path: "Labs/\(folder)", exclude: documents, coverage)
       : library(name, "\(uses) Vocabulary Holes", path: "Sources/\(folder)", Build.optimized + coverage),
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
       "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) \(rules) LabSuite", path: "Tests/\(folder)",
-      exclude: ["points.txt", Build.variant.contains("open-\(number)") ? "Parts" : "Parts/points.txt"]),
+      exclude: ["points.txt", Build.variant.contains("open-\(number)") ? "Parts" : "Parts/points.txt"] + hiddenPoints),
     program(
       "submission-\(number)", "\(name) \(uses) ServerHost", path: "Sources/Grading/submissions/\(number)", embed: []),
   ]

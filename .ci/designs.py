@@ -10,7 +10,7 @@ from pathlib import Path
 
 VARIANTS = Path("Tests/Grading/DesignVariants")
 CHOICES = re.findall(r"^  case (\w+)$", (VARIANTS / "Choice.swift").read_text(), re.MULTILINE)
-MIN_DESIGN_SCORE = 75
+MIN_DESIGN_SCORE = 85
 MAX_CHOICE_COST = 8
 MAX_SPREAD = 3
 
@@ -34,7 +34,7 @@ def run(lab: int, design: str, seed_base: int) -> tuple[int, dict[str, str]]:
     result = json.loads(done.stdout or "{}")
     if not result.get("tests"):
         sys.exit(f"Lab {lab}'s tests did not run:\n{done.stdout}{done.stderr}")
-    return result["points"], {test["test"]: test["category"] for test in result["tests"] if not test["passed"]}
+    return result["mark"], {test["test"]: test["category"] for test in result["tests"] if not test["passed"]}
 
 
 def check_safe(lab: int, design: str, minimum: int, seed_bases: int = 1) -> list[str]:

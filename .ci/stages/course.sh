@@ -14,7 +14,7 @@ swift run lab demo --plain
 for lesson in $(seq "$last_lesson"); do
   step "Lesson $lesson: the untouched lab compiles, passes no test, and names its first hole"
   expect 1 "Fill hole $lesson.1 first" swift run lab test "$lesson"
-  grep -E '^0 of [0-9]+ tests passed' "$CI_WORK/output.txt" || fail "some tests pass although nothing is written"
+  grep -E '^0 of [0-9]+ tests passed.* Mark: 0 of' "$CI_WORK/output.txt" || fail "the untouched lab earns something"
   lines=$(sed -n '/^Lesson /,$p' "$CI_WORK/output.txt" | wc -l)
   [ "$lines" -lt 30 ] || fail "the report has $lines lines"
   rm -f .progress.json

@@ -8,7 +8,7 @@ for folder in Sources/CourseTools/EmptyServers/*; do
   lesson=${name%%-*}
   step "Lesson $lesson: the empty server compiles and passes no test"
   lab start "$lesson" --open >/dev/null
-  expect 1 '^0 of [0-9]+ tests passed, [0-9]+ failed, 0 of 100 points' lab test "$lesson"
+  expect 1 '^0 of [0-9]+ tests passed, [0-9]+ failed. Mark: 0 of 100 points' lab test "$lesson"
   if [ -d "Tests/Grading/OtherDesigns/$name" ]; then
     step "Lesson $lesson: another design earns all points"
     cp "Tests/Grading/OtherDesigns/$name"/*.swift "Labs/$name/Open/"

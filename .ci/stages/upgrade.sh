@@ -20,7 +20,8 @@ cp -R "$handout/Labs" "$CI_WORK/work"
 expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
 if grep -A 5 '^Kept' "$CI_WORK/output.txt"; then fail "untouched files were taken for edited ones"; fi
 (cd "$CI_WORK/work" && for file in [0-9]*/*.swift; do cmp "$file" "$handout/Labs/$file"; done)
-lab handout "$CI_WORK/new" --labs 1-4 >/dev/null
+echo "{}" >"$CI_WORK/no-rubric.json"
+lab handout "$CI_WORK/new" --labs 1-4 --settings "$CI_WORK/no-rubric.json" >/dev/null
 diff -r -x Labs -x .handout.json -x .replaced "$handout" "$CI_WORK/new"
 cd "$handout"
 cat >Tests/3-Persistence/Extra.swift <<'SWIFT'
@@ -46,7 +47,11 @@ extract $third "$CI_WORK/third"
 extract $third:Sources/1-LeaderElection "$CI_WORK/recent/Labs/1-LeaderElection"
 expect 0 "^Updated .*, with lesson 4" lab handout "$CI_WORK/recent" --update
 diff -r -x Labs -x .handout.json -x .replaced "$CI_WORK/recent" "$CI_WORK/new"
-(cd "$CI_WORK/recent" && expect 0 "100 of 100 points" lab test 1)
+(cd "$CI_WORK/recent" && expect 0 "passed, 100 of 100 points" lab test 1)
+
+step "It gets a rubric only on request"
+lab handout "$CI_WORK/recent" --update --labs 4 --settings Labs/settings.json
+(cd "$CI_WORK/recent" && expect 0 "Mark: 100 of 100" lab test 1)
 
 step "A solution of version 1 is graded with that version's tests"
 extract $first:Sources/LeaderElection "$CI_WORK/old/Labs/1-LeaderElection"

@@ -36,6 +36,14 @@ enum CodeOrigin {
     }
   }
 
+  /// The option that makes `lab` build the same code as this process; nil if there is none.
+  static func sourceOption(of lesson: Int) -> String? {
+    // Only a plain `swift test` leaves it to this process to find out whose code it tests.
+    guard SuiteOptions.current.isReference == nil else { return SuiteOptions.current.sourceOption }
+    if mine.contains(lesson) { return mine.contains { $0 < lesson } ? " --mine" : "" }
+    return labs.contains { $0.hasPrefix("\(lesson)-") && exists("Sources/\($0)") } ? " --reference" : ""
+  }
+
   /// The lessons that are built from `Labs/`. The list is read at run time, because a compiler flag would force this
   /// module to be rebuilt whenever the list changes.
   private static var mine: [Int] {

@@ -81,10 +81,11 @@ struct FailureReport {
     if !holes.isEmpty {
       parts.append("This run also reached unfilled \(holes.holes).")
     }
-    if evidence.chart != nil, !evidence.isFromSearch {
+    if evidence.chart != nil, !evidence.isFromSearch, let replayCommand {
       parts.append("Replay the run with every event (add --play to step through it):\n  \(replayCommand)")
       if violation.moment == nil, SuiteOptions.current.hasSolution {
-        parts.append("Find the first event that the reference solution handles differently:\n  \(comparison)")
+        parts.append(
+          "Find the first event that the reference solution handles differently:\n  \(replayCommand) --compare")
       }
     }
     return parts.joined(separator: "\n\n")
@@ -99,12 +100,9 @@ struct FailureReport {
     return "\(servers) and seed \(run.seed) (\(seedsFailing) of \(seedsPlayed) seeds fail)"
   }
 
-  private var comparison: String { replayCommand + " --compare" }
-
-  private var replayCommand: String {
-    let command = "swift run lab replay \(lesson) \(test)"
-    let which = " --servers \(run.servers) --seed \(run.seed)"
-    return command + which + SuiteOptions.current.sourceOption(of: lesson)
+  private var replayCommand: String? {
+    guard SuiteOptions.current.hiddenTests?.contains(test) != true else { return nil }
+    return CodeOrigin.sourceOption(of: lesson).map { run.replayCommand(lesson: lesson, test: test, sourceOption: $0) }
   }
 }
 

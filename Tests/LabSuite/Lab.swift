@@ -36,8 +36,8 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   private var options: SuiteOptions { .current }
 
-  /// The number of failing runs after which a test stops trying seeds. The grader needs only one.
-  private static var enoughFailures: Int { TestedCode.isRemote ? 1 : 3 }
+  /// The number of failing runs after which a test stops trying seeds. The most severe one is reported.
+  private static var enoughFailures: Int { 3 }
 
   /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [], RequestHandlers()) }

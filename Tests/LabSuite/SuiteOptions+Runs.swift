@@ -15,13 +15,6 @@ extension SuiteOptions {
     return (1...UInt64(4 * runs.count)).map { Run(servers: last.servers, seed: last.seed &+ $0) }
   }
 
-  /// The option that makes `lab` build a lesson and its dependencies from the same sources as this process.
-  func sourceOption(of lesson: Int) -> String {
-    guard let mine else { return "" }
-    guard mine.contains(lesson) else { return " --reference" }
-    return lesson > 1 && (1..<lesson).allSatisfy(mine.contains) ? " --mine" : ""
-  }
-
   /// Whether every test simulates all of its usual runs.
   var playsWholeTests: Bool { onlyRun == nil && seeds == nil && onlyFixedSeeds != true }
 }

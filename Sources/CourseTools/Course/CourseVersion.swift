@@ -13,7 +13,7 @@ package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, S
   package static let first = CourseVersion(rawValue: 1)
   /// Release cd285d9e. Its data has no version field either.
   package static let second = CourseVersion(rawValue: 2)
-  package static let current = CourseVersion(rawValue: 3)
+  package static let current = CourseVersion(rawValue: 4)
 
   package var description: String { "\(rawValue)" }
 

@@ -18,10 +18,11 @@ extension Lesson {
   /// The template from which the open form starts.
   package var emptyServerFolder: String { "\(Layout.folder(of: "EmptyServers"))/\(number)-\(name)" }
 
-  /// Whether a file, given relative to the lab folder, belongs to a form. The handout and the code that connects the
-  /// lesson to other lessons belong to both forms.
+  /// Whether a file, given relative to the lab folder, belongs to a form. The handout, the answers and the code that
+  /// connects the lesson to other lessons belong to both forms.
   package func has(_ file: String, in form: Form) -> Bool {
-    file == "README.md" || shared.contains(file) || (form == .open) == file.hasPrefix("Open/")
+    file == "README.md" || file.lowercased() == Self.answersFile || shared.contains(file)
+      || (form == .open) == file.hasPrefix("Open/")
   }
 
   /// Infers the form from a set of files, keyed by path.

@@ -1,3 +1,4 @@
+import Console
 import Foundation
 
 /// Runs git commands in a checkout. A checkout that was extracted from an archive may not be a repository.
@@ -22,10 +23,14 @@ package struct Git {
     try text(answering: question)?.split(separator: "\0").map(String.init)
   }
 
-  /// The tracked files, relative to the checkout; nil if there are none.
-  package func keptFiles() throws -> Set<String>? {
-    let files = try answer(to: ["ls-files", "-z"]) ?? []
-    return files.isEmpty ? nil : Set(files)
+  /// The output of a git command that must succeed. Otherwise, throws an error that quotes git's message.
+  package func requiredText(answering question: [String]) throws -> String {
+    if let text = try text(answering: question) { return text }
+    let log = FileManager.default.temporaryDirectory.appending(path: "git-\(UUID().uuidString).txt")
+    defer { try? FileManager.default.removeItem(at: log) }
+    _ = try Child(program: program, arguments: ["-C", checkout.root.path] + question, output: .file(log)).run()
+    let message = ((try? String(contentsOf: log, encoding: .utf8)) ?? "").trimmed.excerpt(of: 1000)
+    throw CommandError.environment("`git \(question[0])` failed in \(checkout.root.path):\n\(message)")
   }
 
   /// Whether git ignores a file or folder.

@@ -5,7 +5,7 @@ import Console
 /// `submission.json` can't tell: folders and repositories lack it, older releases recorded only a commit of the
 /// student's own repository, and anyone can edit it.
 package enum LabVersion: Equatable, Sendable {
-  /// The labs of versions 2 and 3, which have the same API.
+  /// The labs of version 2 and later, which have the same API.
   case current
   case first
   /// Files of both kinds. These are the paths of the older ones.

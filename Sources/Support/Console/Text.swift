@@ -53,6 +53,9 @@ extension StringProtocol {
 
   /// The text truncated to the given width, with an ellipsis.
   package func shortened(to width: Int) -> String { count > width ? prefix(width - 1) + "…" : String(self) }
+
+  /// The text in quotes, safe to print on one line.
+  package var quoted: String { "\"\(trimmed.inOneLine.shortened(to: 80))\"" }
 }
 
 /// Formats an English list: `1, 2 and 3`.

@@ -12,4 +12,9 @@ package struct Run: Hashable, Codable, Sendable {
   }
 
   package var isSimulated: Bool { servers > 0 }
+
+  /// The command that replays this run of a test. `sourceOption` is empty, or a flag with a leading space.
+  package func replayCommand(lesson: Int, test: String, sourceOption: String) -> String {
+    "swift run lab replay \(lesson) \(test) --servers \(servers) --seed \(seed)\(sourceOption)"
+  }
 }

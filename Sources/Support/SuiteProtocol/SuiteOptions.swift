@@ -51,6 +51,11 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
 
   /// The lessons that are built from `Labs/`, if they are known.
   package var mine: [Int]?
+  /// The option with which a report's reader selects the tested code, such as ` --mine`. Nil if the reader does not
+  /// have that code, or if the tests were started by `swift test`.
+  package var sourceOption: String?
+  /// The tests that a report's reader does not have.
+  package var hiddenTests: [String]?
   /// Whether the reference solution is available for comparison. A student repository usually omits it.
   package var hasSolution = false
   /// Whether the code under test is the unchanged reference solution, if that is known.

@@ -29,7 +29,7 @@ struct AnnotatedFile {
 
   init(path: String, text: String) {
     self.path = path
-    let marks = Marks(in: text).marks
+    let marks = HoleMarkers(in: text).marks
     for (number, line) in text.lines.enumerated() {
       if let mark = marks.first(where: { $0.lines.lowerBound == number }) {
         passages[passages.count - 1].holes.append(mark.hole)

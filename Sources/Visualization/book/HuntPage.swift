@@ -47,7 +47,7 @@ struct HuntPage {
     }
     let code = SwiftMarkup(references: References())
     let lines = hunt.text.lines.map { line -> Markup in
-      Marks.isMark(line) ? "<li hidden></li>" : "<li>\(code.markup(of: String(line)))</li>"
+      HoleMarkers.isMark(line) ? "<li hidden></li>" : "<li>\(code.markup(of: String(line)))</li>"
     }
     let edit = hunt.bug.edits[0]
     let difference = Alignment(edit.replacement.withoutMarks, edit.find.withoutMarks).rows.map(\.marked)

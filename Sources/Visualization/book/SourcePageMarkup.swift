@@ -78,7 +78,7 @@ struct SourcePageMarkup {
 
 extension String {
   /// The lines without the marks of holes.
-  var withoutMarks: [String] { lines.filter { !Marks.isMark($0) }.map { String($0) } }
+  var withoutMarks: [String] { lines.filter { !HoleMarkers.isMark($0) }.map { String($0) } }
 }
 
 extension Markup {

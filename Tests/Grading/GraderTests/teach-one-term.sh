@@ -40,11 +40,11 @@ touch gradescope/assignment_1_export/submission_metadata.yml
 download gradescope assignment_1_export/submission_314
 cat >gradescope.csv <<'END'
 Name,SID,Total Score,Max Points,Submission ID,Lateness (H:M:S)
-Ada Abbot,0012001,,40.0,314,00:05:00
+Ada Abbot,0012001,,40.0,314,24:05:00
 END
 mkdir repositories
 cp -r solved repositories/lab-1-adaabbot
-printf 'identifier,github_username\nAda Abbot,adaabbot\n' >classroom_roster.csv
+printf 'name,username\nAda Abbot,adaabbot\n' >usernames.csv
 
 cd "$checkout"
 # shellcheck disable=SC2016 # The backticks are Markdown.
@@ -66,6 +66,6 @@ has canvas-grades/roster.csv 4103,A,0.00
 has canvas-grades/roster.csv 4104,A,EX
 has moodle-grades/roster.csv late,16.00,20.00
 has gradescope-grades/roster.csv 0012001,36.00,40.0
-has classroom-grades/roster.csv adaabbot,20.00
+has repository-grades/roster.csv adaabbot,20.00
 has autograder/results/results.json '"score" : 25,'
 test -d "$term/handout/Labs/2-LogReplication"

@@ -160,7 +160,7 @@ extension SuiteBuild {
   }
 
   /// Whether other commands build in the same folder.
-  private var isShared: Bool { folder.root != scratch }
+  var isShared: Bool { folder.root != scratch }
 }
 
 // MARK: Products

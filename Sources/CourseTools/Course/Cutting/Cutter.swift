@@ -15,7 +15,7 @@ package struct Cutter {
   /// Returns the student's version of a file. The holes in `filled` keep their solutions.
   package static func cut(_ text: String, filling filled: [String] = []) -> String {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-    let marks = Marks(in: text).marks.filter { !filled.contains($0.hole) }
+    let marks = HoleMarkers(in: text).marks.filter { !filled.contains($0.hole) }
     for mark in marks.reversed() {
       lines.replaceSubrange(mark.lines, with: [mark.indentation + call(of: mark)])
     }
@@ -31,7 +31,7 @@ package struct Cutter {
     lines.insert(line, at: place ?? last + 1)
   }
 
-  private static func call(of mark: Mark) -> String {
+  private static func call(of mark: MarkedHole) -> String {
     mark.value.map { "return hole(\"\(mark.hole)\", \($0))" } ?? "hole(\"\(mark.hole)\")"
   }
 
@@ -40,7 +40,7 @@ package struct Cutter {
     var faults: [Fault] = []
     var places: [Int: Fault] = [:]
     for file in files {
-      let marks = Marks(in: file.text)
+      let marks = HoleMarkers(in: file.text)
       faults += marks.errors.map { Fault(file: file.path, line: $0.line, message: $0.message) }
       for mark in marks.marks {
         let place = Fault(file: file.path, line: mark.lines.lowerBound + 1, message: "")
@@ -50,7 +50,7 @@ package struct Cutter {
     return faults + gaps(in: places)
   }
 
-  private func record(_ mark: Mark, at place: Fault, in places: inout [Int: Fault]) -> [Fault] {
+  private func record(_ mark: MarkedHole, at place: Fault, in places: inout [Int: Fault]) -> [Fault] {
     let numbers = mark.hole.split(separator: ".").compactMap { Int($0) }
     guard numbers.count == 2, numbers[0] == lesson, numbers[1] > 0 else {
       return [place.saying("hole \(mark.hole) is not a valid number in this lesson, whose holes start at \(lesson).1")]

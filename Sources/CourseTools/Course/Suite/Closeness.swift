@@ -47,6 +47,12 @@ extension TestResult {
     (judged.isEmpty ? failures : judged).min { $0.closeness < $1.closeness }
   }
 
+  /// The run that shows the failure. There is none if the test simulates nothing, or if no single run is at fault.
+  package var failingRun: Run? {
+    guard death == nil else { return lastRun }
+    return shownFailure.flatMap { $0.property == "Coverage" ? nil : $0.run }
+  }
+
   /// The rank of the test's failure. A crash in the first run ranks like the failure of a scripted test.
   package var closeness: Closeness {
     if let failure = shownFailure { return failure.closeness }

@@ -4,6 +4,9 @@ extension PointsTable {
   /// The graded tests, such as `FirstLeader/isElected`.
   package var names: [String] { tests.filter { points[$0] != 0 } }
 
+  /// The tests that students do not receive.
+  package var hidden: [String] { tests.filter { traits[$0]?.contains(.hidden) == true } }
+
   /// The tests that a name selects: a single test, or all tests in a suite.
   package func chosen(by word: String) -> [String] { tests.filter { $0 == word || $0.hasPrefix("\(word)/") } }
 
@@ -35,13 +38,15 @@ extension PointsTable {
     return suites.contains(wanted) ? nil : Spelling.nearest(to: wanted, among: suites)
   }
 
-  /// The same tests, with their points scaled proportionally to a total of 100.
+  /// The same tests, with their points scaled proportionally so that those that students have add up to 100.
   fileprivate var outOfHundred: PointsTable {
-    let all = points.values.reduce(0, +)
+    let visible = names.filter { !hidden.contains($0) }
+    let all = visible.reduce(0) { $0 + (points[$1] ?? 0) }
     guard all > 0 else { return self }
     // Points are integers, so round down and give the remainder to the tests with the largest fractions.
-    let exact = names.map { (name: $0, hundredths: (points[$0] ?? 0) * 100) }
+    let exact = visible.map { (name: $0, hundredths: (points[$0] ?? 0) * 100) }
     var scaled = self
+    for name in hidden { scaled.points[name] = points[name].map { ($0 * 100 + all / 2) / all } }
     for (name, hundredths) in exact { scaled.points[name] = hundredths / all }
     let left = 100 - exact.reduce(0) { $0 + $1.hundredths / all }
     let byLoss = exact.enumerated().sorted {
@@ -52,15 +57,25 @@ extension PointsTable {
   }
 }
 
+extension Lesson {
+  /// Whether a file belongs to the lesson's hidden tests. Case is ignored, so that a slip does not publish them.
+  package func isHiddenTest(_ path: String) -> Bool {
+    path.hasPrefix(testFolder + "/") && path.lowercased().containsBytes("/hidden/")
+  }
+}
+
 extension Checkout {
   /// A lesson's tests in the given form. The open form has only the behavior tests, scaled to 100 points.
   package func testNames(of lesson: Lesson, in form: Form = .guided) throws -> PointsTable {
     var table = PointsTable()
-    for folder in form == .guided ? ["\(lesson.testFolder)/Parts", lesson.testFolder] : [lesson.testFolder] {
-      let path = "\(folder)/\(PointsTable.fileName)"
+    let folders: KeyValuePairs<String, [PointsTable.Trait]> = [
+      "Parts/": [.component], "Parts/Hidden/": [.component, .hidden], "": [], "Hidden/": [.hidden],
+    ]
+    for (folder, traits) in folders where form == .guided || !traits.contains(.component) {
+      let path = "\(lesson.testFolder)/\(folder)\(PointsTable.fileName)"
       guard exists(path) else { continue }
       do {
-        try table.add(text(of: path), from: path)
+        try table.add(text(of: path), from: path, withTraits: traits)
       } catch let error as SuiteError {
         throw CommandError.environment(error.description)
       }

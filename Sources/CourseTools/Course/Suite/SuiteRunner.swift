@@ -193,7 +193,9 @@ package struct SuiteRunner {
     options.runsExercises = choice.only != nil
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns
-    (options.mine, options.hasSolution) = (build.own.map(\.number), build.canBeCompared)
+    options.mine = build.own.map(\.number)
+    // A copy of the package does not tell which code the reader of a report has.
+    if build.isShared { (options.sourceOption, options.hasSolution) = (build.source.option, build.canBeCompared) }
     (options.isReference, options.counterMap) = (build.isReference, build.counterProfile?.path)
     if let sandbox {
       (options.memoryLimit, options.serverCommand) = (sandbox.limits.mebibytes, try sandbox.serverCommand())

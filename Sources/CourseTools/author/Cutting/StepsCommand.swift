@@ -2,7 +2,8 @@ import Console
 import Course
 import KnownBugs
 
-/// `lab steps`: fills a lab's holes in order, as a student would, and checks that each one makes a test pass.
+/// `lab steps`: fills a lab's holes in order, as a student would, and checks that each one makes a test pass and
+/// earns a fair mark.
 struct StepsCommand {
   static let name = "steps"
 
@@ -12,24 +13,27 @@ struct StepsCommand {
     let interrupts = Interrupts.hold()
     defer { interrupts.release() }
     for lesson in lessons { try context.require(lesson, from: .reference) }
-    let steps = try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
-      try lessons.flatMap { try runSteps($0, in: context) }
+    let labs = try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
+      try lessons.map { try runSteps($0, in: context) }
     }
+    let steps = labs.flatMap(\.steps)
     let good = steps.count(where: \.isGood)
     try context.terminal.say("\n\(good) of \(counted(steps.count, "hole")) can be tested without filling a later hole")
-    return good == steps.count
+    let unfair = labs.compactMap(\.marks).flatMap(\.faults).count
+    if unfair > 0 { try context.terminal.say("\(counted(unfair, "mark is", "marks are")) unfair; see above") }
+    return good == steps.count && unfair == 0
   }
 
-  private func runSteps(_ lesson: Lesson, in context: Context) throws -> [LabStep] {
+  private func runSteps(_ lesson: Lesson, in context: Context) throws -> (steps: [LabStep], marks: MarkProgression?) {
     let (checkout, terminal) = (context.checkout, context.terminal)
+    let (table, rubric) = try (checkout.testNames(of: lesson), checkout.settings.rubric)
     terminal.note("Building the package for lesson \(lesson.number) …")
     let base = try ZooBase(Zoo(lesson: lesson, checkout: checkout), on: terminal)
     let runners = try base.runners(BugsRequest.processors, terminal)
     let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
-    let holes = sources.values.flatMap { Marks(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
+    let holes = sources.values.flatMap { HoleMarkers(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
     let handout = try checkout.text(of: lesson.handout)
-    let promised = holes.flatMap { LabStep.tests(for: $0, in: handout) }
     let queue = WorkQueue<Int, [TestResult]>(Array(0...holes.count)) { count, _ in
       terminal.progress("\(count) of \(holes.count) holes filled")
     }
@@ -37,7 +41,7 @@ struct StepsCommand {
       runner.compiler.allowsWarnings = true
       let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count))) }
       let changed = texts.filter { $0.value != sources[$0.key] }
-      switch try runner.runTests(changed, on: .allScripts, likely: promised, until: { _ in true }) {
+      switch try runner.runTests(changed, on: .allScripts, until: { _ in false }) {
       case .played(let results): return results
       case .doesNotCompile(let output):
         throw CommandError.failed("the lab does not compile with \(counted(count, "hole")) filled:\n\(output.summary)")
@@ -47,8 +51,12 @@ struct StepsCommand {
     let steps = holes.enumerated().map { place, hole in
       LabStep(filling: hole, from: results[place], to: results[place + 1], in: handout)
     }
-    try terminal.say(steps.map(\.text).joined(separator: "\n"))
-    return steps
+    let marks = rubric.map { rubric in
+      let marks = results.map { Mark(of: table.markedTests(with: $0), inLab: lesson.number, by: rubric) }
+      return MarkProgression(holes: holes, marks: marks.map(\.value))
+    }
+    try terminal.say((steps.map(\.text) + [marks?.text].compactMap(\.self)).joined(separator: "\n"))
+    return (steps, marks)
   }
 }
 

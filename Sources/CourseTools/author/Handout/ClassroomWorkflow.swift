@@ -48,7 +48,11 @@ enum ClassroomWorkflow {
                 remark="$open of $holes holes are open"
                 if [ -d "Labs/$lab/Open" ]; then remark="open form"; fi
                 if grep -q '^  "compiler" : ' "points-$lesson.json"; then remark="does not compile"; fi
-                say "| $lab | $(number points "points-$lesson.json") | $(number of "points-$lesson.json") | $remark |"
+                points=$(number mark "points-$lesson.json") maximum=100
+                if [ -z "$points" ]; then
+                  points=$(number points "points-$lesson.json") maximum=$(number of "points-$lesson.json")
+                fi
+                say "| $lab | $points | $maximum | $remark |"
               done
           - name: Upload the test results
             if: always()

@@ -69,6 +69,14 @@ struct ExistingHandout {
     return record
   }
 
+  /// The rules of the term in progress.
+  func settings(checkedAgainst course: Checkout) throws -> CourseSettings {
+    let file = CourseSettings.file
+    if repository.exists(file) { return try CourseSettings(reading: repository.url(file), in: course) }
+    guard checksums[file] != nil else { return CourseSettings() }
+    throw CommandError.failed("\(repository.url(file).path) is missing; restore it from git, or pass --settings")
+  }
+
   /// The new paths of the files that have to move.
   var movingPaths: some Sequence<String> { oldPaths.keys }
 

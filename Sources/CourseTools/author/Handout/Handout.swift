@@ -1,6 +1,6 @@
+import Console
 import Course
 import Foundation
-import KnownBugs
 
 /// The contents of a student repository, assembled in memory before any file is written.
 struct Handout: Equatable {
@@ -18,10 +18,14 @@ struct Handout: Equatable {
   let files: [File]
   /// The labs' Swift files, keyed by path, before any server is replaced with a placeholder.
   let cuts: [String: String]
+  let settings: CourseSettings
 
   /// Assembles a student repository from the course. A lesson's server is hidden if the lesson is in `hidden` or comes
   /// after the first lesson that students solve.
-  init(of course: Checkout, through: Int, last: Int = Lesson.all.count, hidden: [Lesson] = []) throws {
+  init(
+    of course: Checkout, through: Int, last: Int = Lesson.all.count, hidden: [Lesson] = [],
+    settings: CourseSettings = CourseSettings(), omitting privateFile: URL? = nil
+  ) throws {
     var cuts: [String: String] = [:]
     var files = try Lesson.all.prefix(last).flatMap { lesson in
       try LabFiles(lesson: lesson, checkout: course).cuts().flatMap { path, text in
@@ -30,14 +34,36 @@ struct Handout: Equatable {
         return isHidden ? Self.hiding(path, text, of: lesson, in: course) : [File(path: path, text: text)]
       }
     }
-    for path in try course.ownFiles().filter(Contents(through: through, last: last).keep) {
+    for path in try course.ownFiles().filter(Contents(through: through, last: last, settings: settings).keep)
+    where course.url(path).standardized != privateFile?.standardized {
       let text = try course.text(of: path)
       files.append(File(path: path, text: path == Self.package ? Self.package(text, through, last) : text))
     }
-    files.append(File(path: "README.md", text: HandoutReadme(through: through).text))
+    files.append(File(path: "README.md", text: HandoutReadme(through: through, hasRubric: settings.rubric != nil).text))
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
-    (self.through, self.last, self.cuts) = (through, last, cuts)
+    files += Lesson.all.prefix(last).map { File(path: $0.answers, text: $0.answersTemplate) }
+    if settings != CourseSettings() { files.append(File(path: CourseSettings.file, text: try settings.json() + "\n")) }
+    (self.through, self.last, self.cuts, self.settings) = (through, last, cuts, settings)
     self.files = Self.unlinkingWithheldFiles(in: files).sorted { $0.path < $1.path }
+    for lesson in Lesson.all.prefix(last) { try requireListedTests(of: lesson, in: course) }
+  }
+
+  /// Refuses a points table that lists a test from an untracked file, because the students' `lab test` would stop.
+  private func requireListedTests(of lesson: Lesson, in course: Checkout) throws {
+    let table = try course.testNames(of: lesson)
+    let paths = Set(files.map(\.path))
+    for (path, text) in try course.sources(in: lesson.testFolder) where !paths.contains(path) {
+      let listed = table.names.first { test in
+        let parts = test.split(separator: "/")
+        return !table.hidden.contains(test) && text.containsBytes("func \(parts[parts.count - 1])(")
+          && text.matches(of: /(?:struct|class|extension) (\w+)/).contains { $0.1 == parts[0] }
+      }
+      guard let listed else { continue }
+      throw CommandError.failed(
+        "the students' \(PointsTable.fileName) would list \(listed), but they would not receive \(path). Either add that"
+          + " file to git, or keep it in \(lesson.testFolder)/Hidden and list its tests in a \(PointsTable.fileName) there"
+      )
+    }
   }
 
   /// Replaces each Markdown link to a file that students do not receive with its label.
@@ -112,47 +138,5 @@ extension Lesson {
     [labFolder, testFolder, emptyServerFolder].contains { path.hasPrefix($0 + "/") }
       || [note, hints, searchPresets].contains(path)
       || [StoryFile.folder, StoryFile.recordingFolder].contains { path.hasPrefix("\($0)/\(number)-") }
-  }
-}
-
-extension Handout {
-  /// Selects the files to copy into a student repository. It excludes files that require the full repository, files
-  /// that are generated separately, and withheld solutions.
-  private struct Contents {
-    let through: Int
-    let last: Int
-
-    /// The grader, the authors' tools, and the modules that need or reveal the solutions.
-    private static let programs: Set = [
-      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "Topologies", "author",
-      "bench", "fuzz", "visits", "Classroom",
-    ]
-    /// The documents about those programs, and the picture in the course's README.
-    private static let notes: Set = [
-      "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "cluster.svg",
-      "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
-      "website.md", "state-machine.md", "README.md",
-    ]
-    /// The folders in `Tests/` that all lessons share.
-    private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]
-    /// A student repository has its own workflow and README.
-    private static let replaced: Set = [".ci", ".github", "README.md"]
-
-    func keep(_ path: String) -> Bool {
-      guard !Lesson.all.dropFirst(last).contains(where: { $0.owns(path) }) else { return false }
-      guard path != Handout.legacyRecord, !path.hasPrefix(BrokenRun.folder + "/") else { return false }
-      let folders = path.split(separator: "/").map(String.init)
-      return switch folders[0] {
-      case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
-      case "Tests": Self.harness.contains(folders[1]) || Lesson.all.contains { $0.testFolder == "Tests/\(folders[1])" }
-      case "Labs": folders.last == "README.md"
-      case "Notes": !folders.contains(where: Self.notes.contains)
-      default: !Self.replaced.contains(folders[0])
-      }
-    }
-
-    private func isHandedOut(_ module: String) -> Bool {
-      !Self.programs.contains(module) && !Lesson.all.dropFirst(through).contains { $0.name == module }
-    }
   }
 }

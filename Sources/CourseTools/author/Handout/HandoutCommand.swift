@@ -16,6 +16,8 @@ struct HandoutCommand: Equatable {
   var isUpdate = false
   /// Whether an update replaces edited code that the course has changed too.
   var force = false
+  /// The settings file. By default, a new repository gets the course's settings, and an existing one keeps its own.
+  var settings: URL?
   var format = OutputFormat.text
 
   func run(in context: Context) throws -> Bool {
@@ -33,10 +35,12 @@ struct HandoutCommand: Equatable {
   func make(from course: Checkout) throws -> HandoutReport {
     let folder = try HandoutFolder(folder, outside: course)
     try requireSolutions(in: course)
-    let handout = try Handout(of: course, through: through, last: last ?? Lesson.all.count)
+    let handout = try Handout(
+      of: course, through: through, last: last ?? Lesson.all.count,
+      settings: requestedSettings(in: course) ?? course.settings, omitting: settings)
     let report = HandoutReport(
       handout: handout, folder: folder.root.path, leaks: try leaks(of: course, in: handout),
-      spoilers: try spoilers(of: course, in: handout))
+      spoilers: try spoilers(of: course, in: handout), isUnversioned: try course.trackedFiles() == nil)
     if report.leaks.isEmpty { try folder.write(handout) }
     return report
   }
@@ -49,14 +53,21 @@ struct HandoutCommand: Equatable {
     let through = max(existing.through, through)
     let last = max(last ?? min(existing.last + 1, Lesson.all.count), existing.last, through)
     try requireSolutions(in: course)
-    let handout = try Handout(of: course, through: through, last: last, hidden: existing.hidden)
+    let handout = try Handout(
+      of: course, through: through, last: last, hidden: existing.hidden,
+      settings: requestedSettings(in: course) ?? existing.settings(checkedAgainst: course), omitting: settings)
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
     try FileTransaction(in: repository).apply(plan.changes)
     var report = plan.report
     report.rescued = rescued
+    report.keepsOtherSettings = settings == nil && handout.settings != (try? course.settings)
     return report
+  }
+
+  private func requestedSettings(in course: Checkout) throws -> CourseSettings? {
+    try settings.map { try CourseSettings(reading: $0, in: course) }
   }
 
   /// Throws unless the checkout has every reference solution, with valid hole markers.
@@ -101,7 +112,7 @@ struct HandoutCommand: Equatable {
 extension HandoutCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--update", "--force"], values: ["--through", "--labs", "--format"])
+      words, of: Self.name, flags: ["--update", "--force"], values: ["--through", "--labs", "--settings", "--format"])
     guard let folder = arguments.operands.first, !folder.isEmpty else {
       throw CommandError.usage("handout needs a new folder, as in `swift run lab handout ../raft-course`")
     }
@@ -113,6 +124,7 @@ extension HandoutCommand {
     }
     isUpdate = arguments.has("--update")
     force = arguments.has("--force")
+    settings = arguments.text("--settings").map { URL(filePath: $0).absoluteURL }
     guard isUpdate || !force else { throw CommandError.usage("--force applies only to --update") }
     if let labs = try arguments.text("--labs").map(Self.range) {
       guard isUpdate || arguments.text("--through") == nil else {

@@ -4,6 +4,7 @@ import Course
 struct HandoutReadme {
   /// The last lesson whose solution students receive, or 0 if they receive none.
   let through: Int
+  var hasRubric = false
 
   var text: String {
     """
@@ -40,9 +41,14 @@ struct HandoutReadme {
     run. Alternatively, run `swift run lab submit` and hand in the archive.
 
     Only your files in `Labs/` are graded, using the course's own tests. Don't change anything outside that folder.
+    Write your answers to a lab's questions in its `answers.md`.\(hasRubric ? Self.marks : "")
+
+    Keep your repository private, and don't publish your solutions: other students will take this course too.
 
     """
   }
+
+  private static let marks = " `lab test` shows [your mark](Notes/reference/marks.md)."
 
   private var startingPoint: String {
     switch through {

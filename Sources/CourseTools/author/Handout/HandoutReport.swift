@@ -8,10 +8,13 @@ struct HandoutReport {
   /// The leaked solutions. If there are any, nothing was written.
   let leaks: [LeakCheck.Leak]
   let spoilers: [Spoiler]
+  /// Whether the course is outside a git repository, so that private files cannot be recognized.
+  var isUnversioned = false
 
   /// The text output.
   var text: String {
-    let parts = leaks.isEmpty ? [made, lessons, check, next] : [leaks.map(\.message).joined(separator: "\n"), refusal]
+    let parts =
+      leaks.isEmpty ? [made, lessons, rules, check, next] : [leaks.map(\.message).joined(separator: "\n"), refusal]
     return parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
@@ -31,6 +34,18 @@ struct HandoutReport {
       let state = handout.given.contains(lesson) ? "solution provided in \(lesson.sourceFolder)" : task
       return "  \(lesson.number)  \(lesson.title.padded(to: 18)) \(state)"
     }.joined(separator: "\n")
+  }
+
+  private var rules: String {
+    let settings = handout.settings
+    let lines = [
+      (settings.rubric != nil, "Students see marks by your rubric. Pass the same file to `lab grade --settings`."),
+      (settings.rubric == nil, "The settings have no rubric, so students see points that differ from the grader's."),
+      (settings.withholdHints, "The hints are withheld."),
+      (settings.withholdNotes, "The lecture notes for the assigned labs are withheld."),
+      (isUnversioned, "The course is not in git, so any files that you added to it were copied too. Check them."),
+    ]
+    return lines.filter(\.0).map(\.1).joined(separator: "\n")
   }
 
   private var check: String {

@@ -27,6 +27,8 @@ struct HandoutUpdate: Encodable {
 
   /// The backups of files that were edited after an interrupted update, and that its rollback replaced.
   var rescued: [String] = []
+  /// Whether the repository keeps settings that differ from the course's.
+  var keepsOtherSettings = false
 
   var refusal: CommandError {
     .failed(
@@ -61,7 +63,11 @@ struct HandoutUpdate: Encodable {
       counts.isEmpty
       ? [withheld.isEmpty ? "\(folder) is up to date." : "No file was changed."]
       : [summary, "Next: commit and push the changes in that repository."]
-    return (sections + end).joined(separator: "\n\n")
+    let rules = """
+      The repository keeps its own marking rules and settings, which differ from the course's.
+      To replace them, add `--settings \(CourseSettings.file)`, and tell your students.
+      """
+    return (sections + (keepsOtherSettings ? [rules] : []) + end).joined(separator: "\n\n")
   }
 
   /// One line for each folder in `Sources/` or entry of `Notes/` that moved.

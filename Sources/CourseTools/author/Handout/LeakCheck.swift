@@ -46,7 +46,7 @@ struct LeakCheck {
 
   private static func solutions(in text: String) -> [(hole: String, lines: [String])] {
     let lines = text.lines
-    return Marks(in: text).marks.map { mark in
+    return HoleMarkers(in: text).marks.map { mark in
       let solution = lines[mark.lines].dropFirst().dropLast().joined(separator: "\n")
       return (mark.hole, Quotation.all(in: solution).filter { !$0.isRemark }.map(\.code))
     }

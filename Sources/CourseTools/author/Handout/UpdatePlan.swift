@@ -49,6 +49,13 @@ extension UpdatePlan {
   private mutating func update(_ path: String) {
     let (found, new) = (existing.text(of: path), texts[path].map { withSettings($0, at: path) })
     let isKnown = existing.checksums[path] != nil
+    // The settings are either the repository's own, or those that the instructor asked for.
+    if path == CourseSettings.file {
+      if found != nil, found != new, !existing.isOriginal(found, at: path) {
+        changes["\(report.backups)/edited/\(path)"] = .copy(from: path)
+      }
+      return set(path, to: new)
+    }
     // Code has to match the rest of the package. A document can stay as it is without breaking anything.
     let isCode = path == Handout.package || ["Sources/", "Tests/", "Labs/.pages/"].contains(where: path.hasPrefix)
     guard let location = existing.location(of: path) else {

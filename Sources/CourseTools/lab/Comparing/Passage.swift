@@ -48,7 +48,7 @@ private struct MarkedLines {
   init(_ text: String) {
     let lines = text.lines.map(String.init)
     var next = 0
-    for mark in Marks(in: text).marks {
+    for mark in HoleMarkers(in: text).marks {
       given += lines[next..<mark.lines.lowerBound]
       let filling = lines[mark.lines].dropFirst().dropLast()
       fillings[given.count, default: []].append(Filling(hole: mark.hole, lines: Array(filling)))

@@ -16,7 +16,7 @@ struct SolutionComparison: Encodable {
       checkout.exists("\(folder)/\(name)") ? try checkout.text(of: "\(folder)/\(name)") : ""
     }
     let solutions = try names.map { (name: $0, text: try text(lesson.sourceFolder, $0)) }
-    let holes = solutions.flatMap { Marks(in: $0.text).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
+    let holes = solutions.flatMap { HoleMarkers(in: $0.text).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
     if let word, !names.contains(word), !holes.contains(word) {
       throw CommandError.usage(
         "lesson \(lesson.number) has no hole or file \"\(word)\"; its holes are \(holes.first ?? "none") to"

@@ -35,6 +35,8 @@ extension CourseMap {
       let passed: Int
       let points: Int
       let of: Int
+      /// The mark out of 100, if the course has a rubric.
+      let mark: Int?
       /// Whether the files have changed since the last run.
       let hasChanged: Bool
       /// The tests that were run.
@@ -57,7 +59,8 @@ extension CourseMap.Document.Part {
       number: lesson.number, title: lesson.title, teaches: lesson.teaches,
       state: state, form: own.form, isHere: place.standing != nil,
       holes: own.holes, openHoles: own.open.map(\.number), hints: progress.hintsShown(in: lesson),
-      tests: own.testCount, passed: own.passed.count, points: own.earned, of: own.points, hasChanged: own.hasChanged,
+      tests: own.testCount, passed: own.passed.count, points: own.earned, of: own.points, mark: own.mark?.value,
+      hasChanged: own.hasChanged,
       results: own.tests.map {
         Test(test: $0.test, passed: $0.passed, points: $0.passed ? $0.points : 0, of: $0.points)
       })

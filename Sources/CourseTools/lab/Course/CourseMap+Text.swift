@@ -4,7 +4,7 @@ import Console
 extension CourseMap {
   func text(on terminal: Terminal) -> String {
     let heading = terminal.paint("Raft, one layer at a time", .bold)
-    let columns = Self.row("", ["holes", "tests", "points"])
+    let columns = Self.row("", ["holes", "tests", places.contains { $0.standing?.mark != nil } ? "mark" : "points"])
     let table = [terminal.paint(columns, .faint)] + places.map { row(of: $0, on: terminal) } + [totalRow]
     let paragraphs = losses.map { $0.text.wrapped() } + [next.wrapped(after: "Next: ")]
     return ([heading, table.joined(separator: "\n")] + paragraphs).joined(separator: "\n\n")
@@ -26,17 +26,18 @@ extension CourseMap {
     let unknown = standing.form == .open ? "open form" : "\(standing.open.count) open"
     let holes = standing.holes.map { "\(standing.filled ?? 0) of \($0)" } ?? unknown
     return [
-      holes, "\(standing.passed.count) of \(standing.testCount)", "\(standing.earned) of \(standing.points)",
+      holes, "\(standing.passed.count) of \(standing.testCount)", "\(standing.score.earned) of \(standing.score.of)",
     ]
   }
 
   private var totalRow: String {
     let totals = totals
+    let scores = places.filter(isAssigned).compactMap(\.standing?.score)
     return Self.row(
       "   total",
       [
         totals.holes == 0 ? "" : "\(totals.filled) of \(totals.holes)", "\(totals.passed) of \(totals.tests)",
-        "\(totals.points) of \(totals.of)",
+        "\(scores.reduce(0) { $0 + $1.earned }) of \(scores.reduce(0) { $0 + $1.of })",
       ])
   }
 

@@ -22,6 +22,8 @@ struct LessonStatus {
   var isBroken = false
   /// The files that have been deleted. Their holes do not count as filled.
   var missing: [String] = []
+  /// The mark for the recorded results; nil without a rubric.
+  var mark: Mark?
 
   /// How many holes are filled; nil if that is unknown.
   var filled: Int? { missing.isEmpty && hasBegun ? holes.map { max(0, $0 - open.count) } : nil }
@@ -31,6 +33,9 @@ struct LessonStatus {
   var testCount: Int { max(suite.tests, tests.count) }
   /// The maximum number of points.
   var points: Int { max(suite.points, tests.reduce(0) { $0 + $1.points }) }
+
+  /// The one score that the student is shown.
+  var score: (earned: Int, of: Int) { mark.map { ($0.value, 100) } ?? (earned, points) }
 
   var isDone: Bool { next == nil }
 
@@ -74,5 +79,7 @@ extension LessonStatus {
       hasOutdatedResults: tests.count < progress.tests(of: lesson).count,
       isBroken: progress.isBroken(lesson, files: checksum),
       missing: hasBegun ? try checkout.missingFiles(of: lesson) : [])
+    let marked = try checkout.testNames(of: lesson, in: form).markedTests(with: isBroken ? [] : tests)
+    mark = try checkout.settings.rubric.map { Mark(of: marked, inLab: lesson.number, by: $0) }
   }
 }

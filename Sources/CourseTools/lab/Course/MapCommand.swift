@@ -30,7 +30,7 @@ extension MapCommand {
   static let help = """
     swift run lab [map] [--format text|json]
 
-    Lists the lessons with the holes that you have filled, and the tests passed and points earned in the last run. Then
+    Lists the lessons with the holes that you have filled, and the tests passed and mark earned in the last run. Then
     it suggests the next step.
 
     The status "untested edits" means that your files have changed since the last run. The status "tests changed" means

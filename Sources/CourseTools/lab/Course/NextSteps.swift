@@ -32,7 +32,7 @@ struct NextSteps {
     guard let handout = try? checkout.text(of: lesson.handout) else { return [] }
     let lines = handout.lines.drop { !$0.hasSuffix("in a few sentences each:") }.dropFirst()
     let asked = lines.prefix { $0.hasPrefix("  ") }.map { String($0) }
-    return asked.isEmpty ? [] : ["", "Answer these questions, in a few sentences each:"] + asked
+    return asked.isEmpty ? [] : ["", "Answer these questions in \(lesson.answers), in a few sentences each:"] + asked
   }
 
   private var command: String { "swift run lab test \(lesson.number)\(source.option)" }

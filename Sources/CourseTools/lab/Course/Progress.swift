@@ -4,7 +4,7 @@ import Foundation
 
 /// The student's latest test results and the hints shown so far. They are stored in a file that git ignores.
 struct Progress: Codable, Equatable {
-  struct Test: Codable, Equatable {
+  struct Test: Codable, Equatable, MarkedResult {
     let test: String
     let points: Int
     let passed: Bool
@@ -17,6 +17,10 @@ struct Progress: Codable, Equatable {
     var files: UInt32?
     /// The checksum of the lesson's tests; nil in files of versions 1 and 2.
     var suite: UInt32?
+    /// The categories of its violations, the most severe first. Nil before version 4.
+    var violations: [Failure.Category]?
+
+    var violation: Failure.Category? { (violations ?? (passed ? [] : [.progress])).first }
   }
 
   private var courseVersion = CourseVersion.current
@@ -63,7 +67,8 @@ extension Progress {
     let new = results.map {
       Test(
         test: $0.test, points: $0.points, passed: $0.passed,
-        run: $0.passed ? nil : $0.shownFailure?.run ?? $0.lastRun, source: source, files: files, suite: suite)
+        run: $0.passed ? nil : $0.shownFailure?.run ?? $0.lastRun, source: source, files: files, suite: suite,
+        violations: $0.violations)
     }
     let old = areAll ? [] : tests(of: lesson)
     let kept = old.map { test in new.first { $0.test == test.test } ?? test }

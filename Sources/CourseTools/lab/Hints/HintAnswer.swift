@@ -15,6 +15,7 @@ struct HintAnswer {
   var isLost = false
   /// The form in which the student is solving the lesson. The open form has no holes.
   var form = Form.guided
+  var hasNote = true
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.paint("Hole \(hints.hole): \(hints.about)", .bold)
@@ -32,7 +33,7 @@ struct HintAnswer {
       return "Hint \(shown) of \(Hints.count). For the next hint, run `swift run lab hint \(hints.hole)`.".wrapped()
     }
     let solution = hasSolution ? ", or view the solution with `swift run lab diff \(lesson.number) --spoil`" : ""
-    guard place != nil else { return "That was the last hint." }
+    guard place != nil, hasNote else { return "That was the last hint." }
     return "That was the last hint. If you are still stuck, read \(lesson.note)\(solution).".wrapped()
   }
 

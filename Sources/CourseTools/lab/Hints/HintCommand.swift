@@ -88,7 +88,7 @@ struct HintCommand: Command {
     let answer = HintAnswer(
       hints: hints, shown: shown, lesson: lesson, place: try checkout.openHoles(of: lesson).first { $0.number == hole },
       hasSolution: checkout.exists(lesson.sourceFolder), isLost: try !checkout.missingFiles(of: lesson).isEmpty,
-      form: checkout.form(of: lesson))
+      form: checkout.form(of: lesson), hasNote: checkout.exists(lesson.note))
     let text = answer.text(on: context.terminal).reflowed(to: context.terminal.reportColumns)
     try context.show(format, text: text, document: answer.document)
   }

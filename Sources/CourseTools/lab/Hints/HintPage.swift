@@ -57,6 +57,7 @@ extension Checkout {
   /// The hints of a lesson.
   func hints(of lesson: Lesson) throws -> HintPage {
     guard exists(lesson.hints) else {
+      if try settings.withholdHints { throw CommandError.failed("your instructor has withheld the hints") }
       throw CommandError.environment(
         "\(lesson.hints) is missing, so there are no hints for lesson \(lesson.number). If you deleted it,"
           + " restore it with `git restore \(lesson.hints)`")

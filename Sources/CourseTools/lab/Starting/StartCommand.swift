@@ -38,7 +38,8 @@ struct StartCommand: Command {
       lesson: lesson, form: checkout.form(of: lesson), shelf: shelf, files: files.files,
       open: try checkout.openHoles(of: lesson),
       below: try checkout.ownLessons(for: lesson, .labs).dropLast().flatMap { try checkout.openHoles(of: $0) },
-      hasHandout: checkout.exists(lesson.handout), next: try LessonStatus(of: lesson, in: checkout).next)
+      hasHandout: checkout.exists(lesson.handout), hasHints: try !checkout.settings.withholdHints,
+      next: try LessonStatus(of: lesson, in: checkout).next)
     try context.show(format, text: beginning.text(on: context.terminal), document: beginning.document)
     return true
   }

@@ -13,6 +13,7 @@ struct StartSummary {
   /// The open holes in the earlier lessons that this one depends on.
   var below: [OpenHole] = []
   let hasHandout: Bool
+  var hasHints = true
   /// The next step; nil if the lesson is done.
   let next: String?
 
@@ -80,7 +81,7 @@ struct StartSummary {
     guard let first = open.first else { return "All holes are filled." }
     let are = open.count == 1 ? "is" : "are"
     let places = holesByFile.map { "\($0.count) in \($0.file)" }.joined(separator: ", ")
-    let help = "For a hint, run `swift run lab hint \(first.number)`."
+    let help = hasHints ? "For a hint, run `swift run lab hint \(first.number)`." : ""
     return "\(counted(open.count, "hole")) \(are) open: \(places). \(help)".wrapped()
   }
 

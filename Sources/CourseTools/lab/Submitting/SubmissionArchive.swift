@@ -19,13 +19,21 @@ struct SubmissionArchive {
 
   let manifest: Manifest
   /// The files with their paths in the checkout.
-  let files: [(path: String, bytes: [UInt8])]
+  private(set) var files: [(path: String, bytes: [UInt8])] = []
+  /// The other files that the student has added to the labs' folders.
+  private(set) var omitted: [String] = []
 
   init(of lessons: [Lesson], in checkout: Checkout) throws {
-    files = try lessons.flatMap { lesson in
-      try checkout.files(in: lesson.labFolder, endingIn: ".swift").map { name in
-        let path = "\(lesson.labFolder)/\(name)"
-        return (path, try checkout.bytes(of: path))
+    for lesson in lessons {
+      for path in checkout.files(below: lesson.labFolder) where path != lesson.handout && !path.contains("/.") {
+        guard path.hasSuffix(".swift") || path.lowercased() == lesson.answers.lowercased() else {
+          omitted.append(path)
+          continue
+        }
+        let bytes = try checkout.bytes(of: path)
+        if path.hasSuffix(".swift") || lesson.hasAnswers(in: String(decoding: bytes, as: UTF8.self)) {
+          files.append((path, bytes))
+        }
       }
     }
     let version = try Git(of: checkout)?

@@ -7,6 +7,8 @@ struct SubmissionReceipt {
   let manifest: SubmissionArchive.Manifest
   /// The status of each submitted lesson.
   let standings: [LessonStatus]
+  /// The files in the labs' folders that the archive does not contain.
+  var omitted: [String] = []
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.paint("\(archive): \(counted(manifest.files.count, "file"))", .bold)
@@ -14,16 +16,21 @@ struct SubmissionReceipt {
     let results = standings.map(\.lastResult).joined(separator: "\n")
     let advice = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
     let look = terminal.paint("Check these before you submit:", .yellow)
-    return ([title, files, results, Self.scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"]))
+    return ([title, files, results, scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"]))
       .joined(separator: "\n\n")
   }
 
-  private static let scoring = """
-    By default, the grader skips the component tests, so it reports a maximum below 100 points per lab. Passing \
-    every test earns full marks either way.
-    """
+  private var scoring: String {
+    standings.contains { $0.mark != nil }
+      ? "The grader uses the same rubric, with its own seeds and any hidden tests. Late penalties are not included."
+      : "By default, the grader skips the component tests, so it reports a maximum below 100 points per lab. Passing"
+        + " every test earns full marks either way."
+  }
 
-  private var warnings: [String] { standings.flatMap(\.warnings) }
+  private var warnings: [String] {
+    standings.flatMap(\.warnings)
+      + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
+  }
 
   /// The JSON output.
   var document: Document {
@@ -32,6 +39,7 @@ struct SubmissionReceipt {
       lessons: standings.map {
         Document.Part(
           lesson: $0.lesson.number, tests: $0.testCount, passed: $0.passed.count, points: $0.earned, of: $0.points,
+          mark: $0.tests.isEmpty && !$0.isBroken ? nil : $0.mark?.value,
           openHoles: $0.open.map(\.number))
       },
       warnings: warnings)
@@ -44,6 +52,7 @@ struct SubmissionReceipt {
       let passed: Int
       let points: Int
       let of: Int
+      let mark: Int?
       let openHoles: [String]
     }
 
@@ -60,7 +69,9 @@ extension LessonStatus {
   fileprivate var lastResult: String {
     let name = "Lesson \(lesson.number), \(lesson.title.lowercased())"
     guard !tests.isEmpty else { return "\(name): not tested yet" }
-    return "\(name): \(passed.count) of \(counted(testCount, "test")) passed, \(earned) of \(counted(points, "point"))"
+    let counts = "\(name): \(passed.count) of \(counted(testCount, "test")) passed"
+    guard let mark else { return "\(counts), \(earned) of \(counted(points, "point"))" }
+    return "\(counts). Mark: \(mark.value) of 100 points."
   }
 
   /// The reasons why the lesson may not be ready to submit.
@@ -70,7 +81,8 @@ extension LessonStatus {
       let others = open.count > 1 ? ", along with \(counted(open.count - 1, "other"))" : ""
       return ["lesson \(lesson.number): hole \(hole.number) is still open\(others)"]
     }
-    return (holes ?? []) + (staleness.map { ["lesson \(lesson.number) \($0); run \(test)"] } ?? [])
+    let cap = mark?.capNotice.map { ["lesson \(lesson.number): \($0)"] }
+    return (holes ?? []) + (cap ?? []) + (staleness.map { ["lesson \(lesson.number) \($0); run \(test)"] } ?? [])
   }
 
   /// The reason why the recorded points may not apply to the current files, if there is one.

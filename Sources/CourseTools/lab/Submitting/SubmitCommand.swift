@@ -26,7 +26,7 @@ struct SubmitCommand: Command {
     try archive.write(to: file, force: force)
     let receipt = SubmissionReceipt(
       archive: output ?? usualName, manifest: archive.manifest,
-      standings: try lessons.map { try LessonStatus(of: $0, in: context.checkout) })
+      standings: try lessons.map { try LessonStatus(of: $0, in: context.checkout) }, omitted: archive.omitted)
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
   }
@@ -58,9 +58,9 @@ extension SubmitCommand {
   static let help = """
     swift run lab submit [N …] [--output FILE] [--force] [--format text|json]
 
-    Packs your files for the given lessons into a zip archive. By default, it includes every lesson that you have worked
-    on. It then lists the archive's contents and your latest test results. Open holes and untested edits produce a
-    warning, but the files are still included.
+    Packs your Swift files and answers.md for the given lessons into a zip archive. By default, it includes every lesson
+    that you have worked on. It then lists the archive's contents and the marks from your latest test runs. Open holes
+    and untested edits produce a warning, but the files are still included.
 
       --output FILE    the archive to write (default: submission.zip, or submission-1-2.zip, next to Package.swift)
       --force          overwrite FILE even if it is not an earlier submission

@@ -12,6 +12,8 @@ struct BrokenBuild {
   var version = LabVersion.current
   /// The maximum line width.
   var columns = Int.max
+  /// The mark of a lab that passes no test; nil without a rubric.
+  var mark: Mark?
 
   /// The text output.
   var text: String { "\(output.screenful)\n\n\(conclusion)" }
@@ -32,7 +34,10 @@ struct BrokenBuild {
           + " that you can copy your code into the new holes."
       ]
     }
-    guard !missing.isEmpty else { return [] }
+    guard !missing.isEmpty else {
+      guard output.summary.contains("'Timer' is ambiguous") else { return [] }
+      return ["Foundation has a `Timer` too. No lab needs Foundation, so remove `import Foundation`."]
+    }
     let verb = missing.count == 1 ? "is" : "are"
     return [
       "\(listed(missing)) \(verb) missing. Run `swift run lab start \(lesson.number)` to restore the original, or"

@@ -10,6 +10,10 @@ struct Grade {
   let results: [TestResult]
   /// The open holes in the student's code; empty when the reference solution is tested.
   let openHoles: [OpenHole]
+  /// Nil in a repository without a rubric, whose score is the sum of the points.
+  var rubric: Rubric?
+  /// Nil without a rubric, and if only some tests were selected.
+  var mark: Mark?
 
   init(
     lesson: Lesson, source: CodeSource, own: [Lesson]? = nil, results: [TestResult], openHoles: [OpenHole] = []

@@ -26,6 +26,8 @@ struct GradeDocument: Encodable {
   let tests: [Test]
   let points: Int
   let of: Int
+  /// The mark out of 100, if the course has a rubric and all tests were selected.
+  let mark: Int?
   /// The compiler's errors, if the build failed.
   var compiler: String?
 
@@ -35,6 +37,7 @@ struct GradeDocument: Encodable {
     mine = grade.own.map(\.number)
     points = grade.earned
     of = grade.points
+    mark = grade.mark?.value
     tests = grade.results.map {
       Test(
         test: $0.test, title: $0.title, passed: $0.passed, verdict: $0.verdict, points: $0.earned, of: $0.points,

@@ -96,8 +96,8 @@ struct PostMortem: Equatable {
 
   private var replay: [String] {
     guard let run = result.lastRun else { return [] }
-    let command = "swift run lab replay \(lesson) \(result.test) --servers \(run.servers) --seed \(run.seed)"
-    return ["To replay this run:\n\n  \(command)\(source.option)"]
+    let command = run.replayCommand(lesson: lesson, test: result.test, sourceOption: source.option)
+    return ["To replay this run:\n\n  \(command)"]
   }
 }
 

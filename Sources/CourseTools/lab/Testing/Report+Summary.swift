@@ -44,13 +44,11 @@ extension Report {
       ? failure + [.blank, .text(hole("after that"))] : [.text(hole("first")), .blank] + failure
     let (number, source) = (grade.lesson.number, grade.source.option)
     let hole = focus.verdict == .failed ? places.hole : grade.nextHole
-    let run = focus.death == nil ? focus.shownFailure?.run : focus.lastRun
-    let replay = run.map {
-      "swift run lab replay \(number) \(focus.test) --servers \($0.servers) --seed \($0.seed)\(source)"
-    }
+    let hint = areHintsWithheld ? nil : hole ?? (hasHints ? "\(number)" : nil)
+    let replay = focus.failingRun?.replayCommand(lesson: number, test: focus.test, sourceOption: source)
     let rerun = "swift run lab test \(number) --only \(focus.test)\(seedOptions)\(source)"
     return steps + [
-      .blank, .step("Hint", (hole ?? (hasHints ? "\(number)" : nil)).map { "swift run lab hint \($0)" }),
+      .blank, .step("Hint", hint.map { "swift run lab hint \($0)" }),
       .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
       .step("Browser", replay != nil && invitation != nil && focus.death == nil ? RunPage.path : nil, .extras),
       .step(

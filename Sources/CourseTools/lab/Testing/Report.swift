@@ -14,6 +14,7 @@ struct Report {
   var places = LikelyPlaces()
   /// Whether `lab hint` covers the code under test.
   var hasHints = false
+  var areHintsWithheld = false
   /// The options that selected the tests and the seeds, for the commands that repeat them.
   var only: String?
   var seedOptions = ""
@@ -47,11 +48,20 @@ struct Report {
     let failed = grade.failing.count { $0.verdict == .failed }
     let rest = [(failed, "failed"), (grade.failing.count - failed, "open")].filter { $0.0 > 0 }
     let passed = "\(grade.passed) of \(counted(grade.results.count, "test")) passed"
-    let points = "\(grade.earned) of \(counted(grade.points, "point"))"
-    let counts = ([passed] + rest.map { "\($0) \($1)" } + [points]).joined(separator: ", ") + "."
-    guard missing > 0 else { return counts }
-    return counts
-      + "\n\(counted(missing, "other test was", "other tests were")) not run, because too many tests timed out."
+    let counts = ([passed] + rest.map { "\($0) \($1)" }).joined(separator: ", ")
+    let skipped = "\(counted(missing, "other test was", "other tests were")) not run, because too many tests timed out."
+    return [counts + score, capNotice, missing > 0 ? skipped : nil].compactMap(\.self).joined(separator: "\n")
+  }
+
+  private var score: String {
+    guard grade.rubric != nil else { return ", \(grade.earned) of \(counted(grade.points, "point"))." }
+    return grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "."
+  }
+
+  /// A violation that an open hole explains is mentioned only if it lowers the mark.
+  private var capNotice: String? {
+    guard grade.mark?.isCapped == true || grade.openHoles.isEmpty else { return nil }
+    return grade.mark?.capNotice?.wrapped(to: terminal.reportColumns)
   }
 
   // MARK: The table
@@ -69,20 +79,22 @@ struct Report {
       chapter = result.chapter
       lines.append(row(result, nameWidth: width))
     }
+    if grade.mark != nil { lines.append("\nNotes/reference/marks.md explains how these points become the mark.") }
     return lines.joined(separator: "\n")
   }
 
   private func row(_ result: TestResult, nameWidth: Int) -> String {
-    let points = "\(result.earned)/\(result.points)".alignedRight(in: 7)
+    let earned = grade.rubric != nil && result.violation == nil ? result.points : result.earned
+    let points = "\(earned)/\(result.points)".alignedRight(in: 7)
     let seeds = (result.seeds > 0 ? "\(result.seeds)" : "-").alignedRight(in: 5)
     let time = "\(result.seconds.twoDecimals) s".alignedRight(in: 6)
     let name = result.shortName.padded(to: nameWidth)
     let figures = isWide ? "\(points)  \(seeds)  \(time)" : points
     let words = "\(figures)  \(name)  \(result.title)"
-    return "  \(mark(of: result.verdict)) \(words.shortened(to: terminal.reportColumns - 7))"
+    return "  \(label(of: result.verdict)) \(words.shortened(to: terminal.reportColumns - 7))"
   }
 
-  private func mark(of verdict: TestResult.Verdict) -> String {
+  private func label(of verdict: TestResult.Verdict) -> String {
     switch verdict {
     case .passed: terminal.paint("ok  ", .green)
     case .failed: terminal.paint("FAIL", .red)
@@ -125,7 +137,7 @@ struct Report {
 
   private func details(of result: TestResult) -> String {
     let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
-    let title = mark(of: result.verdict) + "  " + terminal.paint(name, .bold)
+    let title = label(of: result.verdict) + "  " + terminal.paint(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
     let death = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""

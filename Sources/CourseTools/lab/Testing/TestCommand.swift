@@ -78,7 +78,7 @@ extension TestCommand {
     swift run lab test N [--mine | --reference] [--only TEST] [--seeds K] [--seed-base S] [--seed S] [--release]
                          [--verbose] [--problems] [--format text|json]
 
-    Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your score and, if any tests fail,
+    Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your mark and, if any tests fail,
     the failure that is most likely to lead you to the bug. A failing randomized run is shrunk to the events that matter.
 
       --mine           use your own code for the earlier lessons too, instead of the reference solutions

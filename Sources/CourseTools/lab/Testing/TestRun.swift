@@ -17,6 +17,7 @@ struct TestRun {
   private let tests: [String]
   /// All of the lesson's tests, with their points in the student's chosen form.
   private let suite: PointsTable
+  private let settings: CourseSettings
 
   private var lesson: Lesson { command.lesson }
 
@@ -29,6 +30,7 @@ struct TestRun {
     let form = context.checkout.form(of: command.lesson, from: command.source)
     tests = try context.checkout.tests(of: command.lesson, in: form, chosenBy: command.only)
     suite = try context.checkout.testNames(of: command.lesson, in: form)
+    settings = try context.checkout.settings
     build = try SuiteBuild(
       of: context.checkout, lesson: command.lesson, source: command.source, release: command.release)
   }
@@ -46,26 +48,25 @@ struct TestRun {
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
           missing: command.source.isOwn ? try context.checkout.missingFiles(of: lesson) : [],
-          version: command.source.isOwn ? labVersion : .current, columns: context.terminal.reportColumns))
+          version: command.source.isOwn ? labVersion : .current, columns: context.terminal.reportColumns,
+          mark: mark(for: [])))
     }
     // The student may edit files while the tests run, so take the checksum of the files that were built.
     let files = try context.checkout.checksum(of: lesson)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
-    var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
-    choice.maxHangs = Self.maxHangs
-    choice.options.points = suite.points
-    let outcome = try runner.run(choice, of: tests.count)
+    let outcome = try runTests(with: runner)
     try refuseNothing(outcome)
     try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
     let isWhole = command.only == nil && outcome.cut == nil
-    let grade = Grade(
+    var grade = Grade(
       lesson: lesson, source: command.source, own: build.own, results: outcome.results, openHoles: try openHoles())
+    (grade.rubric, grade.mark) = (settings.rubric, mark(for: outcome.results))
     if !command.isLook, isAboutThisLesson(grade) {
       let suite = try context.checkout.suiteChecksum(of: lesson)
       try record {
         // Optional exercises are worth no points, and must not be suggested as the next step.
         let graded = grade.results.filter { $0.points > 0 }
-        $0.record(graded, of: lesson, from: command.source, areAll: isWhole, files: files, suite: suite)
+        $0.record(graded, of: lesson, from: command.source, areAll: command.only == nil, files: files, suite: suite)
       }
     }
     let places = isWhole ? try LikelyPlaces(of: grade, map: runner.counterMap(), in: context.checkout) : LikelyPlaces()
@@ -77,11 +78,35 @@ struct TestRun {
         grade: grade, shrunk: shrunk, invitation: page?.invitation,
         postMortem: try grade.focus.flatMap { try runner.postMortem(of: $0) },
         places: places,
-        hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided, only: command.only,
+        hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided,
+        areHintsWithheld: settings.withholdHints, only: command.only,
         seedOptions: command.seedOptions,
         missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
         next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
         terminal: context.terminal))
+  }
+
+  private func runTests(with runner: SuiteRunner) throws -> SuiteRunner.Outcome {
+    var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
+    choice.maxHangs = Self.maxHangs
+    choice.options.points = suite.points
+    var outcome = try runner.run(choice, of: tests.count)
+    guard outcome.cut != nil, settings.rubric != nil, command.only == nil else { return outcome }
+    // The grader counts the hangs of its two groups of tests separately. The marks agree only if the same tests run.
+    choice.options.timeLimit = 2
+    for isForgeable in [false, true] {
+      let group = tests.filter { suite.traits[$0]?.isForgeable == isForgeable }
+      let done = outcome.results.filter { group.contains($0.test) }
+      choice.among = group.filter { !done.map(\.test).contains($0) }
+      choice.maxHangs = Self.maxHangs - done.count { $0.death?.kind == .endless }
+      if choice.maxHangs > 0, choice.among != [] { outcome.results += try runner.run(choice).results }
+    }
+    return outcome
+  }
+
+  private func mark(for results: [TestResult]) -> Mark? {
+    guard let rubric = settings.rubric, command.only == nil else { return nil }
+    return Mark(of: suite.markedTests(with: results), inLab: lesson.number, by: rubric)
   }
 
   private var labVersion: LabVersion {
@@ -154,9 +179,10 @@ extension TestRun.Outcome {
   var document: GradeDocument {
     switch self {
     case .broken(let broken):
-      GradeDocument(
-        Grade(lesson: broken.lesson, source: broken.source, results: []), compiler: broken.output.summary)
-    case .graded(let report): GradeDocument(report.grade)
+      var grade = Grade(lesson: broken.lesson, source: broken.source, results: [])
+      grade.mark = broken.mark
+      return GradeDocument(grade, compiler: broken.output.summary)
+    case .graded(let report): return GradeDocument(report.grade)
     }
   }
 }

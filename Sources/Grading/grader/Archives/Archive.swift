@@ -1,3 +1,4 @@
+import Console
 import Foundation
 
 /// The list of entries in a submitted archive or folder. Names, sizes and links are all untrusted, so nothing is

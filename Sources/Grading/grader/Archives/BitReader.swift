@@ -1,3 +1,5 @@
+import Console
+
 /// Reads bits in DEFLATE order, from the least significant bit of each byte to the most significant (RFC 1951, section
 /// 3.1.1).
 struct BitReader {

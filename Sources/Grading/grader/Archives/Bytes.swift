@@ -1,3 +1,5 @@
+import Console
+
 extension [UInt8] {
   /// Returns `count` bytes starting at a zero-based offset, or throws if they are out of bounds.
   func part(at place: Int, count: Int) throws(Unreadable) -> ArraySlice<UInt8> {

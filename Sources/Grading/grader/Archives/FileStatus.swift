@@ -1,3 +1,4 @@
+import Console
 import Foundation
 
 /// The type of a file system entry. Symbolic links are not followed.

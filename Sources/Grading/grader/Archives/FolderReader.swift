@@ -1,3 +1,4 @@
+import Console
 import Foundation
 
 /// Lists what is in a folder, as if it were an archive. Links are not followed, and what is hidden (`.git`, `.build`)

@@ -1,3 +1,4 @@
+import Console
 import Course
 
 /// Decompresses gzip files (RFC 1952): a sequence of members, each with a header, DEFLATE data and a checksum.

@@ -1,3 +1,5 @@
+import Console
+
 /// A canonical Huffman code, which is fully determined by its code lengths (RFC 1951, section 3.2.2). Codes of equal
 /// length are consecutive numbers in symbol order, and follow the shorter codes.
 struct HuffmanCode {

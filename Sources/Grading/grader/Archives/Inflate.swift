@@ -1,3 +1,5 @@
+import Console
+
 /// Decompresses DEFLATE data (RFC 1951). For any input, it either throws or produces output within the limit, in time
 /// proportional to the size of the input and the output.
 struct Inflate {

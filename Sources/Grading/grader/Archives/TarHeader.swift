@@ -1,3 +1,5 @@
+import Console
+
 /// The header of a file in a tar archive (POSIX.1, "ustar Interchange Format").
 struct TarHeader {
   /// The size of a header and of a data block, in bytes.

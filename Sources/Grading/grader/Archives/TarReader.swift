@@ -1,3 +1,5 @@
+import Console
+
 /// Reads tar archives: a sequence of one-block headers, each followed by a file's data, padded to whole blocks
 /// (POSIX.1, "pax Interchange Format" and "ustar Interchange Format").
 struct TarReader {

@@ -1,3 +1,5 @@
+import Console
+
 /// The location of a zip archive's central directory, from the end record (4.3.16) or the zip64 end record (4.3.14).
 struct ZipDirectory {
   /// The number of entries.

@@ -1,3 +1,4 @@
+import Console
 import Course
 
 /// Reads zip archives (section numbers refer to PKWARE's APPNOTE.TXT). Only the central directory is trusted, because

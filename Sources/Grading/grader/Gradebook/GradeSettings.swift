@@ -1,7 +1,8 @@
 import Console
+import Course
 import Foundation
 
-/// The instructor's settings file: how points become marks, and how to read the roster.
+/// The private part of the settings file: lab weights, late penalties, and how to read the roster.
 ///
 ///     { "weights": { "1": 40, "2": 60 }, "late": { "percentPerDay": 10, "atMost": 50 }, "column": "Raft (98765)" }
 struct GradeSettings: Equatable {
@@ -56,7 +57,7 @@ struct GradeSettings: Equatable {
     (rules.weights, rules.late) = (weights, late)
     guard self == rules else {
       throw CommandError.usage(
-        "all settings except \"weights\" and \"late\" describe the roster, but no --roster was given")
+        "some settings, such as \"column\", describe the roster, but no --roster was given")
     }
   }
 }
@@ -79,7 +80,7 @@ extension GradeSettings {
   }
 
   private mutating func read(_ settings: SettingsValue) throws(Unreadable) {
-    try settings.accept(["weights", "late", "column", "columns", "submissions", "assignment", "sheet", "encoding"])
+    try settings.accept(CourseSettings.keys)
     for (lab, weight) in try settings["weights"]?.fields() ?? [] {
       guard let number = Int(lab) else {
         throw Unreadable("the keys of \"weights\" must be lab numbers, as in { \"1\": 40 }")

@@ -8,6 +8,7 @@ struct Gradebook {
     var grade: SubmissionGrade?
     /// The result in percent; nil if there is no mark.
     var result: Double?
+    var daysLate = 0
     /// Why there is no grade.
     var absence = "nothing was submitted"
     var remarks: [String] = []
@@ -157,7 +158,7 @@ struct Gradebook {
     let forgiven = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
     return Row(
       student: student, grade: grade,
-      result: grade.reviewReason == nil ? settings.result(of: grade, daysLate: days) : nil,
+      result: grade.reviewReason == nil ? settings.result(of: grade, daysLate: days) : nil, daysLate: days,
       remarks: (days > 0 ? [days == 1 ? "late" : "\(days) days late"] : []) + forgiven,
       lacksGrace: grace > 0 && days > 0 && !lateness.isExact)
   }

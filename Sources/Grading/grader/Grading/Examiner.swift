@@ -15,7 +15,9 @@ struct Examiner: Sendable {
     let seedBase = plan.seedBase(for: place.attempt)
     let labs = try gradeByVersion(submission, from: seedBase, on: terminal) { exam in
       terminal.note("Grading \(exam.title) …")
-      return try grade(exam, of: submission, from: seedBase, at: checkout)
+      var lab = try grade(exam, of: submission, from: seedBase, at: checkout)
+      (lab.rubric, lab.answers) = (plan.rubric, lab.counts ? submission.answers[lab.lesson] : nil)
+      return lab
     }
     return SubmissionGrade(
       submission: place.name, digest: try plan.digest(of: submission), labs: labs,
@@ -29,12 +31,29 @@ struct Examiner: Sendable {
     let missing = exam.own.filter { submission.files(of: $0).isEmpty }
     guard !missing.contains(exam.lesson) else { return LabGrade(missing: exam, reference: reference) }
     let own = exam.own.reduce(into: [:]) { $0.merge(submission.files(of: $1)) { $1 } }
-    reference = try reference.fitting(exam.lesson.form(of: own), of: exam.lesson, at: checkout.package)
+    if plan.countsParts || plan.rubric != nil {
+      reference = try reference.fitting(exam.lesson.form(of: own), of: exam.lesson, at: checkout.package)
+    }
     let begin = ContinuousClock.now
     let finding = try checkout.examine(exam, with: own, from: seedBase, reference: reference)
-    return LabGrade(
+    var lab = LabGrade(
       exam, finding, reference: reference, plan: plan, remarks: remarks(on: own, exam, checkout.course),
       seconds: (ContinuousClock.now - begin) / .seconds(1))
+    let starter = checkout.course.untouched(exam.lesson, beside: own)
+    let files = starter.merging(submission.files(of: exam.lesson)) { $1 }
+    lab.openHoles = holes(in: starter).filter(holes(in: files).contains)
+    lab.doubt = lab.implausibility(holes: holes(in: starter).count, reachesSystem: reachesSystem(files))
+    return lab
+  }
+
+  private func holes(in files: [String: String]) -> [String] {
+    files.flatMap { OpenHole.holes(in: $1, of: $0).map(\.number) }.sorted(by: OpenHole.precedes)
+  }
+
+  /// Whether the code has an obvious means of writing test results.
+  private func reachesSystem(_ files: [String: String]) -> Bool {
+    !needlessImports(in: files).isEmpty
+      || files.values.contains { ["@_", "unsafeBitCast"].contains(where: $0.containsBytes) }
   }
 
   /// Remarks about missing files, unchanged files and unexpected imports.

@@ -28,6 +28,7 @@ struct GradeCommand {
     try reports.readPlan()?.requireCurrentTests(in: options.output)
     var options = options
     options.book = try options.book.inheriting(from: reports, on: terminal)
+    options.rubric = try rubric(with: options.book, for: reports.readPlan())
     let keeper = try BookKeeper(options.book, labs: options.labs.map(\.number), reports: reports)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
@@ -44,6 +45,7 @@ struct GradeCommand {
 
     try lock(reports.makeFolder())
     try lock(context.checkout.makeFolder(".build/lab/grade"))
+    try FolderAccess.require(toReach: context.checkout.root)
     noteIsolation()
     let plan = try GradingPlan(
       for: options, course: try course.digest(with: context.checkout), tools: try .current(),
@@ -70,6 +72,17 @@ struct GradeCommand {
       terminal.note("Found \(counted(list.places.count, "submission")) in the class download \(names).")
     }
     return list.places
+  }
+
+  private func rubric(with book: BookOptions, for plan: GradingPlan?) throws -> Rubric? {
+    let rubric = try RubricChoice(given: options.book, inherited: book, in: context).rubric(for: plan)
+    if rubric == nil {
+      terminal.note(
+        "No rubric is set. For a new term, use `--settings \(CourseSettings.file)` to give the marks that students see."
+      )
+    }
+    guard rubric?.onlyUnforgeable == true, options.countsParts else { return rubric }
+    throw CommandError.usage("--parts counts the component tests, but the rubric sets \"onlyUnforgeable\"")
   }
 
   private func noteIsolation() {

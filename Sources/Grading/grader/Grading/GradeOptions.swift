@@ -14,6 +14,8 @@ struct GradeOptions: Equatable, Sendable {
   var limits = Limits()
   /// Whether the component tests count, which run in the submission's own process.
   var countsParts = false
+  /// The rubric from the settings or the grade folder. It decides whether the component tests count.
+  var rubric: Rubric?
   /// Whether each lab is also tested on top of the submission's own earlier labs.
   var isCumulative = false
   /// Whether each student is tested with different seeds.

@@ -129,14 +129,19 @@ extension GradingCheckout {
 
   private func playReference(_ exam: Exam) throws -> ReferenceResults {
     let lesson = exam.lesson
-    let outcome = try playJudged(exam, of: .reference, choice(for: lesson, from: plan.seedBase))
+    let outcome = try playJudged(exam, of: .reference, choice(for: exam, from: plan.seedBase))
     // Component tests start no simulation in the judge, so they record no cluster sizes.
     let judged = lesson.inOrder(try passed(outcome, of: lesson).filter { !$0.sizes.isEmpty })
     let suite = try package.testNames(of: lesson)
     try suite.requireMatch(outcome.results, expecting: suite.names, of: lesson)
-    guard plan.countsParts else { return ReferenceResults(judged: judged) }
-    let others = try playReported(exam, of: .reference, choice(for: lesson, from: plan.seedBase), skipping: judged)
-    return ReferenceResults(judged: judged, reported: lesson.inOrder(try passed(others, of: lesson)))
+    let unjudged = suite.names.first { suite.traits[$0]?.isForgeable == false && !judged.map(\.test).contains($0) }
+    if let unjudged, plan.rubric?.onlyUnforgeable == true {
+      throw CommandError.environment("\(unjudged) calls the student's code; label it `direct` in its points.txt")
+    }
+    guard plan.countsParts else { return ReferenceResults(judged: judged, traits: suite.traits) }
+    let others = try playReported(exam, of: .reference, choice(for: exam, from: plan.seedBase), skipping: judged)
+    return ReferenceResults(
+      judged: judged, reported: lesson.inOrder(try passed(others, of: lesson)), traits: suite.traits)
   }
 
   /// Returns the reference solution's results, and throws unless it passed every test.
@@ -161,12 +166,12 @@ extension GradingCheckout {
   private func play(
     _ exam: Exam, from seedBase: UInt64, _ reference: ReferenceResults
   ) throws -> SuiteRunner.Outcome {
-    let choice = try choice(for: exam.lesson, from: seedBase)
+    let choice = try choice(for: exam, from: seedBase)
     var outcome = try playJudged(exam, of: exam.source, choice)
     outcome.results.removeAll { result in !reference.judged.contains { $0.test == result.test } }
     guard !reference.reported.isEmpty, outcome.cut == nil else { return outcome }
     let reported = try playReported(exam, of: exam.source, choice, skipping: reference.judged)
-    outcome.results += reported.results
+    outcome.results += reported.results.filter { result in reference.reported.contains { $0.test == result.test } }
     outcome.cut = reported.cut
     return outcome
   }
@@ -192,41 +197,17 @@ extension GradingCheckout {
     SuiteRunner(build: build, terminal: Terminal()) { try Sandbox(in: folder, servers: servers, limits: plan.limits) }
   }
 
-  private func choice(for lesson: Lesson, from seedBase: UInt64) throws -> SuiteRunner.Choice {
+  private func choice(for exam: Exam, from seedBase: UInt64) throws -> SuiteRunner.Choice {
     var choice = SuiteRunner.Choice(seeds: plan.seeds, seedBase: seedBase)
     // Tests in the sandbox cannot read the package, and the judge may have been built at another path.
-    choice.options.points = try package.testNames(of: lesson).points
+    let suite = try package.testNames(of: exam.lesson)
+    (choice.options.points, choice.options.hiddenTests) = (suite.points, suite.hidden)
+    choice.options.sourceOption = exam.source.option
     choice.maxHangs = 3
     choice.deadline = .now + .seconds(plan.limits.seconds)
     // A run normally takes less than a second, and longer on a busy machine. The limit keeps one hanging run from using
     // up the time for all tests.
     choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
     return choice
-  }
-}
-
-/// The reference solution's results for a lesson, which define the tests that count.
-struct ReferenceResults: Equatable {
-  /// The tests that the judge runs.
-  var judged: [TestResult] = []
-  /// The tests that run in the submission's own process, if they count.
-  var reported: [TestResult] = []
-
-  var all: [TestResult] { judged + reported }
-
-  /// The tests that apply to a lesson solved in this form. An open-form solution has none of the reference components,
-  /// so if component tests count, their points are redistributed to the other tests.
-  func fitting(_ form: Form, of lesson: Lesson, at course: Checkout) throws -> ReferenceResults {
-    guard form == .open, !reported.isEmpty else { return self }
-    let points = try course.testNames(of: lesson, in: form).points
-    func fitting(_ results: [TestResult]) -> [TestResult] {
-      results.compactMap { result in
-        var result = result
-        guard let worth = points[result.test] else { return nil }
-        result.points = worth
-        return result
-      }
-    }
-    return ReferenceResults(judged: fitting(judged), reported: fitting(reported))
   }
 }

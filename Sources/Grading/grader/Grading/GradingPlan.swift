@@ -26,6 +26,8 @@ struct GradingPlan: Codable, Equatable {
   let course: String
   /// The tools that build and test the submissions.
   let tools: Tools
+  /// Without a rubric, a lab earns the points of the tests that pass without reaching an open hole.
+  var rubric: Rubric?
 
   /// The compiler, and the sandbox.
   struct Tools: Codable, Equatable {
@@ -72,7 +74,8 @@ extension GradingPlan {
     testsVersion = .current
     labs = options.labs.map(\.number)
     isCumulative = options.isCumulative
-    countsParts = options.countsParts
+    rubric = options.rubric
+    countsParts = rubric.map { !$0.onlyUnforgeable } ?? options.countsParts
     seeds = options.seeds
     hasOwnSeeds = options.hasOwnSeeds
     limits = options.limits
@@ -90,7 +93,8 @@ extension GradingPlan {
     let parts: [(String, Bool)] = [
       ("version of the course (\(other.testsVersion), not \(testsVersion))", testsVersion == other.testsVersion),
       ("version of the course", course == other.course), ("compiler", tools.compiler == other.tools.compiler),
-      ("sandbox", tools.sandbox == other.tools.sandbox), ("--labs", labs == other.labs),
+      ("rubric", rubric == other.rubric), ("sandbox", tools.sandbox == other.tools.sandbox),
+      ("--labs", labs == other.labs),
       ("--seeds", seeds == other.seeds), ("--seed-base", seedBase == other.seedBase),
       ("--own-seeds", hasOwnSeeds == other.hasOwnSeeds), ("--parts", countsParts == other.countsParts),
       ("--cumulative", isCumulative == other.isCumulative), ("--time-limit", limits.seconds == other.limits.seconds),

@@ -21,10 +21,13 @@ extension LabGrade {
     case .tested(let outcome, let hasMeddled):
       state = Self.state(of: outcome, tests: reference.all.count, plan)
       tests = zip(tests, reference.all).map { test, reference in
-        outcome.results.first { $0.test == test.test }.map { TestGrade(test, $0, reference, exam) } ?? test
+        guard var result = outcome.results.first(where: { $0.test == test.test }) else { return test }
+        // A rubric marks behavior, so reaching a placeholder is not a failure in itself.
+        if plan.rubric != nil { result.failures.removeAll(where: \.isUnjudged) }
+        return TestGrade(test, result, reference, exam)
       }
       if hasMeddled { remarks.append("modified the grader's files during the tests; they were restored") }
-      remarks += Self.remarks(on: tests, outcome)
+      remarks += Self.remarks(on: outcome) + (plan.rubric == nil ? Self.remarks(on: tests) : [])
     }
     self.init(
       lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: state, tests: tests,
@@ -52,27 +55,30 @@ extension LabGrade {
     return outcome.results.count < count ? .stopped("the test process was terminated between two tests") : .graded
   }
 
-  private static func remarks(on tests: [TestGrade], _ outcome: SuiteRunner.Outcome) -> [String] {
+  private static func remarks(on outcome: SuiteRunner.Outcome) -> [String] {
     let deaths = Dictionary(grouping: outcome.results.compactMap(\.death), by: \.summary)
     let counts = deaths.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
     let changeable = outcome.results.count { $0.properties.contains("Determinism") }
-    let reported = tests.filter(\.isReported).reduce(0) { $0 + $1.points }
     return counts + (changeable == 0 ? [] : ["not deterministic in \(counted(changeable, "test"))"])
-      + (reported == 0 ? [] : ["\(counted(reported, "point")) from self-reported results, which can be forged"])
+  }
+
+  private static func remarks(on tests: [TestGrade]) -> [String] {
+    let reported = tests.filter(\.isReported).reduce(0) { $0 + $1.points }
+    return reported == 0 ? [] : ["\(counted(reported, "point")) from self-reported results, which can be forged"]
   }
 }
 
 extension TestGrade {
   /// All tests that count, marked as not run.
   static func notRun(_ reference: ReferenceResults) -> [TestGrade] {
-    reference.judged.map { TestGrade(notRun: $0, isReported: false) }
-      + reference.reported.map { TestGrade(notRun: $0, isReported: true) }
+    reference.judged.map { TestGrade(notRun: $0, isReported: false, in: reference) }
+      + reference.reported.map { TestGrade(notRun: $0, isReported: true, in: reference) }
   }
 
-  private init(notRun test: TestResult, isReported: Bool) {
+  private init(notRun test: TestResult, isReported: Bool, in reference: ReferenceResults) {
     self.init(
       test: test.test, title: test.title, section: test.section, passed: false, of: test.points, seeds: 0, seconds: 0,
-      isReported: isReported)
+      isReported: isReported, traits: reference.traits[test.test] ?? [])
   }
 
   /// The grade of a test that ran. Its points come from the reference results, not from the submission's.
@@ -80,16 +86,17 @@ extension TestGrade {
     self.init(
       test: test.test, title: test.title, section: test.section,
       passed: result.passed && result.digests.count == reference.digests.count, of: test.of, seeds: result.seeds,
-      seconds: result.seconds, isReported: test.isReported)
+      seconds: result.seconds, isReported: test.isReported, traits: test.traits)
     guard !passed else { return }
     category = result.category ?? .progress
     headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).cut(to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).cut(to: 20_000) }
     failedRuns = result.failures.compactMap(\.run) + (result.death == nil ? [] : result.lastRun.map { [$0] } ?? [])
-    replay = failedRuns.first.map { run in
-      "swift run lab replay \(exam.lesson.number) \(test.test) --servers \(run.servers) --seed \(run.seed)"
-        + exam.source.option
-    }
+    rule = (result.death?.property ?? result.shownFailure?.property)?.cut(to: 100)
+    holes = result.shownFailure?.holes.prefix(100).map { $0.cut(to: 10) } ?? []
+    guard !traits.contains(.hidden) else { return }
+    replay = result.failingRun?.replayCommand(
+      lesson: exam.lesson.number, test: test.test, sourceOption: exam.source.option)
   }
 
   private static let incomplete = "the test reported success without completing all of its runs"

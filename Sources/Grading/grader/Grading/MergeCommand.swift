@@ -28,11 +28,13 @@ struct MergeCommand {
   func run(in context: Context) throws {
     let parts = folders.map { GradeReports(in: URL(filePath: $0)) }
     let reports = GradeReports(in: URL(filePath: output))
-    let plan = try commonPlan(of: parts, and: reports)
+    let common = try commonPlan(of: parts, and: reports)
     for folder in parts + [reports] { try folder.requireReadableGrades() }
     let options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
+    let rubric = try RubricChoice(given: book, inherited: options, in: context).rubric(for: common)
+    let plan = try common.applying(rubric, isNewFolder: reports.readPlan() == nil)
     let keeper = try BookKeeper(options, labs: plan.labs, reports: reports)
-    let grades = merge(parts, into: reports, options)
+    let grades = merge(parts, into: reports, options).map { $0.marked(by: rubric) }
     let received = try ([reports] + parts).flatMap { try $0.readUngraded(counting: options.rule) }
     let gradebook = try keeper.book(grades, received: received, on: context.terminal)
 

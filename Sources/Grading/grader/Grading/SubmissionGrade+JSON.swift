@@ -6,6 +6,7 @@ import Course
 extension SubmissionGrade {
   private enum Key: String, CodingKey {
     case courseVersion, submission, digest, points, of, labs, remarks, attempt, visibility, assignmentPoints, isolation
+    case mark
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -15,6 +16,7 @@ extension SubmissionGrade {
     try fields.encode(digest, forKey: .digest)
     try fields.encode(isWithheld ? nil : points, forKey: .points)
     try fields.encode(of, forKey: .of)
+    try fields.encodeIfPresent(mark, forKey: .mark)
     try fields.encode(labs, forKey: .labs)
     try fields.encode(remarks, forKey: .remarks)
     try fields.encodeIfPresent(attempt, forKey: .attempt)
@@ -27,6 +29,7 @@ extension SubmissionGrade {
 extension LabGrade {
   private enum Key: String, CodingKey {
     case lesson, title, stack, counts, points, of, tests, remarks, seconds, testsVersion, scaledTo
+    case rubric, mark, publicMark, unforgeable, openHoles, answers, doubt
   }
 
   /// What tells the two versions without `testsVersion` apart: the first did not record `isReported`.
@@ -48,6 +51,13 @@ extension LabGrade {
     try fields.encode(seconds, forKey: .seconds)
     try fields.encode(testsVersion, forKey: .testsVersion)
     try fields.encodeIfPresent(scaledTo, forKey: .scaledTo)
+    try fields.encodeIfPresent(rubric, forKey: .rubric)
+    try fields.encodeIfPresent(mark?.value, forKey: .mark)
+    try fields.encodeIfPresent(publicMark, forKey: .publicMark)
+    if rubric != nil { try fields.encode(unforgeable, forKey: .unforgeable) }
+    if !openHoles.isEmpty { try fields.encode(openHoles, forKey: .openHoles) }
+    try fields.encodeIfPresent(answers, forKey: .answers)
+    try fields.encodeIfPresent(doubt, forKey: .doubt)
   }
 
   init(from decoder: any Decoder) throws {
@@ -58,12 +68,18 @@ extension LabGrade {
       tests: try fields.decode([TestGrade].self, forKey: .tests),
       remarks: try fields.decode([String].self, forKey: .remarks),
       seconds: try fields.decode(Double.self, forKey: .seconds),
-      scaledTo: try fields.decodeIfPresent(Int.self, forKey: .scaledTo))
+      scaledTo: try fields.decodeIfPresent(Int.self, forKey: .scaledTo),
+      rubric: try fields.decodeIfPresent(Rubric.self, forKey: .rubric),
+      openHoles: try fields.decodeIfPresent([String].self, forKey: .openHoles) ?? [],
+      answers: try fields.decodeIfPresent(String.self, forKey: .answers),
+      doubt: try fields.decodeIfPresent(String.self, forKey: .doubt))
     if let version = try fields.decodeIfPresent(CourseVersion.self, forKey: .testsVersion) {
       testsVersion = version
     } else {
       testsVersion =
         try fields.decode([UnversionedTest].self, forKey: .tests).first?.isReported == nil ? .first : .second
+    }
+    if testsVersion != .current, !remarks.contains(where: { $0.hasSuffix(Self.olderTests) }) {
       remarks.insert("graded with the tests of course version \(testsVersion), \(Self.olderTests)", at: 0)
     }
   }
@@ -108,7 +124,7 @@ extension LabGrade.State: Codable {
 extension TestGrade {
   private enum Key: String, CodingKey {
     case test, title, section, passed, points, of, seeds, seconds, isReported, headline, report, failedRuns, replay
-    case category
+    case category, rule, holes, traits
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -127,6 +143,9 @@ extension TestGrade {
     try fields.encode(failedRuns, forKey: .failedRuns)
     try fields.encodeIfPresent(replay, forKey: .replay)
     try fields.encodeIfPresent(category, forKey: .category)
+    try fields.encodeIfPresent(rule, forKey: .rule)
+    if !holes.isEmpty { try fields.encode(holes, forKey: .holes) }
+    if !traits.isEmpty { try fields.encode(traits, forKey: .traits) }
   }
 
   init(from decoder: any Decoder) throws {
@@ -142,6 +161,9 @@ extension TestGrade {
       report: try fields.decodeIfPresent(String.self, forKey: .report),
       failedRuns: try fields.decode([Run].self, forKey: .failedRuns),
       replay: try fields.decodeIfPresent(String.self, forKey: .replay),
-      category: try fields.decodeIfPresent(Failure.Category.self, forKey: .category))
+      category: try fields.decodeIfPresent(Failure.Category.self, forKey: .category),
+      rule: try fields.decodeIfPresent(String.self, forKey: .rule),
+      holes: try fields.decodeIfPresent([String].self, forKey: .holes) ?? [],
+      traits: try fields.decodeIfPresent([PointsTable.Trait].self, forKey: .traits) ?? [])
   }
 }

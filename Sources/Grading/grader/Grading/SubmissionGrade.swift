@@ -66,13 +66,21 @@ struct LabGrade: Codable, Equatable {
   var testsVersion = CourseVersion.current
   /// The maximum of the other grades in the folder, if this one comes from older tests than they do.
   var scaledTo: Int?
+  /// With a rubric, the lab's points are its mark out of 100.
+  var rubric: Rubric?
+  /// The numbers of the holes whose placeholders are still in the files. They explain the mark, but do not affect it.
+  var openHoles: [String] = []
+  /// The contents of `answers.md`.
+  var answers: String?
+  /// Why the self-reported results are implausible, if they are. The student's page does not show it.
+  var doubt: String?
 
   /// The factor from the points of its tests to those of the lab.
   var scale: Double { Double(of) / Double(max(1, tests.reduce(0) { $0 + $1.of })) }
   /// Scaled points are rounded for display, but not for the mark.
-  var exactPoints: Double { Double(tests.reduce(0) { $0 + $1.points }) * scale }
+  var exactPoints: Double { mark.map { Double($0.value) } ?? Double(tests.reduce(0) { $0 + $1.points }) * scale }
   var points: Int { Int(exactPoints.rounded()) }
-  var of: Int { scaledTo ?? tests.reduce(0) { $0 + $1.of } }
+  var of: Int { rubric != nil ? 100 : scaledTo ?? tests.reduce(0) { $0 + $1.of } }
   var passed: Int { tests.filter(\.passed).count }
 
   /// Whether its points are in the total. On the submission's own labs they are not: what is wrong in one of these
@@ -104,6 +112,11 @@ struct TestGrade: Codable, Equatable {
   var replay: String?
   /// The category of the most severe failure. Grades of release 1179732d and earlier do not record it.
   var category: Failure.Category?
+  /// The rule that the reported failure violates.
+  var rule: String?
+  /// The open holes that the reported failure reached.
+  var holes: [String] = []
+  var traits: [PointsTable.Trait] = []
 
   var points: Int { passed ? of : 0 }
 }

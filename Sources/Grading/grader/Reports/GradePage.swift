@@ -1,20 +1,25 @@
 import Console
 
-/// A submission's grade as a web page: the total, a table for each lab, and each failure with its replay command.
+/// A student's feedback page: the mark and its reasons, then each lab's tests and one failure report per cause.
 struct GradePage {
   let grade: SubmissionGrade
+  /// The gradebook rows for which the submission counts; empty until the gradebook is written.
+  var rows: [Gradebook.Row] = []
+  var settings = GradeSettings()
 
   var html: String {
-    Page(
-      title: "\(grade.submission): \(grade.score)",
+    let name = rows.isEmpty ? grade.submission : listed(rows.map(\.student))
+    let summary = MarkSummary(grade: grade, rows: rows, settings: settings)
+    return Page(
+      title: "\(name): \(grade.hasRubric ? summary.headline : grade.score)",
       content: """
-        <h1>\(grade.submission)</h1>
-        <p class="total">\(grade.total)</p>
-        <p class="faint">\(LabMaxima(of: [grade]).text)</p>
+        <h1>\(name)</h1>
+        \(summary.markup)
+        <p class="faint">\(LabMaxima(of: [grade]).text.withCodeSpans)</p>
         \(Self.remarks(grade.remarks))
         \(overview)
         \(grade.labs.map(section))
-        <p class="faint">See grade.json for full details. \
+        <p class="faint">Submission: \(grade.submission). See grade.json for full details. \
         Isolation: \(grade.isolation?.description ?? "not recorded"). Digest: \(grade.digest)</p>
         """
     ).html
@@ -51,9 +56,22 @@ struct GradePage {
     \(ground(of: lab)).</p>
     \(state(of: lab))
     \(Self.remarks(lab.remarks))
-    \(lab.tests.contains(where: \.wasRun) ? LabTable(lab: lab).markup : "")
-    \(lab.tests.filter { !$0.passed && $0.wasRun }.map { FailureSection(test: $0, lab: lab).markup })
+    \(lab.wasRun ? LabTable(lab: lab).markup : "")
+    \(lab.causes.map { reports(of: $0, in: lab) })
+    \(lab.answers.map { "<h3>Written answers</h3>\n<pre class=\"answers\">\($0)</pre>" as Markup } ?? "")
     """
+  }
+
+  /// One report in full, and the others of the same cause on request.
+  private func reports(of cause: FailureCause, in lab: LabGrade) -> Markup {
+    let reports = cause.tests.map { FailureSection(test: $0, lab: lab).markup }
+    guard reports.count > 1 else { return reports[0] }
+    return """
+      \(reports[0])
+      <details><summary>\(counted(reports.count - 1, "more test")) with the same cause</summary>
+      \(Array(reports.dropFirst()))
+      </details>
+      """
   }
 
   /// Describes which implementation of the earlier lessons the lab was built on.
@@ -79,20 +97,25 @@ extension LabGrade {
   fileprivate var anchor: String { "lab-\(lesson)-\(stack.rawValue)" }
 
   /// The HTML anchor of a failed test.
-  fileprivate func anchor(of test: TestGrade) -> String { "\(anchor)-\(test.test)" }
+  func anchor(of test: TestGrade) -> String { "\(anchor)-\(test.test)" }
 }
 
 /// A table with one row for each of a lab's tests.
 private struct LabTable {
   let lab: LabGrade
+  private let blocked: [String]
+
+  init(lab: LabGrade) { (self.lab, blocked) = (lab, lab.blockedTests.map(\.test)) }
 
   var markup: Markup {
     """
+    <details><summary>All tests\(lab.rubric == nil ? "" : ", with their points before the rubric is applied")</summary>
     <div class="wide"><table>
     <tr><th></th><th class="number">Points</th><th class="number">Seeds</th><th class="number">Time</th>\
     <th>Test</th><th></th></tr>
     \(lab.tests.map(row))
     </table></div>
+    </details>
     """
   }
 
@@ -101,14 +124,15 @@ private struct LabTable {
     <tr><td class="verdict \(test.passed ? "good" : test.wasRun ? "bad" : "faint")">\(test.verdict)</td>\
     <td class="number">\(test.points) of \(test.of)</td><td class="number">\(test.seeds)</td>\
     <td class="number">\(test.seconds.twoDecimals) s</td><td>\(name(of: test))</td>\
-    <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", self-reported" : "")</span>\
-    </td></tr>
+    <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", self-reported" : "")\
+    \(test.traits.contains(.hidden) ? ", hidden" : "")</span></td></tr>
     """
   }
 
   /// The test's name, linked to its failure report if it has one.
   private func name(of test: TestGrade) -> Markup {
-    test.passed || !test.wasRun ? "\(test.test)" : "<a href=\"#\(lab.anchor(of: test))\">\(test.test)</a>"
+    test.passed || !test.wasRun || blocked.contains(test.test)
+      ? "\(test.test)" : "<a href=\"#\(lab.anchor(of: test))\">\(test.test)</a>"
   }
 }
 
@@ -129,7 +153,7 @@ private struct FailureSection {
   }
 
   private func paragraph(_ text: String?) -> Markup {
-    text.map { "<p>\($0.excerpt(of: 1_000))</p>" } ?? ""
+    text.map { "<p>\($0.excerpt(of: 1_000).withCodeSpans)</p>" } ?? ""
   }
 
   private func verbatim(_ text: String?) -> Markup {

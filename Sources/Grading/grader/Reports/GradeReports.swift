@@ -33,10 +33,15 @@ struct GradeReports: Sendable {
     try output.write(grade.json() + "\n", to: "\(folder)/\(Self.document)")
   }
 
-  /// Writes the table and the page of the class.
+  /// Writes the table and the page of the class, and adds each student's name and final mark to their page.
   func writeOverview(_ book: Gradebook) throws {
     try output.write(GradeTable(book: book).csv, to: Self.table)
     try output.write(OverviewPage(book: book).html, to: Self.overview)
+    for rows in Dictionary(grouping: book.rows, by: \.grade?.submission).values {
+      guard let grade = rows[0].grade else { continue }
+      let page = GradePage(grade: grade, rows: rows, settings: book.settings)
+      try output.write(page.html, to: "\(Self.folder(of: grade.submission))/index.html")
+    }
   }
 
   /// Writes the import file, and returns its path.

@@ -13,27 +13,26 @@ struct GradeStatistics {
   }
 
   private let grades: [SubmissionGrade]
-  private let withheld: Int
+  /// The grades that need no review. The others have no mark yet, and must not count as 0.
+  private let marked: [SubmissionGrade]
 
-  init(of grades: [SubmissionGrade]) {
-    self.grades = grades.filter { !$0.isWithheld }
-    withheld = grades.count - self.grades.count
-  }
+  init(of grades: [SubmissionGrade]) { (self.grades, marked) = (grades, grades.filter { $0.reviewReason == nil }) }
 
   private static let maxShown = 5
 
   /// The mean and the median, as one line.
   var average: String {
-    let submissions = counted(grades.count + withheld, "submission") + (withheld > 0 ? " (\(withheld) not graded)" : "")
-    guard let most = grades.map(\.of).max() else { return submissions }
+    let withheld = grades.count - marked.count
+    let submissions = counted(grades.count, "submission") + (withheld > 0 ? " (\(withheld) not graded)" : "")
+    guard let most = marked.map(\.of).max() else { return submissions }
     return "\(submissions): mean \(mean.twoDecimals), median \(median.twoDecimals), out of \(counted(most, "point"))"
   }
 
-  private var mean: Double { Double(grades.reduce(0) { $0 + $1.points }) / Double(max(1, grades.count)) }
+  private var mean: Double { Double(marked.reduce(0) { $0 + $1.points }) / Double(max(1, marked.count)) }
 
   /// The median of the points.
   private var median: Double {
-    let points = grades.map(\.points).sorted()
+    let points = marked.map(\.points).sorted()
     guard !points.isEmpty else { return 0 }
     return Double(points[(points.count - 1) / 2] + points[points.count / 2]) / 2
   }

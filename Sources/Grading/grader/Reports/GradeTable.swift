@@ -12,22 +12,27 @@ struct GradeTable {
 
   private var columns: [LabColumn] { LabColumn.columns(of: book.grades) }
 
+  private var hasRubric: Bool { book.rows.contains { $0.grade?.hasRubric == true } }
+
   private var heading: [String] {
     ["student"] + columns.flatMap { ["\($0.name): points", "\($0.name): of"] }
       + ["points", "of", "result", "state", "submission", "remarks"]
+      + (hasRubric ? ["unforgeable points", "unforgeable of"] : [])
   }
 
   private func row(_ row: Gradebook.Row) -> [String] {
     guard let grade = row.grade else {
       return [row.student] + columns.flatMap { _ in ["", ""] } + ["", "", ""]
-        + [row.absence, "", row.remarks.joined(separator: "; ")]
+        + [row.absence, "", row.remarks.joined(separator: "; ")] + (hasRubric ? ["", ""] : [])
     }
     let labs = columns.flatMap { column in
       column.lab(of: grade).map { [$0.isWithheld ? "" : "\($0.points)", "\($0.of)"] } ?? ["", ""]
     }
+    let judged = LabGrade.Subtotal(grade.labs.filter(\.counts).flatMap(\.tests).filter { !$0.isReported })
     let points = grade.isWithheld ? "" : "\(grade.points)"
     return [row.student] + labs + [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
-      + [grade.outcome, grade.submission, (row.remarks + grade.allRemarks).joined(separator: "; ")]
+      + [grade.outcome, grade.submission, (row.remarks + grade.doubts + grade.allRemarks).joined(separator: "; ")]
+      + (hasRubric ? ["\(judged.points)", "\(judged.of)"] : [])
   }
 }
 

@@ -19,6 +19,15 @@ extension LabGrade {
     }
   }
 
+  /// What limits the mark, apart from the failed tests themselves.
+  var markNotices: [String] {
+    let holes = "\(counted(openHoles.count, "hole is", "holes are")) not filled: \(listed(openHoles))."
+    return [
+      openHoles.isEmpty ? nil : holes, mark?.capNotice,
+      publicMark.map { "Without the hidden tests, the mark would be \($0)." },
+    ].compactMap(\.self)
+  }
+
   /// Whether any of its tests was run.
   var wasRun: Bool { tests.contains(where: \.wasRun) }
 
@@ -50,7 +59,8 @@ extension SubmissionGrade {
   var oddities: [String] {
     let stopped = labs.filter { if case .stopped = $0.state { true } else { false } }
     // The summary states once if a whole folder comes from older tests.
-    return allRemarks.filter { !$0.hasSuffix(LabGrade.olderTests) } + stopped.map { "\($0.name): \($0.outcome)" }
+    return doubts + allRemarks.filter { !$0.hasSuffix(LabGrade.olderTests) }
+      + stopped.map { "\($0.name): \($0.outcome)" }
   }
 
   var seconds: Double { labs.reduce(0) { $0 + $1.seconds } }

@@ -51,7 +51,8 @@ struct JUnitSuite {
 
   /// The remarks, and what the compiler says.
   private var output: String {
-    (grade.remarks + lab.remarks + [lab.compilerOutput ?? ""]).filter { !$0.isEmpty }.joined(separator: "\n")
+    (grade.remarks + lab.markNotices + lab.remarks + [lab.compilerOutput ?? ""]).filter { !$0.isEmpty }.joined(
+      separator: "\n")
   }
 
   private func testCase(_ test: TestGrade) -> Markup {

@@ -1,7 +1,7 @@
 import Console
 
-/// States the maximum of each graded lab, and why it differs from the 100 points that `lab test` shows. Also states
-/// how many grades come from older tests.
+/// States the maximum of each lab that was graded without a rubric, and why it is not 100. Also states how many
+/// grades come from older tests.
 struct LabMaxima {
   private let grades: [SubmissionGrade]
 
@@ -19,7 +19,7 @@ struct LabMaxima {
 
   private var maxima: String {
     let labs = grades.first?.labs.filter(\.counts) ?? []
-    guard !labs.isEmpty else { return "" }
+    guard !labs.isEmpty, !grades.contains(where: \.hasRubric) else { return "" }
     let maxima = "Maximum points: \(labs.map { "\($0.of) in \($0.name)" }.joined(separator: ", "))."
     guard labs.contains(where: { $0.of < 100 }) else { return maxima }
     return maxima

@@ -12,7 +12,7 @@ struct OverviewPage {
       content: """
         <h1>Grades</h1>
         <p class="total">\(statistics.average)</p>
-        <p class="faint">\(LabMaxima(of: book.grades).text)</p>
+        <p class="faint">\(LabMaxima(of: book.grades).text.withCodeSpans)</p>
         <p><a href="\(GradeReports.table)">Download all grades as CSV</a></p>
         <div class="wide"><table>
         \(heading)
@@ -41,7 +41,9 @@ struct OverviewPage {
       "<td class=\"number\">\(column.lab(of: grade)?.score ?? "")</td>"
     }
     let state = grade.outcome == "graded" ? [] : [grade.outcome]
-    let remarks = (state + row.remarks + grade.allRemarks).joined(separator: "; ").excerpt(of: 400)
+    let notices = grade.labs.filter(\.counts).flatMap(\.markNotices).map { String($0.dropLast()) }
+    let remarks = (state + row.remarks + grade.doubts + notices + grade.allRemarks).joined(separator: "; ").excerpt(
+      of: 400)
     return """
       <tr><td><a href="\(GradeReports.folder(of: grade.submission))/index.html">\(row.student)</a></td>\(labs)\
       <td class="number"><b>\(grade.score)</b></td>\

@@ -48,7 +48,8 @@ struct Page {
              border-bottom: 1px solid var(--line) }
     th { font-weight: 600; color: var(--faint) } td { overflow-wrap: anywhere }
     .number { text-align: right; white-space: nowrap; font-variant-numeric: tabular-nums; width: 1% }
-    .verdict { white-space: nowrap; width: 1% }
+    .verdict { white-space: nowrap; width: 1% } summary { cursor: pointer; margin: .6rem 0 }
+    .answers { white-space: pre-wrap }
     @media print { body { max-width: none; margin: 0; font-size: 10pt } a { color: inherit; text-decoration: none }
       pre { white-space: pre-wrap; overflow-wrap: anywhere; font-size: 8pt; border: 1px solid var(--line) }
       h2, h3 { break-after: avoid } tr { break-inside: avoid } }

@@ -49,8 +49,6 @@ extension StringProtocol {
     words.reduce("") { $0 + ($0.last?.isNumber == true && $1.first?.isNumber == true ? "." : "") + $1 }
   }
 
-  /// The text in quotes, safe to print on one line.
-  var quoted: String { "\"\(trimmed.inOneLine.shortened(to: 80))\"" }
 }
 
 extension Double {

@@ -74,6 +74,7 @@ enum Gradescope {
     # The grader has to stop before Gradescope discards the container.
     timeout --kill-after 20 $((minutes * 60 - 60 - SECONDS)) \
       .build/debug/grader "$submission" --labs "$labs" --seed-base "$seeds" --points "${points:-100}" \
+      --settings \#(CourseSettings.file) \
       --memory-limit 2048 --visibility after_due_date --output "$grades" || status=$?
     case $status in
       0) cp "$grades"/submissions/*/results.json "$results/results.json" ;;

@@ -24,9 +24,11 @@ enum GradingWorkflow {
             part: [1, 2, 3, 4]
         steps:
           - uses: actions/checkout@v4
+            with:
+              fetch-depth: 0
           - run: |
               swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE" --points "$POINTS" \
-                --shard "${{ matrix.part }}/4" --output "part-${{ matrix.part }}"
+                --settings \#(CourseSettings.file) --shard "${{ matrix.part }}/4" --output "part-${{ matrix.part }}"
           - uses: actions/upload-artifact@v4
             with:
               name: part-${{ matrix.part }}
@@ -57,6 +59,7 @@ enum GradingWorkflow {
       LABS: "1"
       SEED_BASE: "777000"
       POINTS: "100"
+      GIT_DEPTH: "0"
 
     stages: [grade, merge]
 
@@ -65,7 +68,7 @@ enum GradingWorkflow {
       parallel: 4
       script:
         - swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE" --points "$POINTS"
-          --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --output "part-$CI_NODE_INDEX"
+          --settings \#(CourseSettings.file) --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --output "part-$CI_NODE_INDEX"
       artifacts:
         paths: ["part-*"]
 

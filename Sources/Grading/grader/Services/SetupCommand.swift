@@ -22,26 +22,36 @@ struct SetupCommand {
 
   func run(in context: Context) throws {
     let output = Checkout(root: URL(filePath: folder))
+    if let file = service.files.first(where: { output.exists($0.path) }) {
+      throw CommandError.usage("\(folder)/\(file.path) already exists; remove it, or use a different folder")
+    }
+    if service == .gradescope { try pack(context.checkout, into: output) }
     for file in service.files {
-      guard !output.exists(file.path) else {
-        throw CommandError.usage("\(folder)/\(file.path) already exists; remove it, or use a different folder")
-      }
       try output.write(file.text, to: file.path)
       guard file.isProgram else { continue }
       try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: output.url(file.path).path)
     }
-    if service == .gradescope { try pack(context.checkout, into: output) }
+
     try context.terminal.say(
       (service.files.map { "\(folder)/\($0.path)" } + ["", service.advice]).joined(separator: "\n"))
   }
 
-  /// Archives the course's committed files next to the service's files.
+  /// Archives the course's committed files, with the current rubric and hidden tests, which may be uncommitted.
   private func pack(_ course: Checkout, into output: Checkout) throws {
-    let archive = output.url(GradingService.course).standardizedFileURL.path
-    guard try Git(of: course)?.text(answering: ["archive", "--format=tar", "--output=\(archive)", "HEAD"]) != nil else {
-      throw CommandError.environment(
-        "cannot archive the course, because this is not a Git checkout; clone the course and try again")
+    guard let git = Git(of: course) else {
+      throw CommandError.environment("archiving the course needs git on the PATH")
     }
+    let scratch = Checkout(root: FileManager.default.temporaryDirectory.appending(path: "setup-\(UUID().uuidString)"))
+    defer { try? FileManager.default.removeItem(at: scratch.root) }
+    // The private settings need a roster, which the service does not have.
+    try scratch.write(course.settings.json() + "\n", to: CourseSettings.file)
+    let hidden = Lesson.all.flatMap { course.files(below: $0.testFolder).filter($0.isHiddenTest) }
+    let additions = ([(CourseSettings.file, scratch)] + hidden.map { ($0, course) }).flatMap { path, folder in
+      ["--prefix=\(path.dropLast(folder.url(path).lastPathComponent.count))", "--add-file=\(folder.url(path).path)"]
+    }
+    let archive = try output.makeFolder(".").appending(path: GradingService.course).standardizedFileURL.path
+    _ = try git.requiredText(
+      answering: ["archive", "--format=tar", "--output=\(archive)"] + additions + ["--prefix=", "HEAD"])
   }
 }
 
@@ -79,12 +89,14 @@ enum GradingService: String, CaseIterable {
       assignment's autograder:
         zip -j autograder.zip setup.sh run_autograder \(Self.course)
       In the assignment's settings, give the container at least 3 GB of memory and 2 CPUs, and set the autograder
-      timeout to 40 minutes. The tests alone may use 2 GB. Scores are scaled to the assignment's points.
+      timeout to 40 minutes. The tests alone may use 2 GB. The marks follow the rubric in
+      \(CourseSettings.file), and are scaled to the assignment's points.
       """
     case .github, .gitlab:
       """
       Set LABS, SEED_BASE and POINTS in this file. Then add it to a private repository that contains the course, with
       the submissions in submissions/. Every push grades them in four parallel jobs, and a fifth merges the results.
+      The marks follow the rubric in \(CourseSettings.file).
       """
     }
   }

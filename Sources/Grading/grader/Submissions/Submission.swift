@@ -14,6 +14,8 @@ struct Submission: Equatable {
   let remarks: [String]
   /// The version in its `submission.json`, if that is newer than this program.
   var newerVersion: CourseVersion?
+  /// The text of each lab's `answers.md`, by lab number.
+  var answers: [Int: String] = [:]
 }
 
 extension Submission {
@@ -26,7 +28,7 @@ extension Submission {
     name = Self.name(of: url)
     do throws(Unreadable) {
       let filter = try SubmissionFilter(Archive(at: url, and: others, limits: limits), of: course, limits: limits)
-      files = filter.files
+      (files, answers) = (filter.files, filter.answers)
       remarks = filter.remarks
       newerVersion = filter.recordedVersion.flatMap { $0 > .current ? $0 : nil }
     } catch {
@@ -54,6 +56,7 @@ extension Submission {
 
   /// A hexadecimal digest of all paths and contents, which identifies the submission.
   var digest: String {
+    let files = files.merging(answers.map { ("\($0)", Array($1.utf8)) }) { $1 }
     let paths = files.keys.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     let contents = paths.flatMap { path in
       let bytes = files[path] ?? []

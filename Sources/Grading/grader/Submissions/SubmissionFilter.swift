@@ -5,6 +5,8 @@ import Foundation
 /// Extracts the files to grade from an archive, and records which files were skipped.
 struct SubmissionFilter {
   private(set) var files: [String: [UInt8]] = [:]
+  /// The written answers, by lab number.
+  private(set) var answers: [Int: String] = [:]
   /// The course version in the submission's manifest, or in the record of the student repository that it came from.
   let recordedVersion: CourseVersion?
   var remarks: [String] { placement.remarks + missing + omissions.remarks }
@@ -80,10 +82,17 @@ struct SubmissionFilter {
 
   private mutating func take(_ candidate: Candidate) throws(Unreadable) {
     let path = candidate.path
+    let isAnswers = path.name.lowercased() == Lesson.answersFile
     guard let (lesson, place) = placement.place(of: path) else {
-      if path.name != Self.manifest { omissions.note(placement.outline(of: path), .outside) }
+      if isAnswers, placement.folders.count == 1, !path.components.contains("Labs") {
+        return try takeAnswers(candidate, for: placement.folders[0].lesson)
+      }
+      // The rubric never comes from a submission, so its copy of the settings is ignored.
+      if path.name == Self.manifest || path.text.hasSuffix(CourseSettings.file) { return }
+      omissions.note(placement.outline(of: path), .outside)
       return
     }
+    if isAnswers { return try takeAnswers(candidate, for: lesson) }
     guard path.isSwift else {
       if place != "\(lesson.labFolder)/README.md" { omissions.note(path.text, .notSwift) }
       return
@@ -92,6 +101,15 @@ struct SubmissionFilter {
     guard let bytes = try read(candidate) else { return }
     guard String(validating: bytes, as: UTF8.self) != nil else { return omissions.note(path.text, .notText) }
     put(bytes, at: place, of: path)
+  }
+
+  private mutating func takeAnswers(_ candidate: Candidate, for lesson: Lesson) throws(Unreadable) {
+    guard let bytes = try read(candidate) else { return }
+    guard let text = try? DecodedText(bytes).text else { return omissions.note(candidate.path.text, .notText) }
+    guard lesson.hasAnswers(in: text) else { return }
+    if answers.updateValue(text.withLineFeeds, forKey: lesson.number) != nil {
+      omissions.note(candidate.path.text, .twice)
+    }
   }
 
   /// Reads a file, or returns nil if it is unreadable. All bytes count toward the limit, even if the file is skipped

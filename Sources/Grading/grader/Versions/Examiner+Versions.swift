@@ -48,9 +48,13 @@ extension Examiner {
     return plan.exams.filter { lessons.contains($0.lesson) }.reduce(into: [:]) { grades, exam in
       let lab = labs.first { $0.lesson == exam.lesson.number && $0.stack == exam.stack }
       grades[exam] =
-        lab?.scaled(to: references[exam.lesson] ?? ReferenceResults())
+        lab?.scaled(to: maximum(of: exam.lesson))
         ?? withhold(exam, "written for course version 1, but \(failure)")
     }
+  }
+
+  private func maximum(of lesson: Lesson) -> Int {
+    plan.rubric == nil ? references[lesson]?.all.reduce(0) { $0 + $1.points } ?? 0 : 100
   }
 
   private func withhold(_ exam: Exam, _ reason: String) -> LabGrade {

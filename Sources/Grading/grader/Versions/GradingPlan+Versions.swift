@@ -4,7 +4,7 @@ import Course
 /// Reads `plan.json` in the formats of all versions.
 extension GradingPlan {
   private enum Key: CodingKey {
-    case testsVersion, labs, isCumulative, countsParts, seeds, seedBase, hasOwnSeeds, limits, course, tools
+    case testsVersion, labs, isCumulative, countsParts, seeds, seedBase, hasOwnSeeds, limits, course, tools, rubric
   }
 
   /// The fields that differ in version 1, where only two limits were options.
@@ -23,6 +23,7 @@ extension GradingPlan {
     seeds = try fields.decodeIfPresent(Int.self, forKey: .seeds)
     seedBase = try fields.decode(UInt64.self, forKey: .seedBase)
     course = try fields.decode(String.self, forKey: .course)
+    rubric = try fields.decodeIfPresent(Rubric.self, forKey: .rubric)
     if let first = try? FirstFormat(from: decoder) {
       (testsVersion, countsParts, hasOwnSeeds) = (.first, true, false)
       tools = Tools(compiler: first.tools.compiler, sandbox: first.tools.walls)

@@ -14,9 +14,9 @@ extension LabGrade {
   }
 
   /// This grade from version 1's tests, converted to the maximum of the current ones.
-  func scaled(to reference: ReferenceResults) -> LabGrade {
+  func scaled(to maximum: Int) -> LabGrade {
     var lab = self
-    lab.scaledTo = reference.all.reduce(0) { $0 + $1.points }
+    lab.scaledTo = maximum
     lab.remarks.append("written for course version \(testsVersion); \(points) of \(of) points scaled to \(lab.score)")
     if points > 0 { lab.remarks.append("these tests ran in the submission's process, so their results can be forged") }
     return lab

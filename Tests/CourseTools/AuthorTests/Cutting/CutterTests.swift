@@ -80,7 +80,8 @@ struct CutterTests {
 
   @Test("comments that mention holes are not markers")
   func leavesProseAlone() {
-    #expect(Marks(in: "// hole in the log\n/// A hole is 1.2 lines long\n// the end of hole\n") == Marks(in: ""))
+    #expect(
+      HoleMarkers(in: "// hole in the log\n/// A hole is 1.2 lines long\n// the end of hole\n") == HoleMarkers(in: ""))
   }
 
   @Test("holes may appear in any order within a file")

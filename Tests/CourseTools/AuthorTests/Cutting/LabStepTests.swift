@@ -24,4 +24,11 @@ struct LabStepTests {
       step(from: [], to: ["a"]).text == "2.1   Logs/a\n      Logs/b still fails, but the handout lists it for this hole"
     )
   }
+
+  @Test(
+    "the mark starts at 0, never falls, and gives partial credit",
+    arguments: [([0, 17, 34, 100], 0), ([1, 17, 34, 100], 1), ([0, 16, 34, 100], 1), ([0, 70, 60, 100], 1)])
+  func progression(marks: [Int], faults: Int) {
+    #expect(MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks).faults.count == faults)
+  }
 }

@@ -102,7 +102,7 @@ struct HandoutTests {
 
   @Test("no document or help text mentions an unavailable command, option or path", arguments: [2, 8])
   func textsAreTrue(last: Int) throws {
-    let files = try Handout(of: Self.course, through: 0, last: last).files
+    let files = try Handout(of: Self.course, through: 0, last: last, settings: Self.course.settings).files
     try withCheckout(of: []) { checkout in
       for file in files { try checkout.write(file.text, to: file.path) }
       let commands = Commands(in: checkout)
@@ -204,7 +204,7 @@ struct HandoutTests {
 
   @Test("a lab's handout has a row for each of its holes", arguments: Lesson.all)
   func countsHoles(lesson: Lesson) throws {
-    let marks = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { Marks(in: $0.text).marks }
+    let marks = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).marks }
     #expect(try Self.course.holeCount(of: lesson) == marks.count)
   }
 

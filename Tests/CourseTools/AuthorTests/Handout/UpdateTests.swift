@@ -19,7 +19,7 @@ struct UpdateTests {
   }
 
   /// Runs the body with a small course, and with a handout of its first two labs.
-  private func withHandout(_ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
+  func withHandout(_ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
     try withCheckout(of: []) { place in
       let (course, handout) = (Checkout(root: place.url("course")), Checkout(root: place.url("handout")))
       for lesson in Lesson.all {
@@ -41,7 +41,7 @@ struct UpdateTests {
     }
   }
 
-  private func update(_ handout: Checkout, from course: Checkout, _ words: String...) throws -> HandoutUpdate {
+  func update(_ handout: Checkout, from course: Checkout, _ words: String...) throws -> HandoutUpdate {
     let labs = words.contains("--labs") ? [] : ["--labs", "1-2"]
     return try HandoutCommand(parsing: [handout.root.path, "--update"] + labs + words).update(from: course)
   }
@@ -261,10 +261,10 @@ struct UpdateTests {
     }
   }
 
-  @Test("the record of a version 3 repository can be read")
-  func readsRecord() throws {
+  @Test("the record of each version can be read", arguments: [3, 4])
+  func readsRecord(version: Int) throws {
     let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
-    let record = try #require(try HandoutRecord(in: fixtures, at: "handout-3.json"))
+    let record = try #require(try HandoutRecord(in: fixtures, at: "handout-\(version).json"))
     let path = "\(first.labFolder)/A.swift"
     #expect(record.originals(of: first) == [path: "hole(\"1.1\")\n"])
     #expect(record.files[path] == Handout.checksum(of: "hole(\"1.1\")\n", at: path))

@@ -64,7 +64,7 @@ struct NextStepsTests {
   @Test("the handout's closing questions are printed last", arguments: Lesson.all)
   func asks(lesson: Lesson) throws {
     let steps = NextSteps(lesson: lesson, checkout: .own, areAll: true, areOtherSeeds: false).text
-    #expect(steps.contains("Answer these questions, in a few sentences each:\n  1. "))
+    #expect(steps.contains("Answer these questions in \(lesson.answers), in a few sentences each:\n  1. "))
     #expect(steps.contains("\n  2. "))
   }
 

@@ -23,11 +23,12 @@ struct VersionTests {
   }
 
   @Test(
-    "progress files from every version are read, and only results for the current tests count", arguments: [1, 2, 3])
+    "progress files from every version are read, and only results for the current tests count", arguments: 1...4)
   func reads(version: Int) throws {
     try withProgress(fixtures.text(of: "progress-\(version).json")) { checkout in
       #expect(try checkout.progress.tests(of: lesson).map(\.test) == ["Quorums/majority", "LongRuns/faults"])
       #expect(try checkout.progress.hintsShown(for: "1.1") == 2)
+      #expect(try (checkout.progress.tests(of: lesson)[1].violation == .safety) == (version == 4))
       let standing = try LessonStatus(of: lesson, in: checkout)
       #expect(standing.earned == (version == 2 ? 5 : 0))
       #expect((standing.state == .outdated) == (version != 2))

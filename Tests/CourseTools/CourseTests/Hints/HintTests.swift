@@ -106,7 +106,7 @@ struct HintTests {
   func coversHoles(lesson: Lesson) throws {
     let checkout = Checkout.own
     let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {
-      Marks(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).marks.map(\.hole)
+      HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).marks.map(\.hole)
     }
     let page = HintPage(try checkout.text(of: lesson.hints))
     #expect(page.faults == [])

@@ -47,6 +47,17 @@ struct SubmissionArchiveTests {
     #expect(one != other)
   }
 
+  @Test("written answers are included, and any other file is reported")
+  func holdsAnswers() throws {
+    try withWork { checkout in
+      try checkout.write(lesson.answersTemplate, to: lesson.answers)
+      #expect(try SubmissionArchive(of: [lesson], in: checkout).manifest.files == files)
+      for path in [lesson.answers, lesson.answers + ".txt"] { try checkout.write("Because.", to: path) }
+      let archive = try SubmissionArchive(of: [lesson], in: checkout)
+      #expect(archive.manifest.files == files + [lesson.answers] && archive.omitted == [lesson.answers + ".txt"])
+    }
+  }
+
   @Test("unzip reads the archive", .enabled(if: Toolchain.onPath("unzip") != nil))
   func isUnderstood() throws {
     try withWork { checkout in

@@ -45,7 +45,7 @@ struct GradeFolderTests {
       let output = folder.url("all").path
       let listener = Listener()
       try MergeCommand(parsing: parts.dropLast() + ["--output", output]).run(in: listener.context(in: folder))
-      #expect(listener.said.hasPrefix("3 submissions: mean 4.00"))
+      #expect(listener.said.hasPrefix("3 submissions (1 not graded): mean 6.00"))
       #expect(try folder.text(of: "all/grades.csv").lines.map { $0.prefix(4) } == ["stud", "alic", "bob,", "caro"])
       let problem = #expect(throws: CommandError.self) {
         try MergeCommand(parsing: parts + ["--output", output]).run(in: listener.context(in: folder))

@@ -38,6 +38,17 @@ struct FindingTests {
     #expect(try grade([result("A/a", points: 1000), result("B/new", points: 1000)]).points == 50)
   }
 
+  @Test("reaching a placeholder fails a test only without a rubric", arguments: [(nil, 50), (Rubric(), 100)])
+  func placeholders(rubric: Rubric?, points: Int) throws {
+    var (plan, open) = (try plan(), result("A/b"))
+    plan.rubric = rubric
+    open.failures = [Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")]
+    let outcome = SuiteRunner.Outcome(results: [result("A/a"), open])
+    let lab = LabGrade(
+      exam, .tested(outcome, hasMeddled: false), reference: reference, plan: plan, remarks: [], seconds: 1)
+    #expect(lab.points == points)
+  }
+
   @Test("a test that ends without completing its runs fails")
   func wantsRuns() throws {
     var empty = result("A/b")

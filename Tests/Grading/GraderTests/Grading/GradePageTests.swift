@@ -48,7 +48,7 @@ struct GradePageTests {
       #expect(!page.unicodeScalars.contains { ["\u{1B}", "\0", "\u{FFFE}"].contains($0) })
       let known =
         /<\/?(?:!DOCTYPE html|html|head|meta|title|style|body|h[123]|p|b|a|span|pre|div|table|tr|t[hd]|ul|li)\b/
-      let tags = page.matches(of: known).count
+      let tags = page.matches(of: known).count + page.matches(of: /<\/?(?:code|details|summary)>/).count
       #expect(page.unicodeScalars.count { $0 == "<" } == tags)
     }
   }
@@ -88,6 +88,6 @@ struct GradePageTests {
           + "of this lab|",
       ])
     #expect(page.contains("<a href=\"submissions/alice/index.html\">alice</a>"))
-    #expect(page.contains("3 submissions: mean 4.00, median 3.00, out of 9 points"))
+    #expect(page.contains("3 submissions (1 not graded): mean 6.00, median 6.00, out of 9 points"))
   }
 }

@@ -32,7 +32,7 @@ struct GradeSummaryTests {
   func summarizes() {
     #expect(
       summary.text(of: Array(SampleGrades.all.prefix(3))) == """
-        3 submissions: mean 4.00, median 3.00, out of 9 points.
+        3 submissions (1 not graded): mean 6.00, median 6.00, out of 9 points.
 
         Most frequently failed tests:
           1 of 3 failed FirstLeader/isElected (lab 1)

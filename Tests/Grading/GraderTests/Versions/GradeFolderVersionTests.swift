@@ -35,10 +35,10 @@ struct GradeFolderVersionTests {
     return printed.results + printed.notes
   }
 
-  /// Lends a folder with copies of the fixtures, named `1`, `2` and `3`.
+  /// Lends a folder with copies of the fixtures, named after their versions.
   private func withFolders(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
-      for version in 1...3 {
+      for version in 1...4 {
         try FileManager.default.copyItem(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
       }
       try body(folder)
@@ -53,7 +53,8 @@ struct GradeFolderVersionTests {
     return problem?.message ?? ""
   }
 
-  @Test("merge rebuilds the gradebook, and labels older grades", arguments: [(1, "85"), (2, "50"), (3, "50")])
+  @Test(
+    "merge rebuilds the gradebook, and labels older grades", arguments: [(1, "85"), (2, "50"), (3, "50"), (4, "60")])
   func merges(version: Int, mark: String) throws {
     try withFolders { folder in
       try folder.write("name,id\nAlice Example,4101\n", to: "class.csv")
@@ -61,7 +62,7 @@ struct GradeFolderVersionTests {
       let report = try run("merge @once --output @twice", in: folder)
       #expect(try folder.text(of: "twice/roster.csv").hasSuffix("4101,\(mark).00\n"))
       let files = try ["grades.csv", "index.html"].map { try folder.text(of: "twice/\($0)") }
-      for text in files + [report] { #expect(text.contains("tests of course version \(version)") == (version < 3)) }
+      for text in files + [report] { #expect(text.contains("tests of course version \(version)") == (version < 4)) }
 
       let merged = GradeReports(in: folder.url("twice"))
       #expect(try merged.readGrades() == [Fixture.grade(ofVersion: version)])
@@ -73,18 +74,33 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("older grades are never mixed with current ones", arguments: [1, 2])
+  @Test("older grades are never mixed with current ones", arguments: 1...3)
   func refusesToMix(version: Int) throws {
     try withFolders { folder in
-      #expect(refusal(of: "merge @3 @\(version) --output @all", in: folder).contains("(\(version), not 3)"))
+      #expect(refusal(of: "merge @4 @\(version) --output @all", in: folder).contains("(\(version), not 4)"))
       #expect(refusal(of: "@bob --output @\(version)", in: folder).contains("Grade into a new folder"))
+    }
+  }
+
+  @Test("a folder keeps its rules, unless it is merged into a new one with another rubric")
+  func keepsRubric() throws {
+    try withFolders { folder in
+      func mark(in name: String) -> Double? { GradeReports(in: folder.url(name)).readGrades().first?.mark }
+      try folder.write("{ rubric: { safetyCap: 70 } }", to: "s.json")
+      #expect(refusal(of: "merge @3 --settings @s.json --output @new", in: folder).contains("counts other tests"))
+      #expect(refusal(of: "merge @4 --settings @s.json --output @4", in: folder).contains("different rubric"))
+      try run("merge @4 --settings @s.json --output @new", in: folder)
+      #expect(refusal(of: "merge @4 @new --output @both", in: folder).contains("different rubric"))
+      try folder.write("{ rubric: { safetyCap: 10 } }", to: "s.json")
+      #expect(try run("merge @new --output @again", in: folder).contains("The grades keep the rules"))
+      #expect(["3", "4", "new", "again"].map(mark) == [nil, 60, 70, 70])
     }
   }
 
   @Test("compare reports a change if the points are equal but the tests differ")
   func compares() throws {
     try withFolders { folder throws in
-      let expected = "33 of 66 (tests of version 2) → 33 of 66 points; different tests, not comparable\n"
+      let expected = "33 of 66 (tests of version 2) → 33 of 66 (tests of version 3) points; different tests"
       #expect(try run("compare @2 @3", in: folder).contains(expected))
       #expect(try run("compare @1 @3 --format json", in: folder).contains(#""isComparable" : false"#))
       #expect(try run("compare @1 @1", in: folder).contains("No grade has changed."))

@@ -1,7 +1,7 @@
 import Console
 
 /// A hole in `Sources/`: the code between two markers, which students write themselves.
-package struct Mark: Equatable {
+package struct MarkedHole: Equatable {
   /// The number of the hole, as in `1.3`.
   package let hole: String
   /// The placeholder value that the unfilled hole returns; nil if it returns nothing.
@@ -23,15 +23,15 @@ struct MarkError: Equatable {
 ///     // hole 1.2: return false
 ///     …the solution…
 ///     // end of hole 1.2
-package struct Marks: Equatable {
-  package private(set) var marks: [Mark] = []
+package struct HoleMarkers: Equatable {
+  package private(set) var marks: [MarkedHole] = []
   private(set) var errors: [MarkError] = []
 
   /// Whether a line is a marker, including a malformed one.
   package static func isMark(_ line: some StringProtocol) -> Bool { Word(line) != nil }
 
   package init(in text: String) {
-    var open: Mark?
+    var open: MarkedHole?
     for (number, line) in text.lines.enumerated() {
       guard let word = Word(line) else { continue }
       switch word {
@@ -39,7 +39,7 @@ package struct Marks: Equatable {
         report(reason, at: number)
       case .begins(let hole, let value):
         if let open { report("hole \(hole) begins before hole \(open.hole) ends", at: number) }
-        open = Mark(hole: hole, value: value, indentation: line.indentation, lines: number...number)
+        open = MarkedHole(hole: hole, value: value, indentation: line.indentation, lines: number...number)
       case .ends(let hole):
         close(&open, hole, at: number)
       }
@@ -47,7 +47,7 @@ package struct Marks: Equatable {
     if let open { report("hole \(open.hole) has no \"// end of hole \(open.hole)\"", at: open.lines.lowerBound) }
   }
 
-  private mutating func close(_ open: inout Mark?, _ hole: String, at number: Int) {
+  private mutating func close(_ open: inout MarkedHole?, _ hole: String, at number: Int) {
     guard let begun = open, begun.hole == hole else {
       let begun = open.map { "hole \($0.hole)" } ?? "no hole"
       return report("hole \(hole) ends here, but \(begun) is open", at: number)
@@ -56,7 +56,7 @@ package struct Marks: Equatable {
       report("hole \(hole) is empty: there is no code between its markers", at: number - 1)
     }
     marks.append(
-      Mark(
+      MarkedHole(
         hole: hole, value: begun.value, indentation: begun.indentation, lines: begun.lines.lowerBound...number))
     open = nil
   }
@@ -66,7 +66,7 @@ package struct Marks: Equatable {
   }
 }
 
-extension Marks {
+extension HoleMarkers {
   /// The parsed marker on one line.
   private enum Word {
     case begins(String, value: String?)

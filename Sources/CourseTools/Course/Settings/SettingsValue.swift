@@ -2,9 +2,10 @@ import Console
 import Foundation
 
 /// A JSON value in a settings file. It knows its path, so that errors can name it.
-struct SettingsValue: Decodable {
+package struct SettingsValue: Decodable {
   private enum Content {
     case null, other
+    case flag(Bool)
     case number(Double)
     case text(String)
     case list([SettingsValue])
@@ -14,18 +15,19 @@ struct SettingsValue: Decodable {
   private let content: Content
   private let path: String
 
-  init(from decoder: any Decoder) throws {
+  package init(from decoder: any Decoder) throws {
     path = decoder.codingPath.map(\.stringValue.quoted).joined(separator: ".")
     let value = try decoder.singleValueContainer()
     content =
       value.decodeNil()
       ? .null
       : (try? .number(value.decode(Double.self))) ?? (try? .text(value.decode(String.self)))
-        ?? (try? .list(value.decode([Self].self))) ?? (try? .object(value.decode([String: Self].self))) ?? .other
+        ?? (try? .list(value.decode([Self].self))) ?? (try? .object(value.decode([String: Self].self)))
+        ?? (try? .flag(value.decode(Bool.self))) ?? .other
   }
 
   /// Parses a JSON object. Comments and trailing commas are allowed.
-  init(parsing text: String) throws(Unreadable) {
+  package init(parsing text: String) throws(Unreadable) {
     let decoder = JSONDecoder()
     decoder.allowsJSON5 = true
     let expected = "expected a JSON object, as in { \"weights\": { \"1\": 40, \"2\": 60 } }"
@@ -68,37 +70,53 @@ struct SettingsValue: Decodable {
     }
   }
 
-  subscript(key: String) -> SettingsValue? { if case .object(let fields) = content { fields[key] } else { nil } }
+  package subscript(key: String) -> SettingsValue? {
+    if case .object(let fields) = content { fields[key] } else { nil }
+  }
 
-  func fields() throws(Unreadable) -> [(key: String, value: SettingsValue)] {
+  package func fields() throws(Unreadable) -> [(key: String, value: SettingsValue)] {
     guard case .object(let fields) = content else { throw Unreadable("\(path) must be an object in { }") }
     return fields.sorted { $0.key < $1.key }
   }
 
   /// Refuses any other key.
-  func accept(_ known: [String]) throws(Unreadable) {
+  package func accept(_ known: [String]) throws(Unreadable) {
     guard let other = try fields().map(\.key).first(where: { !known.contains($0) }) else { return }
     throw Unreadable(
       "unknown setting \(other.quoted)\(path.isEmpty ? "" : " in \(path)"); expected \(known.joined(separator: ", "))"
         + Spelling.suggestion(for: other, among: known))
   }
 
-  func number() throws(Unreadable) -> Double {
+  package func number() throws(Unreadable) -> Double {
     guard case .number(let number) = content, (0...1e9).contains(number) else {
       throw Unreadable("\(path) must be a non-negative number, without quotes or a % sign")
     }
     return number
   }
 
-  func text() throws(Unreadable) -> String {
-    guard case .text(let text) = content, !text.key.isEmpty else { throw Unreadable("\(path) must be text in quotes") }
+  package func percentage() throws(Unreadable) -> Int {
+    guard case .number(let number) = content, let whole = Int(exactly: number), (0...100).contains(whole) else {
+      throw Unreadable("\(path) must be a whole number from 0 to 100, without quotes or a % sign")
+    }
+    return whole
+  }
+
+  package func flag() throws(Unreadable) -> Bool {
+    guard case .flag(let flag) = content else { throw Unreadable("\(path) must be true or false, without quotes") }
+    return flag
+  }
+
+  package func text() throws(Unreadable) -> String {
+    guard case .text(let text) = content, text.contains(where: { $0.isLetter || $0.isNumber }) else {
+      throw Unreadable("\(path) must be text in quotes")
+    }
     return text
   }
 
-  func textOrNull() throws(Unreadable) -> String? { if case .null = content { nil } else { try text() } }
+  package func textOrNull() throws(Unreadable) -> String? { if case .null = content { nil } else { try text() } }
 
   /// One text, or a list of them.
-  func texts() throws(Unreadable) -> [String] {
+  package func texts() throws(Unreadable) -> [String] {
     guard case .list(let values) = content, !values.isEmpty else { return [try text()] }
     return try values.map { value throws(Unreadable) in try value.text() }
   }

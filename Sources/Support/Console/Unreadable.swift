@@ -1,16 +1,14 @@
-import Console
+/// The reason why a file that a user supplied cannot be read. The reason is a clause that follows the file's name.
+package struct Unreadable: Error, Equatable {
+  package let reason: String
 
-/// The reason why an archive, or a file in it, cannot be read. The reason is a clause that follows the file's name.
-struct Unreadable: Error, Equatable {
-  let reason: String
-
-  init(_ reason: String) { self.reason = reason }
+  package init(_ reason: String) { self.reason = reason }
 
   /// The file violates its format.
-  static func damaged(_ what: String) -> Unreadable { Unreadable("it is damaged (\(what))") }
+  package static func damaged(_ what: String) -> Unreadable { Unreadable("it is damaged (\(what))") }
 
   /// The file exceeds a size limit.
-  static func tooLarge(limit: Int) -> Unreadable {
+  package static func tooLarge(limit: Int) -> Unreadable {
     Unreadable("it is too large (the limit is \(bytesInWords(limit)))")
   }
 }

@@ -1,16 +1,15 @@
-import Console
 import Foundation
 
 /// The text of a file that a spreadsheet or an editor has saved, in whichever encoding it chose.
-struct DecodedText {
-  let text: String
+package struct DecodedText {
+  package let text: String
   /// The name of the encoding, for the roster report.
-  let encoding: String
+  package let encoding: String
   /// Whether the file is not Unicode and no encoding was specified, so that the most plausible one was chosen.
-  private(set) var isEncodingAssumed = false
+  package private(set) var isEncodingAssumed = false
 
   /// The legacy encodings by name, the most common first. Foundation has no constants for some of them.
-  static let legacyEncodings: KeyValuePairs<String, String.Encoding> = [
+  package static let legacyEncodings: KeyValuePairs<String, String.Encoding> = [
     "windows-1252": .windowsCP1252, "macintosh": .macOSRoman, "windows-1250": .windowsCP1250,
     "ibm850": .init(rawValue: 0x8000_0410), "windows-1251": .windowsCP1251, "shift_jis": .shiftJIS,
     "euc-kr": .init(rawValue: 0x8000_0422),
@@ -19,7 +18,7 @@ struct DecodedText {
   ]
 
   /// Decodes a file. `legacy` names the encoding to use if the file is not Unicode.
-  init(_ bytes: [UInt8], legacy: String? = nil) throws(Unreadable) {
+  package init(_ bytes: [UInt8], legacy: String? = nil) throws(Unreadable) {
     if let (name, encoding) = Self.wideEncoding(of: bytes) {
       guard let text = Self.decode(bytes[...], encoding) else { throw .damaged("invalid \(name)") }
       try self.init(text, name)

@@ -1,0 +1,30 @@
+import Console
+
+/// A lab's marks as its holes are filled in order. They must reward each correct step.
+struct MarkProgression {
+  let holes: [String]
+  /// The mark of the untouched lab, followed by the mark after each hole.
+  let marks: [Int]
+
+  /// Filling the first k of n holes must earn at least k/n of this mark.
+  private static let partialCredit = 50
+
+  var faults: [String] {
+    var faults =
+      marks[0] == 0 ? [] : ["the untouched lab earns \(marks[0]); label the tests that it passes as `baseline`"]
+    for (count, hole) in zip(1..., holes) {
+      let minimum = (Self.partialCredit * count + holes.count - 1) / holes.count
+      if marks[count] < marks[count - 1] {
+        faults.append("filling hole \(hole) lowers the mark from \(marks[count - 1]) to \(marks[count])")
+      } else if marks[count] < minimum {
+        faults.append("the holes up to \(hole) earn \(marks[count]), but should earn at least \(minimum)")
+      }
+    }
+    return faults
+  }
+
+  var text: String {
+    let list = marks.map(String.init).joined(separator: " ")
+    return (["Marks with 0 to \(counted(holes.count, "hole")) filled: \(list)"] + faults).joined(separator: "\n      ")
+  }
+}

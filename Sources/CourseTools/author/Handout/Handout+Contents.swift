@@ -1,0 +1,51 @@
+import Course
+import KnownBugs
+
+extension Handout {
+  /// Selects the files to copy into a student repository. It excludes files that require the full repository, files
+  /// that are generated separately, and withheld solutions.
+  struct Contents {
+    let through: Int
+    let last: Int
+    let settings: CourseSettings
+
+    /// The grader, the authors' tools, and the modules that need or reveal the solutions.
+    private static let programs: Set = [
+      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "Topologies", "author",
+      "bench", "fuzz", "visits", "Classroom",
+    ]
+    /// The documents about those programs, and the picture in the course's README.
+    private static let notes: Set = [
+      "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "cluster.svg",
+      "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
+      "website.md", "state-machine.md", "README.md",
+    ]
+    /// The folders in `Tests/` that all lessons share.
+    private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]
+    /// A student repository has its own workflow and README.
+    private static let replaced: Set = [".ci", ".github", "README.md"]
+
+    func keep(_ path: String) -> Bool {
+      guard !Lesson.all.dropFirst(last).contains(where: { $0.owns(path) }) else { return false }
+      guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
+      guard path != Handout.legacyRecord, !path.hasPrefix(BrokenRun.folder + "/") else { return false }
+      let folders = path.split(separator: "/").map(String.init)
+      return switch folders[0] {
+      case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
+      case "Tests": Self.harness.contains(folders[1]) || Lesson.all.contains { $0.testFolder == "Tests/\(folders[1])" }
+      case "Labs": folders.last == "README.md"
+      case "Notes": !folders.contains(where: Self.notes.contains)
+      default: !Self.replaced.contains(folders[0])
+      }
+    }
+
+    private func isWithheld(_ path: String, of lesson: Lesson) -> Bool {
+      lesson.isHiddenTest(path) || settings.withholdHints && path == lesson.hints
+        || settings.withholdNotes && path == lesson.note && lesson.number > through
+    }
+
+    private func isHandedOut(_ module: String) -> Bool {
+      !Self.programs.contains(module) && !Lesson.all.dropFirst(through).contains { $0.name == module }
+    }
+  }
+}

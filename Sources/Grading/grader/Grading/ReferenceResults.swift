@@ -1,0 +1,28 @@
+import Course
+
+/// The reference solution's results for a lesson, which define the tests that count.
+struct ReferenceResults: Equatable {
+  /// The tests that the judge runs.
+  var judged: [TestResult] = []
+  /// The tests that run in the submission's own process, if they count.
+  var reported: [TestResult] = []
+  var traits: [String: [PointsTable.Trait]] = [:]
+
+  var all: [TestResult] { judged + reported }
+
+  /// The tests that apply to a lesson solved in this form. An open-form solution has none of the reference components,
+  /// so their tests' points are redistributed to the other tests.
+  func fitting(_ form: Form, of lesson: Lesson, at course: Checkout) throws -> ReferenceResults {
+    guard form == .open else { return self }
+    let points = try course.testNames(of: lesson, in: form).points
+    func fitting(_ results: [TestResult]) -> [TestResult] {
+      results.compactMap { result in
+        var result = result
+        guard let worth = points[result.test] else { return nil }
+        result.points = worth
+        return result
+      }
+    }
+    return ReferenceResults(judged: fitting(judged), reported: fitting(reported), traits: traits)
+  }
+}

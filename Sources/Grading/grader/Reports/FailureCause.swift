@@ -1,0 +1,37 @@
+import Console
+import Course
+
+/// The failed tests of a lab that violate the same rule. One mistake usually fails many tests.
+struct FailureCause {
+  /// The tests, starting with the easiest one to debug.
+  let tests: [TestGrade]
+
+  var example: TestGrade { tests[0] }
+
+  /// The rule, its category and the number of tests.
+  var title: String {
+    let details = [example.category?.rawValue, counted(tests.count, "test")].compactMap(\.self)
+    return "\(example.rule ?? example.test) (\(details.joined(separator: ", ")))"
+  }
+
+  /// Severe causes come first, and then those that fail many tests.
+  fileprivate var rank: (Int, Int, String) {
+    (Failure.Category.allCases.firstIndex { $0 == example.category } ?? 0, -tests.count, example.test)
+  }
+}
+
+extension LabGrade {
+  /// The failed tests that an unfilled hole explains. A violation that caps the mark is always reported in full.
+  var blockedTests: [TestGrade] {
+    let isCapped = mark?.isCapped == true
+    return tests.filter { !$0.passed && !$0.holes.isEmpty && !(isCapped && $0.category == .safety) }
+  }
+
+  /// The distinct causes of the other failures.
+  var causes: [FailureCause] {
+    let blocked = Set(blockedTests.map(\.test))
+    let failed = tests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }.sorted { $0.seeds < $1.seeds }
+    return Dictionary(grouping: failed) { [$0.rule ?? $0.test, $0.category?.rawValue] }
+      .values.map(FailureCause.init).sorted { $0.rank < $1.rank }
+  }
+}

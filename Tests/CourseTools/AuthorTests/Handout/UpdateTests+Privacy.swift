@@ -1,0 +1,67 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import author
+@testable import lab
+
+/// What students receive of the instructor's settings and files.
+extension UpdateTests {
+  private var lesson: Lesson { Lesson.all[0] }
+
+  private func track(_ course: Checkout) throws {
+    let git = try #require(Git(of: course))
+    for command in [["init"], ["add", "--all"]] { _ = try git.requiredText(answering: command) }
+  }
+
+  @Test("an update changes the rules only on request, and copies only the public settings")
+  func keepsRules() throws {
+    try withHandout { course, handout in
+      try course.write("note", to: lesson.note)
+      try course.write(
+        #"{ rubric: { safetyCap: 50 }, withholdHints: true, withholdNotes: true, submissions: { a: "secret" } }"#,
+        to: CourseSettings.file)
+      #expect(try update(handout, from: course).text.contains("keeps its own marking rules"))
+      #expect(try handout.settings.rubric == nil && handout.exists(lesson.hints) && handout.exists(lesson.note))
+
+      _ = try update(handout, from: course, "--settings", course.url(CourseSettings.file).path)
+      #expect(try !handout.text(of: CourseSettings.file).contains("secret"))
+      try course.write("{ rubric: {} }", to: CourseSettings.file)
+      _ = try update(handout, from: course)
+      #expect(try handout.settings.rubric?.safetyCap == 50)
+      #expect(!handout.exists(lesson.hints) && !handout.exists(lesson.note))
+      #expect(throws: CommandError.failed("your instructor has withheld the hints")) { try handout.hints(of: lesson) }
+    }
+  }
+
+  @Test("hidden tests are never handed out, and a public table must not list a private test")
+  func hidesTests() throws {
+    try withHandout { course, handout in
+      let code = "struct Exam { func nine() {} }"
+      try course.write(code, to: "\(lesson.testFolder)/Hidden/Exam.swift")
+      try course.write("Exam/nine 5", to: "\(lesson.testFolder)/Hidden/points.txt")
+      try track(course)
+      #expect(try update(handout, from: course).added.isEmpty)
+
+      try course.write(code.replacing("Exam", with: "Quiz"), to: "\(lesson.testFolder)/Quiz.swift")
+      #expect(try update(handout, from: course).added.isEmpty)
+      try course.write("Quiz/nine 5", to: "\(lesson.testFolder)/points.txt")
+      let problem = #expect(throws: CommandError.self) { try update(handout, from: course) }
+      #expect(problem?.message.contains("would list Quiz/nine") == true)
+    }
+  }
+
+  @Test("a failure of git never publishes untracked files", arguments: ["index", "HEAD", "config"])
+  func distrustsGit(damaged: String) throws {
+    try withHandout { course, handout in
+      try track(course)
+      try course.write("private", to: "Notes/exam.md")
+      #expect(try update(handout, from: course).added.isEmpty)
+      try course.write("[damaged", to: ".git/\(damaged)")
+      let problem = #expect(throws: CommandError.self) { try update(handout, from: course) }
+      #expect(problem?.message.contains("`git ls-files` failed") == true && !handout.exists("Notes/exam.md"))
+    }
+  }
+}

@@ -1,0 +1,106 @@
+import Console
+import CourseTestSupport
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("The mark and its rubric")
+struct MarkTests {
+  private func test(_ points: Int, _ violation: Failure.Category? = nil, _ traits: PointsTable.Trait...) -> Mark.Test {
+    Mark.Test("Votes/\(violation == nil ? "lost" : "late")", points: points, traits: traits, violation: violation)
+  }
+
+  private func settings(_ json: String) throws -> CourseSettings {
+    try withCheckout(of: []) { folder in
+      try folder.write(json, to: "settings.json")
+      return try CourseSettings(reading: folder.url("settings.json"), in: .own)
+    }
+  }
+
+  private func mark(_ tests: Mark.Test..., by rubric: String = "") throws -> Mark {
+    Mark(of: tests, inLab: 1, by: try #require(try settings("{ rubric: { \(rubric) } }").rubric))
+  }
+
+  @Test("conventions cost their points up to the limit, which gives nothing to code that passes no test")
+  func conventions() throws {
+    #expect(try mark(test(96), test(4, .convention)).value == 96)
+    #expect(try mark(test(60), test(40, .convention)).value == 85)
+    #expect(try mark(test(72), test(20, .convention), test(8, .progress)).value == 77)
+    #expect(try mark(test(60, .progress), test(40, .convention)).value == 0)
+    #expect(try mark(test(60), test(40, .convention), by: "maxConventionCost: 0").value == 100)
+    #expect(try mark(test(999), test(1, .convention)).value == 99)
+  }
+
+  @Test("a safety violation caps the mark, but never raises it")
+  func cap() throws {
+    #expect(try mark(test(99), test(1, .safety, .component)).value == 60)
+    #expect(try mark(test(30), test(70, .safety)).value == 30)
+    #expect(try mark(test(99), test(1, .safety), by: "safetyCap: 100").value == 99)
+    let hidden = try mark(test(99), test(1, .safety, .hidden))
+    #expect(hidden.value == 60 && hidden.withoutHiddenTests.value == 100)
+  }
+
+  @Test("tests that the starter code passes earn only in proportion to the rest of their group")
+  func baseline() throws {
+    #expect(try mark(test(40, nil, .baseline), test(60, .progress)).value == 0)
+    #expect(try mark(test(40, nil, .baseline), test(40, .progress), test(10, nil, .component)).value == 20)
+    #expect(try mark(test(40, nil, .baseline), test(30), test(30, .progress)).value == 50)
+    #expect(try mark(test(40, nil, .baseline), test(60)).value == 100)
+  }
+
+  @Test(
+    "an instructor can change each weight",
+    arguments: [
+      ("", 33), ("componentWeight: 1", 50), ("onlyUnforgeable: true", 100),
+      (#"testWeights: { "1": { Votes: 2, "Votes/late": 9 } }"#, 10), (#"testWeights: { "2": { Logs: 0 } }"#, 33),
+    ])
+  func weights(rubric: String, expected: Int) throws {
+    #expect(try mark(test(1), test(1, .safety, .component), by: rubric).value == expected)
+  }
+
+  @Test(
+    "a mistake in the rubric is refused by name",
+    arguments: [
+      ("rubrik: {}", "rubric"), ("rubric: { safetyCap: 0.6 }", "whole number"), ("rubric: { cap: 1 }", "\"cap\""),
+      (#"rubric: { testWeights: { "1": { Vots: 2 } } }"#, "did you mean Votes"),
+      (#"rubric: { testWeights: { "0": {} } }"#, "lab numbers"), (#"withholdHints: "yes""#, "true or false"),
+    ])
+  func refusals(json: String, cause: String) {
+    #expect(#expect(throws: CommandError.self) { try settings("{ \(json) }") }?.message.contains(cause) == true)
+  }
+
+  @Test("settings have a rubric only if they contain one or refer to the course's")
+  func optsIn() throws {
+    #expect(try settings(#"{ column: "Lab 1" }"#).rubric == nil)
+    let recommended = try #require(try Checkout.own.settings.rubric)
+    #expect(try settings(#"{ rubric: "course" }"#).rubric == recommended)
+  }
+
+  @Test("the report and the receipt show one mark, which ignores placeholders, and explain the cap")
+  func shown() throws {
+    let lesson = Lesson.all[0]
+    let results = [("A/a", 90, Failure.unjudged), ("A/b", 10, "Votes")].map { name, points, rule in
+      let failure = Failure(property: rule, section: "", category: .safety, holes: ["1.1"], headline: "", report: "")
+      return TestResult(test: name, title: "", points: points, section: "", failures: [failure])
+    }
+    try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { checkout in
+      try checkout.write("A/a 90\nA/b 10\n", to: "\(lesson.testFolder)/points.txt")
+      var progress = Progress()
+      progress.record(results, of: lesson, areAll: true)
+      try checkout.save(progress)
+      #expect(try LessonStatus(of: lesson, in: checkout).mark == nil)
+
+      try checkout.write("{ rubric: {} }", to: CourseSettings.file)
+      var grade = Grade(lesson: lesson, source: .labs, results: results)
+      grade.rubric = Rubric()
+      grade.mark = Mark(of: try checkout.testNames(of: lesson).markedTests(with: results), inLab: 1, by: Rubric())
+      let printed = Printed()
+      _ = try SubmitCommand(lessons: [lesson]).run(in: Context(checkout: checkout, terminal: printed.terminal))
+      for text in [printed.results, Report(grade: grade, terminal: printed.terminal).total] {
+        #expect(text.matches(of: /\d+ of 100/).map(\.0) == ["60 of 100"])
+        #expect(text.contains("A safety violation (A/b) caps the mark at 60."))
+      }
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import Console
+import CourseTestSupport
+import Testing
+
+@testable import Course
+@testable import grader
+
+@Suite("Explaining and reviewing a mark")
+struct FeedbackTests {
+  private func failed(_ name: String, _ rule: String, _ category: Failure.Category, holes: [String] = []) -> TestGrade {
+    var test = SampleGrades.failed(name, of: 1, "Expected `vote` to be <nil>.")
+    (test.rule, test.category, test.holes) = (rule, category, holes)
+    return test
+  }
+
+  @Test("the top of the page has the mark, the late penalty, the open holes, the cap and each cause once")
+  func firstScreen() throws {
+    var lab = SampleGrades.lab(
+      1, .reference,
+      [
+        SampleGrades.test("A/a", of: 96), failed("A/b", "Pace", .convention), failed("A/c", "Votes", .safety),
+        failed("A/d", "Votes", .safety), failed("A/e", "Liveness", .progress, holes: ["1.16"]),
+      ])
+    (lab.rubric, lab.openHoles, lab.answers, lab.doubt) = (Rubric(), ["1.16"], "<script>", "forgery")
+    var grade = SubmissionGrade(submission: "doe_LATE_4101_9001_lab", digest: "1", labs: [lab])
+    grade.attempt = Attempt(named: grade.submission)
+    let settings = try GradeSettings(Array("{ late: { percentPerDay: 10 } }".utf8), named: "")
+    let book = Gradebook([grade], by: settings)
+    let page = GradePage(grade: grade, rows: book.rows, settings: settings).html
+    var top = page.split(separator: "<h2")[0]
+    for part in [
+      "<h1>doe</h1>", "Mark: 54 of 100", "10% for 1 day, which lowers the mark from 60", "1 hole is not filled: 1.16",
+      "caps the mark at 60", "Votes (safety, 2 tests)", "<code>vote</code> to be &lt;nil&gt;", "Pace (convention",
+    ] {
+      top = top[try #require(top.firstRange(of: part), "\(part)").upperBound...]
+    }
+    #expect(page.contains("&lt;script&gt;") && !page.contains("Liveness") && !page.contains("forgery"))
+    #expect(GradeTable(book: book).csv.contains("forgery,96,100"))
+  }
+
+  @Test(
+    "self-reported results are doubted only if neither the servers nor the filled holes explain them",
+    arguments: [
+      (0, 0, false, true), (0, 16, false, true), (0, 3, false, false), (0, 3, true, true), (80, 0, false, false),
+      (100, 0, true, false),
+    ])
+  func doubts(judged: Int, openHoles: Int, reachesSystem: Bool, isDoubted: Bool) {
+    var reported = SampleGrades.test("Parts/a", of: 30)
+    reported.isReported = true
+    var lab = SampleGrades.lab(
+      1, .reference, [reported, SampleGrades.test("A/a", of: judged), SampleGrades.failed("A/b", of: 100 - judged, "")])
+    lab.openHoles = (0..<openHoles).map { "1.\($0 + 1)" }
+    #expect((lab.implausibility(holes: 16, reachesSystem: reachesSystem) != nil) == isDoubted)
+  }
+
+  @Test("a submission's answers are kept, but are not compiled")
+  func answers() throws {
+    var submission = try Submission(at: Fixture.url("archive-4.zip"), of: .own)
+    #expect(submission.answers == [1: "Any two majorities overlap.\n"] && submission.remarks.isEmpty)
+    #expect(submission.files.keys.allSatisfy { $0.hasSuffix(".swift") })
+    let digest = submission.digest
+    submission.answers[1] = "A better answer"
+    #expect(submission.digest != digest)
+  }
+}
