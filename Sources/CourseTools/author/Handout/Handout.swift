@@ -39,7 +39,7 @@ struct Handout: Equatable {
       let text = try course.text(of: path)
       files.append(File(path: path, text: path == Self.package ? Self.package(text, through, last) : text))
     }
-    files.append(File(path: "README.md", text: HandoutReadme(through: through, hasRubric: settings.rubric != nil).text))
+    files.append(File(path: "README.md", text: HandoutReadme(through: through, settings: settings).text))
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
     files += Lesson.all.prefix(last).map { File(path: $0.answers, text: $0.answersTemplate) }
     if settings != CourseSettings() { files.append(File(path: CourseSettings.file, text: try settings.json() + "\n")) }

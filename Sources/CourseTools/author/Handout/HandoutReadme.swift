@@ -1,10 +1,11 @@
+import Console
 import Course
 
 /// The README of a student repository.
 struct HandoutReadme {
   /// The last lesson whose solution students receive, or 0 if they receive none.
   let through: Int
-  var hasRubric = false
+  var settings = CourseSettings()
 
   var text: String {
     """
@@ -29,7 +30,8 @@ struct HandoutReadme {
 
     \(startingPoint)
 
-    [Working on the labs](Notes/guides/students.md) explains the commands, how to read a failure, and how to debug.
+    [Working on the labs](Notes/guides/students.md) explains the commands, how to read a failure, and how to debug.\
+    \(withheld)
 
     A later lab's server would give away the answers to earlier labs, so it starts as an empty placeholder. `lab start`
     installs it once the earlier labs pass, or immediately with `--early`.
@@ -41,7 +43,7 @@ struct HandoutReadme {
     run. Alternatively, run `swift run lab submit` and hand in the archive.
 
     Only your files in `Labs/` are graded, using the course's own tests. Don't change anything outside that folder.
-    Write your answers to a lab's questions in its `answers.md`.\(hasRubric ? Self.marks : "")
+    Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marks)
 
     Keep your repository private, and don't publish your solutions: other students will take this course too.
 
@@ -49,6 +51,11 @@ struct HandoutReadme {
   }
 
   private static let marks = " `lab test` shows [your mark](Notes/reference/marks.md)."
+
+  private var withheld: String {
+    let parts = (settings.withholdHints ? ["hints"] : []) + (settings.withholdNotes ? ["lecture notes"] : [])
+    return parts.isEmpty ? "" : "\nYour instructor has withheld the \(listed(parts)) that the guides mention."
+  }
 
   private var startingPoint: String {
     switch through {

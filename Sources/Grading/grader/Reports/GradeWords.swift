@@ -24,7 +24,7 @@ extension LabGrade {
     let holes = "\(counted(openHoles.count, "hole is", "holes are")) not filled: \(listed(openHoles))."
     return [
       openHoles.isEmpty ? nil : holes, mark?.capNotice,
-      publicMark.map { "Without the hidden tests, the mark would be \($0)." },
+      publicMark.flatMap { $0 == points ? nil : "Without the hidden tests, the mark would be \($0)." },
     ].compactMap(\.self)
   }
 
