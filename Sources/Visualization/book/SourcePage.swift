@@ -22,7 +22,8 @@ struct SourcePage {
     self.title = title
     self.lesson = lesson
     self.isOfTests = isOfTests
-    files = try checkout.sources(in: folder).map { AnnotatedFile(path: $0.path, text: $0.text) }.sorted { one, other in
+    let sources = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
+    files = sources.map { AnnotatedFile(path: $0.path, text: $0.text) }.sorted { one, other in
       (one.firstHole, Self.place(of: one), one.path) < (other.firstHole, Self.place(of: other), other.path)
     }
   }

@@ -20,6 +20,7 @@ struct HandoutSiteTests {
         let labPath = path.replacing(withheld.sourceFolder, with: withheld.labFolder)
         try checkout.write(text + "struct StudentsOwn {}\n", to: labPath)
       }
+      try checkout.write("struct HiddenExam {}\n", to: "\(withheld.testFolder)/Hidden/Exam.swift")
       return try Book(of: checkout).pages()
     }
 
@@ -29,7 +30,8 @@ struct HandoutSiteTests {
     #expect(expected.filter { !names.contains($0) } == [])
     #expect(names.filter { $0.contains(/^(hunt|bug)-|-3\b/) } == [])
     #expect(pages.contains { $0.name == "lesson-1.html" && $0.html.containsBytes("exercise 1.1") })
-    #expect(pages.filter { $0.html.containsBytes("StudentsOwn") }.map(\.name) == [])
+    #expect(
+      pages.filter { $0.html.containsBytes("StudentsOwn") || $0.html.containsBytes("HiddenExam") }.map(\.name) == [])
     #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
 
     // Supporting code is large, and `HandoutTests` checks the files that its pages show.
