@@ -4,6 +4,8 @@ import Vocabulary
 
 #if JUDGE
   import RemoteServer
+  import Synchronization
+  import Testing
 
   /// A server from the code under test. It runs in a separate process, which the grader does not trust.
   package typealias Submitted<Server: RaftServer> = RemoteServer<Server>
@@ -20,11 +22,14 @@ enum TestedCode {
     /// Returns whether this server type is a proxy for the code under test.
     static func isReached<Server: RaftServer>(through kind: Server.Type) -> Bool { kind is any RemoteKind.Type }
 
-    /// The reason to skip all further runs, or nil.
+    /// The tests that exceeded the time or memory limit. As in `lab test`, one with several cases counts once.
+    private static let costlyTests = Mutex<Set<String?>>([])
+
+    /// The reason to skip the current test's remaining runs, or nil.
     static var refusal: Violation? {
-      guard Submission.isGivenUp else { return nil }
+      guard costlyTests.withLock({ $0.count >= 3 || $0.contains(Test.current?.shortName) }) else { return nil }
       return Violation(
-        .progress(.termination), "This test was skipped, because three earlier tests ran out of time or memory.")
+        .progress(.termination), "This run was skipped, because earlier runs ran out of time or memory.")
     }
 
     /// Executes a run and returns a violation if the servers' process failed. A repetition uses a different process.
@@ -35,7 +40,9 @@ enum TestedCode {
       limits.mebibytes = SuiteOptions.current.memoryLimit
       Submission.beginRun(within: limits, isRepetition: isRepetition)
       run()
-      return Submission.endRun().map { Violation($0) }
+      let violation = Submission.endRun().map { Violation($0) }
+      if violation?.isCostly == true { _ = costlyTests.withLock { $0.insert(Test.current?.shortName) } }
+      return violation
     }
   #else
     static let isRemote = false

@@ -21,8 +21,6 @@ package enum Submission {
     var limits = ServerProcess.Limits()
     /// Whether the current run is a repetition.
     var isRepetition = false
-    /// The number of runs that hit the time or memory limit. A test stops after its first such run.
-    var costlyRuns = 0
   }
 
   private static let state = Mutex(State())
@@ -37,12 +35,6 @@ package enum Submission {
       }
     }
   }
-
-  /// No more runs are started after this many have hit the time or memory limit.
-  private static let enoughCostlyRuns = 3
-
-  /// Whether the remaining runs should be skipped.
-  package static var isGivenUp: Bool { state.withLock { $0.costlyRuns >= enoughCostlyRuns } }
 
   /// Returns the process that hosts a server type, and starts it on first use.
   static func process(holding kind: String) -> ServerProcess {
@@ -79,8 +71,6 @@ package enum Submission {
       process.finishRehearsals()
       for name in process.takeHoles() where name.wholeMatch(of: /\d{1,3}\.\d{1,3}/) != nil { hole(name) }
     }
-    let failure = processes.values.lazy.compactMap(\.failure).first
-    if failure?.isCostly == true { state.withLock { $0.costlyRuns += 1 } }
-    return failure
+    return processes.values.lazy.compactMap(\.failure).first
   }
 }

@@ -18,14 +18,6 @@ package enum SubmissionFailure: Error, Hashable, Sendable {
 }
 
 extension SubmissionFailure {
-  /// Whether the process hit the time or memory limit.
-  package var isCostly: Bool {
-    switch self {
-    case .endless, .memory: true
-    case .ended, .silent, .nonsense, .changeable: false
-    }
-  }
-
   /// The failure as a predicate that completes a sentence, such as `trapped: index out of range`.
   package var words: String {
     switch self {

@@ -2,7 +2,7 @@
 package struct Closeness: Comparable {
   /// The failed check concerns safety.
   var isUnsafe = false
-  /// The test hung. Another test may identify the violated rule.
+  /// The test hung, or was skipped after a hang. Another test may identify the violated rule.
   var isEndless = false
   /// The run was too slow or too expensive. Many bugs have that symptom, whereas a violated rule identifies a cause.
   var isSymptom = false
@@ -28,7 +28,7 @@ extension Failure {
 
   var closeness: Closeness {
     Closeness(
-      isUnsafe: category == .safety, isSymptom: run != nil && Self.symptoms.contains(property),
+      isUnsafe: category == .safety, isEndless: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
       isRare: failing < played, isRandom: played > 1,
       events: events, servers: run?.servers ?? 0)
   }

@@ -30,8 +30,13 @@ extension LabGrade {
   /// The distinct causes of the other failures.
   var causes: [FailureCause] {
     let blocked = Set(blockedTests.map(\.test))
-    let failed = tests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }.sorted { $0.seeds < $1.seeds }
+    let failed = tests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }.sorted { $0.effort < $1.effort }
     return Dictionary(grouping: failed) { [$0.rule ?? $0.test, $0.category?.rawValue] }
       .values.map(FailureCause.init).sorted { $0.rank < $1.rank }
   }
+}
+
+extension TestGrade {
+  /// How hard the failure is to debug. A simulation with no seeds was skipped after a hang, and shows nothing.
+  fileprivate var effort: Int { seeds == 0 && failedRuns.contains(where: \.isSimulated) ? .max : seeds }
 }
