@@ -9,8 +9,7 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
   /// All keys of a settings file. Only the grader reads those after the first three.
   package static let keys = [
     "rubric", "withholdHints", "withholdNotes", "weights", "late", "column", "columns", "submissions", "assignment",
-    "sheet",
-    "encoding",
+    "sheet", "encoding",
   ]
 
   /// Without a rubric, a lab's score is the sum of the points of the tests that pass.
@@ -28,12 +27,20 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
     do {
       let settings = try SettingsValue(parsing: DecodedText(Array(data)).text)
       try settings.accept(Self.keys)
+      let isCourseFile = file == course.url(Self.file)
       // One assignment's settings can refer to the course's, so that the rubric is written only once.
-      if (try? settings["rubric"]?.text()) == "course", file != course.url(Self.file) {
+      if let name = try? settings["rubric"]?.text(), !isCourseFile {
+        guard name == "course" else {
+          throw Unreadable("\"rubric\" must be \"course\" or an object, not \(name.quoted)")
+        }
         self = try course.settings
         guard rubric != nil else { throw Unreadable("it refers to the course's rubric, but \(Self.file) has none") }
-      } else {
-        rubric = try settings["rubric"].map { try Rubric($0, in: course) }
+      } else if let value = settings["rubric"] {
+        rubric = try Rubric(value, in: course)
+        // Partial credit depends on the course's test weights, so changing another key must not drop them.
+        if value["testWeights"] == nil, !isCourseFile {
+          rubric?.testWeights = try course.settings.rubric?.testWeights ?? [:]
+        }
       }
       withholdHints = try settings["withholdHints"]?.flag() ?? withholdHints
       withholdNotes = try settings["withholdNotes"]?.flag() ?? withholdNotes
@@ -47,7 +54,10 @@ extension Checkout {
   /// The settings of this checkout or student repository.
   package var settings: CourseSettings {
     get throws {
-      try exists(CourseSettings.file) ? CourseSettings(reading: url(CourseSettings.file), in: self) : CourseSettings()
+      guard exists(CourseSettings.file) else { return CourseSettings() }
+      do { return try CourseSettings(reading: url(CourseSettings.file), in: self) } catch let error as CommandError {
+        throw CommandError.usage("\(error.message)\nTo undo your edits, run `git restore \(CourseSettings.file)`.")
+      }
     }
   }
 }

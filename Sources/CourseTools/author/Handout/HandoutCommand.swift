@@ -59,9 +59,11 @@ struct HandoutCommand: Equatable {
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
+    let oldSettings = try? existing.settings(checkedAgainst: course)
     try FileTransaction(in: repository).apply(plan.changes)
     var report = plan.report
     report.rescued = rescued
+    report.changedRules = oldSettings.map(handout.settings.changes) ?? ["The unreadable settings are replaced."]
     report.keepsOtherSettings = settings == nil && handout.settings != (try? course.settings)
     return report
   }

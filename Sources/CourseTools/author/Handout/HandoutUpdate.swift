@@ -29,6 +29,8 @@ struct HandoutUpdate: Encodable {
   var rescued: [String] = []
   /// Whether the repository keeps settings that differ from the course's.
   var keepsOtherSettings = false
+  /// One sentence for each setting that `--settings` changed.
+  var changedRules: [String] = []
 
   var refusal: CommandError {
     .failed(
@@ -58,6 +60,7 @@ struct HandoutUpdate: Encodable {
       (
         "Not updated, to protect the student's work (`lab reset` installs the new versions):", withheld
       ),
+      ("The rules have changed; tell your students:", changedRules),
     ].filter { !$1.isEmpty }.map { title, paths in ([title] + paths.map { "  \($0)" }).joined(separator: "\n") }
     let end =
       counts.isEmpty
@@ -74,5 +77,17 @@ struct HandoutUpdate: Encodable {
   private var movedFolders: [String] {
     Set(moved.keys.map { $0.split(separator: "/").prefix(2).joined(separator: "/") }).sorted()
       .map { "\($0) -> \(Layout.path(fromVersion2: $0))" }
+  }
+}
+
+extension CourseSettings {
+  /// Describes how these settings differ from the earlier ones.
+  func changes(from old: CourseSettings) -> [String] {
+    let marks = rubric == nil ? "The rubric is removed, so students see points." : "Students see marks by a new rubric."
+    return [
+      (rubric != old.rubric, marks),
+      (withholdHints != old.withholdHints, "The hints are \(withholdHints ? "withheld" : "released")."),
+      (withholdNotes != old.withholdNotes, "The lecture notes are \(withholdNotes ? "withheld" : "released")."),
+    ].filter(\.0).map(\.1)
   }
 }

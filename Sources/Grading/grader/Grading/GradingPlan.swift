@@ -83,9 +83,14 @@ extension GradingPlan {
     self.tools = tools
     seedBase = options.seedBase ?? kept?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
     guard let difference = kept?.difference(from: self) else { return }
+    let canRemark = difference == "rubric" && kept?.rubric?.onlyUnforgeable == rubric?.onlyUnforgeable
+    let remedy =
+      canRemark
+      ? "apply the new one with `lab grade merge`, using --settings and a new --output"
+      : "grade into a new folder, and compare the two with `lab grade compare`"
     throw CommandError.usage(
       "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file));"
-        + " grade into a new folder, and compare the two with `lab grade compare`")
+        + " \(remedy)")
   }
 
   /// The first difference between two plans, as a noun that follows "a different"; nil if they are equal.
@@ -111,9 +116,12 @@ extension GradingPlan {
     return 1_000_000 + (UInt64(digest, radix: 16) ?? 0) % 1_000_000_000_000
   }
 
-  /// A digest of a submission and this plan. Equal digests produce equal grades.
+  /// A digest of a submission and this plan. Equal digests produce equal test results.
   func digest(of submission: Submission) throws -> String {
-    SHA256.hexadecimal(of: Array((submission.digest + (try json())).utf8))
+    // Other weights need no new test run, so a folder that was marked again keeps its results.
+    var plan = self
+    plan.rubric = rubric.map { _ in Rubric() }
+    return SHA256.hexadecimal(of: Array((submission.digest + (try plan.json())).utf8))
   }
 }
 

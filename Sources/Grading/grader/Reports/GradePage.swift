@@ -19,7 +19,7 @@ struct GradePage {
         \(Self.remarks(grade.remarks))
         \(overview)
         \(grade.labs.map(section))
-        <p class="faint">Submission: \(grade.submission). See grade.json for full details. \
+        <p class="faint">Submission: \(grade.submission). \
         Isolation: \(grade.isolation?.description ?? "not recorded"). Digest: \(grade.digest)</p>
         """
     ).html

@@ -11,11 +11,15 @@ extension GradescopeResults {
     extraData = SubmissionData(
       testsVersion: grade.testsVersion, submission: grade.submission, digest: grade.digest, isolation: grade.isolation)
     tests = grade.labs.flatMap { lab in
+      let scale = lab.counts ? scale : nil
+      // A mark is not a sum of points, so one entry carries it, and the tests only pass or fail.
+      let mark = lab.rubric != nil && lab.wasRun ? [Test(markOf: lab, scale: scale, visibility: visibility)] : []
       // A lab that was not run is listed as one test, which is on the lab's scale already.
-      let scale = lab.counts ? scale.map { $0 * (lab.wasRun ? lab.scale : 1) } : nil
-      return zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
-        Test($1, of: lab, place: $0, scale: scale, visibility: visibility)
-      }
+      let testScale = mark.isEmpty ? scale.map { $0 * (lab.wasRun ? lab.scale : 1) } : nil
+      return mark
+        + zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
+          Test($1, of: lab, place: $0, scale: testScale, visibility: visibility)
+        }
     }
   }
 
@@ -52,11 +56,24 @@ extension GradescopeResults.Test {
     maxScore = scale.map(Double(test.of).scaled)
     status = test.passed ? .passed : .failed
     name = "\(test.test): \(test.title)"
-    number = "\(lab.lesson).\(place)\(lab.stack == .own ? " own stack" : "")"
+    number = Self.number(place, in: lab)
     output = Self.output(of: test, in: lab)
     tags = [lab.name, test.section]
     extraData = .init(
       lab: lab.lesson, stack: lab.stack, seeds: test.seeds, seconds: test.seconds, failedRuns: test.failedRuns)
+  }
+
+  fileprivate init(markOf lab: LabGrade, scale: Double?, visibility: GradescopeResults.Visibility) {
+    self.init(
+      score: scale.map(lab.exactPoints.scaled), maxScore: scale.map(Double(lab.of).scaled),
+      status: lab.points == lab.of ? .passed : .failed, name: "Mark for \(lab.name)", number: Self.number(0, in: lab),
+      output: ([lab.total] + lab.markNotices + lab.causes.map(\.title)).joined(separator: "\n").readable,
+      tags: [lab.name], visibility: visibility,
+      extraData: .init(lab: lab.lesson, stack: lab.stack, seeds: 0, seconds: lab.seconds, failedRuns: []))
+  }
+
+  private static func number(_ place: Int, in lab: LabGrade) -> String {
+    "\(lab.lesson).\(place)\(lab.stack == .own ? " own stack" : "")"
   }
 
   private static func output(of test: TestGrade, in lab: LabGrade) -> String {

@@ -6,6 +6,11 @@ import Foundation
 struct SetupCommand {
   static let name = "setup"
 
+  private static let rubricAdvice = """
+    Marks follow the rubric in \(CourseSettings.file). If your term began without a rubric, delete the --settings option
+    from the generated script to keep the old rules.
+    """
+
   private let service: GradingService
   private let folder: String
 
@@ -33,7 +38,7 @@ struct SetupCommand {
     }
 
     try context.terminal.say(
-      (service.files.map { "\(folder)/\($0.path)" } + ["", service.advice]).joined(separator: "\n"))
+      (service.files.map { "\(folder)/\($0.path)" } + ["", service.advice, Self.rubricAdvice]).joined(separator: "\n"))
   }
 
   /// Archives the course's committed files, with the current rubric and hidden tests, which may be uncommitted.
@@ -89,14 +94,14 @@ enum GradingService: String, CaseIterable {
       assignment's autograder:
         zip -j autograder.zip setup.sh run_autograder \(Self.course)
       In the assignment's settings, give the container at least 3 GB of memory and 2 CPUs, and set the autograder
-      timeout to 40 minutes. The tests alone may use 2 GB. The marks follow the rubric in
-      \(CourseSettings.file), and are scaled to the assignment's points.
+      timeout to 40 minutes. The tests alone may use 2 GB. Marks are scaled to the assignment's points.
+      \(Self.course) contains your last commit, with the current rubric and hidden tests, but no other edits.
       """
     case .github, .gitlab:
       """
       Set LABS, SEED_BASE and POINTS in this file. Then add it to a private repository that contains the course, with
       the submissions in submissions/. Every push grades them in four parallel jobs, and a fifth merges the results.
-      The marks follow the rubric in \(CourseSettings.file).
+      Commit your settings and any hidden tests to that repository too.
       """
     }
   }

@@ -26,10 +26,11 @@ extension UpdateTests {
       #expect(try update(handout, from: course).text.contains("keeps its own marking rules"))
       #expect(try handout.settings.rubric == nil && handout.exists(lesson.hints) && handout.exists(lesson.note))
 
-      _ = try update(handout, from: course, "--settings", course.url(CourseSettings.file).path)
+      let report = try update(handout, from: course, "--settings", course.url(CourseSettings.file).path).text
+      #expect(report.contains("by a new rubric") && report.contains("The hints are withheld"))
       #expect(try !handout.text(of: CourseSettings.file).contains("secret"))
       try course.write("{ rubric: {} }", to: CourseSettings.file)
-      _ = try update(handout, from: course)
+      #expect(try update(handout, from: course).changedRules.isEmpty)
       #expect(try handout.settings.rubric?.safetyCap == 50)
       #expect(!handout.exists(lesson.hints) && !handout.exists(lesson.note))
       #expect(throws: CommandError.failed("your instructor has withheld the hints")) { try handout.hints(of: lesson) }

@@ -65,6 +65,7 @@ struct MarkTests {
       ("rubrik: {}", "rubric"), ("rubric: { safetyCap: 0.6 }", "whole number"), ("rubric: { cap: 1 }", "\"cap\""),
       (#"rubric: { testWeights: { "1": { Vots: 2 } } }"#, "did you mean Votes"),
       (#"rubric: { testWeights: { "0": {} } }"#, "lab numbers"), (#"withholdHints: "yes""#, "true or false"),
+      (#"rubric: "Course""#, #"must be "course""#),
     ])
   func refusals(json: String, cause: String) {
     #expect(#expect(throws: CommandError.self) { try settings("{ \(json) }") }?.message.contains(cause) == true)
@@ -75,6 +76,8 @@ struct MarkTests {
     #expect(try settings(#"{ column: "Lab 1" }"#).rubric == nil)
     let recommended = try #require(try Checkout.own.settings.rubric)
     #expect(try settings(#"{ rubric: "course" }"#).rubric == recommended)
+    #expect(try settings("{ rubric: { safetyCap: 40 } }").rubric?.testWeights == recommended.testWeights)
+    #expect(try settings("{ rubric: { testWeights: {} } }").rubric?.testWeights == [:])
   }
 
   @Test("the report and the receipt show one mark, which ignores placeholders, and explain the cap")

@@ -38,6 +38,18 @@ struct FeedbackTests {
     #expect(GradeTable(book: book).csv.contains("forgery,96,100"))
   }
 
+  @Test("Gradescope's scores add up to the mark, whose explanation is published with the tests")
+  func gradescope() {
+    var lab = SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: 96), failed("A/c", "Votes", .safety)])
+    lab.rubric = Rubric()
+    var grade = SubmissionGrade(submission: "doe", digest: "1", labs: [lab], visibility: .afterDueDate)
+    grade.assignmentPoints = 20
+    let results = GradescopeResults(grade)
+    #expect(results.score == 12 && results.tests.map(\.score) == [12, nil, nil])
+    #expect(results.tests[0].output.contains("caps the mark") && results.tests[0].visibility == .afterDueDate)
+    #expect(!results.output.contains("caps the mark"))
+  }
+
   @Test(
     "self-reported results are doubted only if neither the servers nor the filled holes explain them",
     arguments: [
