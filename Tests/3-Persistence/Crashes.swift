@@ -49,7 +49,7 @@ struct Crashes {
 
   @Test("Servers recover when a crash loses or tears unsynced writes", .graded("Figure 2"), arguments: [1, 3])
   func disks(servers: Int) {
-    lab.examine(servers: servers, seeds: 30, covering: .crash, .restart) { cluster in
+    lab.alwaysRunning(seeds: 16).examine(servers: servers, seeds: 30, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
         let (tears, forgets) = (id.number % 2 == 0, cluster.simulation.world.random.chance(0.5))
         cluster.setDisk(of: id) { faults in

@@ -51,11 +51,12 @@ struct Requests {
 
   @Test("An invalid request is refused and has no effect", .graded("§6"))
   func nonsense() {
-    durableLab.enforcing(.changesComplete, .oneChange, .succession, .candidacy, .removedLeader).examineMix(
-      servers: 5, seeds: 6, coversPairs: false
-    ) { cluster in
-      try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
-    }
+    durableLab.alwaysRunning(seeds: 3).enforcing(.changesComplete, .oneChange, .succession, .candidacy, .removedLeader)
+      .examineMix(
+        servers: 5, seeds: 6, coversPairs: false
+      ) { cluster in
+        try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
+      }
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       try expect(try cluster.change(.add(4), at: 2), .refused(.notLeader(nil)), .add(4), 2)
       let leader = try cluster.awaitReadiness()

@@ -13,7 +13,7 @@ struct Restarts {
 
   @Test("No data is lost when all servers crash", .graded("§8"), arguments: [1, 3])
   func all(servers: Int) {
-    durableLab.examine(
+    durableLab.alwaysRunning(seeds: 3).examine(
       servers: servers, seeds: 3, settings: compacting, covering: .completedCall, .crash, .restart, .compaction
     ) { cluster in
       cluster.addClients(3)

@@ -30,6 +30,19 @@ func examineUnderFaults(_ rule: Property, seeds: Int, at location: SourceLocatio
   }
 }
 
+/// Runs a scenario under every partition of a cluster with two learners, and of the joint configurations that promote
+/// a learner and demote a voter.
+func examineEveryPartition(
+  at location: SourceLocation = #_sourceLocation, _ story: @escaping (inout Cluster, LeaderSide) throws -> Void
+) {
+  lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, at: location) { cluster in
+    let leader = try cluster.awaitReadiness()
+    try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
+    let demotion = MembershipChange.setLearners([ServerID(leader.number % 3 + 1), 4, 5])
+    try cluster.inEveryPartition(around: leader, alsoDuring: [.add(4), demotion], story)
+  }
+}
+
 /// Scenario steps for servers that use PreVote.
 extension CheckedCluster where Server: LeadershipTransferring {
   /// Fires the candidate's election timer and runs a PreVote round with `voters`, so that the election starts.

@@ -95,6 +95,12 @@ struct LostQuorums {
       cluster.partition([leader, 4, 5], from: ServerSet([1, 2, 3]).subtracting([leader]))
       try expectStepDown(of: leader, &cluster, "Only the learners S4 and S5 reply to \(leader)")
     }
+    examineEveryPartition { cluster, side in
+      guard side.isQuorum else { return try expectStepDown(of: side.leader, &cluster, "\(side)") }
+      let term = cluster.term(side.leader)
+      try cluster.run(for: electionTimeout * 3)
+      try cluster.expectStays(side.leader, in: term, .progress(.quorumCheck), "\(side), which is a quorum")
+    }
   }
 
   @Test("Replies to InstallSnapshot count for CheckQuorum", .graded("dragonboat"))

@@ -293,6 +293,18 @@ struct PreVotes {
           """)
       }
     }
+    examineEveryPartition { cluster, side in
+      let term = cluster.term(side.leader)
+      try cluster.restart(side.leader)
+      if side.isQuorum { return _ = try cluster.awaitLeader(of: side.servers) }
+      try cluster.run(for: electionTimeout * 3)
+      try require(
+        side.servers.allSatisfy { cluster.term($0) == term }, .convention(.preVote),
+        """
+        \(side), which is not a quorum. Expected these servers to stay in term \(term) after \(side.leader) restarted, \
+        but \(cluster.summary(of: side.servers)).
+        """)
+    }
   }
 
   @Test("Starting a PreVote round does not clear the server's vote", .graded("canonical/raft 98d8f51"))

@@ -60,6 +60,22 @@ struct Transfers {
         try cluster.commit(command("of \(target)"))
       }
     }
+    guard servers == 5 else { return }
+    examineEveryPartition { cluster, side in
+      guard side.isQuorum else { return }
+      // A joint configuration ends meanwhile.
+      try cluster.run(for: .milliseconds(200))
+      for target in cluster.committedConfiguration.voters.intersection(side.servers).subtracting([side.leader]) {
+        try cluster.branch { cluster in
+          let term = cluster.term(side.leader)
+          try begin(to: target, at: side.leader, &cluster)
+          _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(100))
+          try cluster.expectStays(
+            target, in: term.next, .convention(.leadershipTransfer),
+            "\(side). It started a transfer to \(target), which has 100 ms to take over")
+        }
+      }
+    }
   }
 
   @Test("A transfer without a target chooses the most up-to-date responsive voter", .graded("Thesis §3.10"))

@@ -238,7 +238,7 @@ struct LeaderReading {
 
   @Test("A new leader answers reads only after committing an entry from its own term", .graded("etcd #7331"))
   func newLeader() {
-    lab.examine(servers: 3, seeds: 8, link: inOrder, covering: .crash) { cluster in
+    lab.alwaysRunning(seeds: 8).examine(servers: 3, seeds: 8, link: inOrder, covering: .crash) { cluster in
       let leader = try cluster.begin()
       try cluster.run(for: .milliseconds(100))
       try cluster.write("new")

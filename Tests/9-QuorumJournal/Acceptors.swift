@@ -112,6 +112,7 @@ struct Acceptors {
           }
         }
       }
+      try cluster.checkEverySequence()
     }
   }
 }

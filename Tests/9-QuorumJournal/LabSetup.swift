@@ -25,18 +25,3 @@ func edits(_ words: String) -> [Edit] { words.split(separator: " ").map { Edit($
 func segment(_ first: Index, _ words: String, _ state: Segment.State, in epoch: Epoch) -> Segment {
   Segment(first: first, epoch: epoch, state: state, edits: edits(words))
 }
-
-extension Cluster {
-  /// Runs one of several alternative continuations on a copy of the cluster. If it fails, it is repeated on the cluster
-  /// itself, so that the failure report shows only that continuation.
-  mutating func branch(_ continuation: (inout Cluster) throws -> Void) throws {
-    var copy = tracing(nil)
-    copy.end = nil
-    do {
-      try continuation(&copy)
-    } catch {
-      try continuation(&self)
-      throw error
-    }
-  }
-}

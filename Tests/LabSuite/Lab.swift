@@ -29,7 +29,9 @@ public struct Lab<Server: RaftServer>: Sendable {
   private var makeCluster: ClusterFactory?
   /// The conventions that end a run. The reference solution is held to all of them.
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
-  private var fixedSeeds: [UInt64] = []
+  /// The seeds that a randomized scenario runs whatever the seed base is.
+  private var fixedSeeds: [UInt64] = [1]
+  private var hasLearners = false
 
   /// Creates a cluster with the given number of servers, settings, links, seed and trace.
   package typealias ClusterFactory = @Sendable (Int, Settings, Link, UInt64, Trace?) -> CheckedCluster<Server>
@@ -78,6 +80,21 @@ public struct Lab<Server: RaftServer>: Sendable {
     return lab
   }
 
+  /// A harness in whose clusters every server that is not an initial voter starts as a learner.
+  package var startingWithLearners: Lab {
+    var lab = self
+    lab.hasLearners = true
+    return lab
+  }
+
+  private func cluster(
+    for run: Run, voters: ServerSet?, settings: Settings, link: Link, trace: Trace?
+  ) -> CheckedCluster<Server> {
+    let initial = voters.map { Configuration(voters: $0, learners: hasLearners ? ServerSet(first: run.servers) : []) }
+    return makeCluster?(run.servers, settings, link, run.seed, trace)
+      ?? CheckedCluster(of: run.servers, in: initial, settings: settings, link: link, seed: run.seed, trace: trace)
+  }
+
   /// Runs a scenario once for each seed.
   ///
   /// - Parameters:
@@ -96,11 +113,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   ) {
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: absent,
-      makeCluster: {
-        makeCluster?($0.servers, settings, link, $0.seed, $1)
-          ?? CheckedCluster(of: $0.servers, voters: voters, settings: settings, link: link, seed: $0.seed, trace: $1)
-      },
-      story: story)
+      makeCluster: { cluster(for: $0, voters: voters, settings: settings, link: link, trace: $1) }, story: story)
     examine(scenario, servers: servers, seeds: seeds, covering: counters, at: location)
   }
 
@@ -115,10 +128,9 @@ public struct Lab<Server: RaftServer>: Sendable {
   ) {
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: [],
-      makeCluster: { [lesson] run, trace in
+      makeCluster: { run, trace in
         let setup = MixSetup(servers: run.servers, lesson: lesson, seed: run.seed)
-        var cluster = CheckedCluster<Server>(
-          of: run.servers, voters: setup.voters, settings: setup.settings, seed: run.seed, trace: trace)
+        var cluster = cluster(for: run, voters: setup.voters, settings: setup.settings, link: Link(), trace: trace)
         cluster.startAudit(lesson: lesson)
         return cluster
       }, story: story)

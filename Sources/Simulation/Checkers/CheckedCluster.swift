@@ -53,9 +53,15 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     of count: Int, voters: ServerSet? = nil, settings: Settings = Settings(), link: Link = Link(), seed: UInt64,
     trace: Trace? = nil
   ) {
-    simulation = Simulation(
-      servers: count, configuration: voters.map { Configuration(voters: $0) }, settings: settings, link: link,
-      seed: seed)
+    let configuration = voters.map { Configuration(voters: $0) }
+    self.init(of: count, in: configuration, settings: settings, link: link, seed: seed, trace: trace)
+  }
+
+  /// Creates a cluster with any initial configuration. If it is nil, all servers are voters.
+  package init(
+    of count: Int, in configuration: Configuration?, settings: Settings, link: Link, seed: UInt64, trace: Trace?
+  ) {
+    simulation = Simulation(servers: count, configuration: configuration, settings: settings, link: link, seed: seed)
     raft = RaftRules(simulation.configuration, servers: count, compactsLog: Server.compactsLog)
     simulation.world.trace = trace
   }

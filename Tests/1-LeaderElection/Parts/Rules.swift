@@ -333,6 +333,7 @@ struct Rules {
       try require(
         election.role == .follower(of: nil), .convention(.termRule),
         "Expected S1 to forget the leader of term 3 when it adopted term 4, but it is \(election.role).")
+      try ExhaustiveChecks.election()
     }
   }
 

@@ -335,6 +335,7 @@ struct Followers {
       try expect(leader.send(), carries: [1, 2], after: .origin, "The follower's empty log matched at the origin")
       leader.receive(.matched(through: 2), to: 5)
       try expect(leader, match: 2, next: 3, "The follower acknowledged the resent entries 1 and 2")
+      try ExhaustiveChecks.progress()
     }
   }
 

@@ -291,6 +291,7 @@ struct Logs {
           effects.applied.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),
           "\(story). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
       }
+      try ExhaustiveChecks.log()
     }
   }
 }

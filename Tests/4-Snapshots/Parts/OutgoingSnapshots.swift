@@ -198,6 +198,7 @@ struct OutgoingSnapshots {
         A follower paused for an hour, and then acknowledged the first of many copies of a chunk. Expected the next \
         chunk to be retransmitted within a minute (1,200 heartbeats), but it was not.
         """)
+      try ExhaustiveChecks.transfer()
     }
   }
 }

@@ -248,6 +248,7 @@ struct SnapshotStores {
         it kept them.
         """,
         advice: "Drop a partial snapshot as soon as it can no longer be completed or is no longer needed.")
+      try ExhaustiveChecks.store()
     }
   }
 }

@@ -112,6 +112,7 @@ struct SnapshotTriggers {
         returned true.
         """,
         advice: counting)
+      try ExhaustiveChecks.trigger()
     }
   }
 }

@@ -194,6 +194,7 @@ struct CatchUps {
       _ = reply(&ready, 5, 10)
       for _ in 1...60 { ready.heartbeatPassed() }
       try expect(ready.verdict, .ready, "S4 and S5 caught up, and then 60 heartbeats passed")
+      try ExhaustiveChecks.catchUp()
     }
   }
 }

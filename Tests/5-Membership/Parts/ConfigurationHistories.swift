@@ -149,6 +149,7 @@ struct ConfigurationHistories {
           !ConfigurationHistory(learning, log).mayStartElection(7, committed: 0), .convention(.candidacy),
           "Expected mayStartElection to be false for S7, which is a learner, but it is true.")
       }
+      try ExhaustiveChecks.history()
     }
   }
 

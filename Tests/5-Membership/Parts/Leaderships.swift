@@ -302,6 +302,7 @@ struct Leaderships {
       try expect(
         self.leadership(), self.log(old, committed: 3), next: nil,
         "\(old) is committed, and no administrator is waiting")
+      try ExhaustiveChecks.leadership()
     }
   }
 

@@ -4,10 +4,13 @@ import Testing
 import Vocabulary
 
 extension NewServers {
-  @Test("A partially received snapshot is discarded when its leader's term ends", .graded("Figure 13"))
+  @Test(
+    "A new server discards a former leader's partial snapshot, and a learner stays a learner",
+    .graded("Figure 13, thesis §4.2.1"))
   func leaderIsGone() {
     lab.examine(servers: 1, absent: [1]) { _ in
       try lab.expectDropsHalfSnapshot(lab.start(4, in: .none).server, 4)
     }
+    examineLearners()
   }
 }

@@ -91,6 +91,7 @@ extension DeposedLeaders {
       try require(
         pending == PendingRequests(), .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after `removeAll`, but some state remains.")
+      try ExhaustiveChecks.pendingRequests()
     }
   }
 }

@@ -153,6 +153,7 @@ struct Routes {
       try require(
         tried.isSuperset(of: [1, 2, 3, 4, 5, 6]), .convention(.routes),
         "Expected every former member to be tried after the only member, S7, timed out, but only \(tried) were.")
+      try ExhaustiveChecks.routes()
     }
   }
 }

@@ -103,6 +103,7 @@ struct SessionTable {
       sessions.keep([1], of: 1, in: 3)
       try expect(sessions, .expired, 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
       try require(sessions.count == 2, .convention(.sessions), "Expected 2 sessions, but found \(sessions.count).")
+      try ExhaustiveChecks.sessions()
     }
   }
 

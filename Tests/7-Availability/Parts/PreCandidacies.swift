@@ -20,8 +20,16 @@ struct PreCandidacies {
     return candidacy
   }
 
-  private func reply(_ granted: Bool = true, number: RequestNumber = 1) -> PreVote.Reply {
-    PreVote.Reply(term: 3, number: number, granted: granted)
+  /// Returns the number that the code under test gives to a server's first or later PreVote round.
+  private func number(ofRound round: Int) -> RequestNumber {
+    var (candidacy, effects) = (PreCandidacy(), Effects())
+    for _ in 1...round { candidacy.ask(follower, last: at(3, 7), in: three, into: &effects) }
+    for case .send(.preVote(let request), _) in effects.list.reversed() { return request.number }
+    return .zero
+  }
+
+  private func reply(_ granted: Bool = true, round: Int = 1) -> PreVote.Reply {
+    PreVote.Reply(term: 3, number: number(ofRound: round), granted: granted)
   }
 
   private func expect(
@@ -61,16 +69,17 @@ struct PreCandidacies {
       let both = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [5])
       candidacy.ask(follower, last: at(3, 7), in: both, into: &effects)
       candidacy.ask(follower, last: at(3, 8), in: both, into: &effects)
-      let expected = [(1, at(3, 7)), (2, at(3, 8))].flatMap { number, last in
+      let expected = [(1, at(3, 7)), (2, at(3, 8))].flatMap { round, last in
         ([2, 3, 4] as ServerSet).map {
-          Effect.send(.preVote(PreVote(term: 4, number: RequestNumber(number), last: last)), to: $0)
+          Effect.send(.preVote(PreVote(term: 4, number: number(ofRound: round), last: last)), to: $0)
         }
       }
       try require(
-        effects.list == expected, .convention(.preVote),
+        Set(effects.list) == Set(expected) && effects.list.count == expected.count
+          && number(ofRound: 1) != number(ofRound: 2), .convention(.preVote),
         """
         S1 started two PreVote rounds in term 3 with the configuration \(both). Expected PreVotes for term 4 to S2, S3 \
-        and S4, numbered 1 and then 2, but got the effects \(effects.list).
+        and S4, with a new number in each round, but got the effects \(effects.list).
         """)
     }
   }
@@ -115,7 +124,7 @@ struct PreCandidacies {
         candidacy, follower, in: three, succeeds: false,
         "In its second PreVote round, S1 received a grant for the first round"
       )
-      candidacy.receive(reply(number: 2), from: 2, follower)
+      candidacy.receive(reply(round: 2), from: 2, follower)
       try expect(
         candidacy, follower, in: three, succeeds: true,
         "In its second PreVote round, S1 received a grant for that round"
@@ -171,6 +180,7 @@ struct PreCandidacies {
           "Expected isContested to be false after S1 started a PreVote round, but it is true.",
           advice: "Starting a PreVote round must clear `contested`, because the refused candidate may have won since.")
       }
+      try ExhaustiveChecks.preCandidacy()
     }
   }
 }

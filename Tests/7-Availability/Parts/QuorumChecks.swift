@@ -67,6 +67,7 @@ struct QuorumChecks {
         S2 replied two periods ago and S3 in the previous period. Expected recentlyActive to be {S3}, but it is \
         \(check.recentlyActive).
         """)
+      try ExhaustiveChecks.quorumCheck()
     }
   }
 }

@@ -180,6 +180,7 @@ struct Tenures {
           found == expected, .convention(.learners),
           "Expected changingLearners(to: \(learners)) on \(three) to return \(expected), but got \(found).")
       }
+      try ExhaustiveChecks.tenure()
     }
   }
 }

@@ -59,6 +59,7 @@ struct UncommittedSizes {
           """,
           advice: "Count the command's own size, but admit any command if all entries are committed.")
       }
+      try ExhaustiveChecks.uncommittedSize()
     }
   }
 }

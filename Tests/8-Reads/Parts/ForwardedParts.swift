@@ -45,6 +45,7 @@ struct ForwardedParts {
         rest == [3] && reads.count == 0, .convention(.followerReads),
         "Expected `removeAll` to return read [3] and leave none, but it returned \(rest) and left \(reads.count)."
       )
+      try ExhaustiveChecks.forwardedReads()
     }
   }
 

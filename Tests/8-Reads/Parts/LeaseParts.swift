@@ -146,6 +146,7 @@ struct LeaseParts {
       lease.begin(with: 20, into: &effects)
       lease.receivedReply(to: 20, from: 2)
       try expect(lease, false, "after `revoke()`, even when S2 acknowledges later heartbeats")
+      try ExhaustiveChecks.lease()
     }
   }
 }

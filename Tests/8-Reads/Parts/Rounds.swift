@@ -71,7 +71,8 @@ struct Rounds {
     rounds.ask(joint, into: &effects)
     let question = Message.confirmLeadership(ConfirmLeadership(term: 2, round: try round(of: rounds)))
     try require(
-      effects.list == voters.map { .send(question, to: $0) }, .convention(.readIndex),
+      effects.list.count == voters.count && voters.allSatisfy { effects.list.contains(.send(question, to: $0)) },
+      .convention(.readIndex),
       """
       Expected S1 to send ConfirmLeadership with term 2 and the current round number to \(voters) \(story), but its \
       effects were \(effects.list). The configuration is \(joint).
@@ -155,6 +156,7 @@ struct Rounds {
           !rounds.end(in: three).contains(read(2)), .safety(.readIndex),
           "Expected S3's reply \(story) not to count toward S1's second round in term 2, but it ended the round.")
       }
+      try ExhaustiveChecks.rounds()
     }
   }
 

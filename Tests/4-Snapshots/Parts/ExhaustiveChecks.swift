@@ -1,0 +1,99 @@
+import Checkers
+import LabSuite
+import LogReplication
+import Snapshots
+import Vocabulary
+
+/// Checks every short sequence of calls to this lesson's components.
+enum ExhaustiveChecks {
+  private static func noops(_ count: Int) -> [Entry] { Array(repeating: Entry(term: 1, .noop), count: count) }
+
+  private struct Counter: Hashable {
+    var trigger = SnapshotTrigger(interval: 18, after: .zero)
+    var log = Log(noops(6))
+  }
+
+  static func trigger() throws {
+    var check = ExhaustiveCheck(depth: 6, from: [("The interval is 18 bytes, and each entry has 9", Counter())])
+    check.step("the log commits another entry") { counter, _ in
+      counter.log = Log(counter.log.entries, after: counter.log.base, commitIndex: counter.log.commitIndex.next)
+    }
+    check.step("the log is compacted through its commit index") { counter, _ in
+      counter.log = Log(noops(6), after: at(1, counter.log.commitIndex))
+    }
+    for size in [9, 27] {
+      check.call("becomesDue(latestSize: \(size))") { counter, _ in
+        counter.trigger.becomesDue(with: counter.log, latestSize: size)
+      }
+    }
+    try check.run(against: .trigger, for: .compaction)
+  }
+
+  private struct Follower: Hashable {
+    var store = SnapshotStore(nil)
+    var log: Log
+  }
+
+  static func store() throws {
+    var check = ExhaustiveCheck(
+      depth: 3,
+      from: [1, 4].map { ("The log ends at 1.\($0), and nothing is committed", Follower(log: Log(noops($0)))) })
+    check.query("latest") { $0.store.latest }
+    check.query("[log.base, log.last]") { [$0.log.base, $0.log.last] }
+    check.query("log.commitIndex") { $0.log.commitIndex }
+    check.step("log.commit(through: 2)") { follower, effects in follower.log.commit(through: 2, into: &effects) }
+    for index: Index in [1, 2] {
+      check.call("compact(through: \(index))") { follower, _ in
+        follower.store.compact(&follower.log, through: index, [0], configuration: metadata().configuration)
+      }
+    }
+    for term: Term in [3, 4] {
+      check.step("dropObsoleteChunks(in: \(term))") { follower, _ in
+        follower.store.dropObsoleteChunks(in: term, follower.log)
+      }
+      for last in [at(1, 2), at(2, 3)] {
+        let whole = snapshot([UInt8(term.number), UInt8(last.index.number)], through: last)
+        for offset in 0...1 {
+          check.call("receive(byte \(offset) of the 2-byte snapshot through \(last), from term \(term))") {
+            follower, effects in
+            follower.store.receive(chunk(offset..<offset + 1, of: whole, in: term), &follower.log, into: &effects)
+          }
+        }
+      }
+    }
+    try check.run(against: .store, for: .installation)
+  }
+
+  private struct Transfer: Hashable {
+    var outgoing = OutgoingSnapshot(of: snapshot([1, 2, 3]), to: 2, next: 1)
+    var latest = RequestNumber.zero
+
+    /// Sends the current chunk if it is due, as the leader does.
+    mutating func send(if isDue: Bool) -> Bool {
+      guard isDue else { return false }
+      latest = latest.next
+      outgoing.sent(latest)
+      return true
+    }
+  }
+
+  static func transfer() throws {
+    var start = Transfer()
+    _ = start.send(if: true)
+    var check = ExhaustiveCheck(
+      depth: 7, from: [("The snapshot has 3 bytes. A chunk is sent at the start, and after every true result", start)])
+    for size in [0, 2] {
+      check.query("the bytes of chunk(size: \(size))") { $0.outgoing.chunk(in: 1, number: 1, size: size).data }
+    }
+    check.query("chunk(size: 2).isLast") { $0.outgoing.chunk(in: 1, number: 1, size: 2).isLast }
+    check.call("heartbeatPassed()") { transfer, _ in transfer.send(if: transfer.outgoing.heartbeatPassed()) }
+    for bytes in [-1, 0, 1, 2, 4] {
+      for isLatest in [true, false] {
+        check.call("acknowledged(\(bytes), by: the \(isLatest ? "latest" : "first") request)") { transfer, _ in
+          transfer.send(if: transfer.outgoing.acknowledged(bytes, by: isLatest ? transfer.latest : 1))
+        }
+      }
+    }
+    try check.run(against: .transfer, for: .chunkPacing)
+  }
+}

@@ -1,0 +1,131 @@
+import Checkers
+import LabSuite
+import LogReplication
+import Membership
+import Vocabulary
+
+/// Checks every short sequence of calls to this lesson's components.
+enum ExhaustiveChecks {
+  private struct Follower: Hashable {
+    var log = Log()
+    var history = ConfigurationHistory(voters([1]), Log())
+
+    /// The indices from the base of the log to its end.
+    var indices: ClosedRange<Index> { log.base.index...log.last.index }
+  }
+
+  static func history() throws {
+    let configurations = Array(Configuration.samples.dropFirst(2).prefix(3))
+    var check = ExhaustiveCheck(depth: 3, from: [("The log is empty, and the configuration is {S1}", Follower())])
+    check.query("current", unsafe: configurations.map(\.description) + ["{S1, S2, S3}"]) { $0.history.current }
+    check.query("index") { $0.history.index }
+    check.query("removed") { $0.history.removed }
+    for offset in 0...3 {
+      let exists = { (follower: Follower) in offset < follower.indices.count }
+      check.query("configuration(at: the base + \(offset))", if: exists) {
+        $0.history.configuration(at: $0.log.base.index.advanced(by: offset))
+      }
+      check.query("the servers for which mayStartElection(committed: the base + \(offset)) is true", if: exists) {
+        follower in
+        let committed = follower.log.base.index.advanced(by: offset)
+        return ServerSet(ServerSet(first: 3).filter { follower.history.mayStartElection($0, committed: committed) })
+      }
+      for content in [.noop] + configurations.map(Entry.Content.configuration) where offset < 3 {
+        check.step("update(after: the base + \(offset)), where the only later entry is now \(content)", if: exists) {
+          follower, _ in
+          let base = follower.log.base
+          follower.log = Log(follower.log.entries.prefix(offset) + [Entry(term: 1, content)], after: base)
+          follower.history.update(from: follower.log, after: base.index.advanced(by: offset))
+        }
+      }
+    }
+    func begin(_ follower: inout Follower, with configuration: Configuration, keeping entries: [Entry]) {
+      let last = at(1, follower.log.base.index.next)
+      follower.log = Log(entries, after: last)
+      follower.history.begin(after: SnapshotMetadata(last: last, configuration: configuration), follower.log)
+    }
+    check.step("begin(after: a snapshot of the log's first entry)", if: { !$0.log.entries.isEmpty }) { follower, _ in
+      let configuration = follower.history.configuration(at: follower.log.base.index.next)
+      begin(&follower, with: configuration, keeping: Array(follower.log.entries.dropFirst()))
+    }
+    for configuration in configurations {
+      check.step("begin(after: a snapshot through the base + 1 with \(configuration)), which empties the log") {
+        follower, _ in begin(&follower, with: configuration, keeping: [])
+      }
+    }
+    try check.run(against: .history, for: .latestConfiguration)
+  }
+
+  static func catchUp() throws {
+    let settings = Settings(
+      election: ElectionSettings(timeout: .milliseconds(100) ... .milliseconds(200)),
+      membership: MembershipSettings(rounds: 2, patience: 3))
+    let starts = ([[4], [4, 5]] as [ServerSet]).map { servers in
+      (
+        "\(servers) must reach index 1. An election timeout is 2 heartbeats, `patience` is 3 and `rounds` is 2",
+        CatchUp(of: servers, for: servers.union([1]), upTo: 1, settings: settings)
+      )
+    }
+    var check = ExhaustiveCheck(depth: 7, from: starts)
+    check.query("verdict") { $0.verdict }
+    check.step("heartbeatPassed()") { catchUp, _ in catchUp.heartbeatPassed() }
+    for (id, index, bytes) in [(4, 0, 1), (4, 1, 0), (4, 2, 0), (5, 0, 0), (5, 2, 0)] as [(ServerID, Index, Int)] {
+      check.step(
+        "receivedReply(from: \(id), matchIndex: \(index), snapshotBytes: \(bytes), last: 2)",
+        if: { $0.learners.contains(id) }
+      ) { catchUp, _ in catchUp.receivedReply(from: id, matchIndex: index, snapshotBytes: bytes, last: 2) }
+    }
+    try check.run(against: .catchUp, for: .changesComplete)
+  }
+
+  private struct Leader: Hashable {
+    let log: Log
+    let history: ConfigurationHistory
+    var leadership: Leadership
+
+    /// The leader of term 2. Its log has a no-op from `term` and a configuration, in either order.
+    init(in configuration: Configuration, _ method: MembershipSettings.Method, isInherited: Bool, committed: Index) {
+      let entries = [Entry(term: 2, .noop), Entry(term: isInherited ? 1 : 2, .configuration(configuration))]
+      log = Log(isInherited ? entries.reversed() : entries, commitIndex: committed)
+      history = ConfigurationHistory(voters([1, 2, 5]), log)
+      let settings = Settings(membership: MembershipSettings(method: method, patience: 1))
+      leadership = Leadership(by: 1, in: 2, history, log, settings: settings)
+    }
+  }
+
+  static func leadership() throws {
+    let situations: [(text: String, isInherited: Bool, committed: Index)] = [
+      ("is committed, but no entry of its term is", true, 1), ("is uncommitted", false, 1), ("is committed", false, 2),
+    ]
+    let starts = Configuration.samples.flatMap { configuration in
+      situations.flatMap { situation in
+        [MembershipSettings.Method.jointConsensus, .singleServer].map { method in
+          (
+            "S1 leads with the method \(method) and a patience of 1. It replaced {S1, S2, S5} with \(configuration), "
+              + "which \(situation.text)",
+            Leader(in: configuration, method, isInherited: situation.isInherited, committed: situation.committed)
+          )
+        }
+      }
+    }
+    var check = ExhaustiveCheck(depth: 2, from: starts)
+    check.query("recipients") { $0.leadership.recipients($0.history) }
+    check.query("catchUp?.learners") { $0.leadership.catchUp?.learners }
+    check.query("nextStep") { $0.leadership.nextStep($0.history, $0.log) }
+    check.step("sendHeartbeats") { leader, _ in
+      var heartbeats = Effects()
+      leader.leadership.sendHeartbeats(leader.history, leader.log, into: &heartbeats)
+    }
+    let changes: [MembershipChange] =
+      [.add(2), .add(3), .add(5), .remove(1), .remove(3), .setLearners([4])]
+      + [[], [1, 2], [1, 3], [1, 2, 3, 4]].map { .replace(with: $0) }
+    for change in changes {
+      let refusal = { (leader: Leader) in leader.leadership.refusal(of: change, leader.history, leader.log) }
+      check.query("refusal(of: \(change))", refusal)
+      check.step("begin(\(change))", if: { refusal($0) == nil && $0.history.current.voters.contains(1) }) { leader, _ in
+        leader.leadership.begin(change, leader.history, leader.log)
+      }
+    }
+    try check.run(against: .leadership, for: .changesComplete)
+  }
+}

@@ -1,0 +1,52 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Scenarios with learners. Only the guided form has to support them, because lesson 7 reuses its components.
+extension NewServers {
+  func examineLearners() {
+    let learning = durableLab.startingWithLearners
+    learning.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
+      try cluster.elect(1, with: [2])
+      let changes: [MembershipChange] = [.add(4), .remove(3), .replace(with: [1, 4])]
+      try cluster.inEveryPartition(around: 1, alsoDuring: changes) { cluster, side in
+        let position = try cluster.accept(command("x"), by: 1)
+        try cluster.run(for: .milliseconds(140))
+        try require(
+          (cluster.commitIndex(1) >= position.index) == side.isQuorum,
+          side.isQuorum ? .progress(.replication) : .safety(.learners),
+          """
+          \(side). Expected it \(side.isQuorum ? "" : "not ")to commit the entry at \(position), but its commit index \
+          is \(cluster.commitIndex(1)).
+          """)
+      }
+    }
+    learning.examine(servers: 5, voters: [1, 2, 3], settings: compacting, link: inOrder) { cluster in
+      try cluster.crash(5)
+      let leader = try cluster.awaitReadiness()
+      try cluster.begin(.add(5), at: leader)
+      for number in 1...20 { try cluster.commit(command(number), by: [1, 2, 3, 4]) }
+      try cluster.run(for: .seconds(2))
+      try cluster.start(5)
+      try cluster.run(for: .seconds(1))
+      try cluster.branch { cluster in
+        try cluster.resetPeers(to: [4], at: 4)
+        try cluster.expect(4, inForce: voters([4]), "resetPeers was called on S4", else: .convention(.learners))
+      }
+      for id in cluster.servers {
+        try cluster.expect(
+          id, inForce: cluster.simulation.configuration,
+          "The learner S5 was down while it was to be promoted, and has since received a snapshot",
+          else: .convention(.learners))
+      }
+    }
+    learning.enforcing(.changesComplete, .succession, .candidacy, .learners).examineMix(
+      servers: 5, seeds: 8, coversPairs: false
+    ) { cluster in
+      try cluster.run(for: .seconds(3), mixing: [.propose, .compact, .change])
+      try cluster.settle()
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import Checkers
+import LabSuite
+import Reads
+import Vocabulary
+
+/// Checks every short sequence of calls to this lesson's components.
+enum ExhaustiveChecks {
+  private static let reads = [(1, 1), (1, 2), (2, 1)].map { ReadID(client: ClientID($0), number: $1) }
+  /// A result is unsafe if it releases a read too early.
+  private static let names = reads.map(\.description)
+
+  static func rounds() throws {
+    var check = ExhaustiveCheck(depth: 7, from: [("S1 leads term 2", ReadRounds(by: 1, in: 2))])
+    check.query("reads") { $0.reads.map(\.id) }
+    for read in reads.prefix(2) { check.step("add(\(read))") { rounds, _ in rounds.add(PendingRead(read, at: 1)) } }
+    check.call("begin()") { rounds, _ in rounds.begin() }
+    for (id, term, round) in [(2, 2, 1), (3, 2, 1), (2, 2, 2), (3, 1, 1), (3, 3, 1)]
+      as [(ServerID, Term, RequestNumber)]
+    {
+      check.step("receive(a reply for term \(term) and round \(round), from: \(id))") { rounds, _ in
+        rounds.receive(ConfirmLeadership.Reply(term: term, round: round), from: id)
+      }
+    }
+    for configuration in Configuration.samples {
+      check.step("ask(\(configuration))") { rounds, effects in rounds.ask(configuration, into: &effects) }
+      check.call("end(in: \(configuration))", unsafe: names) { rounds, _ in rounds.end(in: configuration).map(\.id) }
+    }
+    try check.run(against: .rounds, for: .readIndex)
+  }
+
+  private struct Leader: Hashable {
+    var lease = LeaderLease(Settings())
+    var latest = RequestNumber.zero
+  }
+
+  static func lease() throws {
+    var check = ExhaustiveCheck(depth: 6, from: [("S1 is a new leader, with the default settings", Leader())])
+    for configuration in Configuration.samples where configuration.voters.contains(1) {
+      check.query("isValid(for: S1, in: \(configuration))", unsafe: ["true"]) {
+        $0.lease.isValid(for: 1, in: configuration)
+      }
+    }
+    for first: RequestNumber in [1, 2, 3] {
+      check.step("begin(with: \(first))", if: { $0.latest.next == first }) { leader, effects in
+        leader.latest = first
+        leader.lease.begin(with: first, into: &effects)
+      }
+      for id: ServerID in [2, 3] {
+        check.step("receivedReply(to: \(first), from: \(id))", if: { first <= $0.latest }) { leader, _ in
+          leader.lease.receivedReply(to: first, from: id)
+        }
+      }
+    }
+    for timer: Timer in [.firstLease, .secondLease] {
+      check.step("timerFired(\(timer))") { leader, _ in leader.lease.timerFired(timer) }
+    }
+    check.step("revoke()") { leader, _ in leader.lease.revoke() }
+    try check.run(against: .lease, for: .lease)
+  }
+
+  static func forwardedReads() throws {
+    var check = ExhaustiveCheck(depth: 6, from: [("No read is waiting", ForwardedReads())])
+    check.query("the reads that removeAll() returns") { forwarded in
+      var copy = forwarded
+      return copy.removeAll().map(\.id)
+    }
+    for read in reads {
+      check.step("add(\(read))") { forwarded, _ in forwarded.add(PendingRead(read, at: 2)) }
+      for index: Index in [1, 2] {
+        check.step("receive(read index \(index) for \(read))") { forwarded, _ in
+          forwarded.receive(ReadIndex.Reply(term: 1, read: read, index: index))
+        }
+      }
+    }
+    for applied: Index in [1, 2] {
+      // Any reply's index is safe, so releasing a read early may break only the rule that the first reply counts.
+      check.call("takeReady(applied: \(applied))", unsafe: applied == 2 ? names : []) { forwarded, _ in
+        forwarded.takeReady(applied: applied).map(\.id)
+      }
+    }
+    try check.run(against: .forwardedReads, for: .followerReads)
+  }
+}

@@ -1,0 +1,154 @@
+import Checkers
+import Vocabulary
+
+/// Tries every short sequence of calls on a component, and compares each result with the reference solution's.
+///
+/// The expected results come from a `ResultTable`, so students can run the check without having the solution. Use it
+/// only for calls and inputs whose results the doc comments determine completely.
+package struct ExhaustiveCheck<State: Hashable> {
+  /// A call with fixed arguments, which is one column of the table.
+  struct Call {
+    let text: String
+    /// Whether the call meets its preconditions. It is evaluated only for the reference solution.
+    let isAllowed: (State) -> Bool
+    /// The texts that make a result unsafe if the expected result does not contain them.
+    let unsafe: [String]
+    /// Makes the call and describes its result.
+    let run: (inout State) -> String
+  }
+
+  /// A start state and the calls that follow it.
+  package struct Path: CustomStringConvertible {
+    fileprivate let start: String
+    package fileprivate(set) var calls: [String] = []
+
+    package var description: String { ([start] + calls).joined(separator: "; ") }
+  }
+
+  /// A result that differs from the table's. It belongs to the last call of the path.
+  package struct Mismatch {
+    package let path: Path
+    package let expected: String
+    fileprivate let actual: String
+    fileprivate let isUnsafe: Bool
+  }
+
+  /// A state of the code under test, and the row that the same calls lead to in the table.
+  private struct Visit: Hashable {
+    let row: Int
+    let state: State
+  }
+
+  /// Correct code may keep more state than the reference solution, so a row can correspond to any number of states.
+  private static var maxStatesPerRow: Int { 3 }
+
+  /// The length of the longest sequence, not counting its final query.
+  let depth: Int
+  let starts: [(text: String, state: State)]
+  private(set) var queries: [Call] = []
+  private(set) var calls: [Call] = []
+
+  package init(depth: Int, from starts: [(text: String, state: State)]) { (self.depth, self.starts) = (depth, starts) }
+
+  /// Adds a call that does not change the state. It is made after every sequence.
+  ///
+  /// A wrong result breaks a convention. It is a safety violation if it contains one of the `unsafe` texts and the
+  /// expected result does not.
+  package mutating func query<Result: Hashable>(
+    _ text: String, unsafe: [String] = [], if isAllowed: @escaping (State) -> Bool = { _ in true },
+    _ run: @escaping (State) -> Result
+  ) {
+    let texts = ResultTexts<Result>()
+    queries.append(Call(text: text, isAllowed: isAllowed, unsafe: unsafe) { texts[run($0), []] })
+  }
+
+  /// Adds a call that changes the state. Its result and its effects are checked like the result of a query.
+  package mutating func call<Result: Hashable>(
+    _ text: String, unsafe: [String] = [], if isAllowed: @escaping (State) -> Bool = { _ in true },
+    _ run: @escaping (inout State, inout Effects) -> Result
+  ) {
+    let texts = ResultTexts<Result>()
+    calls.append(
+      Call(text: text, isAllowed: isAllowed, unsafe: unsafe) { state in
+        var effects = Effects()
+        return texts[run(&state, &effects), effects.list]
+      })
+  }
+
+  /// Adds a call that changes the state and returns nothing.
+  package mutating func step(
+    _ text: String, if isAllowed: @escaping (State) -> Bool = { _ in true },
+    _ run: @escaping (inout State, inout Effects) -> Void
+  ) {
+    call(text, if: isAllowed) { state, effects in
+      run(&state, &effects)
+      return NoResult()
+    }
+  }
+
+  /// Throws a violation of `rule` for the shortest sequence with an unsafe result, or else with any wrong result.
+  package func run(against table: ResultTable, for rule: Property) throws {
+    let all = try mismatches(with: table)
+    guard let found = all.first(where: \.isUnsafe) ?? all.first else { return }
+    throw Violation(
+      found.isUnsafe ? .safety(rule) : .convention(rule),
+      """
+      This test also tries every short sequence of calls. Expected the last call below to give \(found.expected), but \
+      it gave \(found.actual).
+
+      \(found.path.start):
+      \(found.path.calls.map { "  \($0)" }.joined(separator: "\n"))
+      """, advice: "Compare each of these functions with its doc comment. An earlier call may have left a wrong state.")
+  }
+
+  /// Returns the wrong results, shortest sequence first. No sequence continues after a wrong result.
+  package func mismatches(with table: ResultTable) throws -> [Mismatch] {
+    let (results, rows) = try table.contents(for: self)
+    var queue = starts.enumerated().map { (visit: Visit(row: $0, state: $1.state), path: Path(start: $1.text)) }
+    var seen = Set(queue.map(\.visit))
+    var expansions = [Int](repeating: 0, count: rows.count)
+    var mismatches: [Mismatch] = []
+
+    /// Makes a call, and returns the new state if the result is right.
+    func make(_ call: Call, on state: State, after path: Path, expecting cell: ResultTable.Cell) -> (State, Path)? {
+      var (state, path) = (state, path)
+      path.calls.append(call.text)
+      for calls in noted([path]) {
+        let (expected, actual) = (results[cell.result], call.run(&state))
+        guard actual != expected else { return (state, path) }
+        let isUnsafe = call.unsafe.contains { actual.contains($0) && !expected.contains($0) }
+        mismatches.append(Mismatch(path: calls, expected: expected, actual: actual, isUnsafe: isUnsafe))
+      }
+      return nil
+    }
+
+    var place = 0
+    while place < queue.count {
+      let (visit, path) = queue[place]
+      let (row, known) = (rows[visit.row], mismatches.count)
+      place += 1
+      for case (let query, let cell?) in zip(queries, row) {
+        _ = make(query, on: visit.state, after: path, expecting: cell)
+      }
+      guard mismatches.count == known, path.calls.count < depth, expansions[visit.row] < Self.maxStatesPerRow else {
+        continue
+      }
+      expansions[visit.row] += 1
+      for case (let call, let cell?) in zip(calls, row.dropFirst(queries.count)) {
+        guard let (state, path) = make(call, on: visit.state, after: path, expecting: cell) else { continue }
+        let next = Visit(row: visit.row + cell.offset, state: state)
+        if seen.insert(next).inserted { queue.append((next, path)) }
+      }
+    }
+    return mismatches
+  }
+}
+
+extension Configuration {
+  /// Configurations that S1 can be in: alone, with two voters, with a learner, removed, and two joint ones.
+  package static let samples = [
+    Configuration(voters: [1]), Configuration(voters: [1, 2, 3]), Configuration(voters: [1, 2], learners: [3]),
+    Configuration(voters: [2, 3]), Configuration(groups: [[1, 2], [1, 3]]),
+    Configuration(groups: [[1, 2, 3], [1, 2]], learners: [3]),
+  ]
+}
