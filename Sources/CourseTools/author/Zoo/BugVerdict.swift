@@ -54,7 +54,7 @@ enum BugVerdict: Equatable, Sendable {
   /// Tests failed, but not in the category of the bug.
   case miscategorized(expected: Failure.Category, found: [Failure.Category])
   /// A safety bug is caught only by a run that another seed base may not include.
-  case dependsOnSeeds(Catch)
+  case dependsOnSeeds(test: String, Run?)
   case notCaught
   /// The edit is equivalent to correct code, for the given reason.
   case equivalent(String)
@@ -94,6 +94,13 @@ enum BugVerdict: Equatable, Sendable {
     }
   }
 
+  /// Derives the verdict on a safety bug that the scripts and fixed seeds did not settle, from results on all seeds.
+  init(ofElusive bug: Bug, from results: [TestResult]) {
+    self.init(of: bug, from: results, areAll: false)
+    guard isRight, let unsafe = results.first(where: { $0.categories.contains(.safety) }) else { return }
+    self = .dependsOnSeeds(test: unsafe.test, unsafe.failures.first { $0.category == .safety }?.run)
+  }
+
   /// The test that catches the bug.
   var catcher: String? {
     if case .caught(let best, _) = self { best.test } else { nil }
@@ -108,7 +115,10 @@ enum BugVerdict: Equatable, Sendable {
       "caught by \(counted(tests, "test")) (first: \(first)), but reported as \(properties.joined(separator: ", "))"
     case .miscategorized(let expected, let found):
       "a \(expected.rawValue) bug, but reported as \(found.map(\.rawValue).joined(separator: " and "))"
-    case .dependsOnSeeds(let best): "caught only by luck (\(best.text)); add a script or a fixed seed"
+    case .dependsOnSeeds(let test, let run):
+      "reported as unsafe only by the randomized test \(test)"
+        + (run.map { ", with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? "")
+        + "; add a script or a fixed seed"
     case .notCaught: "NOT CAUGHT"
     case .equivalent(let reason): "equivalent to correct code: \(reason)"
     case .caughtThoughEquivalent(let first): "marked as equivalent to correct code, but \(first) fails"

@@ -78,16 +78,16 @@ struct BugsCommand {
 
   /// Runs tests on a bug until one catches it. A safety bug must be caught whatever the seed base is.
   private static func judge(_ bug: Bug, in zoo: Zoo, runner: inout BugRunner, likely: [String]) throws -> Judged {
-    func judge(onlyFixedSeeds: Bool) throws -> Judged {
+    func outcome(onlyFixedSeeds: Bool) throws -> BugRunner.Outcome {
       runner.onlyFixedSeeds = onlyFixedSeeds
-      let outcome = try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
-      return Judged(bug, outcome, areAll: false)
+      return try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
     }
-    let judged = try judge(onlyFixedSeeds: bug.category == .safety)
-    guard bug.category == .safety, !judged.verdict.isRight else { return judged }
-    var retried = try judge(onlyFixedSeeds: false)
-    if case .caught(let best, _) = retried.verdict { retried.verdict = .dependsOnSeeds(best) }
-    return retried
+    var judged = Judged(bug, try outcome(onlyFixedSeeds: bug.category == .safety), areAll: false)
+    if bug.category == .safety, !judged.verdict.isRight, case .played(let results) = try outcome(onlyFixedSeeds: false)
+    {
+      judged.verdict = BugVerdict(ofElusive: bug, from: results)
+    }
+    return judged
   }
 
   /// Runs all non-randomized tests on a bug. The randomized tests also run if the verdict is still unsettled, or if the

@@ -77,6 +77,19 @@ struct BugVerdictTests {
     #expect(!bug.isSettled(by: failing("Pace")))
   }
 
+  @Test("a safety bug that only a varying seed exposes is rejected, and the verdict names that seed")
+  func elusive() {
+    var bug = bug
+    bug.category = .safety
+    var unsafe = Failure(property: "Election Safety", section: "", category: .safety, headline: "", report: "")
+    unsafe.run = Run(servers: 5, seed: 7)
+    let random = TestResult(test: "B/b", title: "", points: 1, section: "", failures: [unsafe])
+    let verdict = BugVerdict(ofElusive: bug, from: [failing("Liveness"), random])
+    #expect(!verdict.isRight)
+    #expect(verdict.text.contains("B/b, with 5 servers and seed 7"))
+    #expect(BugVerdict(ofElusive: bug, from: [passing]) == .notCaught)
+  }
+
   @Test("a passing test never stops the suite early")
   func passingIsNeverEnough() {
     let choice = SuiteRunner.Choice(isEnough: { _ in true })
