@@ -9,7 +9,7 @@ import Vocabulary
 struct LongRuns {
   @Test("The cluster survives random changes, commands and snapshots under random faults", .graded("§6"))
   func changes() {
-    durableLab.alwaysRunning(seeds: 32).examineMix(servers: 5, seeds: 60) { cluster in
+    durableLab.alwaysRunning(seeds: 32, 48).examineMix(servers: 5, seeds: 60) { cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
       try cluster.settle()
       try cluster.expectCompaction(by: cluster.leaderConfiguration?.members ?? [])

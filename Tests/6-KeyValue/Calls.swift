@@ -236,6 +236,15 @@ struct Calls {
         Expected the backoff to reset for a new call, with a second timeout of \(words([expected[0]])), but got \
         \(words(next.map { [$0] } ?? [])).
         """)
+      (client, first) = try openCall(settings)
+      _ = client.receive(response(first.number, .busy), from: 1)
+      let afterBusy = timeout(in: client.retryTimerFired())
+      try require(
+        afterBusy == expected[0], .convention(.exponentialBackoff),
+        """
+        Expected the client to back off after a busy response too, with a timeout of \(words([expected[0]])), but got \
+        \(words(afterBusy.map { [$0] } ?? [])).
+        """)
     }
   }
 

@@ -45,6 +45,17 @@ struct LostQuorums {
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"))
     }
+    guard servers == 3 else { return }
+    lab.examine(servers: servers, link: inOrder) { cluster in
+      try cluster.elect(1, with: [2])
+      try cluster.run(for: .milliseconds(100))
+      cluster.isolate(1)
+      cluster.dropAll()
+      try cluster.transferLeadership(to: 2, at: 1)
+      for timer in ["transfer", "quorum check"] { try cluster.fireIfArmed(Timer(timer), of: 1) }
+      try cluster.expectStays(
+        1, in: 1, .convention(.quorumCheck), "Both followers replied in this period, before S1 aborted a transfer")
+    }
   }
 
   @Test(

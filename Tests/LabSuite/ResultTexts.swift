@@ -15,13 +15,21 @@ final class ResultTexts<Result: Hashable> {
   subscript(result: Result, effects: [Effect]) -> String {
     let key = Key(result: result, effects: effects)
     if let text = texts[key] { return text }
-    // Messages may be sent in any order.
-    let areMessages = effects.allSatisfy { if case .send = $0 { true } else { false } }
-    let list = areMessages ? effects.map(describe).sorted() : effects.map(describe)
+    // Only the effects on the state machine have a required order.
+    let list = effects.filter(\.isOrdered).map(describe) + effects.filter { !$0.isOrdered }.map(describe).sorted()
     let parts = (result is NoResult ? [] : [describe(result)]) + list
     let text = parts.isEmpty ? "no effects" : parts.joined(separator: " and ")
     texts[key] = text
     return text
+  }
+}
+
+extension Effect {
+  fileprivate var isOrdered: Bool {
+    switch self {
+    case .apply, .restore: true
+    default: false
+    }
   }
 }
 

@@ -312,6 +312,7 @@ struct Electors {
       try require(
         elector.election.role == .follower(of: 2), .convention(.roles),
         "Expected S1 to be a follower of S2, but it is \(elector.election.role).")
+      try ExhaustiveChecks.elector()
     }
   }
 }

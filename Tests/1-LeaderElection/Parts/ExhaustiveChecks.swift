@@ -41,4 +41,58 @@ enum ExhaustiveChecks {
     }
     try check.run(against: .election, for: .voteRule)
   }
+
+  private struct Server: Hashable {
+    var elector = Elector(1, recovering: PersistentState(term: 1), settings: ElectionSettings())
+    var running: Set<Timer> = []
+    var hasStarted = false
+    let configuration: Configuration
+
+    /// Handles an event. Canceling a timer that is not running is harmless, so cancellations show only in `running`.
+    mutating func handle(into effects: inout Effects, _ event: (inout Elector, Configuration, inout Effects) -> Void) {
+      var all = Effects()
+      event(&elector, configuration, &all)
+      var armed: [Timer: Effect] = [:]
+      for effect in all.list {
+        switch effect {
+        case .arm(let timer, _): (armed[timer], running) = (effect, running.union([timer]))
+        case .disarm(let timer): (armed[timer], running) = (nil, running.subtracting([timer]))
+        default: effects.append(effect)
+        }
+      }
+      for effect in armed.values { effects.append(effect) }
+      hasStarted = true
+    }
+  }
+
+  static func elector() throws {
+    let configurations = Configuration.samples + [Configuration(voters: [2]), .none]
+    var check = ExhaustiveCheck(
+      depth: 4, from: configurations.map { ("S1 is in term 1, in the configuration \($0)", Server(configuration: $0)) })
+    check.query("isLeader") { $0.elector.isLeader }
+    check.query("the running timers") { $0.running.map(\.description).sorted() }
+    func event(
+      _ text: String, if isAllowed: @escaping (Server) -> Bool,
+      _ run: @escaping (inout Elector, Configuration, inout Effects) -> Void
+    ) {
+      check.step(text, if: { isAllowed($0) && $0.hasStarted == (text != "start") }) { $0.handle(into: &$1, run) }
+    }
+    event("start", if: { _ in true }) { $0.start(in: $1, last: at(1, 2), into: &$2) }
+    event("startElection", if: { $0.elector.term < 3 }) { $0.startElection(in: $1, last: at(1, 2), into: &$2) }
+    event("stepDown", if: { $0.elector.isLeader }) { $0.stepDown(into: &$2) }
+    for term: Term in [1, 2, 3] {
+      let isObserved = { (server: Server) in term <= server.elector.term }
+      event("observe(\(term))", if: { _ in true }) { $0.observe(term, into: &$2) }
+      event("follow(S2, in: \(term))", if: isObserved) { _ = $0.follow(2, in: term, into: &$2) }
+      for id: ServerID in [2, 3] {
+        event("receiveRequestVote(term \(term), from: \(id)), with equal logs", if: isObserved) {
+          $0.receiveRequestVote(RequestVote(term: term, last: at(1, 2)), from: id, last: at(1, 2), into: &$2)
+        }
+        event("receiveRequestVoteReply(term \(term), granted, from: \(id))", if: isObserved) {
+          $0.receiveRequestVoteReply(RequestVote.Reply(term: term, granted: true), from: id, in: $1, into: &$2)
+        }
+      }
+    }
+    try check.run(against: .elector, for: .electionTimer)
+  }
 }

@@ -67,4 +67,31 @@ enum ExhaustiveChecks {
     }
     try check.run(against: .progress, for: .followerProgress)
   }
+
+  private struct Leader: Hashable {
+    var log = ExhaustiveChecks.log([1, 3, 3])
+    var replication = Replication(by: 1, in: 3, to: [2, 3], after: at(1, 1), settings: ReplicationSettings())
+    let configuration: Configuration
+  }
+
+  static func replication() throws {
+    let starts = Configuration.samples.map { configuration in
+      var (leader, heartbeats) = (Leader(configuration: configuration), Effects())
+      leader.replication.sendHeartbeats(from: leader.log, into: &heartbeats)
+      return ("S1 leads term 3 in \(configuration). Its log has the terms [1, 3, 3], and nextIndex is 2", leader)
+    }
+    var check = ExhaustiveCheck(depth: 2, from: starts)
+    check.query("commitIndex(of: log)") { $0.replication.commitIndex(of: $0.log, in: $0.configuration) }
+    let outcomes =
+      (Index(1)...3).map { .matched(through: $0) } + [AppendEntries.Reply.Outcome.conflict(at: at(1, 1), hint: .origin)]
+    for (term, id) in [(3, 2), (3, 3), (2, 3), (3, 4)] as [(Term, ServerID)] {
+      for outcome in outcomes {
+        check.step("receive(\(outcome), in term \(term), from: \(id))") { leader, effects in
+          let reply = AppendEntries.Reply(term: term, number: id == 2 ? 0 : 1, outcome: outcome)
+          leader.replication.receive(reply, from: id, &leader.log, in: leader.configuration, into: &effects)
+        }
+      }
+    }
+    try check.run(against: .replication, for: .replication)
+  }
 }

@@ -119,6 +119,7 @@ struct Replays {
           (try? state.replay(metadata(at(3, index)))) != nil, .progress(.recovery),
           "Expected a server in term 3 to accept a snapshot with term 3 and index \(index), but it was rejected.")
       }
+      try ExhaustiveChecks.replay()
     }
   }
 }

@@ -96,4 +96,56 @@ enum ExhaustiveChecks {
     }
     try check.run(against: .transfer, for: .chunkPacing)
   }
+
+  private struct Leader: Hashable {
+    var log = Log([Entry(term: 3, .noop)], after: at(1, 5))
+    var replication = CompactedReplication(
+      Replication(by: 1, in: 3, to: [2, 3], after: at(1, 1), settings: ReplicationSettings()),
+      settings: SnapshotSettings(chunkSize: 1))
+    /// The number of each follower's latest chunk, which depends on the order in which transfers start.
+    var numbers: [ServerID: RequestNumber] = [:]
+
+    /// Handles an event, and describes the chunks that it sends.
+    mutating func handle(_ event: (inout Leader, inout Effects) -> Void) -> [String] {
+      var (effects, chunks) = (Effects(), [String]())
+      event(&self, &effects)
+      for case .send(.installSnapshot(let chunk), let follower) in effects.list {
+        numbers[follower] = chunk.number
+        chunks.append("the chunk at offset \(chunk.offset) to \(follower)")
+      }
+      return chunks.sorted()
+    }
+  }
+
+  static func transfers() throws {
+    let (whole, configuration) = (snapshot([1, 2, 3]), metadata().configuration)
+    var start = Leader()
+    _ = start.handle { $0.replication.sendHeartbeats(from: $0.log, into: &$1) }
+    var check = ExhaustiveCheck(
+      depth: 4, from: [("S1 leads term 3. S2 and S3 need its 3-byte snapshot through 1.5, in chunks of 1 byte", start)])
+    check.query("snapshotReceivers") { $0.replication.snapshotReceivers }
+    check.query("the followers' match indices") { $0.replication.followers.map(\.matchIndex) }
+    check.query("delaysCompaction") { $0.replication.delaysCompaction(of: $0.log) }
+    check.call("sendSnapshots") { leader, _ in
+      leader.handle { $0.replication.sendSnapshots(whole, after: $0.log.base, into: &$1) }
+    }
+    check.call("sendHeartbeats") { leader, _ in leader.handle { $0.replication.sendHeartbeats(from: $0.log, into: &$1) }
+    }
+    let outcomes: [InstallSnapshot.Reply.Outcome] = [
+      .received(last: whole.last, bytes: 1), .received(last: at(1, 4), bytes: 1), .installed(through: 4),
+      .installed(through: 5), .refused,
+    ]
+    for (id, term, isLatest) in [(2, 3, true), (3, 3, true), (3, 3, false), (3, 2, true)] as [(ServerID, Term, Bool)] {
+      for outcome in outcomes {
+        let request = isLatest ? "its latest chunk" : "a request from before the transfer"
+        check.call("receive(\(outcome), from: \(id), in term \(term), for \(request))", if: { $0.numbers[id] != nil }) {
+          leader, _ in
+          let reply = InstallSnapshot.Reply(
+            term: term, number: isLatest ? leader.numbers[id] ?? 0 : 1, outcome: outcome)
+          return leader.handle { $0.replication.receive(reply, from: id, &$0.log, in: configuration, whole, into: &$1) }
+        }
+      }
+    }
+    try check.run(against: .transfers, for: .snapshotSending)
+  }
 }

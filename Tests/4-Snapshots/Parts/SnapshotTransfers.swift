@@ -118,7 +118,7 @@ struct SnapshotTransfers {
       (leader.snapshot, leader.log) = (new, Log(entries([1], after: 9), after: at(1, 9)))
       leader.leadership.setFollowers([2, 3], after: at(1, 10))
       report([3: 8], to: &leader)
-      let found = leader.leadership.outgoing.map { "\($0.follower): \($0.snapshot.last)" }
+      let found = leader.leadership.outgoing.map { "\($0.follower): \($0.snapshot.last)" }.sorted()
       try require(
         !found.contains("S3: 1.5"), .progress(.snapshotSending),
         "The leader's base is 1.9, but it started to send S3 a snapshot through 1.5, which cannot bring S3 up to date.")
@@ -251,6 +251,7 @@ struct SnapshotTransfers {
         _ = leader.receive(outcome, from: 3, to: leader.last)
         try expect(delay: 10, &leader, "S3 replied \"\(outcome)\" eight heartbeats after a reply from S2")
       }
+      try ExhaustiveChecks.transfers()
     }
   }
 
@@ -325,4 +326,5 @@ private func chunks(_ effects: [Effect]) -> [String] {
     guard case .send(.installSnapshot(let chunk), let receiver) = effect else { return nil }
     return "\(receiver): \(chunk.snapshot.last) from byte \(chunk.offset)"
   }
+  .sorted()
 }

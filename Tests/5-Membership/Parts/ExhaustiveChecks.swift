@@ -118,7 +118,7 @@ enum ExhaustiveChecks {
     }
     let changes: [MembershipChange] =
       [.add(2), .add(3), .add(5), .remove(1), .remove(3), .setLearners([4])]
-      + [[], [1, 2], [1, 3], [1, 2, 3, 4]].map { .replace(with: $0) }
+      + [[], [1, 2], [1, 3], [1, 4, 5], [1, 2, 4, 5]].map { .replace(with: $0) }
     for change in changes {
       let refusal = { (leader: Leader) in leader.leadership.refusal(of: change, leader.history, leader.log) }
       check.query("refusal(of: \(change))", refusal)
@@ -127,5 +127,53 @@ enum ExhaustiveChecks {
       }
     }
     try check.run(against: .leadership, for: .changesComplete)
+  }
+
+  private struct Adding: Hashable {
+    static let snapshot = Snapshot(SnapshotMetadata(last: at(2, 2), configuration: voters([1, 2])), data: [1, 2, 3])
+    var log = Log(after: at(2, 2))
+    let history = ConfigurationHistory(voters([1, 2]), Log())
+    var leadership: Leadership
+    /// The number of the latest request to each server.
+    var numbers: [ServerID: RequestNumber] = [:]
+
+    init() {
+      let settings = Settings(snapshots: SnapshotSettings(chunkSize: 1), membership: MembershipSettings(patience: 2))
+      leadership = Leadership(by: 1, in: 2, history, log, settings: settings)
+      leadership.begin(.add(3), history, log)
+      handle { $0.leadership.sendHeartbeats($0.history, $0.log, into: &$1) }
+    }
+
+    mutating func handle(_ event: (inout Adding, inout Effects) -> Void) {
+      var effects = Effects()
+      event(&self, &effects)
+      for case .send(.appendEntries(let request), let id) in effects.list { numbers[id] = request.number }
+      for case .send(.installSnapshot(let chunk), let id) in effects.list { numbers[id] = chunk.number }
+    }
+  }
+
+  static func adding() throws {
+    let start =
+      "S1 leads {S1, S2} with a compacted log and a patience of 2. It is adding S3, and has sent one heartbeat"
+    var check = ExhaustiveCheck(depth: 5, from: [(start, Adding())])
+    check.query("catchUp?.verdict") { $0.leadership.catchUp?.verdict }
+    check.step("sendHeartbeats") { leader, _ in
+      leader.handle { $0.leadership.sendHeartbeats($0.history, $0.log, into: &$1) }
+    }
+    for id: ServerID in [2, 3] {
+      let isReceiving = { (leader: Adding) in leader.leadership.replication.snapshotReceivers.contains(id) }
+      for outcome: AppendEntries.Reply.Outcome in [.conflict(at: at(2, 2), hint: .origin), .matched(through: 2)] {
+        check.step("receive(AppendEntries \(outcome), from: \(id))", if: { !isReceiving($0) }) { leader, _ in
+          let reply = AppendEntries.Reply(term: 2, number: leader.numbers[id] ?? 0, outcome: outcome)
+          leader.handle { $0.leadership.receive(reply, from: id, &$0.log, $0.history, Adding.snapshot, into: &$1) }
+        }
+      }
+      check.step("receive(InstallSnapshot received up to byte 1, from: \(id))", if: isReceiving) { leader, _ in
+        let outcome = InstallSnapshot.Reply.Outcome.received(last: at(2, 2), bytes: 1)
+        let reply = InstallSnapshot.Reply(term: 2, number: leader.numbers[id] ?? 0, outcome: outcome)
+        leader.handle { $0.leadership.receive(reply, from: id, &$0.log, $0.history, Adding.snapshot, into: &$1) }
+      }
+    }
+    try check.run(against: .adding, for: .changesComplete)
   }
 }

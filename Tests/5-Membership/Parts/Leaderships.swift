@@ -257,6 +257,7 @@ struct Leaderships {
       try expect(
         single, other, next: .append(Configuration(voters: [1, 2, 3, 4], learners: [7])),
         "S4 is being added with the single-server method and has caught up")
+      try ExhaustiveChecks.adding()
     }
   }
 
