@@ -66,6 +66,16 @@ expect() {
   fail "expected exit status $1 and \"$2\", got exit status $status: ${*:3}"
 }
 
+# SwiftPM 6.3 occasionally crashes while Swift Build plans a build. This runs the calling stage and exits with its
+# result, unless that crash made it fail. In that case it returns, so that the stage runs once more.
+allow_one_swiftpm_crash() {
+  [ -z "${CI_IS_FIRST_ATTEMPT-}" ] || return 0
+  if CI_IS_FIRST_ATTEMPT=1 bash "$0" 2>&1 | tee "$CI_WORK/attempt.txt"; then exit 0; fi
+  grep -q 'Program crashed' "$CI_WORK/attempt.txt" && grep -q ' in swift-package' "$CI_WORK/attempt.txt" || exit 1
+  step "SwiftPM crashed, so this stage runs again"
+  git reset --hard --quiet && git clean -dx --force --quiet --exclude=.build
+}
+
 # Builds `lab`, and puts a copy of it on the PATH.
 install_lab() {
   swift build --product lab

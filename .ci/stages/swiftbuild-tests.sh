@@ -2,5 +2,6 @@
 # Runs all tests with Swift Build, which is the default from Swift 6.4.
 source .ci/common.sh
 
+allow_one_swiftpm_crash
 need_browser || true
 RAFTLABS_BUILD_SYSTEM=swiftbuild swift_test --build-system swiftbuild

@@ -2,6 +2,7 @@
 # Runs the students' commands with Swift Build, which is the default from Swift 6.4.
 source .ci/common.sh
 
+allow_one_swiftpm_crash
 export RAFTLABS_BUILD_SYSTEM=swiftbuild
 lab=(swift run --build-system swiftbuild lab)
 

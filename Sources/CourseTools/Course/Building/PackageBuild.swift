@@ -35,7 +35,13 @@ package struct PackageBuild: Sendable {
       program: toolchain.swift, arguments: ["build"] + arguments + options, environment: environment,
       output: .file(folder.log))
     var progress = BuildProgress(log: folder.log, on: terminal)
-    guard try progress.follow(child, while: mayGoOn) != .exited(0) else {
+    var ending = try progress.follow(child, while: mayGoOn)
+    // SwiftPM 6.3 occasionally crashes while it plans a build. A compiler crash makes it exit normally instead.
+    if ending == .signalled(SIGSEGV) { ending = try progress.follow(child, while: mayGoOn) }
+    guard ending != .signalled(SIGSEGV) else {
+      throw CommandError.environment("`swift build` crashed twice; its output is in \(folder.log.path)")
+    }
+    guard ending != .exited(0) else {
       try folder.recordProducts(of: toolchain.identity, at: findProducts)
       return nil
     }

@@ -37,6 +37,18 @@ struct ToolchainTests {
     }
   }
 
+  @Test("a crash of SwiftPM is retried once, and is never reported as a compile error")
+  func crashes() throws {
+    try withSwift("[ -e \"$0.crashed\" ] || { : >\"$0.crashed\"; kill -SEGV $$; }") { build, checkout in
+      #expect(try build.run([], on: .silent) == nil)
+      #expect(try checkout.text(of: "calls").lines.count == 2)
+    }
+    try withSwift("kill -SEGV $$") { build, _ in
+      let error = #expect(throws: CommandError.self) { try build.run([], on: .silent) }
+      #expect(error?.message.contains("crashed twice") == true)
+    }
+  }
+
   @Test("a compile error is not mistaken for a failed static link")
   func compileError() throws {
     try withSwift("echo 'Labs/A.swift:1:1: error: expected expression'; exit 1") { build, checkout in
