@@ -23,16 +23,6 @@ struct Leases {
           """)
         try cluster.run(for: .milliseconds(7))
       }
-      // One read arrives without a lease and stays unconfirmed. A new lease must serve the next read all the same.
-      cluster.world { $0.cut(from: $0.servers, to: [leader]) }
-      try cluster.run(for: .milliseconds(140))
-      try cluster.read(as: 21, at: leader)
-      cluster.reconnect()
-      let end = cluster.now + .milliseconds(100)
-      repeat { cluster.drop(.confirmLeadership) } while try cluster.step(until: end) != nil
-      try require(
-        try cluster.read(as: 22, at: leader).served.contains(22), .convention(.lease),
-        "Expected \(leader) to use its lease for a new read while an earlier read was unconfirmed, but it did not.")
     }
   }
 
@@ -75,6 +65,14 @@ struct Leases {
           if !isValid { try expectNoRenewal(by: follower, of: leader, cluster) }
         }
       }
+      // A read is still unconfirmed. A new lease must serve the next one all the same.
+      cluster.reconnect()
+      let end = cluster.now + .milliseconds(10)
+      try cluster.fire(.heartbeat, of: leader)
+      repeat { cluster.drop(.confirmLeadership) } while try cluster.step(until: end) != nil
+      try cluster.conventions.require(
+        try cluster.read(as: 99, at: leader).served.contains(99), .convention(.lease),
+        "Expected \(leader) to use its lease for a new read while an earlier read was unconfirmed, but it did not.")
     }
   }
 
