@@ -17,18 +17,19 @@ enum ExhaustiveChecks {
       from: configurations.map { ("S1 starts in term 1, in the configuration \($0)", Voter(configuration: $0)) })
     check.query("term") { $0.election.term }
     check.query("vote") { $0.election.vote }
-    check.query("isLeader", unsafe: ["true"]) { $0.election.isLeader }
+    check.query("isLeader") { $0.election.isLeader }
     check.query("role.followed") { $0.election.role.followed }
     check.step("start", if: { !$0.election.isLeader && $0.election.term < 3 }) { voter, _ in
       voter.election.start(in: voter.configuration)
     }
     for term: Term in [1, 2, 3] {
       let isObserved = { (voter: Voter) in term <= voter.election.term }
+      let isSpecified = { (voter: Voter) in isObserved(voter) && !voter.election.isCandidate(in: term) }
       check.step("observe(\(term))") { voter, _ in voter.election.observe(term) }
       check.call("follow(S2, in: \(term))", if: isObserved) { voter, _ in voter.election.follow(2, in: term) }
       for (id, last) in [(2, at(1, 1)), (2, at(1, 2)), (3, at(1, 2)), (3, at(1, 3))] as [(ServerID, LogPosition)] {
         let request = RequestVote(term: term, last: last)
-        check.call("receiveRequestVote(term \(term), log ends at \(last), from: \(id), last: 1.2)", if: isObserved) {
+        check.call("receiveRequestVote(term \(term), log ends at \(last), from: \(id), last: 1.2)", if: isSpecified) {
           voter, _ in voter.election.receiveRequestVote(request, from: id, last: at(1, 2))
         }
       }
@@ -82,10 +83,11 @@ enum ExhaustiveChecks {
     event("stepDown", if: { $0.elector.isLeader }) { $0.stepDown(into: &$2) }
     for term: Term in [1, 2, 3] {
       let isObserved = { (server: Server) in term <= server.elector.term }
+      let isSpecified = { (server: Server) in isObserved(server) && !server.elector.election.isCandidate(in: term) }
       event("observe(\(term))", if: { _ in true }) { $0.observe(term, into: &$2) }
       event("follow(S2, in: \(term))", if: isObserved) { _ = $0.follow(2, in: term, into: &$2) }
       for id: ServerID in [2, 3] {
-        event("receiveRequestVote(term \(term), from: \(id)), with equal logs", if: isObserved) {
+        event("receiveRequestVote(term \(term), from: \(id)), with equal logs", if: isSpecified) {
           $0.receiveRequestVote(RequestVote(term: term, last: at(1, 2)), from: id, last: at(1, 2), into: &$2)
         }
         event("receiveRequestVoteReply(term \(term), granted, from: \(id))", if: isObserved) {
@@ -95,4 +97,9 @@ enum ExhaustiveChecks {
     }
     try check.run(against: .elector, for: .electionTimer)
   }
+}
+
+extension Election {
+  /// A candidate may give up when it hears of a rival in its term, so the checks leave that request out.
+  fileprivate func isCandidate(in term: Term) -> Bool { if case .candidate = role { self.term == term } else { false } }
 }

@@ -40,8 +40,8 @@ struct ToolchainTests {
   @Test("a crash of SwiftPM is retried once, and is never reported as a compile error")
   func crashes() throws {
     try withSwift("[ -e \"$0.crashed\" ] || { : >\"$0.crashed\"; kill -SEGV $$; }") { build, checkout in
-      #expect(try build.run([], on: .silent) == nil)
-      #expect(try checkout.text(of: "calls").lines.count == 2)
+      let (output, calls) = try (build.run([], on: .silent), checkout.text(of: "calls"))
+      #expect(output == nil && calls.lines.count == 2)
     }
     try withSwift("kill -SEGV $$") { build, _ in
       let error = #expect(throws: CommandError.self) { try build.run([], on: .silent) }
