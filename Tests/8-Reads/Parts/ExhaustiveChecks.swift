@@ -36,7 +36,8 @@ enum ExhaustiveChecks {
   static func lease() throws {
     var check = ExhaustiveCheck(depth: 6, from: [("S1 is a new leader, with the default settings", Leader())])
     for configuration in Configuration.samples where configuration.voters.contains(1) {
-      check.query("isValid(for: S1, in: \(configuration))", unsafe: ["true"]) {
+      // The only voter cannot be replaced, so it is safe with any lease.
+      check.query("isValid(for: S1, in: \(configuration))", unsafe: configuration.voters == [1] ? [] : ["true"]) {
         $0.lease.isValid(for: 1, in: configuration)
       }
     }
