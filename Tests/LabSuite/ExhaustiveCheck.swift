@@ -90,14 +90,12 @@ package struct ExhaustiveCheck<State: Hashable> {
   package func run(against table: ResultTable, for rule: Property) throws {
     let all = try mismatches(with: table)
     guard let found = all.first(where: \.isUnsafe) ?? all.first else { return }
+    let steps = zip(1..., found.path.calls).map { "(\($0)) \($1)" }
     throw Violation(
       found.isUnsafe ? .safety(rule) : .convention(rule),
       """
-      This test also tries every short sequence of calls. Expected the last call below to give \(found.expected), but \
-      it gave \(found.actual).
-
-      \(found.path.start):
-      \(found.path.calls.map { "  \($0)" }.joined(separator: "\n"))
+      This test also tries every short sequence of calls. \(found.path.start). The calls are: \
+      \(steps.joined(separator: "; ")). Expected the last one to give \(found.expected), but it gave \(found.actual).
       """, advice: "Compare each of these functions with its doc comment. An earlier call may have left a wrong state.")
   }
 
