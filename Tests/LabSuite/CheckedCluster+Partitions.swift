@@ -24,7 +24,7 @@ package struct LeaderSide: CustomStringConvertible {
   /// The configuration when the partition began.
   package let configuration: Configuration
 
-  package var isQuorum: Bool { configuration.groups.allSatisfy { 2 * $0.count(where: servers.contains) > $0.count } }
+  package var isQuorum: Bool { configuration.isQuorum(servers) }
 
   package var description: String { "In the configuration \(configuration), \(leader) can reach only \(servers)" }
 }

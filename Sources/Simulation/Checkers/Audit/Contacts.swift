@@ -93,7 +93,7 @@ struct Contacts: Sendable {
 
 extension Configuration {
   /// Returns whether these servers are a quorum. The checkers must not rely on the code under test.
-  func isQuorum(_ servers: ServerSet) -> Bool {
+  package func isQuorum(_ servers: ServerSet) -> Bool {
     let margins = groups.lazy.map { $0.reduce(0) { $0 + (servers.contains($1) ? 1 : -1) } }
     return (margins.min() ?? 0) > 0
   }
