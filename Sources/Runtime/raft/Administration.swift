@@ -52,6 +52,7 @@ struct Administration {
       """
       This forces the listed servers to become the whole cluster. Entries stored only on other servers will be lost, and
       those servers can form a second cluster if they come back. Shut them down permanently before you continue.
+      To try out a backup, use `\(CommandName.raft.command) restore` instead.
       """)
     for question in ["Are the other servers permanently shut down? (yes/no)", "Reset the cluster? (yes/no)"] {
       terminal.note(question)

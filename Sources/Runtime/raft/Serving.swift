@@ -25,7 +25,7 @@ struct Serving {
       words, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
       values: [
         "--id", "--servers", "--data", "--redis", "--status", "--cluster", "--groups", "--lesson", "--password-file",
-        "--spare-delay",
+        "--spare-delay", "--listen",
       ],
       help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
@@ -53,6 +53,7 @@ struct Serving {
       plan.spareDelay = .milliseconds(spareDelay)
       plan.trustsFolder = arguments.has("--trust-folder")
       if let text = arguments.text("--status") { plan.status = try Address(text) }
+      if let text = arguments.text("--listen") { plan.listen = try Address(text) }
       self.plan = plan
     } catch {
       throw CommandError.usage(error.description)

@@ -2,9 +2,9 @@
 // sockets.
 //
 // `Serving` runs one server in the current process, on a `Node` from the Cluster module. `LocalCluster`, the default
-// command, starts one such process per server. `Administration` sends admin commands to a running cluster. `Trial`
-// checks linearizability under injected faults, `Bench` measures throughput and latency, and `Endurance` checks for
-// resource leaks.
+// command, starts one such process per server. `Administration` sends admin commands to a running cluster, and
+// `BackupCommands` verifies and restores backups. `Trial` checks linearizability under injected faults and operator
+// actions, `Bench` measures throughput and latency, and `Endurance` checks for resource leaks.
 //
 // Start with Serving.swift.
 
@@ -25,6 +25,10 @@ private func run(_ words: [String], on terminal: Terminal) throws -> Bool {
   let rest = Array(words.dropFirst())
   if words.first == "serve" {
     try Serving(rest).run(on: terminal)
+  } else if words.first == "verify" {
+    try BackupCommands.verify(rest, on: terminal)
+  } else if words.first == "restore" {
+    try BackupCommands.restore(rest, on: terminal)
   } else if words.first == Trial.name {
     return try Trial(rest).run(on: terminal)
   } else if words.first == Endurance.name {

@@ -86,6 +86,29 @@ final class CustomMachineTests {
     #expect(lines.contains { $0.hasSuffix("a client may send only single-command requests") })
   }
 
+  @Test("Redis data commands are refused, and admin commands are not", arguments: [false, true])
+  func redis(isBatched: Bool) throws {
+    let port = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+    let plan = try NodePlan(1, of: "echo", at: plan.addresses, redis: port, folder: plan.folder)
+    func check(_ node: Node<some ProcessServer>) throws {
+      let client = RedisProbe(Connection(try #require(Socket.connecting(to: try port.resolved()))))
+      let last = node.server().status.last
+      let commands = ["GET x", "SET x 1", "DBSIZE", "WATCH x", "MULTI", "EXEC", "PING", "RAFT SET sync_delay 0"]
+      for command in commands { client.send(command) }
+      let end = ContinuousClock.now + .seconds(120)
+      while client.receive() < commands.count, .now < end { try node.turn(waitingAtMost: .milliseconds(1)) }
+      let replies = client.takeReplies()
+      #expect(replies.prefix(5).allSatisfy { $0.hasPrefix("-ERR this server runs a custom state machine") })
+      #expect(replies.dropFirst(5) == ["-ERR EXEC without MULTI", "+PONG", "OK"])
+      #expect(node.server().status.last == last)
+    }
+    if isBatched {
+      try check(Node<Server<Batched<Echo>>>(plan) { _ in })
+    } else {
+      try check(Node<Server<Echo>>(plan) { _ in })
+    }
+  }
+
   @Test("a proposal is refused unless the server is the leader of the expected term")
   func expectedTerm() throws {
     let node = try Node<Server<Echo>>(plan) { _ in }

@@ -18,18 +18,14 @@ struct DataFolderTests {
     return cluster
   }
 
-  private func contents(of folder: URL) throws -> [String: Data] {
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
-    return Dictionary(uniqueKeysWithValues: try names.map { ($0, try Data(contentsOf: folder.appending(path: $0))) })
-  }
-
   /// The reason for which S1 does not start. Its folder must stay as it is.
   private func refusal(
     _ cluster: TestCluster, naming named: ServerSet? = nil, _ change: (inout NodePlan) -> Void = { _ in }
   ) throws -> String {
-    let before = try contents(of: cluster.folder(of: 1))
+    let before = try TestCluster.contents(of: cluster.folder(of: 1))
     let failure = try #require(throws: ClusterFailure.self) { try cluster.start(1, naming: named, change) }
-    #expect(try contents(of: cluster.folder(of: 1)) == before, "Expected the rejected folder to be unchanged.")
+    #expect(
+      try TestCluster.contents(of: cluster.folder(of: 1)) == before, "Expected the rejected folder to be unchanged.")
     return failure.description
   }
 

@@ -104,12 +104,25 @@ final class TestCluster {
     try Node(plan) { [weak self] in self?.notes.append($0) }
   }
 
-  func start(_ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodePlan) -> Void = { _ in }) throws {
+  func start(
+    _ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodePlan) throws -> Void = { _ in }
+  ) throws {
     for server in (named ?? []).union([id]) where addresses[server] == nil { try findPorts(for: server) }
     var plan = try plan(id, naming: named)
-    change(&plan)
+    try change(&plan)
     servers.insert(id)
     nodes[id] = try makeNode(plan)
+  }
+
+  /// Starts a second process with a server's ID on the ports of `place`, by which the test refers to it from then on.
+  func startStray(_ id: ServerID, at place: ServerID, naming named: ServerSet, from folder: URL) throws {
+    try start(place) { plan in
+      var known = addresses.filter { named.contains($0.key) }
+      known[id] = addresses[place]
+      var stray = try NodePlan(id, of: name, at: known, redis: plan.redis, folder: folder.path, settings: plan.settings)
+      (stray.now, stray.groups) = (plan.now, plan.groups)
+      plan = stray
+    }
   }
 
   /// Runs until a server stops by itself, and returns its reason.

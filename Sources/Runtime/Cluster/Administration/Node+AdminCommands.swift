@@ -11,6 +11,9 @@ extension Node {
     }
     if order.isForLeader, !servers[group].server.status.isLeader { return handOn(order, in: group, from: client) }
     switch order {
+    case .status where ClientNames.server(of: client) != plan.id:
+      // A peer's survey needs only the fields of the group, which are cheap to compute.
+      report(.done(NodeStatus(servers[group], of: plan, process: [], settings: []).text), to: client)
     case .status: report(.done(status(of: group).text), to: client)
     case .settings: report(.done(status(of: group).settingsText), to: client)
     case .set(let name, let value): report(set(name, to: value), to: client)
@@ -25,19 +28,8 @@ extension Node {
       case .accepted: servers[group].waiting.transfer = client
       case .refused(let reason): report(.failed("\(reason)"), to: client)
       }
-    case .reset(let voters): report(reset(group, to: voters), to: client)
+    case .reset(let voters): beginReset(of: group, to: voters, for: client)
     }
-  }
-
-  private func reset(_ group: GroupID, to voters: ServerSet) -> AdminResult {
-    let joining = network.connected.subtracting(servers[group].members)
-    let (answer, effects) = servers[group].server.resetPeers(to: voters)
-    servers[group].effects.add(effects)
-    guard answer == .accepted else { return .failed("\(answer)") }
-    // A reset makes this log authoritative, even if it is out of date.
-    servers[group].quarantine = nil
-    registry.reset(to: servers.reduce(joining) { $0.union($1.members) })
-    return .done()
   }
 
   private func set(_ name: String, to value: Int) -> AdminResult {
@@ -110,7 +102,8 @@ extension Node {
     }
   }
 
-  private func report(_ outcome: AdminResult, to client: ClientID) {
+  /// Sends the result of an admin command to the administrator.
+  func report(_ outcome: AdminResult, to client: ClientID) {
     let home = ClientNames.server(of: client)
     if home == plan.id {
       clients.end(outcome, for: client)

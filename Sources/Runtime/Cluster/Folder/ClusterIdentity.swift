@@ -66,12 +66,16 @@ package struct ClusterIdentity: Hashable, Sendable {
     return !knownToBoth.isEmpty && knownToBoth.allSatisfy { folders[$0] == other.folders[$0] }
   }
 
+  /// A reset divides the cluster, and each side only rejects the other. Neither can tell whether the reset recovered
+  /// from a disaster or was made on a stray copy, so stopping the excluded servers could stop a healthy majority.
   private func resetVerdict(of server: ServerID, on peer: ServerID, with other: Reset) -> Verdict? {
     if reset.time > other.time, !reset.survivors.contains(peer) {
       return .refuse("\(peer) was excluded when the cluster was reset, so its log may conflict with the cluster's log")
     }
     if reset.time < other.time, !other.survivors.contains(server) {
-      return .stop("\(server) was excluded when the cluster was reset, so its log may conflict with the cluster's log")
+      return .refuse(
+        "\(server) was excluded when the cluster was reset, according to \(peer): if the reset was intended, stop "
+          + "\(server) and delete its folder; otherwise stop that \(peer)")
     }
     return nil
   }

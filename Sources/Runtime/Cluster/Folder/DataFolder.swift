@@ -34,12 +34,22 @@ struct DataFolder {
     }
     if !isNew { try readRecord(found) }
     try checkOptions()
-    let lockTime = changeTime(of: "\(plan.folder)/\(DiskWrite.lockFile)")
-    isCopy = record.lockTime != nil && record.lockTime != lockTime && !plan.trustsFolder
-    // A copy keeps the old time until its quarantine ends, so that the quarantine survives a restart.
-    if !isCopy { record.lockTime = lockTime }
+    detectCopy()
     if plan.trustsFolder { (record.watermarks[plan.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil) }
     if let reason = record.reasonToStop { throw loss(reason, canTrust: true) }
+  }
+
+  /// When a folder's lock file was created, or nil if the file system does not record that.
+  static func lockTime(in folder: String) -> Int? { birthTime(of: "\(folder)/\(DiskWrite.lockFile)") }
+
+  private mutating func detectCopy() {
+    let created = Self.lockTime(in: plan.folder)
+    let wasCopied = created ?? .min > record.lockTime ?? .max
+    // A copy at a new address may be running alongside the original, so it contacts only the servers that it is given.
+    if wasCopied, record.addresses[plan.id] != plan.addresses[plan.id] { record.addresses = [:] }
+    isCopy = wasCopied && !plan.trustsFolder
+    // A copy keeps the old time until its quarantine ends, so that the quarantine survives a restart.
+    if !isCopy { record.lockTime = created }
   }
 
   /// The files of one group's server.
@@ -50,15 +60,25 @@ struct DataFolder {
     return DiskImage(files: own)
   }
 
+  /// The state in one group's journal.
+  func state(of group: GroupID) throws(DiskFailure) -> PersistentState {
+    do throws(CorruptJournal) {
+      return try Recovery(of: image(of: group).files[Journal.file]).state
+    } catch {
+      let reason = error.description.replacing("\"\(Journal.file)\"", with: "\"\(Self.journal(of: group))\"")
+      throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(reason)")
+    }
+  }
+
   /// Throws if a server's journal does not match the recorded watermark and entry.
-  func check(_ server: some RaftServer, of group: GroupID) throws(DiskFailure) {
-    let (log, file) = (LogEnd(recovered: server.status), "the file \"\(Self.journal(of: group))\"")
+  func check(_ state: PersistentState, endingAt log: LogEnd, of group: GroupID) throws(DiskFailure) {
+    let file = "the file \"\(Self.journal(of: group))\""
     if let watermark = record.watermarks[plan.id]?[group], !log.reaches(watermark) {
       let end = Watermark(term: log.term, index: log.last.index)
       throw loss("\(file) previously reached \(watermark), but now ends at \(end)", canTrust: true)
     }
     guard let entry = record.fingerprints[group] else { return }
-    guard EntryFingerprint(at: entry.index, in: server.persistent) ?? entry == entry else {
+    guard EntryFingerprint(at: entry.index, in: state) ?? entry == entry else {
       throw loss("\(file) does not match the committed entry at index \(entry.index)", canTrust: true)
     }
   }
@@ -84,7 +104,7 @@ struct DataFolder {
   private static func journal(of group: GroupID) -> String { DiskWrite.remove(Journal.file).inFiles(of: group).file }
 
   /// The group whose journal has this name.
-  private static func group(ofJournal name: String) -> GroupID? {
+  static func group(ofJournal name: String) -> GroupID? {
     let group = GroupID(name.prefix { $0 != "-" }) ?? 0
     return name == journal(of: group) ? group : nil
   }
@@ -146,11 +166,7 @@ struct DataFolder {
     var journals: [GroupID: PersistentState] = [:]
     for (name, bytes) in files where !bytes.isEmpty {
       guard let group = Self.group(ofJournal: name) else { continue }
-      do throws(CorruptJournal) {
-        journals[group] = try Recovery(of: bytes).state
-      } catch {
-        throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(error.description)")
-      }
+      journals[group] = try state(of: group)
     }
     let namesFounders = record.infer(from: journals)
     let known = ServerSet(record.identity.folders.keys)
@@ -175,7 +191,7 @@ struct DataFolder {
     func refusal(_ reason: String) -> DiskFailure { DiskFailure("\(plan.folder) \(reason)") }
     let identity = record.identity
     let isUnused = !identity.isEstablished && identity.folders.count == 1
-    guard plan.groups >= record.groups else {
+    guard !(min(plan.groups, record.groups)..<record.groups).contains(where: hasState) else {
       throw refusal(
         "contains \(record.groups) groups, not \(plan.groups): start the server with --groups \(record.groups)")
     }
@@ -203,9 +219,17 @@ struct DataFolder {
     (record.groups, record.lesson) = (plan.groups, plan.lesson)
   }
 
-  /// Rejects new groups after a membership change, because a new group starts with the founders, which may be gone.
+  /// Whether the server has stored anything that its peers may rely on in a group.
+  private func hasState(in group: GroupID) -> Bool {
+    guard record.identity.isEstablished else { return false }
+    return files[Self.journal(of: group)]?.isEmpty == false || record.watermarks[plan.id]?[group] != nil
+  }
+
+  /// Rejects new groups after a membership change, because a new group starts with the founders, which may be gone. On
+  /// a server that joined, a new group starts without a configuration, which is always safe.
   func checkNewGroups(members: ServerSet) throws(DiskFailure) {
-    guard plan.groups > previousGroups, !members.isEmpty, members != record.identity.founders else { return }
+    guard plan.groups > previousGroups, !record.isJoining, !members.isEmpty, members != record.identity.founders
+    else { return }
     throw DiskFailure(
       "\(plan.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
         + "start the server with --groups \(previousGroups)")

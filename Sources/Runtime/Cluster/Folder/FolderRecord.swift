@@ -18,7 +18,7 @@ struct FolderRecord: Equatable {
   /// Whether the server starts without a configuration and receives one from its leader.
   var isJoining = false
   var identity: ClusterIdentity
-  /// When the lock file last changed, in nanoseconds. Copying the folder changes it.
+  /// A time at which the lock file existed, in nanoseconds since 1970. A lock file created later is in a copy.
   var lockTime: Int?
   /// The addresses of the other servers.
   var addresses: [ServerID: Address] = [:]

@@ -9,8 +9,8 @@ final class PeerRegistry {
   private(set) var expelled: ServerSet = []
   /// The reason each peer was last rejected. It is cleared when the peer is admitted.
   private(set) var refusals: [ServerID: String] = [:]
-  /// Each peer's logs, by group, as of its latest greeting.
-  private(set) var reports: [ServerID: [LogEnd]] = [:]
+  /// A startup option that a peer has shown to be wrong. The server must stop, but can be restarted.
+  private(set) var wrongOption: String?
   /// Whether the identity has changed since it was last sent to the peers.
   var hasNewIdentity = false
 
@@ -18,6 +18,8 @@ final class PeerRegistry {
   /// This server's logs by group, at startup and now.
   private let initialLogs: [LogEnd]
   private var logs: [LogEnd]
+  /// The peers that have been admitted since this process started.
+  private var greeted: ServerSet = []
   private var identities: [ServerID: ClusterIdentity] = [:]
   /// Whether the record has changes that must be saved immediately, and changes that can be saved later.
   private var (mustSave, shouldSave) = (false, false)
@@ -52,32 +54,58 @@ final class PeerRegistry {
     throw Undecodable("cluster name mismatch: expected \(plan.cluster.printable), got \(cluster.printable)")
   }
 
-  /// Admits the sender of a greeting, or throws the reason for rejecting it.
-  func admit(_ greeting: Greeting) throws(Undecodable) {
+  /// Throws if a greeting was meant for another cluster or server.
+  func checkAddressee(of greeting: Greeting) throws(Undecodable) {
     let peer = greeting.sender
     try check(cluster: greeting.cluster)
     guard greeting.receiver == plan.id else {
       throw Undecodable("\(peer) expected \(greeting.receiver) at this address, but reached \(plan.id)")
     }
     guard peer != plan.id else { throw Undecodable("two servers have the same ID, \(peer)") }
+  }
+
+  /// Admits the sender of a greeting, or throws the reason for rejecting it.
+  ///
+  /// Any process can connect to this one, including a copy with another history. Only a peer that this server `dialed`
+  /// at its known address can therefore make it stop. Any other peer with such a claim is rejected.
+  func admit(_ greeting: Greeting, dialed: Bool) throws(Undecodable) {
+    let peer = greeting.sender
+    try checkAddressee(of: greeting)
     guard greeting.lesson.storageLevel == plan.lesson.storageLevel else {
       throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), but \(plan.id) runs lesson \(plan.lesson)")
     }
-    try judge(peer, with: greeting.identity)
+    try judge(peer, with: greeting.identity, mayStop: dialed)
+    try compareGroups(with: greeting, mayStop: dialed)
     // Nothing is sent to a peer before its first greeting, so the watermarks in that greeting predate this process.
-    for (log, watermark) in zip(initialLogs, greeting.watermarks) where reports[peer] == nil && !log.reaches(watermark)
-    {
-      throw stop(
-        "its folder is out of date, possibly because an old backup was restored: \(peer) recorded that "
-          + "\(plan.id) had reached \(watermark), but the log ends at index \(log.last.index) in term \(log.term)")
+    let isFirst = !greeted.contains(peer)
+    for (log, watermark) in zip(isFirst ? initialLogs : logs, greeting.watermarks) where !log.reaches(watermark) {
+      let claim =
+        "\(peer) recorded that \(plan.id) had reached \(watermark), but the log ends at index \(log.last.index) in "
+        + "term \(log.term)"
+      guard dialed, isFirst else { throw refusal(of: peer, claim) }
+      throw stop("its folder is out of date, possibly because an old backup was restored: \(claim)")
     }
-    reports[peer] = greeting.logs
+    greeted.insert(peer)
     try update(peer, to: greeting.identity)
+  }
+
+  /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs
+  /// may differ, because groups are added by restarting one server at a time.
+  private func compareGroups(with greeting: Greeting, mayStop: Bool) throws(Undecodable) {
+    let (isEmpty, isPeerEmpty) = (logs.allSatisfy(\.isEmpty), greeting.logs.allSatisfy(\.isEmpty))
+    guard greeting.logs.count != logs.count, isEmpty != isPeerEmpty else { return }
+    let (newcomer, wrong, right) =
+      isEmpty ? (plan.id, logs.count, greeting.logs.count) : (greeting.sender, greeting.logs.count, logs.count)
+    let reason =
+      "\(newcomer) was started with --groups \(wrong), which does not match its cluster: "
+      + "restart \(newcomer) with --groups \(right)"
+    if isEmpty, mayStop { wrongOption = reason }
+    throw refusal(of: greeting.sender, reason)
   }
 
   /// Records a peer's current identity, or throws the reason for rejecting the peer from now on.
   func update(_ peer: ServerID, to other: ClusterIdentity) throws(Undecodable) {
-    try judge(peer, with: other)
+    try judge(peer, with: other, mayStop: false)
     (identities[peer], refusals[peer]) = (other, nil)
     expelled.remove(peer)
     let before = record.identity
@@ -86,12 +114,12 @@ final class PeerRegistry {
     changeIdentity { $0.merge(other, of: peer) }
   }
 
-  private func judge(_ peer: ServerID, with other: ClusterIdentity) throws(Undecodable) {
+  private func judge(_ peer: ServerID, with other: ClusterIdentity, mayStop: Bool) throws(Undecodable) {
     guard other.folders[peer] != nil else { throw refusal(of: peer, "\(peer) did not send its folder number") }
     switch record.identity.verdict(of: plan.id, on: peer, with: other) {
     case .accept: break
     case .refuse(let reason): throw refusal(of: peer, reason)
-    case .stop(let reason): throw stop(reason)
+    case .stop(let reason): throw mayStop ? stop(reason) : refusal(of: peer, reason)
     }
   }
 
@@ -101,7 +129,7 @@ final class PeerRegistry {
   }
 
   private func stop(_ reason: String) -> Undecodable {
-    (record.reasonToStop, mustSave) = (reason, true)
+    stop(because: reason)
     return Undecodable("\(plan.id) must stop: \(reason)")
   }
 
@@ -116,6 +144,9 @@ final class PeerRegistry {
   }
 
   // MARK: Other changes
+
+  /// Records that the server must stop and must not start again.
+  func stop(because reason: String) { (record.reasonToStop, mustSave) = (reason, true) }
 
   /// Records a server's address, or removes it if `address` is nil.
   func setAddress(_ address: Address?, of server: ServerID) {
@@ -133,7 +164,9 @@ final class PeerRegistry {
     // Save immediately: until the record has a watermark, a truncated journal is indistinguishable from a new one.
     if logs[group].term == .zero, status.term > .zero { mustSave = true }
     logs[group] = LogEnd(term: status.term, last: status.last)
-    raise(to: Watermark(term: status.term, index: status.commitIndex), in: group, of: plan.id)
+    // The commit index starts over after a restart, but the entries remain committed.
+    let committed = max(status.commitIndex, record.watermarks[plan.id]?[group]?.index ?? .zero)
+    raise(to: Watermark(term: status.term, index: committed), in: group, of: plan.id)
     if !record.identity.isEstablished, status.last != .origin { changeIdentity { $0.isEstablished = true } }
   }
 
@@ -151,7 +184,7 @@ final class PeerRegistry {
 
   /// Records that the folder no longer counts as a copy.
   func endQuarantine() {
-    record.lockTime = changeTime(of: "\(plan.folder)/\(DiskWrite.lockFile)")
+    record.lockTime = DataFolder.lockTime(in: plan.folder)
     mustSave = true
   }
 

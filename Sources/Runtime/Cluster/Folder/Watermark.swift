@@ -39,6 +39,9 @@ struct LogEnd: Hashable, Sendable {
   var term = Term.zero
   var last = LogPosition.origin
 
+  /// Whether the log has never had an entry.
+  var isEmpty: Bool { last == .origin }
+
   /// Whether this state is at or beyond a watermark.
   func reaches(_ watermark: Watermark) -> Bool { Watermark(term: term, index: last.index) >= watermark }
 }

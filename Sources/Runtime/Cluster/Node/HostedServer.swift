@@ -20,6 +20,13 @@ final class HostedServer<Server: ProcessServer> {
   var waiting = WaitingOrders()
   /// Set while the server is kept out of elections, because its folder is a copy.
   var quarantine: Quarantine?
+  /// The reset in progress, and the survey of the peers on which it or the quarantine is waiting.
+  var reset: PendingReset?
+  var survey: PeerSurvey?
+  /// Why the server must stop, if a leader has contradicted one of its committed entries.
+  private(set) var conflict: String?
+  /// The commit index that the folder recorded before this start. Raft itself does not persist it.
+  private let savedCommitIndex: Index
   /// The work waiting for the background thread.
   private var isSnapshotDue = false
   private var arrivedSnapshot: (lastChunk: InstallSnapshot, sender: ServerID)?
@@ -34,9 +41,10 @@ final class HostedServer<Server: ProcessServer> {
   private(set) var spares = SpareFollowers()
 
   /// Hosts a newly started server with its startup effects.
-  init(of group: GroupID, _ server: Server, _ effects: [Effect]) {
+  init(of group: GroupID, _ server: Server, _ effects: [Effect], committedThrough index: Index = .zero) {
     self.group = group
     self.server = server
+    savedCommitIndex = index
     self.effects = GroupCommit()
     self.effects.add(effects)
   }
@@ -61,6 +69,8 @@ final class HostedServer<Server: ProcessServer> {
     guard !messages.isEmpty else { return }
     defer { messages.removeAll(keepingCapacity: true) }
     for (message, sender) in messages where quarantine?.admits(message) ?? true {
+      conflict = conflict ?? contradiction(in: message, from: sender)
+      guard conflict == nil else { return }
       if case .installSnapshot(let chunk) = message, chunk.isLast {
         // The leader retransmits the chunk, so it can be dropped while the background thread is busy.
         if longEvent == nil { arrivedSnapshot = (chunk, sender) }
@@ -69,6 +79,24 @@ final class HostedServer<Server: ProcessServer> {
       }
     }
   }
+
+  /// Describes how a message from a current leader contradicts a committed entry, if it does.
+  private func contradiction(in message: Message, from leader: ServerID) -> String? {
+    guard message.kind == .appendEntries || message.kind == .installSnapshot else { return nil }
+    let status = server.statusWithoutCopy()
+    // The common case: entries that extend the log cannot contradict it.
+    if case .appendEntries(let request) = message, request.previous == status.last { return nil }
+    let log = committedLog
+    guard message.term >= status.term, let position = log.firstConflict(in: message) else { return nil }
+    return "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed), but the leader "
+      + "\(leader) has a conflicting entry at \(position), probably after a reset or a restore. Keep this folder, "
+      + "because it may have the only copy of acknowledged writes"
+  }
+
+  /// The highest index that the server has ever known to be committed.
+  var knownCommitIndex: Index { max(savedCommitIndex, server.statusWithoutCopy().commitIndex) }
+
+  var committedLog: CommittedLog { CommittedLog(server.persistent, committedThrough: knownCommitIndex) }
 
   /// Handles queued requests until the time or size limit is reached. The rest wait for the next round, so that a few
   /// large requests cannot delay heartbeats.
@@ -90,17 +118,6 @@ final class HostedServer<Server: ProcessServer> {
     requests = requests.compactMap { _, client in
       seen.insert(client).inserted ? latest[client].map { ($0, from: client) } : nil
     }
-  }
-
-  /// Updates the quarantine with the logs that peers have reported, and ends it once the server has caught up.
-  func advanceQuarantine(of id: ServerID, with reports: [ServerID: LogEnd]) {
-    if let term = quarantine?.setFloor(from: reports, for: id, in: server.configuration),
-      let peer = reports.keys.min(), term.number < .max
-    {
-      // The server may have voted in any term up to this one. A message from the next term moves it past all of them.
-      effects.add(server.receive(.requestVoteReply(RequestVote.Reply(term: term.next, granted: false)), from: peer))
-    }
-    if let floor = quarantine?.floor, server.status.last >= floor { quarantine = nil }
   }
 
   // MARK: Snapshots

@@ -40,12 +40,12 @@ public final class Node<Server: ProcessServer> {
   let registry: PeerRegistry
   let network: NodeNetwork
   let clients: RedisClients
-  private var names: ClientNames
+  var names: ClientNames
   private var sockets = WatchedSockets()
   private var statusServer: StatusServer?
   var running: RunningSettings
-  /// Whether any server is in quarantine.
-  private var isQuarantined: Bool
+  /// The servers that the quarantine was last logged to be waiting for, or nil if no group is in quarantine.
+  var quarantineAwaits: ServerSet?
   /// The members whose missing address has been logged.
   private var unreachable: ServerSet = []
   private var chance = FastRandom()
@@ -84,15 +84,14 @@ public final class Node<Server: ProcessServer> {
     }
     log("\(plan.id) of cluster \(plan.cluster.printable) is using \(folder.isNew ? "a new" : "its existing") folder")
     for line in servers.beginning(inNewFolder: folder.isNew) { log("\(plan.id) \(line)") }
-    isQuarantined = folder.isCopy
     names = ClientNames(at: plan.id, startedAt: systemNanoseconds())
     network = try NodeNetwork(plan, registry, takesBatches: Server.self is any TakesBatches.Type, log: log)
-    clients = try RedisClients(plan)
+    clients = try RedisClients(plan, hasKeys: Server.self is any HasKeySpace.Type)
     if let address = plan.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
     try stoppingAtFailure { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
     log("\(plan.id) is listening on \(plan.ports)")
     if let warning = plan.exposureWarning { log(warning) }
-    if isQuarantined { beginQuarantine() }
+    if folder.isCopy { beginQuarantine() }
     network.connect(at: plan.now())
     try drain()
   }
@@ -107,12 +106,15 @@ public final class Node<Server: ProcessServer> {
         let image = folder.image(of: group)
         let (server, effects) = try Server.boot(
           plan.id, in: folder.record.initialConfiguration, settings: plan.settings, from: image)
-        servers.append(HostedServer(of: group, server, effects))
+        let committed = folder.record.watermarks[plan.id]?[group]?.index ?? .zero
+        servers.append(HostedServer(of: group, server, effects, committedThrough: committed))
       } catch {
         throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(error.description)")
       }
     }
-    for hosted in servers { try folder.check(hosted.server, of: hosted.group) }
+    for hosted in servers {
+      try folder.check(hosted.server.persistent, endingAt: LogEnd(recovered: hosted.server.status), of: hosted.group)
+    }
     return servers
   }
 
@@ -153,13 +155,18 @@ public final class Node<Server: ProcessServer> {
   private func receiveFromServers() throws(ClusterFailure) {
     let wasJoining = registry.record.isJoining
     network.receive(sockets, naming: &names, deliver: dispatch)
-    // These frames may have changed the record, which must be durable before any of their effects is performed.
+    if registry.record.reasonToStop == nil { advanceRecovery() }
+    // These steps may have changed the record, which must be durable before any of their effects is performed.
     try saveRecord()
+    try stopIfRequired()
+    if registry.record.isJoining, !wasJoining { try restartAsJoining() }
+  }
+
+  private func stopIfRequired() throws(ClusterFailure) {
     if let reason = registry.record.reasonToStop {
       throw ClusterFailure("\(plan.id) must stop: \(reason). \(Advice.replace(plan.id)).")
     }
-    if registry.record.isJoining, !wasJoining { try restartAsJoining() }
-    if isQuarantined { advanceQuarantine() }
+    if let reason = registry.wrongOption { throw ClusterFailure("\(plan.id) must stop: \(reason)") }
   }
 
   private func saveRecord() throws(ClusterFailure) {
@@ -171,31 +178,12 @@ public final class Node<Server: ProcessServer> {
   /// Restarts the servers without a configuration. Their logs are still empty.
   private func restartAsJoining() throws(ClusterFailure) {
     log("\(plan.id) found an existing cluster and is waiting to be added, as if started with --join")
-    let quarantines = servers.map { $0.quarantine }
+    let earlier = servers
     try stoppingAtFailure { () throws(DiskFailure) in
       try shared.checkpoint(on: &disk)
       servers = try Self.boot(from: try DataFolder(try disk.files(), for: plan), plan)
     }
-    for (hosted, quarantine) in zip(servers, quarantines) { hosted.quarantine = quarantine }
-  }
-
-  private func beginQuarantine() {
-    log(
-      "\(plan.id)'s data folder is a copy and may be out of date, so \(plan.id) will not take part in elections "
-        + "until it has compared its log with the other voters (--trust-folder skips this check)")
-    for hosted in servers { hosted.quarantine = Quarantine(timeout: plan.settings.election.timeout) }
-    advanceQuarantine()
-  }
-
-  private func advanceQuarantine() {
-    for hosted in servers where hosted.quarantine != nil {
-      let reports = registry.reports.compactMapValues { $0.dropFirst(hosted.group).first }
-      hosted.advanceQuarantine(of: plan.id, with: reports)
-    }
-    guard servers.allSatisfy({ $0.quarantine == nil }) else { return }
-    isQuarantined = false
-    registry.endQuarantine()
-    log("\(plan.id) has left quarantine and can take part in elections")
+    for (hosted, old) in zip(servers, earlier) { (hosted.quarantine, hosted.survey) = (old.quarantine, old.survey) }
   }
 
   /// Logs each member of a group whose address is unknown, once.
@@ -222,7 +210,7 @@ public final class Node<Server: ProcessServer> {
 
   /// The earliest time at which the event loop must run even without input.
   private var deadline: MonotonicInstant? {
-    let timers = servers.reduce(nil) { earlier($0, $1.timers.values.min()) }
+    let timers = servers.reduce(nil) { earlier(earlier($0, $1.timers.values.min()), $1.survey?.nextPoll) }
     let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
     let snapshot = servers.contains { $0.hasLongEvent } ? plan.now() + Self.snapshotCheck : nil
     return [network.deadline, clients.deadline, registry.deadline, chunk, snapshot].reduce(timers, earlier)
@@ -239,7 +227,8 @@ public final class Node<Server: ProcessServer> {
     case .response(let response, let client): clients.receive(response, from: sender, to: client)
     case .order(let words, let group, let client):
       if has(group), let order = AdminCommand(words) { execute(order, in: group, from: client) }
-    case .outcome(let outcome, let client): clients.end(outcome, for: client)
+    case .outcome(let outcome, let client):
+      if !receiveReport(outcome, from: sender, to: client) { clients.end(outcome, for: client) }
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
     }
   }
@@ -266,6 +255,10 @@ public final class Node<Server: ProcessServer> {
     } while (clients.haveWork && .now < end) || servers.contains { !$0.effects.isEmpty }
     for hosted in servers {
       if let failure = hosted.failure { throw ClusterFailure("\(name(of: hosted)) must stop: \(failure)") }
+      guard let conflict = hosted.conflict else { continue }
+      registry.stop(because: conflict)
+      try saveRecord()
+      try stopIfRequired()
     }
     // A key path here would prevent the compiler from specializing this function, which lowers throughput.
     for hosted in servers where hosted.needsLongEvent && servers.count(where: { $0.hasLongEvent }) < Self.maxLongEvents

@@ -47,6 +47,8 @@ final class NodeNetwork {
   /// The admitted inbound connections, by sender.
   private var servers: [ServerID: Connection] = [:]
   private var clients: [ClientID: Connection] = [:]
+  /// The address that each peer advertised on the latest connection to it, and on the latest connection from it.
+  private var advertised: (outbound: [ServerID: String], inbound: [ServerID: String]) = ([:], [:])
   /// The servers whose addresses are known, including this one.
   private(set) var known: ServerSet
   /// The servers for which a failure to connect has been logged.
@@ -66,7 +68,7 @@ final class NodeNetwork {
   ) throws(ClusterFailure) {
     self.takesBatches = takesBatches
     (self.plan, self.registry, self.log, known) = (plan, registry, log, [plan.id])
-    guard let address = plan.addresses[plan.id] else { throw ClusterFailure("\(plan.id) has no address") }
+    guard let address = plan.listeningAddress else { throw ClusterFailure("\(plan.id) has no address") }
     listener = try Socket.listening(at: address)
     for (id, address) in registry.record.addresses where id != plan.id { addPeer(id, at: address) }
   }
@@ -195,7 +197,10 @@ final class NodeNetwork {
         guard case .greeting(let greeting) = first, greeting.sender == id else {
           throw Undecodable("expected a greeting from \(id) as the first frame")
         }
-        try registry.admit(greeting)
+        try registry.admit(greeting, dialed: true)
+        // The process at the known address is the real server. Any other with its ID runs on a copy of its folder.
+        advertised.outbound[id] = greeting.address
+        if advertised.inbound[id] != greeting.address { servers[id]?.close() }
       } deliver: { frame in
         if frame.isReply, !registry.expelled.contains(id) { deliver(frame, id) }
       }
@@ -225,7 +230,8 @@ final class NodeNetwork {
     refusals += 1
     let (line, now) = ("\(plan.id) closed \(connection): \(error)", plan.now())
     loggedRefusals = loggedRefusals.filter { now - $0.value < .seconds(60) }
-    guard registry.record.reasonToStop == nil, loggedRefusals.count < 64, loggedRefusals[line] == nil else { return }
+    let isStopping = registry.record.reasonToStop != nil || registry.wrongOption != nil
+    guard !isStopping, loggedRefusals.count < 64, loggedRefusals[line] == nil else { return }
     loggedRefusals[line] = now
     log(line)
   }
@@ -234,6 +240,8 @@ final class NodeNetwork {
   private func meet(_ server: ServerAddress) {
     let addresses = registry.record.addresses
     guard let address = try? Address(server.address), addresses[server.id] != address else { return }
+    // A server that was started with a running peer's address must not displace that peer.
+    guard !peers.values.contains(where: { $0.address == address && $0.hasAnswered }) else { return }
     log("\(plan.id) discovered \(server.id) at \(address.description.printable)")
     // IDs are never reused, so a server that previously used this address is permanently gone.
     for (id, old) in addresses where old == address && id != plan.id {
@@ -284,7 +292,14 @@ final class NodeNetwork {
     let (connection, sender) = (arrivals[place].connection, greeting.sender)
     // Send the greeting even to a rejected server, which may learn from it that its own folder is at fault.
     connection.send(PeerFrame.greeting(registry.greeting(for: sender)).bytes)
-    try registry.admit(greeting)
+    try registry.checkAddressee(of: greeting)
+    if peers[sender]?.hasAnswered == true, let real = advertised.outbound[sender], real != greeting.address {
+      throw Undecodable(
+        "\(sender) is already running at \(real.printable), so the \(sender) at \(greeting.address.printable) must be "
+          + "stopped; to try out a backup, use `raft restore`")
+    }
+    try registry.admit(greeting, dialed: false)
+    advertised.inbound[sender] = greeting.address
     // The peer has reconnected, so its old connection is dead even if no error has been reported yet.
     servers[sender]?.close()
     (arrivals[place].sender, servers[sender]) = (.server(sender), connection)

@@ -7,8 +7,11 @@ public struct NodePlan: Sendable {
   public let id: ServerID
   /// The name of the cluster. Connections from servers and `StoreClient`s with another name are rejected.
   public let cluster: String
-  /// The address on which each server listens for peers and `StoreClient`s.
+  /// The address at which peers and `StoreClient`s reach each server. A server advertises its own to its peers.
   public let addresses: [ServerID: Address]
+  /// The address on which to listen for peers and `StoreClient`s, or nil to listen on the advertised address. Set it if
+  /// that address is not local, as behind NAT or a container's port mapping.
+  public var listen: Address?
   /// The address on which to listen for Redis clients, or nil to disable the Redis port.
   public let redis: Address?
   /// The address on which to serve the status over HTTP, or nil to disable it. It requires no password.
@@ -51,6 +54,9 @@ public struct NodePlan: Sendable {
     self.folder = folder
     self.settings = settings
   }
+
+  /// The address on which the server listens for peers.
+  var listeningAddress: Address? { listen ?? addresses[id] }
 
   /// The servers that have an address.
   var servers: ServerSet { ServerSet(addresses.keys.sorted()) }

@@ -29,7 +29,9 @@ extension ProcessServer {
 extension NodePlan {
   /// A warning if other machines can reach the process and it has no password.
   var exposureWarning: String? {
-    let exposed = [addresses[id], redis, status].compactMap(\.self).filter { (try? $0.resolved())?.isLoopback == false }
+    let exposed = [listeningAddress, redis, status].compactMap(\.self).filter {
+      (try? $0.resolved())?.isLoopback == false
+    }
     guard password == nil, !exposed.isEmpty else { return nil }
     return
       "warning: \(id) is listening on \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
@@ -38,7 +40,8 @@ extension NodePlan {
 
   /// The listening addresses and their purposes.
   var ports: String {
-    var ports = ["\(addresses[id].map { "\($0)" } ?? "no port") for peers"]
+    var ports = ["\(listeningAddress?.description ?? "no port") for peers"]
+    if let advertised = addresses[id], advertised != listeningAddress { ports[0] += " (advertised as \(advertised))" }
     if let redis { ports.append("\(redis) for Redis clients") }
     if let status { ports.append("\(status) for HTTP status") }
     return ports.joined(separator: ", ")

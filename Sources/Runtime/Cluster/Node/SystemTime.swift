@@ -18,16 +18,27 @@ func giveWay() {
 /// Blocks the calling thread.
 func sleep(for duration: Duration) { usleep(useconds_t(clamping: duration.nanoseconds / 1000)) }
 
-/// A file's ctime, in nanoseconds since 1970. Unlike the modification time, it cannot be preserved by a copy.
-func changeTime(of path: String) -> Int? {
-  var status = stat()
-  guard stat(path, &status) == 0 else { return nil }
+/// When a file was created, in nanoseconds since 1970, or nil if the system or the file system does not record it.
+/// Unlike the ctime, it does not advance when the file's owner, permissions or other metadata change.
+func birthTime(of path: String) -> Int? {
   #if canImport(Darwin)
-    let time = status.st_ctimespec
+    var status = stat()
+    guard stat(path, &status) == 0, status.st_birthtimespec.tv_sec > 0 else { return nil }
+    return status.st_birthtimespec.tv_sec &* 1_000_000_000 &+ status.st_birthtimespec.tv_nsec
   #else
-    let time = status.st_ctim
+    // Swift does not import statx(2). Its result has the same 256-byte layout on every architecture.
+    typealias Statx = @convention(c) (Int32, UnsafePointer<CChar>, Int32, UInt32, UnsafeMutableRawPointer) -> Int32
+    guard let symbol = dlsym(nil, "statx") else { return nil }
+    let birthTimeMask: UInt32 = 0x800
+    var words = [Int64](repeating: 0, count: 32)
+    guard unsafeBitCast(symbol, to: Statx.self)(AT_FDCWD, path, 0, birthTimeMask, &words) == 0 else { return nil }
+    return words.withUnsafeBytes { status in
+      guard status.load(as: UInt32.self) & birthTimeMask != 0 else { return nil }
+      let seconds = status.load(fromByteOffset: 80, as: Int64.self)
+      return Int(
+        truncatingIfNeeded: seconds &* 1_000_000_000 &+ Int64(status.load(fromByteOffset: 88, as: UInt32.self)))
+    }
   #endif
-  return time.tv_sec &* 1_000_000_000 &+ time.tv_nsec
 }
 
 /// The current time in the format of the HTTP `Date` header.

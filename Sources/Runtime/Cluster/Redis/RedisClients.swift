@@ -14,6 +14,7 @@ final class RedisClients {
 
   private let listener: Socket?
   private let password: Password?
+  private let hasKeys: Bool
   private var clients: [ClientID: Client] = [:]
   /// The number of connections closed because of a protocol error.
   private(set) var refusals = 0
@@ -39,9 +40,9 @@ final class RedisClients {
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
-  /// Starts listening if the plan has a Redis address.
-  init(_ plan: NodePlan) throws(ClusterFailure) {
-    password = plan.password
+  /// Starts listening if the plan has a Redis address. Unless the state machine `hasKeys`, data commands are refused.
+  init(_ plan: NodePlan, hasKeys: Bool = true) throws(ClusterFailure) {
+    (password, self.hasKeys) = (plan.password, hasKeys)
     reads = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
     writes = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
     if let address = plan.redis { listener = try Socket.listening(at: address) } else { listener = nil }
@@ -181,7 +182,8 @@ final class RedisClients {
     for _ in 0..<Self.connectionsPerRound {
       guard count < maxClients, let socket = listener.accepted() else { return }
       let id = names.take()
-      clients[id] = Client(RedisSession(id, Connection(socket), groups: reads.count, password: password))
+      let session = RedisSession(id, Connection(socket), groups: reads.count, password: password, hasKeys: hasKeys)
+      clients[id] = Client(session)
     }
   }
 

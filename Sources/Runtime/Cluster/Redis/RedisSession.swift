@@ -32,6 +32,8 @@ final class RedisSession {
 
   private let groups: Int
   private let password: Password?
+  /// Whether the state machine is the built-in store. Any other would misread the store's commands.
+  private let hasKeys: Bool
   private var parser = RedisParser()
   private var transaction = RedisTransaction()
   private var version = 2
@@ -54,8 +56,8 @@ final class RedisSession {
   private static let turn = (bytes: 1 << 18, commands: 128)
 
   /// Creates a session for a process with the given number of groups.
-  init(_ id: ClientID, _ connection: Connection, groups: Int, password: Password?) {
-    (self.id, self.connection, self.groups, self.password) = (id, connection, groups, password)
+  init(_ id: ClientID, _ connection: Connection, groups: Int, password: Password?, hasKeys: Bool = true) {
+    (self.id, self.connection, self.groups, self.password, self.hasKeys) = (id, connection, groups, password, hasKeys)
     parser.isAuthenticated = password == nil
   }
 
@@ -176,7 +178,7 @@ final class RedisSession {
         connection.remove(count)
         isDrained = request == nil
         guard let request else { return nil }
-        if !request.words.isEmpty { return RedisCommand(request) }
+        if !request.words.isEmpty { return hasKeys ? RedisCommand(request) : RedisCommand(request).withoutKeys }
       }
       return nil
     } catch {
@@ -308,6 +310,15 @@ final class RedisSession {
 }
 
 extension RedisCommand {
+  /// The command, or its rejection if it would reach the state machine. `EXEC` does even if nothing was queued.
+  fileprivate var withoutKeys: RedisCommand {
+    switch self {
+    case .store, .watch, .multi:
+      .rejected("ERR this server runs a custom state machine, so it accepts only admin commands, such as RAFT STATUS")
+    default: self
+    }
+  }
+
   /// Whether the command is allowed before authentication.
   fileprivate var precedesAuthentication: Bool {
     switch self {

@@ -81,6 +81,15 @@ extension ServiceServer: TakesBatches where Machine: TakesBatches {}
 extension ReadingServer: TakesBatches where Machine: TakesBatches {}
 extension Durable: TakesBatches where Server: TakesBatches {}
 
+/// The built-in key-value store, or a server that contains it. `Node` accepts Redis data commands only for these.
+protocol HasKeySpace {}
+
+extension Batched: HasKeySpace where Machine == CountingStore {}
+extension ServiceServer: HasKeySpace where Machine: HasKeySpace {}
+extension ReadingServer: HasKeySpace where Machine: HasKeySpace {}
+extension Durable: HasKeySpace where Server: HasKeySpace {}
+extension WithoutTransfers: HasKeySpace where Inner: HasKeySpace {}
+
 /// The results of a batch. Once they approach the frame size limit, long results are replaced by empty ones.
 ///
 /// Short results are always kept, so a write always gets its result.

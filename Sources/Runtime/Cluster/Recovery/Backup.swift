@@ -1,0 +1,103 @@
+import FileDisk
+import Persistence
+import Vocabulary
+
+/// A validated copy of a data folder, from which a new cluster can be created.
+///
+/// It passes the same checks as a folder at startup. The state machine is not involved, so this works for any.
+package struct Backup {
+  private let record: FolderRecord
+  /// The state of each group.
+  private let states: [PersistentState]
+
+  /// Validates the files that were read from `folder`. If `trusting`, it accepts what `--trust-folder` accepts.
+  package init(_ files: [String: [UInt8]], in folder: String, trusting: Bool) throws(ClusterFailure) {
+    let plan = try Self.plan(for: files, in: folder, trusting: trusting)
+    var states: [PersistentState] = []
+    do throws(DiskFailure) {
+      let data = try DataFolder(files, for: plan)
+      guard !data.isNew else { throw DiskFailure("\(folder) is not a server's data folder") }
+      for group in 0..<plan.groups {
+        let state = try data.state(of: group)
+        try data.check(state, endingAt: LogEnd(term: state.term, last: state.last), of: group)
+        states.append(state)
+      }
+      (record, self.states) = (data.record, states)
+    } catch {
+      throw ClusterFailure(error.description)
+    }
+  }
+
+  /// The options with which the folder's server ran, as far as the folder records them.
+  private static func plan(
+    for files: [String: [UInt8]], in folder: String, trusting: Bool
+  ) throws(ClusterFailure) -> NodePlan {
+    let owner = files[FolderRecord.file] ?? []
+    let record = try? FolderRecord(decoding: owner)
+    let old = try? FolderRecord.format1(owner: owner, others: files[FolderRecord.format1Others] ?? [])
+    let id = record?.server ?? old?.server ?? 1
+    let servers = record?.identity.founders ?? ServerSet((old?.folders ?? [:]).keys)
+    let addresses = Dictionary(uniqueKeysWithValues: servers.union([id]).map { ($0, Address(host: "", port: 0)) })
+    var plan = try NodePlan(
+      id, of: record?.cluster ?? old?.cluster ?? "raft", at: addresses, redis: nil, folder: folder)
+    let written = Array(files.keys) + ((try? SharedJournal.writes(in: files, of: folder)) ?? []).map(\.file)
+    plan.groups = record?.groups ?? (written.compactMap(DataFolder.group(ofJournal:)).max() ?? 0) + 1
+    (plan.lesson, plan.isJoining) = (record?.lesson ?? plan.lesson, record?.isJoining ?? false)
+    plan.trustsFolder = trusting
+    return plan
+  }
+
+  /// The ID of the server from which the backup was taken.
+  package var server: ServerID { record.server }
+  package var cluster: String { record.cluster }
+  package var groups: Int { record.groups }
+  package var lesson: Int { record.lesson }
+
+  /// A description of each group's log.
+  package var summary: [String] {
+    states.enumerated().map { group, state in
+      let snapshot = state.snapshot.map { "a snapshot through index \($0.last.index)" } ?? "no snapshot"
+      return "group \(group): last index \(state.last.index) in term \(state.last.term), \(snapshot)"
+    }
+  }
+
+  /// Writes the data to an empty folder, as that of a new cluster whose only member is `id`.
+  ///
+  /// The new cluster has its own identity and knows no address of the old one, so neither can affect the other. Every
+  /// configuration in the log is replaced, so the IDs of the old cluster can be used again.
+  package func restore(to folder: String, as id: ServerID, of cluster: String) throws(ClusterFailure) {
+    var plan = try NodePlan(id, of: cluster, at: [id: Address(host: "", port: 0)], redis: nil, folder: folder)
+    (plan.groups, plan.lesson) = (groups, lesson)
+    var record = FolderRecord(for: plan)
+    record.identity.isEstablished = true
+    do throws(DiskFailure) {
+      var disk = try FileDisk(folder: folder)
+      guard try disk.files().isEmpty else { throw DiskFailure("\(folder) is not empty: choose a new folder") }
+      for (group, state) in states.enumerated() {
+        var journal = Journal()
+        let write = journal.append(SavedState.allRecords(of: state.belonging(to: Configuration(voters: [id]))))
+        try disk.perform((write ?? .bytes([], of: Journal.file, at: 0)).inFiles(of: group))
+        record.watermarks[id, default: [:]][group] = Watermark(term: state.term, index: state.last.index)
+      }
+      if groups > 1 { try disk.perform(.bytes([], of: SharedJournal.file, at: 0)) }
+      try disk.sync()
+      // The record is written last, so that a server refuses the folder of an interrupted restore.
+      record.lockTime = DataFolder.lockTime(in: folder)
+      try record.save(on: &disk)
+    } catch {
+      throw ClusterFailure(error.description)
+    }
+  }
+}
+
+extension PersistentState {
+  /// The same log, as if `configuration` had always been in effect.
+  fileprivate func belonging(to configuration: Configuration) -> PersistentState {
+    PersistentState(
+      term: term,
+      snapshot: snapshot.map { Snapshot(SnapshotMetadata(last: $0.last, configuration: configuration), data: $0.data) },
+      entries: entries.map { entry in
+        if case .configuration = entry.content { Entry(term: entry.term, .configuration(configuration)) } else { entry }
+      })
+  }
+}

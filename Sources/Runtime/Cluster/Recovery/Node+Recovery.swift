@@ -1,0 +1,121 @@
+import Vocabulary
+
+// Quarantines and resets. Both depend on the state of the peers, which they obtain with a `PeerSurvey`.
+
+extension Node {
+  /// Advances every quarantine and reset, and polls the peers for those that are still waiting.
+  func advanceRecovery() {
+    let now = plan.now()
+    for hosted in servers where hosted.survey != nil || hosted.quarantine != nil {
+      hosted.advanceQuarantine(of: plan.id)
+      advanceReset(of: hosted, at: now)
+      if hosted.reset == nil, hosted.quarantine.map({ $0.floor != nil }) ?? true { hosted.survey = nil }
+      guard let name = hosted.survey?.name else { continue }
+      for peer in hosted.survey?.takeDue(among: network.connected, at: now) ?? [] {
+        network.send(.order(AdminCommand.status.words, in: hosted.group, from: name), to: peer)
+      }
+    }
+    if quarantineAwaits != nil { logQuarantine() }
+  }
+
+  /// Records a peer's reply to a survey. Returns false if the reply is for another client.
+  func receiveReport(_ result: AdminResult, from peer: ServerID, to client: ClientID) -> Bool {
+    guard let hosted = servers.first(where: { $0.survey?.name == client }) else { return false }
+    hosted.survey?.reports[peer] = PeerReport(status: result.text)
+    return true
+  }
+
+  // MARK: Quarantine
+
+  func beginQuarantine() {
+    log(
+      "\(plan.id)'s data folder is a copy and may be out of date, so \(plan.id) is in quarantine: it will not take "
+        + "part in elections until it has compared its log with the other voters (--trust-folder skips this check)")
+    quarantineAwaits = []
+    for hosted in servers {
+      (hosted.quarantine, hosted.survey) = (Quarantine(plan.settings), PeerSurvey(names.take(), at: plan.now()))
+    }
+    advanceRecovery()
+  }
+
+  /// Logs which servers the quarantine is waiting for whenever that changes, and ends it once no group is waiting.
+  private func logQuarantine() {
+    let quarantines = servers.compactMap(\.quarantine)
+    guard !quarantines.isEmpty else {
+      quarantineAwaits = nil
+      registry.endQuarantine()
+      return log("\(plan.id) has left quarantine and can take part in elections")
+    }
+    let comparing = quarantines.filter { $0.floor == nil }
+    let awaited = (comparing.isEmpty ? quarantines : comparing).reduce(into: ServerSet()) { $0.formUnion($1.awaited) }
+    guard awaited != quarantineAwaits else { return }
+    quarantineAwaits = awaited
+    log("\(plan.id) is in quarantine, waiting to \(comparing.isEmpty ? "catch up with" : "hear from") \(awaited)")
+  }
+
+  // MARK: Reset
+
+  /// Starts a reset. The result is reported once the peers' logs have been compared.
+  func beginReset(of group: GroupID, to voters: ServerSet, for client: ClientID) {
+    let hosted = servers[group]
+    guard hosted.reset == nil else { return report(.failed("another reset is in progress"), to: client) }
+    if let reason = hosted.refusal(ofResetTo: voters) { return report(.failed(reason), to: client) }
+    let now = plan.now()
+    hosted.survey = PeerSurvey(names.take(), at: now)
+    hosted.reset = PendingReset(
+      reset: Reset(server: plan.id, voters: voters), client: client, deadline: now + Reset.timeout)
+    advanceRecovery()
+  }
+
+  private func advanceReset(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
+    guard let pending = hosted.reset, let reports = hosted.survey?.reports else { return }
+    let (reset, log) = (pending.reset, hosted.committedLog)
+    let silent = reset.voters.union(network.connected).subtracting([plan.id]).subtracting(ServerSet(reports.keys))
+    guard silent.isEmpty || pending.deadline <= now else { return }
+    hosted.reset = nil
+    let rejected = silent.intersection(reset.voters).compactMap { registry.refusals[$0] }.first
+    if let reason = hosted.refusal(ofResetTo: reset.voters) ?? rejected ?? reset.refusal(log, reports) {
+      return report(.failed(reason), to: pending.client)
+    }
+    let bystanders = bystanders(of: hosted, log, reports)
+    hosted.effects.add(hosted.server.resetPeers(to: reset.voters, after: reports).1)
+    // A reset makes this log authoritative, even if it is out of date.
+    hosted.quarantine = nil
+    registry.reset(to: reset.voters.union(bystanders))
+    self.log("\(name(of: hosted)) reset the voters to \(reset.voters), and kept its log through \(log.last)")
+    report(.done(), to: pending.client)
+  }
+
+  /// The servers that a reset of one group does not exclude from the cluster, although it does not name them: those
+  /// that are waiting to be added, and those that other groups still need.
+  private func bystanders(
+    of hosted: HostedServer<Server>, _ log: CommittedLog, _ reports: [ServerID: PeerReport]
+  ) -> ServerSet {
+    let compatible = ServerSet(reports.filter { log.hasCommittedEntries(ofLogEndingAt: $0.value.last) }.keys)
+    let elsewhere = servers.filter { $0 !== hosted }.reduce(into: ServerSet()) { $0.formUnion($1.members) }
+    let lost = hosted.members.subtracting(ServerSet(reports.keys))
+    return compatible.subtracting(hosted.members).union(elsewhere.subtracting(lost))
+  }
+}
+
+extension HostedServer {
+  /// Why the server itself would refuse a reset, or nil if it would accept. The server does not change.
+  fileprivate func refusal(ofResetTo voters: ServerSet) -> String? {
+    var copy = server
+    let (answer, _) = copy.resetPeers(to: voters)
+    return answer == .accepted ? nil : "\(answer)"
+  }
+
+  /// Updates the quarantine with the peers' reports, and ends it once the server has caught up.
+  fileprivate func advanceQuarantine(of id: ServerID) {
+    guard quarantine != nil else { return }
+    let (reports, last) = (survey?.reports ?? [:], server.status.last)
+    if let term = quarantine?.setFloor(from: reports, for: id, last: last, configuration: server.configuration),
+      let peer = reports.keys.min(), term.number < .max
+    {
+      // The server may have voted in any term up to this one, so it moves past all of them.
+      effects.add(server.advance(to: term.next, learnedFrom: peer))
+    }
+    if let floor = quarantine?.floor, last >= floor { quarantine = nil }
+  }
+}

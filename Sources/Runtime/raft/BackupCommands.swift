@@ -1,0 +1,76 @@
+import Cluster
+import Console
+import Foundation
+import Vocabulary
+
+/// `lab cluster verify` and `restore`. Both only read the backup, and neither uses the network.
+enum BackupCommands {
+  /// Checks a backup and describes its contents.
+  static func verify(_ words: [String], on terminal: Terminal) throws {
+    let arguments = try Arguments(words, of: "cluster verify", help: CommandName.raft.helpCommand)
+    let backup = try read(arguments, usage: "verify BACKUP")
+    try terminal.say("\(arguments.operands[0]) is a valid backup of \(backup.server)")
+    for line in backup.summary { try terminal.say("  \(line)") }
+  }
+
+  /// Creates the data folder of a new single-server cluster from a backup.
+  static func restore(_ words: [String], on terminal: Terminal) throws {
+    let arguments = try Arguments(
+      words, of: "cluster restore", flags: ["--trust-folder"], values: ["--data", "--id", "--cluster"],
+      help: CommandName.raft.helpCommand)
+    let usage = "restore BACKUP --data FOLDER"
+    guard let folder = arguments.text("--data") else { throw CommandError.usage("expected cluster \(usage)") }
+    let number: Int? = try arguments.number("--id", atLeast: 1, atMost: 64)
+    let backup = try read(arguments, usage: usage)
+    guard (try? FileManager.default.contentsOfDirectory(atPath: folder))?.allSatisfy({ $0 == "lost+found" }) ?? true
+    else { throw CommandError.failed("\(folder) is not empty: choose a new folder") }
+    let (id, cluster) = (number.map { ServerID($0) } ?? backup.server, arguments.text("--cluster") ?? backup.cluster)
+    try backup.restore(to: folder, as: id, of: cluster)
+
+    var options = ["--id", "\(id.number)", "--servers", "\(id.number)=HOST:PORT", "--redis", "HOST:PORT"]
+    options += ["--data", folder]
+    if cluster != "raft" { options += ["--cluster", cluster] }
+    if backup.groups != 1 { options += ["--groups", "\(backup.groups)"] }
+    if backup.lesson != Serving.lastLesson { options += ["--lesson", "\(backup.lesson)"] }
+    try terminal.say("Created a new cluster in \(folder), with \(id) as its only server")
+    for line in backup.summary { try terminal.say("  \(line)") }
+    try terminal.say("To start it: \(CommandName.raft.command) serve \(options.map(quoted).joined(separator: " "))")
+  }
+
+  /// Quotes a word for the shell if necessary.
+  private static func quoted(_ word: String) -> String {
+    word.wholeMatch(of: /[A-Za-z0-9_=:.\/-]+/) != nil ? word : "'\(word.replacing("'", with: #"'\''"#))'"
+  }
+
+  private static func read(_ arguments: Arguments, usage: String) throws -> Backup {
+    guard let folder = arguments.operands.first else { throw CommandError.usage("expected cluster \(usage)") }
+    try arguments.refuseOperands(after: 1)
+    // A shared lock keeps a server from starting in the folder, and works on a read-only copy.
+    let lock = FileHandle(forReadingAtPath: "\(folder)/\(DiskWrite.lockFile)")
+    defer { try? lock?.close() }
+    if let lock, flock(lock.fileDescriptor, LOCK_SH | LOCK_NB) != 0, errno == EWOULDBLOCK {
+      throw CommandError.failed("a server is running in \(folder): stop it, and copy the folder")
+    }
+    let files = try files(in: URL(filePath: folder))
+    do throws(ClusterFailure) {
+      return try Backup(files, in: folder, trusting: arguments.has("--trust-folder"))
+    } catch {
+      throw CommandError.failed(error.description)
+    }
+  }
+
+  /// The files that a server would read from a folder.
+  private static func files(in folder: URL) throws -> [String: [UInt8]] {
+    var (files, current) = ([String: [UInt8]](), folder)
+    do {
+      for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) where DiskWrite.isNameOfFile(name) {
+        current = folder.appending(path: name).resolvingSymlinksInPath()
+        guard try current.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true else { continue }
+        files[name] = Array(try Data(contentsOf: current))
+      }
+    } catch {
+      throw CommandError.environment("cannot read \(current.path): \(error.localizedDescription)")
+    }
+    return files
+  }
+}

@@ -1,0 +1,121 @@
+import Foundation
+import Testing
+import Vocabulary
+
+@testable import Cluster
+@testable import raft
+
+@Suite("Resetting a cluster that has lost its majority", .serialized)
+struct ResetTests {
+  /// Five servers, of which S1 and S2 survive. Only S2 has the last write.
+  private func unequalSurvivors(snapshot: Bool = false, restart: Bool = false) throws -> TestCluster {
+    let cluster = try TestCluster.onTestClock(of: 5)
+    #expect(try cluster.ask(leader: 5, "SET k old") == "+OK")
+    try cluster.awaitReplication()
+    cluster.kill(1)
+    for _ in 1...3 { #expect(try cluster.ask(5, "SET k new") == "+OK") }
+    try cluster.awaitReplication()
+    if snapshot { #expect(try cluster.order(2, "SNAPSHOT") == "OK") }
+    try cluster.run(until: { cluster.nodes[2]?.registry.deadline == nil }, "the folder record to be saved")
+    for id in [3, 4, 5] as ServerSet { cluster.kill(id) }
+    if restart { cluster.kill(2) }
+    for id in (restart ? [1, 2] : [1]) as ServerSet { try cluster.start(id) }
+    try cluster.awaitNoLeader()
+    return cluster
+  }
+
+  @Test(
+    "a reset at the survivor that lacks a write names the other survivor", arguments: [false, true], [false, true])
+  func shorterLog(snapshot: Bool, restart: Bool) throws {
+    let cluster = try unequalSurvivors(snapshot: snapshot, restart: restart)
+    let before = cluster.nodes[1]?.server.persistent
+    let refusal = try cluster.order(1, "RESET 1 2")
+    #expect(refusal.hasPrefix("-ERR") && refusal.hasSuffix("send the reset to S2"), "\(refusal)")
+    #expect(cluster.nodes[1]?.server.persistent == before)
+    #expect(try cluster.order(2, "RESET 1 2") == "OK")
+    for id in [1, 2] as ServerSet {
+      #expect(try cluster.ask(leader: id, "GET k") == "new")
+      #expect(try cluster.ask(id, "INCR n") == ":\(id.number)")
+    }
+  }
+
+  @Test("a reset is refused while a listed survivor is down, and accepted without that survivor")
+  func silentSurvivor() throws {
+    let cluster = try unequalSurvivors()
+    cluster.kill(2)
+    #expect(try cluster.order(1, "RESET 1 2").hasPrefix("-ERR cannot compare logs with {S2}"))
+    #expect(try cluster.order(1, "RESET 1") == "OK")
+    #expect(try cluster.ask(1, "GET k") == "old")
+    try cluster.start(2)
+    try cluster.awaitNote("S2 was excluded when the cluster was reset")
+  }
+
+  @Test("a new server cannot stand in for a survivor, but can be added after the reset")
+  func newcomer() throws {
+    let cluster = try unequalSurvivors()
+    try cluster.join(6)
+    #expect(try cluster.order(2, "RESET 2 6").hasPrefix("-ERR {S6} cannot vote without a log"))
+    #expect(try cluster.order(2, "RESET 2") == "OK")
+    #expect(try cluster.order(2, "ADD 6").hasPrefix("done"))
+  }
+
+  @Test("a reset is refused if a peer still has a leader")
+  func livePeer() throws {
+    let cluster = try TestCluster(of: 3, linking: 3, clock: TestClock(), tick: .milliseconds(10))
+    #expect(try cluster.ask(leader: 1, "SET k v") == "+OK")
+    // Requests to S3 are lost, so it has no leader, but its own requests are answered.
+    cluster.link?.requests = .cut
+    try cluster.run(until: { cluster.nodes[3]?.server.membership?.isSticky == false }, "S3 to lose its leader")
+    #expect(try cluster.order(3, "RESET 3").contains("reports that S1 is the leader"))
+  }
+
+  @Test("every group of a process can be reset in turn")
+  func groups() throws {
+    let cluster = try TestCluster.onTestClock(of: 5, groups: 2)
+    let client = try cluster.connect(to: 1)
+    func inEachGroup(_ command: String, expecting reply: String) throws {
+      for group in 0..<2 {
+        #expect(try cluster.reply(to: "SELECT \(group)", of: client) == "+OK")
+        #expect(try cluster.reply(to: command, of: client) == reply)
+      }
+    }
+    try inEachGroup("INCR n", expecting: ":1")
+    try cluster.awaitReplication()
+    for id in [3, 4, 5] as ServerSet { cluster.kill(id) }
+    try cluster.awaitNoLeader()
+    try inEachGroup("RAFT RESET 1 2", expecting: "OK")
+    try inEachGroup("INCR n", expecting: ":2")
+    #expect(cluster.nodes[2]?.registry.record.identity.reset.survivors == [1, 2])
+  }
+
+  @Test(
+    "a server stops if a leader contradicts an entry that it knows to be committed", arguments: [false, true],
+    [false, true])
+  func overwrite(snapshot: Bool, restart: Bool) throws {
+    let cluster = try unequalSurvivors(snapshot: snapshot, restart: restart)
+    let before = cluster.nodes[2]?.server.persistent.entries
+    // Release 1179732d resets without comparing the logs.
+    let careless = try #require(cluster.nodes[1]?.servers[0])
+    careless.effects.add(careless.server.resetPeers(to: [1, 2]).1)
+    #expect(try cluster.reasonToStop(of: 2).contains("but the leader S1 has a conflicting entry"))
+    #expect(throws: ClusterFailure.self) { try cluster.start(2) }
+    cluster.kill(1)
+    try cluster.start(2) { $0.trustsFolder = true }
+    #expect(cluster.nodes[2]?.server.persistent.entries == before)
+  }
+
+  @Test("a report is read from the status, whatever the configuration")
+  func report() throws {
+    let joint = Configuration(groups: [[1, 2], [2, 13]], learners: [7])
+    for configuration in [.none, Configuration(voters: [1, 64], learners: [2]), joint] {
+      let text = """
+        # Raft\r\ncluster:term:1\r\nrole:follower\r\nleader:S13\r\nterm:9\r\nconfiguration:\(configuration)\r
+        configuration_index:2\r\nlast_index:7\r\nlast_term:8\r\ncommit_index:5\r\ntimers:election, stickiness\r\n
+        """
+      let expected = PeerReport(
+        term: 9, last: LogPosition(term: 8, index: 7), committed: 5,
+        configuration: Configuration(groups: configuration.groups), configurationIndex: 2, activeLeader: 13)
+      #expect(PeerReport(status: text) == expected)
+    }
+  }
+}

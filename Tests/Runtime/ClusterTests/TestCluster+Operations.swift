@@ -1,0 +1,78 @@
+import Foundation
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// The steps that the tests of operating procedures share.
+extension TestCluster {
+  /// A cluster whose time passes with the servers' turns, so elections take no real time and a busy machine causes none.
+  static func onTestClock(of count: Int, groups: Int = 1, starts: Bool = true) throws -> TestCluster {
+    try TestCluster(of: count, groups: groups, clock: TestClock(), tick: .milliseconds(10), starts: starts)
+  }
+
+  func backup(of id: ServerID) -> URL { folder(of: id).appendingPathExtension("backup") }
+
+  func backUp(_ id: ServerID) throws { try Self.copy(folder(of: id), to: backup(of: id)) }
+
+  /// Restores a backup, as a copy or in the way of a volume snapshot, which leaves no trace in the folder.
+  func restore(_ id: ServerID, inPlace: Bool = false) throws {
+    if !inPlace { try destroy(id) }
+    try Self.copy(backup(of: id), to: folder(of: id))
+  }
+
+  /// Copies as `cp -R` does. On macOS, `FileManager` would preserve the files' creation times.
+  private static func copy(_ source: URL, to target: URL) throws {
+    try FileManager.default.createDirectory(at: target, withIntermediateDirectories: true)
+    for (name, data) in try contents(of: source) { try data.write(to: target.appending(path: name)) }
+  }
+
+  static func contents(of folder: URL) throws -> [String: Data] {
+    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+    return Dictionary(uniqueKeysWithValues: try names.map { ($0, try Data(contentsOf: folder.appending(path: $0))) })
+  }
+
+  /// Changes the `owner` file of a stopped server.
+  func editRecord(of id: ServerID, _ change: (inout FolderRecord) -> Void) throws {
+    let file = folder(of: id).appending(path: FolderRecord.file)
+    var record = try FolderRecord(decoding: Array(Data(contentsOf: file)))
+    change(&record)
+    try Data(record.bytes).write(to: file)
+  }
+
+  /// Runs until all running servers have committed the same log in every group.
+  func awaitReplication() throws {
+    try run(
+      until: {
+        let logs = nodes.values.map { $0.servers.map(\.server.status) }
+        return Set(logs.map { $0.map(\.last) }).count == 1
+          && logs.joined().allSatisfy { $0.commitIndex == $0.last.index }
+      }, "equal logs")
+  }
+
+  func run(turns: Int) throws {
+    var turn = 0
+    try run(
+      until: {
+        turn += 1
+        return turn > turns
+      }, "\(turns) turns")
+  }
+
+  /// Runs until no server leads or hears from a leader.
+  func awaitNoLeader() throws {
+    try run(
+      until: { nodes.values.allSatisfy { $0.servers.allSatisfy { $0.server.membership?.isSticky == false } } },
+      "the cluster to have no leader")
+  }
+
+  /// The reply to a command while a particular server leads, and therefore answers from its own state.
+  func ask(leader id: ServerID, _ command: String) throws -> String {
+    try run(
+      until: {
+        if leader != id { _ = try ask(id, "RAFT TRANSFER \(id.number)") }
+        return leader == id
+      }, "\(id) to lead")
+    return try ask(id, command)
+  }
+}
