@@ -6,6 +6,10 @@ step "Histories are linearizable while servers are killed, paused and partitione
 swift run lab cluster trial --rounds 5 --always kill
 swift run lab cluster trial --rounds 5 --servers 5
 
+step "Backups, restores, replacements, resets and moves keep the data and the majority"
+swift run lab cluster trial --rounds 6 --servers 5 --always operator --seed "$CI_SAMPLE"
+swift run lab cluster trial --rounds 2 --servers 5 --always reset
+
 step "A server with a full disk stops, and loses nothing"
 if unshare --map-root-user --mount true; then
   swift build --product raft
@@ -17,3 +21,12 @@ fi
 
 step "redis-cli and redis-benchmark work"
 if need redis-benchmark redis-tools; then Tests/Runtime/ClusterTests/redis "$CI_WORK/cluster"; fi
+
+step "A cluster of release 1179732d can be upgraded one server at a time"
+need_release 1179732d
+extract 1179732d "$CI_WORK/old"
+swift build --product raft --package-path "$CI_WORK/old"
+swift build --product raft
+if need python3 python3; then
+  python3 .ci/rolling-upgrade.py "$CI_WORK/old/.build/debug/raft" .build/debug/raft "$CI_WORK/rolling"
+fi

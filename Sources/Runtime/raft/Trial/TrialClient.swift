@@ -80,7 +80,7 @@ final class TrialClient {
   }
 
   /// Parses a reply. A bulk string is returned as `=` and its contents, and any other reply as its line.
-  private static func takeReply(_ connection: Connection) -> String? {
+  static func takeReply(_ connection: Connection) -> String? {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = text(connection.input[..<end])
     guard line.hasPrefix("$"), let length = Int(line.dropFirst()), length >= 0 else {
@@ -89,7 +89,7 @@ final class TrialClient {
     }
     let rest = connection.input[(end + 1)...]
     guard rest.count >= length + 2 else { return nil }
-    let value = "=" + text(rest.prefix(length))
+    let value = "=" + String(decoding: rest.prefix(length), as: UTF8.self)
     connection.remove(end + 1 - connection.input.startIndex + length + 2)
     return value
   }

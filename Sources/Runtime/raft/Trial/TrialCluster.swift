@@ -30,57 +30,99 @@ final class TrialCluster {
     }
   }
 
+  /// A server of the cluster. Its position in `members` determines its ports, which a replacement inherits.
+  struct Member {
+    let number: Int
+    var folder: URL
+    var isJoining = false
+  }
+
+  private typealias Ports = (redis: UInt16, peers: UInt16, status: UInt16)
+
+  var members: [Member]
   let redisPorts: [UInt16]
-  private let servers: [LocalServer]
-  /// The link from each server to each other server, by their positions in `servers`.
+  /// The folder that contains the data folders and the logs.
+  let folder: URL
+  /// The ports of each position. The last position is for a server outside the cluster.
+  private let ports: [Ports]
+  /// The process at each position, or nil if it was stopped on purpose.
+  private var processes: [LocalServer?]
+  /// The link from each position to each other position.
   private let links: [[TrialLink?]]
-  private var down: [LocalServer] = []
   private var paused: [LocalServer] = []
   /// The disks that can be filled, and the server whose disk is full.
   private let disks: TrialDisks?
   private var full: LocalServer?
   private var orders = TrialCommands()
 
-  /// Each trial searches for ports in its own range of 27, enough for nine servers. A port is free before its server
+  /// Each trial searches for ports in its own range of 30, enough for ten servers. A port is free before its server
   /// starts and while it is down; if a concurrent trial took it, both trials' clients would write to one cluster.
-  private static let firstPort = UInt16(10_000 + ProcessInfo.processInfo.processIdentifier % 370 * 27)
+  private static let firstPort = UInt16(10_000 + ProcessInfo.processInfo.processIdentifier % 333 * 30)
 
   init(of count: Int, in folder: URL, on disks: TrialDisks?) throws {
-    self.disks = disks
-    do throws(ClusterFailure) {
-      let ports = try Address.freePorts(3 * count, from: Self.firstPort)
-      redisPorts = Array(ports.prefix(count))
-      let addresses = ports.dropFirst(count).prefix(count).map { Address(host: "127.0.0.1", port: $0) }
-      var links: [[TrialLink?]] = []
-      for one in 0..<count {
-        var row: [TrialLink?] = []
-        for (other, address) in addresses.enumerated() { row.append(one == other ? nil : try TrialLink(to: address)) }
-        links.append(row)
-      }
-      self.links = links
-      servers = (0..<count).map { place in
-        let list = links[place].enumerated().map { other, link in
-          "\(other + 1)=\(link.map { "127.0.0.1:\($0.port)" } ?? "\(addresses[other])")"
-        }
-        return LocalServer(
-          number: place + 1, redisPort: ports[place], address: "\(addresses[place])",
-          statusPort: ports[2 * count + place], servers: list.joined(separator: ","),
-          folder: folder.appending(path: "S\(place + 1)"))
-      }
-    } catch {
-      throw CommandError.environment(error.description)
+    (self.folder, self.disks) = (folder, disks)
+    members = (1...count).map { Member(number: $0, folder: folder.appending(path: "S\($0)")) }
+    processes = members.map { _ in nil }
+    let free = try Address.freePorts(3 * (count + 1), from: Self.firstPort)
+    let ports: [Ports] = stride(from: 0, to: free.count, by: 3).map { (free[$0], free[$0 + 1], free[$0 + 2]) }
+    (self.ports, redisPorts) = (ports, ports.prefix(count).map(\.redis))
+    links = try (0..<count).map { one in
+      try (0..<count).map { $0 == one ? nil : try TrialLink(to: Address(host: "127.0.0.1", port: ports[$0].peers)) }
     }
-    for server in servers {
-      server.log = folder.appending(path: "S\(server.number).txt")
-      // Cover leaders both with and without the spare delay.
-      if server.number % 2 == 0 { server.spareDelay = 0 }
-      try server.start()
-    }
+    for place in members.indices { try start(place) }
+  }
+
+  // MARK: Processes
+
+  /// The positions of the servers that should be running.
+  var running: [Int] { members.indices.filter { processes[$0] != nil } }
+
+  /// Starts the member at a position, unless it is running. It reaches the other members through the links.
+  func start(_ place: Int) throws {
+    guard processes[place] == nil else { return }
+    let peers = members.indices.map { (members[$0].number, links[place][$0]?.port ?? ports[$0].peers) }
+    let server = makeServer(members[place], at: place, peers: peers)
+    server.log = folder.appending(path: "S\(server.number).txt")
+    try server.start()
+    processes[place] = server
+  }
+
+  /// Starts a server that is not part of the cluster, on ports of its own. The caller must stop it.
+  func startOutsider(_ member: Member, knowingMembers: Bool) throws -> LocalServer {
+    let others = members.indices.filter { knowingMembers && members[$0].number != member.number }
+    let peers = [(member.number, ports[members.count].peers)] + others.map { (members[$0].number, ports[$0].peers) }
+    let server = makeServer(member, at: members.count, peers: peers)
+    server.log = folder.appending(path: "outsider.txt")
+    try server.start()
+    return server
+  }
+
+  private func makeServer(_ member: Member, at place: Int, peers: [(number: Int, port: UInt16)]) -> LocalServer {
+    let server = LocalServer(
+      number: member.number, redisPort: ports[place].redis, address: "127.0.0.1:\(ports[place].peers)",
+      statusPort: ports[place].status, servers: peers.map { "\($0)=127.0.0.1:\($1)" }.joined(separator: ","),
+      folder: member.folder)
+    server.isJoining = member.isJoining
+    // Cover leaders both with and without the spare delay.
+    if server.number % 2 == 0 { server.spareDelay = 0 }
+    return server
+  }
+
+  /// Kills the server at a position, unless it is already down.
+  func kill(_ place: Int) throws {
+    try requireRunning()
+    processes[place].take()?.kill()
   }
 
   /// Kills all servers.
   func stop() {
-    for server in servers { server.kill() }
+    for case let server? in processes + [full] { server.kill() }
+  }
+
+  /// Throws if a server has exited by itself.
+  func requireRunning() throws {
+    guard let dead = processes.compactMap(\.self).first(where: \.hasEnded) else { return }
+    throw CommandError.failed("S\(dead.number) exited unexpectedly: \(dead.lastWords ?? "its log is empty")")
   }
 
   func watch(_ sockets: inout WatchedSockets) {
@@ -95,31 +137,33 @@ final class TrialCluster {
 
   // MARK: Faults
 
-  func begin(_ fault: Fault) throws {
-    let victims = servers.indices.shuffled()
+  func begin(_ fault: Fault, using random: inout TrialRandom) throws {
+    let victims = members.indices.shuffled(using: &random)
     let first = victims[0]
     switch fault {
-    case .kill: kill(first)
-    case .killTwo: for victim in victims.prefix(2) { kill(victim) }
+    case .kill: try kill(first)
+    case .killTwo: for victim in victims.prefix(2) { try kill(victim) }
     case .pause:
-      servers[first].pause()
-      paused.append(servers[first])
+      processes[first]?.pause()
+      paused += [processes[first]].compactMap(\.self)
     case .isolate:
       for other in victims {
         set(.cut, from: first, to: other)
         set(.cut, from: other, to: first)
       }
     case .cutOneWay: set(.cut, from: first, to: victims[victims.count - 1])
-    case .delay: for other in victims { set(.delayed(.milliseconds(Int.random(in: 20...400))), from: first, to: other) }
+    case .delay:
+      for other in victims {
+        set(.delayed(.milliseconds(Int.random(in: 20...400, using: &random))), from: first, to: other)
+      }
     case .flap:
       for other in victims { for link in [links[first][other], links[other][first]] { link?.isFlapping = true } }
-    case .slowDisk: orders.add("SET sync_delay \(Int.random(in: 10...200))", to: [redisPorts[first]])
+    case .slowDisk: orders.add("SET sync_delay \(Int.random(in: 10...200, using: &random))", to: [redisPorts[first]])
     case .fullDisk:
       try disks?.fill(first)
-      full = servers[first]
-      down.append(servers[first])
+      full = processes[first].take()
     case .transfer: orders.add("TRANSFER", to: redisPorts)
-    case .removal: orders.add("REMOVE \(first + 1)", to: redisPorts)
+    case .removal: orders.add("REMOVE \(members[first].number)", to: redisPorts)
     }
   }
 
@@ -127,13 +171,6 @@ final class TrialCluster {
   private func set(_ passage: TrialLink.Passage, from sender: Int, to receiver: Int) {
     links[sender][receiver]?.requests = passage
     links[receiver][sender]?.replies = passage
-  }
-
-  /// Kills a server, unless another fault of this round has killed it.
-  private func kill(_ place: Int) {
-    guard !down.contains(where: { $0 === servers[place] }) else { return }
-    servers[place].kill()
-    down.append(servers[place])
   }
 
   /// Whether the server with the full disk has exited and logged the reason. True if no disk is full.
@@ -148,14 +185,12 @@ final class TrialCluster {
   func heal() throws {
     orders.drop()
     for port in redisPorts { orders.add("SET sync_delay 0", to: [port]) }
-    orders.add("REPLACE \(servers.map { "\($0.number)" }.joined(separator: " "))", to: redisPorts)
+    orders.add("REPLACE \(members.map { "\($0.number)" }.joined(separator: " "))", to: redisPorts)
     for link in links.joined() { link?.heal() }
-    for server in paused { server.resume() }
+    for server in paused where !server.hasEnded { server.resume() }
     disks?.makeRoom()
-    for server in down { try server.start() }
-    (paused, down, full) = ([], [], nil)
-    if let dead = servers.first(where: \.hasEnded) {
-      throw CommandError.failed("S\(dead.number) exited unexpectedly; see \(dead.log?.path ?? "its log")")
-    }
+    for place in members.indices { try start(place) }
+    (paused, full) = ([], nil)
+    try requireRunning()
   }
 }
