@@ -19,11 +19,17 @@ enum BackupCommands {
       words, of: "cluster restore", flags: ["--trust-folder"], values: ["--data", "--id", "--cluster"],
       help: CommandName.raft.helpCommand)
     let usage = "restore BACKUP --data FOLDER"
-    guard let folder = arguments.text("--data") else { throw CommandError.usage("expected cluster \(usage)") }
+    guard let folder = arguments.text("--data") else {
+      throw CommandError.usage("expected \(CommandName.raft.command) \(usage)")
+    }
     let number: Int? = try arguments.number("--id", atLeast: 1, atMost: 64)
     let backup = try read(arguments, usage: usage)
     guard (try? FileManager.default.contentsOfDirectory(atPath: folder))?.allSatisfy({ $0 == "lost+found" }) ?? true
     else { throw CommandError.failed("\(folder) is not empty: choose a new folder") }
+    let source = URL(filePath: arguments.operands[0]).resolvingSymlinksInPath().pathComponents
+    guard
+      !URL(filePath: folder).deletingLastPathComponent().resolvingSymlinksInPath().pathComponents.starts(with: source)
+    else { throw CommandError.failed("\(folder) is inside the backup: choose a folder elsewhere") }
     let (id, cluster) = (number.map { ServerID($0) } ?? backup.server, arguments.text("--cluster") ?? backup.cluster)
     try backup.restore(to: folder, as: id, of: cluster)
 
@@ -43,8 +49,14 @@ enum BackupCommands {
   }
 
   private static func read(_ arguments: Arguments, usage: String) throws -> Backup {
-    guard let folder = arguments.operands.first else { throw CommandError.usage("expected cluster \(usage)") }
+    guard let folder = arguments.operands.first else {
+      throw CommandError.usage("expected \(CommandName.raft.command) \(usage)")
+    }
     try arguments.refuseOperands(after: 1)
+    var isFolder: ObjCBool = false
+    guard FileManager.default.fileExists(atPath: folder, isDirectory: &isFolder), isFolder.boolValue else {
+      throw CommandError.failed("\(folder) is not a folder: give the path of a copy of a server's data folder")
+    }
     // A shared lock keeps a server from starting in the folder, and works on a read-only copy.
     let lock = FileHandle(forReadingAtPath: "\(folder)/\(DiskWrite.lockFile)")
     defer { try? lock?.close() }

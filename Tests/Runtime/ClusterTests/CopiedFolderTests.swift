@@ -121,6 +121,16 @@ struct CopiedFolderTests {
     #expect(try cluster.ask(2, "GET k") == "saved")
   }
 
+  @Test("a server that release 1179732d stopped because of a stray reset starts again")
+  func stoppedByOldRelease() throws {
+    let cluster = try makeCluster()
+    try cluster.editRecord(of: 3) {
+      $0.reasonToStop = "S3 was excluded when the cluster was reset, so its log may conflict with the cluster's log"
+    }
+    try cluster.start(3)
+    #expect(try cluster.ask(leader: 3, "GET k") == "saved")
+  }
+
   @Test("a copy that claims that the live servers have lost data is rejected", arguments: [false, true])
   func falseClaim(afterRestart: Bool) throws {
     let cluster = try makeCluster()

@@ -167,7 +167,7 @@ struct OperationsTests {
     // Servers of the old cluster that come back cannot undo that, even one that the backup has never heard of.
     for id in [2, 4] as ServerSet {
       try cluster.start(id, naming: [1, 2, 4])
-      try cluster.awaitNote("if the reset was intended, stop \(id) and delete its folder")
+      try cluster.awaitNote("if the reset was intended, stop \(id) and replace it")
     }
     #expect(try cluster.order(1, "ADD 4").hasPrefix("-ERR"))
     #expect(try cluster.ask(1, "GET a") == "restored")

@@ -8,8 +8,8 @@ import Vocabulary
 @Suite("Resetting a cluster that has lost its majority", .serialized)
 struct ResetTests {
   /// Five servers, of which S1 and S2 survive. Only S2 has the last write.
-  private func unequalSurvivors(snapshot: Bool = false, restart: Bool = false) throws -> TestCluster {
-    let cluster = try TestCluster.onTestClock(of: 5)
+  private func unequalSurvivors(snapshot: Bool = false, restart: Bool = false, groups: Int = 1) throws -> TestCluster {
+    let cluster = try TestCluster.onTestClock(of: 5, groups: groups)
     #expect(try cluster.ask(leader: 5, "SET k old") == "+OK")
     try cluster.awaitReplication()
     cluster.kill(1)
@@ -37,6 +37,35 @@ struct ResetTests {
       #expect(try cluster.ask(leader: id, "GET k") == "new")
       #expect(try cluster.ask(id, "INCR n") == ":\(id.number)")
     }
+  }
+
+  @Test("a deposed leader's uncommitted entries do not prevent a reset, even if all servers have just crashed")
+  func deposedLeader() throws {
+    let cluster = try TestCluster.onTestClock(of: 5)
+    #expect(try cluster.ask(leader: 1, "SET k old") == "+OK")
+    try cluster.awaitReplication()
+    for id in [2, 3, 4, 5] as ServerSet { cluster.kill(id) }
+    let deposed = try #require(cluster.nodes[1]?.server.status.term)
+    for _ in 1...9 { _ = cluster.nodes[1]?.propose([], expecting: deposed) }
+    try cluster.run(turns: 1)
+    cluster.kill(1)
+    for id in [3, 4, 5] as ServerSet { try cluster.start(id) }
+    #expect(try cluster.ask(3, "SET k new") == "+OK")
+    try cluster.start(2)
+    try cluster.awaitReplication()
+    for id in cluster.servers { cluster.kill(id) }
+    for id in [1, 2] as ServerSet { try cluster.start(id) }
+    #expect(try cluster.order(1, "RESET 1 2").hasSuffix("send the reset to S2"))
+    #expect(try cluster.order(2, "RESET 1 2") == "OK")
+    #expect(try cluster.ask(leader: 1, "GET k") == "new")
+  }
+
+  @Test("a reset of one group does not stop an unlisted server that another group needs")
+  func neededElsewhere() throws {
+    let cluster = try unequalSurvivors(groups: 2)
+    #expect(try cluster.order(1, "RESET 1").hasPrefix("-ERR {S2} may have committed entries that S1 lacks"))
+    #expect(try cluster.order(2, "RESET 2") == "OK")
+    #expect(try cluster.ask(2, "GET k") == "new")
   }
 
   @Test("a reset is refused while a listed survivor is down, and accepted without that survivor")
@@ -110,10 +139,11 @@ struct ResetTests {
     for configuration in [.none, Configuration(voters: [1, 64], learners: [2]), joint] {
       let text = """
         # Raft\r\ncluster:term:1\r\nrole:follower\r\nleader:S13\r\nterm:9\r\nconfiguration:\(configuration)\r
-        configuration_index:2\r\nlast_index:7\r\nlast_term:8\r\ncommit_index:5\r\ntimers:election, stickiness\r\n
+        configuration_index:2\r\nlast_index:7\r\nlast_term:8\r\nsnapshot_index:5\r\nsnapshot_term:3\r
+        timers:election, stickiness\r\n
         """
       let expected = PeerReport(
-        term: 9, last: LogPosition(term: 8, index: 7), committed: 5,
+        term: 9, last: LogPosition(term: 8, index: 7), committed: LogPosition(term: 3, index: 5),
         configuration: Configuration(groups: configuration.groups), configurationIndex: 2, activeLeader: 13)
       #expect(PeerReport(status: text) == expected)
     }

@@ -53,7 +53,7 @@ struct SimulatedResetTests {
   private func report(of server: AvailableServer) -> PeerReport {
     let status = server.status
     return PeerReport(
-      term: status.term, last: status.last, committed: status.commitIndex, configuration: server.configuration)
+      term: status.term, last: status.last, committed: log(of: server).committed, configuration: server.configuration)
   }
 
   /// How many of the cluster's committed entries a server has, in its log or its snapshot.
@@ -118,7 +118,7 @@ struct SimulatedResetTests {
 
   /// S1's refusal to reset the cluster to itself and S2.
   private func refusal(_ own: CommittedLog, _ other: CommittedLog) -> String? {
-    let report = PeerReport(term: 9, last: other.last, committed: other.committed.index, configuration: .none)
+    let report = PeerReport(term: 9, last: other.last, committed: other.committed, configuration: .none)
     return Reset(server: 1, voters: [1, 2]).refusal(own, [2: report])
   }
 
@@ -127,6 +127,8 @@ struct SimulatedResetTests {
     #expect(refusal(log([1, 3], committed: 1), log([1, 2], committed: 2))?.contains("`raft reset 2` to S2") == true)
     #expect(refusal(log([1, 3], committed: 1), log([1, 2], committed: 1))?.contains("`raft reset 1` to S1") == true)
     #expect(refusal(log([1, 2], committed: 2), log([1, 3], committed: 1)) == nil)
+    // A higher commit index alone does not make a deposed leader the better choice.
+    #expect(refusal(log([1, 1, 3], committed: 1), log([1, 1, 1], committed: 2))?.contains("reset 1` to S1") == true)
     // A deposed leader's longer log is no obstacle once a later term has committed an entry.
     #expect(refusal(log([1, 3], committed: 2), log([1, 2, 2, 2], committed: 1)) == nil)
   }
@@ -136,7 +138,7 @@ struct SimulatedResetTests {
     var (server, _) = AvailableServer.boot(
       1, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: .init())
     _ = server.resetPeers(
-      to: [1, 2], after: [2: PeerReport(term: 7, last: .origin, committed: 0, configuration: .none)])
+      to: [1, 2], after: [2: PeerReport(term: 7, last: .origin, committed: .origin, configuration: .none)])
     #expect(server.status.last == LogPosition(term: 8, index: 1))
   }
 }

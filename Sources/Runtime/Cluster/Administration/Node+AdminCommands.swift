@@ -67,7 +67,8 @@ extension Node {
     let unknown = change.servers.filter { !network.knows($0) }
     guard unknown.isEmpty else {
       return report(
-        .failed("\(ServerSet(unknown)) has not connected to this server: start it with --join first"), to: client)
+        .failed("\(ServerSet(unknown)) has not connected to this server: start it with --join first, or check its log"),
+        to: client)
     }
     let (answer, effects) = servers[group].server.change(change)
     servers[group].effects.add(effects)

@@ -29,7 +29,7 @@ struct NodeStatus: Sendable {
 
   init(_ hosted: HostedServer<some ProcessServer>, of plan: NodePlan, process: [Field], settings: [Field]) {
     (self.process, self.settings) = (process, settings)
-    let (server, quarantine) = (hosted.server, hosted.quarantine)
+    let (server, quarantine, committed) = (hosted.server, hosted.quarantine, hosted.committedLog.committed)
     let status = server.status
     let configuration = server.configuration
     let leader = status.isLeader ? plan.id : status.role.followed
@@ -48,7 +48,8 @@ struct NodeStatus: Sendable {
       .number("last_index", "Index of the last log entry", status.last.index.place),
       .number("last_term", "Term of the last log entry", Int(clamping: status.last.term.number)),
       .number("commit_index", "Index of the last committed and applied entry", status.commitIndex.place),
-      .number("known_commit_index", "Highest commit index, even before a restart", hosted.knownCommitIndex.place),
+      .number("known_commit_index", "Highest commit index, even before a restart", committed.index.place),
+      .number("known_commit_term", "Term of the entry at that index", Int(clamping: committed.term.number)),
       .number("quarantined", "Whether a copied folder keeps the server out of elections", quarantine == nil ? 0 : 1),
       .text("quarantine_waits_for", "Servers needed to end the quarantine", quarantine?.awaited ?? []),
       .text("timers", "Armed timers", hosted.timers.keys.map(\.name).sorted().joined(separator: ", ")),

@@ -75,7 +75,7 @@ package struct ClusterIdentity: Hashable, Sendable {
     if reset.time < other.time, !other.survivors.contains(server) {
       return .refuse(
         "\(server) was excluded when the cluster was reset, according to \(peer): if the reset was intended, stop "
-          + "\(server) and delete its folder; otherwise stop that \(peer)")
+          + "\(server) and replace it; otherwise stop that \(peer)")
     }
     return nil
   }

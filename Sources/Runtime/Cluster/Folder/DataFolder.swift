@@ -16,6 +16,8 @@ struct DataFolder {
   private(set) var isCopy = false
 
   private let plan: NodePlan
+  /// Whether the folder is only being read as a backup, which changes the advice in error messages.
+  private let isBackup: Bool
   /// The files, with the writes of the shared journal applied.
   private var files: [String: [UInt8]]
   private let sharedWrites: [DiskWrite]
@@ -23,8 +25,8 @@ struct DataFolder {
   private var previousGroups = 0
 
   /// Reads and validates the files of a folder.
-  init(_ found: [String: [UInt8]], for plan: NodePlan) throws(DiskFailure) {
-    self.plan = plan
+  init(_ found: [String: [UInt8]], for plan: NodePlan, isBackup: Bool = false) throws(DiskFailure) {
+    (self.plan, self.isBackup) = (plan, isBackup)
     files = found
     record = FolderRecord(for: plan)
     isNew = found[FolderRecord.file] == nil && !found.contains { Self.holdsHistory($0.key) && !$0.value.isEmpty }
@@ -36,6 +38,8 @@ struct DataFolder {
     try checkOptions()
     detectCopy()
     if plan.trustsFolder { (record.watermarks[plan.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil) }
+    // Release 1179732d stopped a server that a reset had excluded, even if a stray copy had made the reset.
+    if record.reasonToStop?.hasPrefix("\(plan.id) was excluded when") == true { record.reasonToStop = nil }
     if let reason = record.reasonToStop { throw loss(reason, canTrust: true) }
   }
 
@@ -66,7 +70,7 @@ struct DataFolder {
       return try Recovery(of: image(of: group).files[Journal.file]).state
     } catch {
       let reason = error.description.replacing("\"\(Journal.file)\"", with: "\"\(Self.journal(of: group))\"")
-      throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(reason)")
+      throw DiskFailure("\(rejection): \(reason)")
     }
   }
 
@@ -117,9 +121,17 @@ struct DataFolder {
     (0..<groups).map(journal) + (groups > 1 ? [SharedJournal.file] : [])
   }
 
+  private var rejection: String {
+    isBackup ? "\(plan.folder) is not a valid backup" : "\(plan.id) cannot start from \(plan.folder)"
+  }
+
   private func loss(_ what: String, canTrust: Bool = false) -> DiskFailure {
-    DiskFailure(
-      "\(plan.id) cannot start from \(plan.folder): \(what). The server may have lost votes and acknowledged writes. "
+    if isBackup {
+      let advice = canTrust ? ". If there is no other copy, `raft restore --trust-folder` restores what remains" : ""
+      return DiskFailure("\(rejection): \(what)\(advice)")
+    }
+    return DiskFailure(
+      "\(rejection): \(what). The server may have lost votes and acknowledged writes. "
         + "\(Advice.replace(plan.id))."
         + (canTrust ? " If no other server has the data, use --trust-folder to start with what remains." : ""))
   }

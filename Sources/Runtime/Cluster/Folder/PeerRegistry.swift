@@ -20,6 +20,8 @@ final class PeerRegistry {
   private var logs: [LogEnd]
   /// The peers that have been admitted since this process started.
   private var greeted: ServerSet = []
+  /// For each group whose log has reached a new term, an index in that term that is not yet known to be committed.
+  private var newTermIndexes: [GroupID: Index] = [:]
   private var identities: [ServerID: ClusterIdentity] = [:]
   /// Whether the record has changes that must be saved immediately, and changes that can be saved later.
   private var (mustSave, shouldSave) = (false, false)
@@ -163,6 +165,11 @@ final class PeerRegistry {
   func observe(durable status: Status, in group: GroupID) {
     // Save immediately: until the record has a watermark, a truncated journal is indistinguishable from a new one.
     if logs[group].term == .zero, status.term > .zero { mustSave = true }
+    // Also save a term's first commit immediately. It tells a reset that a deposed leader's entries can be discarded.
+    if status.last.term != logs[group].last.term { newTermIndexes[group] = status.last.index }
+    if let index = newTermIndexes[group], index <= status.commitIndex {
+      (newTermIndexes[group], mustSave) = (nil, true)
+    }
     logs[group] = LogEnd(term: status.term, last: status.last)
     // The commit index starts over after a restart, but the entries remain committed.
     let committed = max(status.commitIndex, record.watermarks[plan.id]?[group]?.index ?? .zero)

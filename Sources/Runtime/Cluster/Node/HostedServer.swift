@@ -88,15 +88,16 @@ final class HostedServer<Server: ProcessServer> {
     if case .appendEntries(let request) = message, request.previous == status.last { return nil }
     let log = committedLog
     guard message.term >= status.term, let position = log.firstConflict(in: message) else { return nil }
-    return "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed), but the leader "
-      + "\(leader) has a conflicting entry at \(position), probably after a reset or a restore. Keep this folder, "
+    return
+      "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed.words), but the leader "
+      + "\(leader) has a conflicting entry at \(position.words), probably after a reset or a restore. Keep this folder, "
       + "because it may have the only copy of acknowledged writes"
   }
 
-  /// The highest index that the server has ever known to be committed.
-  var knownCommitIndex: Index { max(savedCommitIndex, server.statusWithoutCopy().commitIndex) }
-
-  var committedLog: CommittedLog { CommittedLog(server.persistent, committedThrough: knownCommitIndex) }
+  /// The log, with the highest index that the server has ever known to be committed.
+  var committedLog: CommittedLog {
+    CommittedLog(server.persistent, committedThrough: max(savedCommitIndex, server.statusWithoutCopy().commitIndex))
+  }
 
   /// Handles queued requests until the time or size limit is reached. The rest wait for the next round, so that a few
   /// large requests cannot delay heartbeats.

@@ -15,7 +15,7 @@ package struct Backup {
     let plan = try Self.plan(for: files, in: folder, trusting: trusting)
     var states: [PersistentState] = []
     do throws(DiskFailure) {
-      let data = try DataFolder(files, for: plan)
+      let data = try DataFolder(files, for: plan, isBackup: true)
       guard !data.isNew else { throw DiskFailure("\(folder) is not a server's data folder") }
       for group in 0..<plan.groups {
         let state = try data.state(of: group)

@@ -17,13 +17,18 @@ struct CommittedLog {
     committed = LogPosition(term: state.term(at: index) ?? .zero, index: index)
   }
 
+  /// Whether this log has an entry that is known to be committed.
+  func has(committed position: LogPosition) -> Bool {
+    position.index <= committed.index || state.term(at: position.index) == position.term
+  }
+
   /// Whether this log is certain to have every committed entry of another log, given only where that log ends.
   ///
   /// Being more up to date (§5.4.1) is not enough. In Figure 8, S5's log is more up to date than S2's, yet S2 has the
   /// entry that the other servers go on to commit.
   func hasCommittedEntries(ofLogEndingAt end: LogPosition) -> Bool {
     // The other log is a prefix of this one, or it does not extend past the committed entries that this one has.
-    if state.term(at: end.index) == end.term || end.index <= committed.index { return true }
+    if has(committed: end) { return true }
     // Terms never decrease along the committed entries, so none of the other log's further entries can be committed.
     return end.term < committed.term
   }

@@ -78,11 +78,21 @@ extension Node {
       return report(.failed(reason), to: pending.client)
     }
     let bystanders = bystanders(of: hosted, log, reports)
+    // The new leader also sends its log to the servers that it removed, which would stop one that has other entries.
+    let endangered = bystanders.subtracting(reset.voters).filter { id in
+      reports[id].map { !log.hasCommittedEntries(ofLogEndingAt: $0.last) } ?? false
+    }
+    guard endangered.isEmpty else {
+      let reason =
+        "\(ServerSet(endangered)) may have committed entries that \(plan.id) lacks, and belongs to other groups: "
+        + "list it as a survivor, or stop it to exclude it from all groups"
+      return report(.failed(reason), to: pending.client)
+    }
     hosted.effects.add(hosted.server.resetPeers(to: reset.voters, after: reports).1)
     // A reset makes this log authoritative, even if it is out of date.
     hosted.quarantine = nil
     registry.reset(to: reset.voters.union(bystanders))
-    self.log("\(name(of: hosted)) reset the voters to \(reset.voters), and kept its log through \(log.last)")
+    self.log("\(name(of: hosted)) reset the voters to \(reset.voters), and kept its log through \(log.last.words)")
     report(.done(), to: pending.client)
   }
 
@@ -103,7 +113,12 @@ extension HostedServer {
   fileprivate func refusal(ofResetTo voters: ServerSet) -> String? {
     var copy = server
     let (answer, _) = copy.resetPeers(to: voters)
-    return answer == .accepted ? nil : "\(answer)"
+    return switch answer {
+    case .accepted: nil
+    case .refused(.notMember(let id)): "refused: \(id) is not listed; send the reset to one of \(voters)"
+    case .refused(.leaderIsAlive): "\(answer); if the majority has only just failed, retry in a few seconds"
+    case .refused: "\(answer)"
+    }
   }
 
   /// Updates the quarantine with the peers' reports, and ends it once the server has caught up.

@@ -4,8 +4,8 @@ import Vocabulary
 struct PeerReport: Equatable {
   var term: Term
   var last: LogPosition
-  /// The highest index that the peer knows to be committed.
-  var committed: Index
+  /// The last entry that the peer knows to be committed.
+  var committed: LogPosition
   var configuration: Configuration
   var configurationIndex = Index.zero
   /// The leader from which the peer has heard within an election timeout. A leader reports itself.
@@ -14,7 +14,8 @@ struct PeerReport: Equatable {
 
 extension PeerReport {
   /// Parses the reply to `RAFT STATUS`. Every release of this protocol version answers that command, so a report is
-  /// also available during a rolling upgrade.
+  /// also available during a rolling upgrade. Release 1179732d gives the position of a committed entry only for its
+  /// snapshot.
   init?(status text: String) {
     let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: ":", maxSplits: 1) }
     let fields = Dictionary(lines.filter { $0.count == 2 }.map { ($0[0], $0[1]) }) { first, _ in first }
@@ -23,13 +24,15 @@ extension PeerReport {
       ServerSet(text.split { !$0.isNumber }.compactMap { Int($0).flatMap(ServerID.init(exactly:)) })
     }
     guard let term = number("term"), let lastTerm = number("last_term"), let lastIndex = number("last_index"),
-      let committed = number("known_commit_index") ?? number("commit_index"),
+      let committedTerm = number("known_commit_term") ?? number("snapshot_term"),
+      let committedIndex = number("known_commit_index") ?? number("snapshot_index"),
       let configurationIndex = number("configuration_index"),
       let voters = fields["configuration"]?.prefix(upTo: ", learners")
     else { return nil }
     let hasLeader = fields["role"] == "leader" || fields["timers"]?.contains("stickiness") == true
     self.init(
-      term: Term(term), last: LogPosition(term: Term(lastTerm), index: Index(lastIndex)), committed: Index(committed),
+      term: Term(term), last: LogPosition(term: Term(lastTerm), index: Index(lastIndex)),
+      committed: LogPosition(term: Term(committedTerm), index: Index(committedIndex)),
       configuration: Configuration(groups: voters.split(separator: "}").map(servers)),
       configurationIndex: Index(configurationIndex),
       activeLeader: hasLeader ? fields["leader"].flatMap { servers(in: $0).min() } : nil)

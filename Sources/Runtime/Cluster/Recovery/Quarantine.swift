@@ -54,7 +54,7 @@ struct Quarantine {
   private func voterSets(of newer: PeerReport?, own: Configuration) -> [ServerSet] {
     guard let newer else { return own.groups }
     // An uncommitted single-server change can still be undone, and does not record the voters that it replaced.
-    let mayBeUndone = method == .singleServer && newer.configurationIndex > newer.committed
+    let mayBeUndone = method == .singleServer && newer.configurationIndex > newer.committed.index
     return newer.configuration.groups + (mayBeUndone ? own.groups : [])
   }
 }

@@ -36,15 +36,24 @@ struct Reset {
       .filter { !log.hasCommittedEntries(ofLogEndingAt: $0.report.last) }
     guard let newest = ahead.max(by: { $0.report.last < $1.report.last }) else { return nil }
     if newest.report.last > log.last {
-      return "the log of \(newest.id) ends at \(newest.report.last), but that of \(server) at \(log.last), so "
+      return
+        "the log of \(newest.id) ends at \(newest.report.last.words), but that of \(server) at \(log.last.words), so "
         + "committed entries could be lost: send the reset to \(newest.id)"
     }
-    let commits = [(server, log.committed.index)] + ahead.map { ($0.id, $0.report.committed) }
-    let best = commits.max { $0.1 < $1.1 }?.0 ?? server
-    return "the logs of \(server) and \(newest.id) conflict, and either may have committed entries that the other "
-      + "lacks: send `raft reset \(best.number)` to \(best), which has the highest commit index, and replace the other "
-      + "survivors"
+    // This log is the most up to date, which makes it the better guess unless it is known to lack a committed entry.
+    let lacking = ahead.filter { !log.has(committed: $0.report.committed) }
+    let best = lacking.max { $0.report.committed < $1.report.committed }?.id ?? server
+    let reason =
+      best == server
+      ? "and it is not known which entries were committed" : "and \(best) has committed entries that \(server) lacks"
+    return "the logs of \(server) and \(best == server ? newest.id : best) conflict, \(reason). Stop the other "
+      + "survivors and keep copies of their folders. Then send `raft reset \(best.number)` to \(best)"
   }
+}
+
+extension LogPosition {
+  /// The position as an operator's message shows it.
+  var words: String { "index \(index) in term \(term)" }
 }
 
 /// A reset that is waiting for the peers' reports.

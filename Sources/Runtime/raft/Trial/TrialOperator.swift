@@ -160,7 +160,7 @@ final class TrialOperator {
     try ledger.wait(for: "a reset to succeed (last reply: \(reply))") {
       let numbers = survivors.map { "\(cluster.members[$0].number)" }.joined(separator: " ")
       reply = try load.ask("RAFT RESET \(numbers)", at: cluster.redisPorts[target])
-      guard let advice = reply.firstMatch(of: /: send (the reset|`raft reset [0-9]+`) to S([0-9]+)/),
+      guard let advice = reply.firstMatch(of: /(?::|Then) send (the reset|`raft reset [0-9]+`) to S([0-9]+)/),
         let named = survivors.first(where: { cluster.members[$0].number == Int(advice.2) })
       else { return reply == "=OK" }
       if advice.1 != "the reset" {
