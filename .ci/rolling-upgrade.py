@@ -25,8 +25,8 @@ class Cluster:
         ports = [listener.getsockname()[1] for listener in sockets]
         for listener in sockets:
             listener.close()
-        self.redis = dict(zip(IDS, ports))
-        self.peers = ",".join(f"{n}=127.0.0.1:{port}" for n, port in zip(IDS, ports[len(IDS) :]))
+        self.redis = dict(zip(IDS, ports[::2]))
+        self.peers = ",".join(f"{n}=127.0.0.1:{port}" for n, port in zip(IDS, ports[1::2]))
 
     def start(self, n: int, program: str) -> None:
         options = ["--id", str(n), "--servers", self.peers, "--data", str(self.folder / str(n))]

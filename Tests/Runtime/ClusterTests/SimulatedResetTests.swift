@@ -12,8 +12,8 @@ import Vocabulary
 struct SimulatedResetTests {
   private typealias Run = CheckedCluster<AvailableServer>
 
-  /// Seven servers that have been through partitions, restarts and snapshots, and from which the survivors were then cut
-  /// off one by one. On the way, it checks that no legitimate message would stop a server.
+  /// Seven servers that have been through partitions, restarts and snapshots, and from which the survivors were then
+  /// cut off one by one. On the way, it checks that no legitimate message would stop a server.
   private func disturbed(seed: UInt64, survivors: ServerSet) throws -> Run {
     var settings = Settings()
     settings.replication.batch.entries = 2

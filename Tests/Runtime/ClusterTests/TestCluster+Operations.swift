@@ -6,7 +6,7 @@ import Vocabulary
 
 /// The steps that the tests of operating procedures share.
 extension TestCluster {
-  /// A cluster whose time passes with the servers' turns, so elections take no real time and a busy machine causes none.
+  /// Time passes with the servers' turns, so elections take no real time and a busy machine causes none.
   static func onTestClock(of count: Int, groups: Int = 1, starts: Bool = true) throws -> TestCluster {
     try TestCluster(of: count, groups: groups, clock: TestClock(), tick: .milliseconds(10), starts: starts)
   }

@@ -90,8 +90,8 @@ final class HostedServer<Server: ProcessServer> {
     guard message.term >= status.term, let position = log.firstConflict(in: message) else { return nil }
     return
       "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed.words), but the leader "
-      + "\(leader) has a conflicting entry at \(position.words), probably after a reset or a restore. Keep this folder, "
-      + "because it may have the only copy of acknowledged writes"
+      + "\(leader) has a conflicting entry at \(position.words), probably after a reset or a restore. Keep this "
+      + "folder, because it may have the only copy of acknowledged writes"
   }
 
   /// The log, with the highest index that the server has ever known to be committed.

@@ -50,7 +50,7 @@ struct Quarantine {
   /// The sets of voters whose majorities may have made the latest decisions.
   ///
   /// The membership may have changed since the copy was made, so a more up-to-date log takes precedence. The two sets
-  /// of a joint configuration count separately, because either may be in effect alone on a server that has not reported.
+  /// of a joint configuration count separately, because a server that has not reported may use either alone.
   private func voterSets(of newer: PeerReport?, own: Configuration) -> [ServerSet] {
     guard let newer else { return own.groups }
     // An uncommitted single-server change can still be undone, and does not record the voters that it replaced.
