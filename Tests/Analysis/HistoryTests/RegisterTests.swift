@@ -68,6 +68,8 @@ struct RegisterTests {
   @Test(
     "values are compared as Clojure compares them",
     arguments: [
+      ("1.0M", "1M", true), ("0.050M", "5e-2M", true), ("10M", "1M", false), ("1.5M", "1.5", false),
+      ("-0.0M", "0M", true), ("-2M", "2M", false), ("0.10000000000000000000001M", "0.1M", false),
       ("1", "1N", true), ("1", "1.0", false), ("1.50", "1.5", true), ("1", "\"1\"", false), (":a", ":a", true),
       (":a", "\":a\"", false), ("99999999999999999999", "99999999999999999999N", true), ("false", "nil", false),
       ("99999999999999999999", "99999999999999999998", false), ("nil", "nil", true), ("\"é\"", #""\u00e9""#, true),

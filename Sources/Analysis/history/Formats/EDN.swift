@@ -32,11 +32,27 @@ indirect enum EDN: Hashable {
     let sign = token.hasPrefix("-") ? "-" : ""
     let magnitude = token.dropFirst(token.hasPrefix("-") || token.hasPrefix("+") ? 1 : 0)
     guard magnitude.utf8.first?.isDigit == true else { return nil }
+    if token.hasSuffix("M") { return decimal(magnitude.dropLast(), sign: sign) }
     let digits = magnitude.dropLast(token.hasSuffix("N") ? 1 : 0)
     if digits.utf8.allSatisfy(\.isDigit) {
       return Int(sign + digits).map(EDN.integer) ?? .literal(sign + digits.drop { $0 == "0" })
     }
     return token.contains("x") ? nil : Double(token).map { .literal("\($0)") }
+  }
+
+  /// An exact decimal, such as `1.50M`. It equals only other exact decimals, however many trailing zeros they have.
+  private static func decimal(_ magnitude: Substring, sign: String) -> EDN? {
+    guard
+      let (_, whole, fraction, power) = magnitude.wholeMatch(of: /([0-9]+)\.?([0-9]*)(?:[eE]([+-]?[0-9]+))?/)?.output,
+      var exponent = Int32(power ?? "0").map({ Int($0) - fraction.count })
+    else { return nil }
+    var digits = (whole + fraction).drop { $0 == "0" }
+    while digits.last == "0" { (digits, exponent) = (digits.dropLast(), exponent + 1) }
+    guard !digits.isEmpty else { return .literal("0M") }
+    guard abs(exponent) <= 20 else { return .literal("\(sign)\(digits)E\(exponent)M") }
+    guard exponent < 0 else { return .literal("\(sign)\(digits)\(String(repeating: "0", count: exponent))M") }
+    let padded = String(repeating: "0", count: max(0, 1 - exponent - digits.count)) + digits
+    return .literal("\(sign)\(padded.dropLast(-exponent)).\(padded.suffix(-exponent))M")
   }
 
   /// Whether this is a single value that can be compared with others.
