@@ -21,7 +21,7 @@ enum ClassroomWorkflow {
         container: swift:\#(Toolchain.pinnedVersion)
         timeout-minutes: 60
         steps:
-          - uses: actions/checkout@v4
+          - uses: actions/checkout@v6
           - name: Build lab
             run: swift build --product lab
           - name: Test the started lessons
@@ -56,7 +56,7 @@ enum ClassroomWorkflow {
               done
           - name: Upload the test results
             if: always()
-            uses: actions/upload-artifact@v4
+            uses: actions/upload-artifact@v6
             with:
               name: points
               path: points-*.json

@@ -23,13 +23,13 @@ enum GradingWorkflow {
           matrix:
             part: [1, 2, 3, 4]
         steps:
-          - uses: actions/checkout@v4
+          - uses: actions/checkout@v6
             with:
               fetch-depth: 0
           - run: |
               swift run lab grade submissions --labs "$LABS" --seed-base "$SEED_BASE" --points "$POINTS" \
                 --settings \#(CourseSettings.file) --shard "${{ matrix.part }}/4" --output "part-${{ matrix.part }}"
-          - uses: actions/upload-artifact@v4
+          - uses: actions/upload-artifact@v6
             with:
               name: part-${{ matrix.part }}
               path: part-${{ matrix.part }}
@@ -39,12 +39,12 @@ enum GradingWorkflow {
         runs-on: ubuntu-latest
         container: swift:\#(Toolchain.pinnedVersion)
         steps:
-          - uses: actions/checkout@v4
-          - uses: actions/download-artifact@v4
+          - uses: actions/checkout@v6
+          - uses: actions/download-artifact@v7
             with:
               path: parts
           - run: swift run lab grade merge parts/* --output grades
-          - uses: actions/upload-artifact@v4
+          - uses: actions/upload-artifact@v6
             with:
               name: grades
               path: grades
