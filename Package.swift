@@ -3,8 +3,11 @@
 import Foundation
 import PackageDescription
 
-/// The lessons to build from your files in `Labs/` instead of the solutions in `Sources/`. For example, use `[1]` to
-/// work on lesson 1 in an editor. The environment variable `RAFTLABS_MINE`, such as `1,2`, overrides this setting.
+/// The lab that editors and `swift test` use instead of the whole package. Set by `lab edit`.
+let editing: (lesson: Int, isOpen: Bool)? = nil
+
+/// The lessons to build from your files in `Labs/` instead of the solutions in `Sources/`, such as `[1, 2]`. The
+/// environment variable `RAFTLABS_MINE`, such as `1,2`, overrides this setting.
 let mine: Set<Int> = []
 
 /// The number of solutions and labs in a student repository, or nil in the full repository. Set by `lab handout`.
@@ -34,7 +37,12 @@ let course: [(name: String, uses: String)] = [
 let lessons = course.prefix(8).map(\.name).joined(separator: " ")
 let simulation = "Checkers Simulator Vocabulary"
 let tooling = "Course Console"
-let toolTests = "CourseTestSupport Course Console"
+let toolTests = "CourseTestSupport TestTraits Course Console"
+
+/// A build that selects its own lessons, as those of `lab` do, ignores `editing`.
+let edited = numbers(in: "RAFTLABS_MINE") == nil && numbers(in: "RAFTLABS_SUITES") == nil ? editing : nil
+/// The lessons whose suites are built, or nil to build the whole package.
+let suites = numbers(in: "RAFTLABS_SUITES") ?? edited.map { [$0.lesson] }
 
 /// The lessons to compile into the demo and the quiz. Limiting them lets `lab demo 1` build without later lessons.
 let played = numbers(in: "RAFTLABS_PLAYED") ?? Array(1...(handout?.labs ?? course.count))
@@ -45,7 +53,7 @@ let unplayed = (1...course.count).filter { !played.contains($0) }.map { "Lesson\
 
 /// The lessons that `lab search` supports, and those whose presets are compiled.
 let searchable = [1, 2, 3, 4, 5, 7].filter { $0 <= handout?.labs ?? course.count }
-let searched = searchable.filter { numbers(in: "RAFTLABS_SUITES")?.contains($0) ?? true }
+let searched = searchable.filter { suites?.contains($0) ?? true }
 let searchedLessons = Set(searched.flatMap { "\(course[$0 - 1].name) \(course[$0 - 1].uses)".split(separator: " ") })
   .sorted().joined(separator: " ")
 
@@ -65,8 +73,9 @@ let folders: [String: [Target]] = [
   ],
   "Sources/Simulation": [
     library("Simulator", "Vocabulary", Build.optimized),
-    library("Linearizability", "", Build.optimized),
+    library("Linearizability", "", Build.optimized(ifRunning: "KeyValue")),
     library("Checkers", "Linearizability Simulator Vocabulary", Build.optimized),
+    library("AuditRules", simulation, Build.optimized(ifRunning: "Membership")),
     library("JournalRules", "\(simulation) JournalProtocol", Build.optimized),
     library("Schedules", simulation, Build.optimized),
     library("ScheduleSearch", "\(simulation) Schedules", Build.optimized),
@@ -114,15 +123,16 @@ let folders: [String: [Target]] = [
   "Tests": [
     library(
       "LabSuite",
-      "\(simulation) Linearizability Schedules SuiteProtocol Playground TerminalPlayer ServerTable Holes"
+      "\(simulation) AuditRules Linearizability Schedules SuiteProtocol Playground TerminalPlayer ServerTable Holes"
         + (Build.isJudge ? " RemoteServer" : ""),
       Build.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard),
     tests(
-      "Search", "\(searchedLessons) \(simulation) LabSuite Schedules ScheduleSearch SuiteProtocol",
+      "Search", "\(searchedLessons) \(simulation) AuditRules LabSuite Schedules ScheduleSearch SuiteProtocol",
       exclude: searchable.filter { !searched.contains($0) }.map { "Search\($0).swift" }),
   ],
   "Tests/Support": [
     library("CourseTestSupport", tooling),
+    library("TestTraits", ""),
     library("HostConformance", "Vocabulary"),
     tests("WireTests", "Wire Simulator Vocabulary Bytes"),
   ],
@@ -130,13 +140,13 @@ let folders: [String: [Target]] = [
     tests(
       "ClassroomTests",
       "\(lessons) \(simulation) LabSuite HostConformance Topologies LessonPlaygrounds Playground Holes"
-        + " Schedules ScheduleSearch StoreHistory Linearizability SuiteProtocol"
+        + " AuditRules Schedules ScheduleSearch StoreHistory Linearizability SuiteProtocol"
         + " QuorumJournal JournalProtocol JournalRules Classroom"),
-    tests("LinearizabilityTests", "Linearizability Checkers Simulator"),
+    tests("LinearizabilityTests", "Linearizability Checkers Simulator TestTraits"),
   ],
   "Tests/Runtime": [
     library("SimulatedSystem", "FileDisk"),
-    tests("FileDiskTests", "\(lessons) SimulatedSystem FileDisk Simulator Vocabulary"),
+    tests("FileDiskTests", "\(lessons) SimulatedSystem FileDisk Simulator Vocabulary TestTraits"),
     tests(
       "ClusterTests",
       "\(lessons) \(simulation) \(toolTests) Cluster raft HostConformance SimulatedSystem FileDisk Bytes"
@@ -174,7 +184,8 @@ let folders: [String: [Target]] = [
 func targets(ofLesson number: Int) -> [Target] {
   let (name, uses) = course[number - 1]
   let folder = "\(number)-\(name)"
-  let isMine = numbers(in: "RAFTLABS_MINE")?.contains(number) ?? mine.contains(number)
+  let isMine = numbers(in: "RAFTLABS_MINE")?.contains(number) ?? (mine.contains(number) || edited?.lesson == number)
+  let isOpen = Build.variant.contains("open-\(number)") || edited?.lesson == number && edited?.isOpen == true
   let histories = "\(name) \(uses)".contains("KeyValue") ? "StoreHistory Linearizability" : ""
   let rules = uses.contains("JournalProtocol") ? "JournalRules" : ""
   let coverage = Build.variant.contains("coverage-\(number)") ? [Build.coverage] : []
@@ -188,7 +199,7 @@ func targets(ofLesson number: Int) -> [Target] {
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
       "\(name)Lab", "\(name) \(uses) \(simulation) \(histories) \(rules) LabSuite", path: "Tests/\(folder)",
-      exclude: ["points.txt", Build.variant.contains("open-\(number)") ? "Parts" : "Parts/points.txt"] + hiddenPoints),
+      exclude: ["points.txt", isOpen ? "Parts" : "Parts/points.txt"] + hiddenPoints),
     program(
       "submission-\(number)", "\(name) \(uses) ServerHost", path: "Sources/Grading/submissions/\(number)", embed: []),
   ]
@@ -220,9 +231,10 @@ if handout != nil {
 }
 
 // `RAFTLABS_SUITES=3` builds only the tests of lesson 3, and `RAFTLABS_ALSO=fuzz` adds the `fuzz` target.
-if let suites = numbers(in: "RAFTLABS_SUITES") {
+if let suites {
   let roots = suites.map { Build.variant.contains("submission") ? "submission-\($0)" : "\(course[$0 - 1].name)Lab" }
-  let names = needed(by: (Build.variant.contains("search") ? ["Search"] : roots) + words(in: "RAFTLABS_ALSO"), in: all)
+  let others = words(in: "RAFTLABS_ALSO") + (edited == nil ? [] : ["lab"])
+  let names = needed(by: (Build.variant.contains("search") ? ["Search"] : roots) + others, in: all)
   all = all.filter { names.contains($0.name) }
 }
 
@@ -271,6 +283,13 @@ enum Build {
   static var optimized: [SwiftSetting] {
     let flags = ["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"]
     return standard + [.unsafeFlags(flags, .when(configuration: .debug))]
+  }
+
+  /// Like `optimized`, for a module that runs only with one lesson and the lessons that build on it.
+  @MainActor static func optimized(ifRunning lesson: String) -> [SwiftSetting] {
+    let running = (suites ?? played).map { course[$0 - 1] }
+    let isUsed = running.contains { $0.name == lesson || $0.uses.contains(lesson) }
+    return isUsed || !words(in: "RAFTLABS_ALSO").isEmpty ? optimized : standard
   }
 
   /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.

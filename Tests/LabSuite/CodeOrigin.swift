@@ -46,10 +46,12 @@ enum CodeOrigin {
 
   /// The lessons that are built from `Labs/`. The list is read at run time, because a compiler flag would force this
   /// module to be rebuilt whenever the list changes.
-  private static var mine: [Int] {
+  private static let mine: [Int] = {
     if let mine = SuiteOptions.current.mine { return mine }
     let package = try? String(contentsOf: root.appending(path: "Package.swift"), encoding: .utf8)
     let list = package?.firstMatch(of: /let mine: Set<Int> = \[(.*)\]/)?.1 ?? ""
-    return list.split { !$0.isNumber }.compactMap { Int($0) }
-  }
+    let isEditing = ProcessInfo.processInfo.environment["RAFTLABS_SUITES"] == nil
+    let edited = isEditing ? package?.firstMatch(of: /let editing: .* = \(lesson: (\d+)/)?.1 : nil
+    return "\(list) \(edited ?? "")".split { !$0.isNumber }.compactMap { Int($0) }
+  }()
 }

@@ -48,6 +48,6 @@ struct ExecutionCounts: Sendable {
     for index in counters.indices { counters[index] = UInt64(index + 1) }
     var data = Data(count: profile(nil))
     guard data.withUnsafeMutableBytes({ profile($0.baseAddress) }) > 0 else { return }
-    try? data.write(to: URL(filePath: path))
+    try? data.write(to: URL(filePath: path), options: .atomic)
   }
 }

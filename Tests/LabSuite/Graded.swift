@@ -1,5 +1,6 @@
 import Foundation
 import SuiteProtocol
+import Synchronization
 import Testing
 
 /// A trait that reports a test to the event stream, with its points and the section of the paper that it covers.
@@ -10,10 +11,30 @@ public struct Graded: TestTrait, TestScoping {
   /// The test's points if no table lists it.
   var defaultPoints: Int?
 
-  /// Reports the start and end of each test case.
+  /// Whether this process has claimed each test that it has visited. The claim applies to all cases of the test.
+  private static let claims = Mutex<[String: Bool]>([:])
+  private static let gate = TestGate()
+
+  /// Runs a test case, unless another process does.
   public func provideScope(
     for test: Test, testCase: Test.Case?, performing body: @Sendable () async throws -> Void
   ) async throws {
+    guard Self.claim(test.shortName) else { return }
+    guard !CodeOrigin.isReference else { return try await report(test, body) }
+    // An editor runs tests concurrently, but the holes that they reach are recorded for the whole process.
+    try await Self.gate.run { try await report(test, body) }
+  }
+
+  private static func claim(_ test: String) -> Bool {
+    guard let queue = SuiteOptions.current.queue else { return true }
+    return claims.withLock { claims in
+      if claims[test] == nil { claims[test] = queue.claim(test) }
+      return claims[test] == true
+    }
+  }
+
+  /// Reports the start and end of a test case.
+  private func report(_ test: Test, _ body: @Sendable () async throws -> Void) async throws {
     let began = ContinuousClock.now
     let place = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
     let points = try allPoints()[test.shortName] ?? defaultPoints

@@ -8,6 +8,7 @@
 //
 // Start with `examine` below, then read Scenario.swift.
 
+import AuditRules
 import Checkers
 import Foundation
 import Holes

@@ -1,3 +1,4 @@
+import AuditRules
 import Checkers
 import Simulator
 import Vocabulary

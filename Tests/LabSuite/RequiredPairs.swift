@@ -1,3 +1,4 @@
+import AuditRules
 import Checkers
 
 /// The pairs of feature and situation that a lesson's mixed runs must produce with the reference solution.

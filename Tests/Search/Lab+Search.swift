@@ -1,6 +1,7 @@
 // The Search module holds the presets of `lab search`, with one suite per lesson and one test per preset. They earn no
 // points. A plain `swift test` runs them with a small limit on the number of states.
 
+import AuditRules
 import Checkers
 import LabSuite
 import ScheduleSearch

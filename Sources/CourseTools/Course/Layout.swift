@@ -19,7 +19,7 @@ package enum Layout {
     "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
     "Simulation": [
       "Simulator", "Checkers", "Linearizability", "Schedules", "ScheduleSearch", "StoreHistory", "Playground",
-      "LessonPlaygrounds", "JournalRules",
+      "LessonPlaygrounds", "JournalRules", "AuditRules",
     ],
     "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol", "JournalProtocol"],
     "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],

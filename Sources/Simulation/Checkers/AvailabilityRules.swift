@@ -106,8 +106,18 @@ extension Timer {
 
 extension Step {
   /// Whether a leader stepped down because it did not hear from a quorum.
-  var isQuorumLoss: Bool { event == .timer(.quorumCheck) && before?.isLeader == true && after?.isLeader == false }
+  package var isQuorumLoss: Bool {
+    event == .timer(.quorumCheck) && before?.isLeader == true && after?.isLeader == false
+  }
 
   /// Whether the server sent PreVote requests.
   var asksForElection: Bool { effects.contains { if case .send(.preVote, _) = $0 { true } else { false } } }
+}
+
+extension Configuration {
+  /// Returns whether these servers are a quorum. The checkers must not rely on the code under test.
+  package func isQuorum(_ servers: ServerSet) -> Bool {
+    let margins = groups.lazy.map { $0.reduce(0) { $0 + (servers.contains($1) ? 1 : -1) } }
+    return (margins.min() ?? 0) > 0
+  }
 }

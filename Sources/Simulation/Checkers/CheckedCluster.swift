@@ -25,13 +25,13 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   private var usesDefaultRules = true
   /// How traces and reports describe the servers and their clients' messages.
   public private(set) var wording = Wording()
-  /// The additional checks of a mixed run, or nil if they are disabled.
-  package private(set) var audit: Audit?
+  /// The additional checks of a mixed run. An inline existential would keep closures from capturing a borrowed cluster.
+  package var auditors: [AnyAuditor] = []
   /// The conventions that end the run if a server breaks them. Set it to `.ignored` to check only safety and progress.
   public var conventions = Conventions.all {
     didSet {
       raft.enforce(conventions)
-      audit?.enforce(conventions)
+      for place in auditors.indices { auditors[place].enforce(conventions) }
       for place in groups.indices { groups[place].enforce(conventions) }
     }
   }
@@ -169,12 +169,6 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   // MARK: Checks
 
-  /// Enables the additional checks of a mixed run of `lesson`'s servers.
-  package mutating func startAudit(lesson: Int) {
-    audit = Audit(lesson: lesson, servers: servers.count, settings: simulation.settings)
-    audit?.enforce(conventions)
-  }
-
   /// Stops checking that a leader commits only entries from its own term (§5.4.2). A run with that mistake then
   /// continues until a committed entry is actually lost, as in Figure 8.
   package mutating func tolerateOldTermCommits() { raft.logs.toleratesOldTermCommits = true }
@@ -185,10 +179,10 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   /// Checks a step that `simulation` has just returned, and the server's reply if the event was a request.
   @discardableResult
-  package mutating func check(_ step: Step, _ reply: Audit.Reply? = nil) throws(Violation) -> Step {
+  package mutating func check(_ step: Step, _ reply: Step.Reply? = nil) throws(Violation) -> Step {
     do throws(Violation) {
       try checkRules(for: step)
-      try audit?.check(step, reply, logs: raft.logs, in: simulation.world)
+      for place in auditors.indices { try auditors[place].check(step, reply, logs: raft.logs, in: simulation.world) }
       if let failure = step.failure {
         throw Violation(.safety(.stateMachineSafety), "\(step.server) stopped: \(failure)")
       }

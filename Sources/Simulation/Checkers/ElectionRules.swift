@@ -292,7 +292,7 @@ struct ElectionRules: Sendable {
 
 extension Step {
   /// Whether a leader stepped down without seeing a higher term. It may have sent messages earlier in the step.
-  var isResignation: Bool {
+  package var isResignation: Bool {
     guard let before, let after, before.isLeader, !after.isLeader else { return false }
     guard case .message(let message, _) = event else { return true }
     return message.term <= before.term
@@ -300,7 +300,7 @@ extension Step {
 
   /// Whether the event is a RequestVote or PreVote that the server must ignore. Stickiness does not apply to the
   /// candidate in a leadership transfer.
-  var isIgnoredCandidate: Bool {
+  package var isIgnoredCandidate: Bool {
     guard case .message(let message, _) = event, let before else { return false }
     let isBlank = before.configuration == Configuration.none && before.last == .origin
     switch message {

@@ -27,15 +27,15 @@ import Vocabulary
 ///     (`checkNumbers`).
 ///
 /// A compacted log is checked as if it were complete, with the committed entries filling in the part before its base.
-struct LogRules: Sendable {
+package struct LogRules: Sendable {
   var conventions = Conventions.all
 
   /// The log of each server, indexed by server number minus one.
-  var logs: [[Entry]]
+  package var logs: [[Entry]]
   /// The term of each server as of its last step.
   private(set) var terms: [Term]
   /// Every entry committed so far, starting at index 1.
-  private(set) var committed: [Entry] = []
+  package private(set) var committed: [Entry] = []
   /// A reference state machine that applies every committed entry, and its digest after each one.
   private var reference = DigestMachine(of: 1)
   private(set) var digests: [UInt64] = [0]
@@ -56,7 +56,7 @@ struct LogRules: Sendable {
   /// The request numbers for each pair of leader and follower.
   var numbers: [Numbers]
   /// The committed configuration entries and their indexes.
-  private(set) var configurations: [(index: Index, configuration: Configuration)] = []
+  package private(set) var configurations: [(index: Index, configuration: Configuration)] = []
   /// Every entry that has appeared in any log, keyed by position, with the position of its predecessor.
   private var known: [LogPosition: (entry: Entry, previous: LogPosition)] = [:]
   /// The last index that each server has applied since it started.

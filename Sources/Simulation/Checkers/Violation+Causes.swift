@@ -54,3 +54,7 @@ extension Violation {
     return causes.compactMap { $0 }
   }
 }
+
+extension ServerView {
+  package func leads(in term: Term) -> Bool { isLeader && self.term == term }
+}

@@ -5,7 +5,7 @@ import Vocabulary
 /// Performs the events that only the servers of later lessons support, such as proposals.
 package struct RequestHandlers<Server: RaftServer>: Sendable {
   /// Performs an event, and returns the step and the server's reply. Returns nil if the server is down.
-  package typealias Handler = @Sendable (inout Simulation<Server>, Step.Event, ServerID) -> (Step, Audit.Reply?)?
+  package typealias Handler = @Sendable (inout Simulation<Server>, Step.Event, ServerID) -> (Step, Step.Reply?)?
 
   private var propose: Handler?
   private var compact: Handler?

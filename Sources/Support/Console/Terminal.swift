@@ -18,6 +18,8 @@ package struct Terminal: Sendable {
   package let colours: Bool
   /// Whether a progress line can be shown and removed.
   package let showsProgress: Bool
+  /// Whether the input and both outputs are a terminal, so that a person is probably waiting instead of a script.
+  package var isInteractive: Bool { showsProgress && isatty(0) == 1 && isatty(1) == 1 }
   /// The output width, in columns.
   package let columns: Int
   /// The height of the terminal; nil if the output is not a terminal.

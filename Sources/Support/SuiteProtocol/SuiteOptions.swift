@@ -32,6 +32,8 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
 
   /// The file to which `SuiteEvent`s are appended.
   package var ledger: String?
+  /// The queue from which to claim tests, if other processes run the same suite.
+  package var queue: TestQueue?
   /// The file for the events of the current run.
   package var trace: String?
   /// The folder for the recordings of failing runs.

@@ -1,3 +1,5 @@
+import Console
+
 /// Checks the links between the pages of a site.
 struct SiteLinks {
   /// A description of each broken link.
@@ -7,20 +9,28 @@ struct SiteLinks {
     let names = Set(pages.map(\.name))
     // The data of a viewer page is not markup, and can have megabytes.
     let pages = pages.map { page in
-      let data = page.html.firstRange(of: "<script type=\"application/json\"")
+      let data = page.html.byteRanges(of: "<script type=\"application/json\"").first
       return SitePage(name: page.name, html: String(page.html[..<(data?.lowerBound ?? page.html.endIndex)]))
     }
     let places = Set(
-      pages.flatMap { page in page.html.matches(of: /\sid="([^"]+)"/).map { "\(page.name)#\($0.1)" } })
+      pages.flatMap { page in page.values(of: "id").map { "\(page.name)#\($0)" } })
     broken = pages.flatMap { page in
       // Scripts build their links at run time.
       page.name.hasSuffix(".js")
         ? []
-        : page.html.matches(of: /\s(?:href|src)="([^"]+)"/).compactMap { match in
-          let address = match.1.hasPrefix("#") ? page.name + match.1 : String(match.1)
+        : ["href", "src"].flatMap(page.values).compactMap { link in
+          let address = link.hasPrefix("#") ? page.name + link : link
           let isHere = names.contains(address) || places.contains(address) || address.hasPrefix("http")
           return isHere ? nil : "\(page.name) links to \(address), which is not in the site"
         }
     }
+  }
+}
+
+extension SitePage {
+  /// The values that an attribute has anywhere in the page.
+  fileprivate func values(of attribute: String) -> [String] {
+    html.byteRanges(of: attribute + "=\"").filter { html[..<$0.lowerBound].last?.isWhitespace == true }
+      .map { String(html[$0.upperBound...].prefix { $0 != "\"" }) }.filter { !$0.isEmpty }
   }
 }

@@ -62,7 +62,7 @@ struct EditorTests {
     @Test(
       "the debugger runs the program that `lab test` builds",
       .enabled("the launch configuration is for the native build system") {
-        try BuildFolder.System.selected() == .native
+        try BuildFolder.System.selected() != .swiftbuild
       })
     func debugs() throws {
       try withCheckout(of: []) { student in
@@ -72,6 +72,30 @@ struct EditorTests {
       }
     }
   #endif
+
+  @Test("`lab edit` follows the student's lab and form, and --off restores the manifest", arguments: ["\n", "\r\n"])
+  func editing(lineEnd: String) throws {
+    try withCheckout(of: Lesson.all.map { "\($0.zooFolder)/A.bug" }) { student in
+      let lesson = Lesson.all[0]
+      let manifest = try checkout.text(of: "Package.swift").replacingOccurrences(of: "\n", with: lineEnd)
+      try student.write(manifest, to: "Package.swift")
+      for (path, text) in try [lesson.sourceFolder, lesson.emptyServerFolder].flatMap(checkout.sources) {
+        try student.write(text, to: path)
+      }
+      let printed = Printed()
+      func value(after command: some Command) throws -> String? {
+        _ = try command.run(in: Context(checkout: student, terminal: printed.terminal))
+        return EditedLab.value(in: try student.text(of: "Package.swift"))
+      }
+      #expect(try value(after: StartCommand(lesson: lesson)) == "nil")
+      #expect(printed.results.contains("`swift run lab edit 1`"))
+      #expect(try value(after: EditCommand(lesson: lesson)) == "(lesson: 1, isOpen: false)")
+      #expect(try value(after: StartCommand(lesson: lesson, form: .open)) == "(lesson: 1, isOpen: true)")
+      #expect(throws: CommandError.self) { try value(after: EditCommand(lesson: Lesson.all[1])) }
+      #expect(try value(after: EditCommand(lesson: nil)) == "nil")
+      #expect(try student.bytes(of: "Package.swift") == Array(manifest.utf8))
+    }
+  }
 
   @Test("every lesson can be selected")
   func offerLessons() throws {

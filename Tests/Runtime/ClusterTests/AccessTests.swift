@@ -1,12 +1,13 @@
 import Digest
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("Passwords and the status server", .serialized)
+@Suite("Passwords and the status server", .serialized, .blocking)
 struct AccessTests {
   private func makeCluster(of count: Int, password: Password?) throws -> TestCluster {
     try TestCluster(of: count, clock: TestClock(), tick: .milliseconds(5)) { $0.password = password }

@@ -1,13 +1,14 @@
 import Console
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 @testable import raft
 
-@Suite("Admin commands on the command line", .serialized)
+@Suite("Admin commands on the command line", .serialized, .blocking)
 struct AdministratorTests {
   @Test("an admin command reaches the leader even if the first server is down and an election is pending")
   func route() throws {

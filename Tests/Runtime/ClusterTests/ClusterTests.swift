@@ -1,12 +1,13 @@
 import Foundation
 import KeyValue
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("A cluster with real disks and sockets", .serialized)
+@Suite("A cluster with real disks and sockets", .serialized, .blocking)
 struct ClusterTests {
   @Test("a value written through one server can be read through every server")
   func everywhere() throws {

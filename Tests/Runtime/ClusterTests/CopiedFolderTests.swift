@@ -1,10 +1,12 @@
+import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("Copied folders and stray servers", .serialized)
+@Suite("Copied folders and stray servers", .serialized, .blocking)
 struct CopiedFolderTests {
   /// Three servers that have stored a key, and a backup of S3.
   private func makeCluster(groups: Int = 1) throws -> TestCluster {

@@ -4,6 +4,7 @@ import KeyValue
 import Persistence
 import Reads
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -21,13 +22,13 @@ private struct Echo: ReadableMachine {
 
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
     let executed = Array(commands.prefix { $0 != [13] })
-    serialized += executed.joined()
+    for command in executed { serialized += command }
     if executed.count < commands.count { fatalErrorMessage = "bad luck" }
     return executed
   }
 }
 
-@Suite("A node with a custom state machine")
+@Suite("A node with a custom state machine", .blocking)
 final class CustomMachineTests {
   private typealias Server<Machine: ReadableMachine> = Durable<ReadingServer<Machine, AvailableServer>>
 

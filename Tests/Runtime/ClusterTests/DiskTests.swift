@@ -1,11 +1,12 @@
 import FileDisk
 import Foundation
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("Cluster storage", .serialized)
+@Suite("Cluster storage", .serialized, .blocking)
 struct DiskTests {
   @Test("a command is acknowledged only after a majority has synced it", arguments: [1, 3])
   func durability(count: Int) throws {

@@ -3,13 +3,14 @@ import FileDisk
 import Foundation
 import Persistence
 import Reads
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
 /// A server in its process, and what another thread does for it meanwhile.
-@Suite("Hosted servers")
+@Suite("Hosted servers", .blocking)
 struct HostedServerTests {
   private typealias Hosted = HostedServer<TestCluster.Server>
   private let queue = DispatchQueue(label: "test")

@@ -1,10 +1,11 @@
 import KeyValue
+import TestTraits
 import Testing
 
 @testable import Cluster
 
 /// The store's side of Redis commands. `redis_compatibility.py` compares their replies with those of Redis.
-@Suite("Redis commands in the store")
+@Suite("Redis commands in the store", .blocking)
 struct KeyCommandTests {
   private var store = CountingStore()
 

@@ -6,13 +6,14 @@ import LogReplication
 import Membership
 import Persistence
 import Snapshots
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
 /// The servers of earlier lessons, as `lab cluster --lesson` runs them.
-@Suite("Real clusters with servers from earlier lessons", .serialized)
+@Suite("Real clusters with servers from earlier lessons", .serialized, .blocking)
 struct LessonTests {
   typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<CountingStore>, Server>>
 

@@ -3,6 +3,7 @@ import Foundation
 import HostConformance
 import KeyValue
 import Persistence
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -72,7 +73,7 @@ private enum Waits: ProbeScript {
   }
 }
 
-@Suite("Host conformance of a real server", .serialized)
+@Suite("Host conformance of a real server", .serialized, .blocking)
 struct NodeConformanceTests {
   @Test("a timer that expires during a wait is handled before a message that arrives in the same wait")
   func timersFirst() throws {

@@ -1,9 +1,9 @@
 import Bytes
-import CourseTestSupport
 import FileDisk
 import Foundation
 import Persistence
 import SimulatedSystem
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -11,7 +11,7 @@ import Vocabulary
 
 /// The power fails at every single call that a server makes to the system. What the server has told others must be on
 /// the disk by then.
-@Suite("Power loss", .serialized)
+@Suite("Power loss", .serialized, .blocking)
 struct PowerLossTests {
   @Test("acknowledged writes survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func clients(losing loss: SimulatedSystem.Loss) throws {
@@ -19,7 +19,7 @@ struct PowerLossTests {
     plan.groups = 2
     var (call, hasFailed) = (0, true)
     while hasFailed {
-      call += TestSize.choose(quick: 7, full: 1)
+      call += TestSize.choose(quick: 19, full: 1)
       let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
       let counts = try count(on: system, plan)
       hasFailed = system.callsMade.count >= call

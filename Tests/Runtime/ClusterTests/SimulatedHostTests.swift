@@ -1,15 +1,15 @@
 import Checkers
-import CourseTestSupport
 import KeyValue
 import Linearizability
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
 /// The server and the store that `raft serve` runs, in the simulator, with the order of effects that it uses.
-@Suite("The production server in the simulator")
+@Suite("The production server in the simulator", .blocking)
 struct SimulatedHostTests {
   typealias Schedule = @Sendable (GroupCommit, Status?) -> [Effect]
 

@@ -1,7 +1,7 @@
 import Availability
 import Checkers
-import CourseTestSupport
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -65,7 +65,7 @@ struct SimulatedResetTests {
   @Test("an accepted reset keeps every committed entry that a survivor has, and the survivors converge")
   func survivors() throws {
     var (accepted, unequal, dangerous, stuck) = (0, 0, 0, 0)
-    let seeds = TestSize.choose(quick: 100, full: 5000)
+    let seeds = TestSize.choose(quick: 50, full: 5000)
     for seed in 1...UInt64(seeds) {
       let voters = ServerSet((0..<2 + seed % 2).map { ServerID(Int((seed + 2 * $0) % 7) + 1) })
       var run = try disturbed(seed: seed, survivors: voters)

@@ -1,10 +1,11 @@
 import KeyValue
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("The cluster's store and request batching")
+@Suite("The cluster's store and request batching", .blocking)
 struct StoreTests {
   @Test("a key hashes to the same partition in every process, so snapshots are portable")
   func parts() throws {

@@ -2,13 +2,14 @@ import Dispatch
 import FileDisk
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 @testable import raft
 
-@Suite("A cluster under load", .serialized)
+@Suite("A cluster under load", .serialized, .blocking)
 struct StrainTests {
   @Test("a snapshot transfer respects its rate limit, resumes after a disconnect and causes no election")
   func snapshots() throws {

@@ -249,8 +249,8 @@ final class RedisProbe {
       let line = String(decoding: connection.input[..<end], as: UTF8.self).replacing("\r", with: "")
       if line.hasPrefix("$"), line != "$-1" {
         let rest = connection.input[(end + 1)...]
-        guard let second = rest.firstIndex(of: 0x0A) else { break }
-        replies.append(String(decoding: rest[..<second], as: UTF8.self).replacing("\r", with: ""))
+        guard let second = rest.dropFirst(Int(line.dropFirst()) ?? 0).firstIndex(of: 0x0A) else { break }
+        replies.append(String(decoding: rest[..<second].dropLast(), as: UTF8.self))
         connection.remove(second + 1 - connection.input.startIndex)
       } else {
         replies.append(line)

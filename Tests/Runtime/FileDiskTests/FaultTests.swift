@@ -3,6 +3,7 @@ import Foundation
 import SimulatedSystem
 import Simulator
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -123,7 +124,7 @@ struct FaultTests {
     let reference = SimulatedSystem()
     _ = play(on: reference)
     for (number, name) in reference.callsMade.enumerated() {
-      for code in Self.codes[name, default: []] {
+      for code in Self.codes[name, default: []].prefix(TestSize.choose(quick: 1, full: .max)) {
         let fault = SimulatedSystem.Fault.call(number + 1, code: code)
         let what: Comment = "\(name), call \(number + 1): \(SystemError(code))"
         let (crashed, killed) = (SimulatedSystem(fault), SimulatedSystem(fault))

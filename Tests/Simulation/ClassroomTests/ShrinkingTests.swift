@@ -1,3 +1,4 @@
+import AuditRules
 import Availability
 import Checkers
 import KeyValue

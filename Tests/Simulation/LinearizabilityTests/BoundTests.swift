@@ -1,4 +1,5 @@
 import Linearizability
+import TestTraits
 import Testing
 
 @Suite("Linearizability: bounds")
@@ -26,7 +27,7 @@ struct BoundTests {
     #expect(reason(Bounds(deadline: .now - .seconds(1)), history) == "the search reached its time limit")
   }
 
-  @Test("24 unordered operations reach the default bound")
+  @Test("24 unordered operations reach the default bound", .fullSize)
   func hasDefaultBound() {
     let history = History(unordered(24, under: "x"))
     #expect(reason(Bounds(), history) == "the search reached its limit of 500270 steps")

@@ -1,12 +1,15 @@
 import Checkers
 import Linearizability
 import Simulator
+import TestTraits
 import Testing
 
 /// Histories of fifty clients and ten keys, five operations on each key at any moment. About half of the operations are
 /// appends, whose order only later gets show. All bounds are in steps: the same on every machine.
 @Suite("Linearizability: fifty clients")
 struct FiftyClientTests {
+  private static let seeds: ClosedRange<UInt64> = 1...TestSize.choose(quick: 1, full: 10)
+
   private let model = KeyValueModel()
 
   private func history(of operations: Int, seed: UInt64, losing: Double = 0) -> History<KeyValueModel> {
@@ -24,14 +27,14 @@ struct FiftyClientTests {
     return simulation.history(of: operations)
   }
 
-  @Test("a linearizable history takes at most 50 steps per operation", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("a linearizable history takes at most 50 steps per operation", arguments: seeds)
   func accepts(seed: UInt64) {
     let checker = LinearizabilityChecker(model, bounds: Bounds(steps: 100_000))
     #expect(checker.isLinearizable(history(of: 2000, seed: seed)) == true)
   }
 
   @Test(
-    "a history with lost operations is checked within the default bounds", arguments: 1...10 as ClosedRange<UInt64>)
+    "a history with lost operations is checked within the default bounds", arguments: seeds)
   func acceptsLost(seed: UInt64) {
     let checker = LinearizabilityChecker(model)
     #expect(checker.isLinearizable(history(of: 2000, seed: seed, losing: 0.005)) == true)
@@ -55,7 +58,7 @@ struct FiftyClientTests {
 
   private struct Missing: Error {}
 
-  @Test("a stale get is detected no later than its response", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("a stale get is detected no later than its response", arguments: seeds)
   func refutesStale(seed: UInt64) throws {
     let (history, moment) = try stale(history(of: 2000, seed: seed))
     let found = try #require(LinearizabilityChecker(model, bounds: Bounds(steps: 200_000)).counterexample(in: history))
@@ -63,7 +66,7 @@ struct FiftyClientTests {
     #expect(!found.isShortest || found.moment == moment)
   }
 
-  @Test("a history with violations on every key gets a small counterexample", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("a history with violations on every key gets a small counterexample", arguments: seeds)
   func refutesMany(seed: UInt64) throws {
     var history = history(of: 2000, seed: seed)
     // Two neighbours of a value change places in every tenth get.

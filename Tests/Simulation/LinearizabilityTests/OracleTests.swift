@@ -1,4 +1,5 @@
 import Simulator
+import TestTraits
 import Testing
 
 @testable import Linearizability
@@ -98,7 +99,8 @@ struct OracleTests {
   }
 
   @Test(
-    "the verdict and shortest prefix match the oracle for stores, with or without partitioning", arguments: [4, 5, 6])
+    "the verdict and shortest prefix match the oracle for stores, with or without partitioning",
+    arguments: TestSize.choose(quick: [5], full: [4, 5, 6]))
   func agreesOnStores(operations: Int) {
     var maker = storeScripts(seed: UInt64(operations))
     let oracle = Oracle(model: KeyValueModel())

@@ -1,6 +1,7 @@
 import Checkers
 import Linearizability
 import Simulator
+import TestTraits
 import Testing
 
 @Suite("Linearizability: large histories")
@@ -64,7 +65,9 @@ struct ScaleTests {
     }
   }
 
-  @Test("a correct register history with lost operations is linearizable", arguments: 1...100 as ClosedRange<UInt64>)
+  @Test(
+    "a correct register history with lost operations is linearizable",
+    arguments: 1...TestSize.choose(quick: 20, full: 100) as ClosedRange<UInt64>)
   func acceptsWhatIsRight(seed: UInt64) {
     let model = RegisterModel()
     var simulation = SimulatedClients(
@@ -80,20 +83,22 @@ struct ScaleTests {
     #expect(LinearizabilityChecker(model).isLinearizable(simulation.history(of: 80)) == true)
   }
 
-  @Test("each of 70 lost writes may take effect much later, but only once")
+  @Test("each of many lost writes may take effect much later, but only once")
   func takesManyLostWrites() {
-    var events = (1...70).flatMap { [Event<RegisterModel>.call($0, .write($0)), .lose($0)] }
-    for number in (1...70).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
+    let count = TestSize.choose(quick: 20, full: 70)
+    var events = (1...count).flatMap { [Event<RegisterModel>.call($0, .write($0)), .lose($0)] }
+    for number in (1...count).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
     let checker = LinearizabilityChecker(RegisterModel())
     #expect(checker.isLinearizable(History(events)) == true)
-    events += [.call(0, .read), .end(0, .number(1)), .call(0, .read), .end(0, .number(70))]
-    #expect(checker.counterexample(in: History(events))?.moment == 70 + 143)
+    events += [.call(0, .read), .end(0, .number(1)), .call(0, .read), .end(0, .number(count))]
+    #expect(checker.counterexample(in: History(events))?.moment == 3 * count + 3)
   }
 
   @Test("70 concurrent writes may take effect one at a time")
   func takesManyOpenWrites() {
-    var events = (1...70).map { Event<RegisterModel>.call($0, .write($0)) }
-    for number in (1...70).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
+    let count = TestSize.choose(quick: 20, full: 70)
+    var events = (1...count).map { Event<RegisterModel>.call($0, .write($0)) }
+    for number in (1...count).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
     events += (1...70).map { .end($0, .done) }
     #expect(LinearizabilityChecker(RegisterModel()).isLinearizable(History(events)) == true)
   }

@@ -3,12 +3,14 @@ import Console
 import Course
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import KnownBugs
 @testable import book
 
-@Suite("The book")
+/// The tests are serialized, because concurrent ones would block their threads until the pages are generated.
+@Suite("The book", .serialized)
 struct BookTests {
   private static let pages = Result { try Book(of: .own).pages() }
 
@@ -111,7 +113,9 @@ struct BookTests {
     #expect(!page.contains("// hole \(lesson.number)."), "marks are not for readers")
   }
 
-  @Test("each lesson has bugs to find, in several files", arguments: Lesson.all)
+  @Test(
+    "each lesson has bugs to find, in several files",
+    arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func hunts(lesson: Lesson) throws {
     let hunts = try HuntPage(lesson: lesson, markdown: Markdown(references: References()), in: .own).hunts
     #expect(hunts.count >= 8)

@@ -2,6 +2,7 @@ import Checkers
 import Console
 import ServerTable
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -10,7 +11,9 @@ import Vocabulary
 
 @Suite("The demo's display")
 struct FrameTests {
-  @Test("every scene fits a small terminal, and shows each server's role, term and commit index", arguments: [3, 5, 7])
+  @Test(
+    "every scene fits a small terminal, and shows each server's role, term and commit index",
+    arguments: TestSize.choose(quick: [7], full: [3, 5, 7]))
   func fits(servers: Int) throws {
     var demo = try Demo(.all, servers: servers, seed: 4)
     var scenes: Set<Int> = []

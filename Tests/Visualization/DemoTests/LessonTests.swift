@@ -4,6 +4,7 @@ import CourseTestSupport
 import Foundation
 import LessonPlaygrounds
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -18,7 +19,9 @@ struct LessonTests {
     try Demo(Scene.tour(of: lesson), of: lesson, servers: servers, seed: seed)
   }
 
-  @Test("every lesson's tour passes with every cluster size", arguments: lessons, 3...7)
+  @Test(
+    "every lesson's tour passes with every cluster size", arguments: lessons, TestSize.choose(quick: 4...5, full: 3...7)
+  )
   func tours(lesson: Int, servers: Int) throws {
     var demo = try tour(of: lesson, servers: servers, seed: 5)
     while !demo.isOver {
@@ -121,7 +124,8 @@ struct LessonTests {
     #expect(demo.stage.notes.last?.text == "no client is idle: all of them are waiting for a result")
   }
 
-  @Test("random keys violate no rule, and the cluster recovers", arguments: lessons, 1...4)
+  @Test(
+    "random keys violate no rule, and the cluster recovers", arguments: lessons, 1...TestSize.choose(quick: 1, full: 4))
   func anything(lesson: Int, seed: Int) throws {
     var demo = try Demo([.free], of: lesson, servers: 5, seed: UInt64(seed))
     var random = Random(seed: UInt64(seed))

@@ -1,6 +1,7 @@
 import Console
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import quiz
@@ -9,7 +10,7 @@ import Testing
 struct QuizTests {
   @Test("each round asks eight different questions, and some are about the lesson", arguments: Lesson.core)
   func questions(lesson: Lesson) throws {
-    for seed in 1...3 as ClosedRange<UInt64> {
+    for seed in 1...TestSize.choose(quick: 1, full: 3) as ClosedRange<UInt64> {
       let questions = try Quiz(lesson: lesson, seed: seed).questions
       #expect(questions.count == Quiz.size)
       #expect(questions.count { $0.topic.lesson == lesson.number } > 1)

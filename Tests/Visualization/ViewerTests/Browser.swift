@@ -28,6 +28,8 @@ struct Browser {
     let options = [
       "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--dump-dom",
       "--virtual-time-budget=600000", "--window-size=1200,800",
+      // Chromium spends a third of its startup on rendering an address bar that is never shown.
+      "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
     ]
     let arguments = options + extra + [tried.absoluteString + link]
     _ = try Child(program: program, arguments: arguments, output: .result(output)).run()

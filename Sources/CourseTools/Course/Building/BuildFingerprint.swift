@@ -4,7 +4,7 @@ import Foundation
 /// Ensures that a build is made from the current sources.
 ///
 /// Build systems compare modification times, and can miss an edit that closely follows a build. So a copy of each
-/// module's sources is kept with the build, and a module whose sources differ from the copy is discarded first.
+/// module's sources is kept with the build, and what was compiled from other sources is discarded first.
 struct BuildFingerprint {
   struct Module: Hashable {
     let name: String
@@ -12,8 +12,8 @@ struct BuildFingerprint {
     let path: String
   }
 
-  /// The names and contents of each module's source files.
-  typealias Sources = [Module: Data]
+  /// The contents of each module's source files, by name.
+  typealias Sources = [Module: [String: Data]]
 
   let package: Checkout
   let folder: BuildFolder
@@ -22,34 +22,46 @@ struct BuildFingerprint {
   /// Reads the current sources.
   func sources() throws -> Sources {
     try modules.reduce(into: [:]) { sources, module in
-      sources[module] = try package.files(in: module.path, endingIn: ".swift").reduce(into: Data()) { data, name in
-        let bytes = try package.bytes(of: "\(module.path)/\(name)")
-        data.append(Data("\(name) \(bytes.count)\n".utf8))
-        data.append(Data(bytes))
+      sources[module] = try package.files(in: module.path, endingIn: ".swift").reduce(into: [:]) { files, name in
+        files[name] = Data(try package.bytes(of: "\(module.path)/\(name)"))
       }
     }
   }
 
-  /// Discards each module that was last built from other sources.
+  /// Discards what was last built from other sources.
   ///
   /// A module without a copy was built by a plain `swift` command, if at all, and is left to SwiftPM.
-  func discardAll(but sources: Sources) {
+  func discardAll(but sources: Sources) throws {
     for (module, current) in sources {
-      guard let built = FileManager.default.contents(atPath: copy(of: module).path), built != current else { continue }
-      folder.discard(module.name)
+      guard let built = recorded(module), built != current else { continue }
+      // Only a student's edits are incremental. The grader keeps nothing of the previous submission.
+      if folder.isInteractive, Set(built.keys) == Set(current.keys) {
+        folder.discard(current.keys.filter { built[$0] != current[$0] }, of: module.name)
+      } else {
+        folder.discard(module.name)
+      }
+      // If the build is interrupted, either version may have been compiled. An empty copy matches neither.
+      try record([:], for: module)
     }
   }
 
   /// Records the sources with which a build started, and returns whether they are still current.
   func confirm(_ sources: Sources) throws -> Bool {
     let now = try self.sources()
-    for (module, built) in sources {
-      let file = copy(of: module)
-      _ = try Checkout(root: file.deletingLastPathComponent()).makeFolder(".")
-      // If the files changed during the build, either version may have been compiled. The marker matches neither.
-      try (now[module] == built ? built : Data("changed".utf8)).write(to: file, options: .atomic)
-    }
+    for (module, built) in sources { try record(now[module] == built ? built : [:], for: module) }
     return now == sources
+  }
+
+  /// The copy of a module's sources. It is empty if it cannot be decoded.
+  private func recorded(_ module: Module) -> [String: Data]? {
+    FileManager.default.contents(atPath: copy(of: module).path).map {
+      (try? JSONDecoder().decode([String: Data].self, from: $0)) ?? [:]
+    }
+  }
+
+  private func record(_ files: [String: Data], for module: Module) throws {
+    _ = try Checkout(root: copy(of: module).deletingLastPathComponent()).makeFolder(".")
+    try JSONEncoder().encode(files).write(to: copy(of: module))
   }
 
   private func copy(of module: Module) -> URL { folder.stateFile("built-from/\(module.path)") }

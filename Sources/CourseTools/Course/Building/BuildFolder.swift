@@ -9,11 +9,11 @@ package struct BuildFolder: Sendable {
   package enum System: String, CaseIterable, Sendable {
     case native, swiftbuild
 
-    /// The build system that `RAFTLABS_BUILD_SYSTEM` selects; `native` if the variable is not set.
+    /// The build system that `RAFTLABS_BUILD_SYSTEM` selects; nil if the variable is not set.
     package static func selected(
       in environment: [String: String] = ProcessInfo.processInfo.environment
-    ) throws -> System {
-      guard let name = environment["RAFTLABS_BUILD_SYSTEM"], !name.isEmpty else { return .native }
+    ) throws -> System? {
+      guard let name = environment["RAFTLABS_BUILD_SYSTEM"], !name.isEmpty else { return nil }
       guard let system = System(rawValue: name) else {
         throw CommandError.usage("RAFTLABS_BUILD_SYSTEM must be native or swiftbuild, not \"\(name)\"")
       }
@@ -25,6 +25,10 @@ package struct BuildFolder: Sendable {
     case debug, release
   }
 
+  /// Where `lab` builds the lessons and the simulator in a checkout. SwiftPM keeps one build plan per folder, so in
+  /// `.build`, such a build and `swift run lab` would each have to plan again after the other.
+  package static let lessons = ".build/lab/build"
+
   /// The folder that is passed as `--scratch-path`.
   package let root: URL
   package let configuration: Configuration
@@ -35,6 +39,16 @@ package struct BuildFolder: Sendable {
     self.configuration = configuration
     self.system = system
   }
+
+  /// A folder for the selected build system. The default is `native`, or Swift Build if the toolchain has only that.
+  package init(_ root: URL, configuration: Configuration, selecting selected: System?, of toolchain: Toolchain) throws {
+    let isKnownToWork = BuildFolder(root, configuration: configuration).wasBuilt(by: toolchain.identity)
+    let system = try selected ?? (isKnownToWork || !toolchain.lacksNativeBuildSystem() ? .native : .swiftbuild)
+    self.init(root, configuration: configuration, system: system)
+  }
+
+  /// Whether this is a checkout's folder for `lessons`, whose builds a student waits for.
+  var isInteractive: Bool { root.path.hasSuffix("/" + Self.lessons) }
 
   /// The options that select this folder in `swift build` and `swift test`.
   var options: [String] {
@@ -61,12 +75,19 @@ extension BuildFolder {
   /// SwiftPM's own `debug` and `release` links are no help: they follow whichever build system ran last, and Swift
   /// Build in Swift 6.3 does not create them.
   func recordProducts(of toolchain: String, at find: () throws -> URL) throws {
-    let (link, stamp) = (stateFile("products"), stateFile("toolchain.txt"))
+    let link = stateFile("products")
     let files = FileManager.default
-    if files.fileExists(atPath: link.path), files.contents(atPath: stamp.path) == Data(toolchain.utf8) { return }
+    if files.fileExists(atPath: link.path), wasBuilt(by: toolchain) { return }
     try? files.removeItem(at: link)
     try files.createSymbolicLink(at: link, withDestinationURL: try find())
-    try Data(toolchain.utf8).write(to: stamp)
+    try Data(toolchain.utf8).write(to: toolchainStamp)
+  }
+
+  /// The file that identifies the toolchain of the last successful build.
+  var toolchainStamp: URL { stateFile("toolchain.txt") }
+
+  private func wasBuilt(by toolchain: String) -> Bool {
+    FileManager.default.contents(atPath: toolchainStamp.path) == Data(toolchain.utf8)
   }
 
   /// The executable of a product.
@@ -81,6 +102,12 @@ extension BuildFolder {
       guard system == .swiftbuild else { return program("\(Self.nativeTestBundle).xctest") }
       return program("\(target)-test-runner")
     #endif
+  }
+
+  /// The file that holds the code of a target's tests. With Swift Build on Linux, the executable only loads it.
+  func testCode(of target: String) -> URL {
+    let library = program("\(target).so")
+    return FileManager.default.fileExists(atPath: library.path) ? library : testBinary(of: target)
   }
 
   /// Whether the test binary is an executable that also runs from another folder.
@@ -111,6 +138,15 @@ extension BuildFolder {
   func discard(_ module: String) {
     let files = [".o", ".swiftdeps", ".priors"].flatMap { intermediateFiles(of: module, endingIn: $0) }
     for file in files { try? FileManager.default.removeItem(at: file) }
+  }
+
+  /// Makes the next build compile these source files of a module, whatever their modification times are. The compiler
+  /// then finds the files that depend on them.
+  func discard(_ sources: [String], of module: String) {
+    let names = sources.map { URL(filePath: $0).lastPathComponent + ".o" }
+    let objects = objectFiles(of: module).filter { names.contains($0.lastPathComponent) }
+    guard objects.count == sources.count else { return discard(module) }
+    for object in objects { try? FileManager.default.removeItem(at: object) }
   }
 
   private func intermediateFiles(of module: String, endingIn suffix: String) -> [URL] {

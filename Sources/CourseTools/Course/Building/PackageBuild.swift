@@ -24,6 +24,14 @@ package struct PackageBuild: Sendable {
   /// The options that `swift build` and `swift test` share.
   var options: [String] { ["--package-path", package.path] + folder.options }
 
+  /// Options that shorten a student's wait. All builds in a folder must use the same ones, or they recompile everything.
+  private var tuning: [String] {
+    guard folder.isInteractive, folder.system == .native, folder.configuration == .debug else { return [] }
+    // With one job per core, the compiler driver often leaves a core idle.
+    let jobs = ["--jobs", "\(ProcessInfo.processInfo.activeProcessorCount + 1)"]
+    return jobs + (toolchain.hasLLD ? ["-Xswiftc", "-use-ld=lld"] : [])
+  }
+
   /// Runs `swift build`, and returns the compiler's output if it fails.
   ///
   /// - Throws: a `CommandError`, if the build fails because of the machine and not because of the code.
@@ -32,7 +40,7 @@ package struct PackageBuild: Sendable {
   ) throws -> CompilerOutput? {
     _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
     let child = Child(
-      program: toolchain.swift, arguments: ["build"] + arguments + options, environment: environment,
+      program: toolchain.swift, arguments: ["build"] + arguments + options + tuning, environment: environment,
       output: .file(folder.log))
     var progress = BuildProgress(log: folder.log, on: terminal)
     var ending = try progress.follow(child, while: mayGoOn)
@@ -46,6 +54,13 @@ package struct PackageBuild: Sendable {
       return nil
     }
     let output = CompilerOutput((try? String(contentsOf: folder.log, encoding: .utf8)) ?? "", of: package.path)
+    if output.files.isEmpty, folder.system == .native, try toolchain.lacksNativeBuildSystem() {
+      // A toolchain manager can switch versions without changing the `swift` on the PATH.
+      try? FileManager.default.removeItem(at: folder.toolchainStamp)
+      throw CommandError.environment(
+        "this toolchain's SwiftPM has no native build system. Run the command again, without RAFTLABS_BUILD_SYSTEM, to"
+          + " use Swift Build. To grade or to inject bugs, install Swift \(Toolchain.pinnedVersion)")
+    }
     // The student's code could contain the same message, so check the free space too.
     guard !output.saysDiskIsFull || Platform.freeMebibytes(at: folder.root) > 64 else {
       throw CommandError.environment("the build failed because the disk is full")

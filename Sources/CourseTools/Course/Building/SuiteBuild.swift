@@ -11,12 +11,13 @@ package enum GradingProgram: String, Sendable {
   case together
 }
 
-/// Builds the package so that one lesson's suite can run.
+/// Builds the package so that a lesson's suite can run.
 package struct SuiteBuild: Sendable {
-  package let lesson: Lesson
+  /// The lesson to test, which must be one of `suites`.
+  package var lesson: Lesson
   package let source: CodeSource
   /// The lessons that are built from `Labs/`, lowest first.
-  package let own: [Lesson]
+  package private(set) var own: [Lesson]
   /// The package that is built: the checkout itself, or a copy.
   package let package: URL
   package let folder: BuildFolder
@@ -34,12 +35,16 @@ package struct SuiteBuild: Sendable {
   /// Whether to build the lesson's search presets instead of its suite.
   package var isSearch = false
 
-  /// A build of the checkout itself. It shares `.build` with `swift run` and `swift test`, so each module is compiled
-  /// once.
-  package init(of checkout: Checkout, lesson: Lesson, source: CodeSource, release: Bool = false) throws {
-    let folder = BuildFolder(
-      checkout.url(".build"), configuration: release ? .release : .debug, system: try .selected())
+  /// A build of the checkout itself. It also contains the suites of `others`, and their code from the same source.
+  package init(
+    of checkout: Checkout, lesson: Lesson, and others: [Lesson] = [], source: CodeSource, release: Bool = false
+  ) throws {
+    let folder = try BuildFolder(
+      checkout.makeFolder(BuildFolder.lessons), configuration: release ? .release : .debug, selecting: .selected(),
+      of: .find())
     try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
+    suites = Lesson.all.filter { $0 == lesson || others.contains($0) }
+    own = Lesson.all.filter(suites.flatMap { checkout.ownLessons(for: $0, source) }.contains)
     isReference = own.isEmpty
     if !release, toolchain.hasCoverageTools { instrumented = own }
   }
@@ -84,10 +89,10 @@ package struct SuiteBuild: Sendable {
     var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
     environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
-    let form = Checkout(root: package).form(of: lesson, from: source)
-    let variant = [form == .open ? "open-\(lesson.number)" : nil, program?.rawValue, isSearch ? "search" : nil]
+    let open = suites.filter { Checkout(root: package).form(of: $0, from: source) == .open }.map { "open-\($0.number)" }
+    let variant = [program?.rawValue, isSearch ? "search" : nil].compactMap(\.self)
     let coverage = instrumented.map { "coverage-\($0.number)" }
-    environment["RAFTLABS_VARIANT"] = (variant.compactMap(\.self) + coverage).joined(separator: ",")
+    environment["RAFTLABS_VARIANT"] = (open + variant + coverage).joined(separator: ",")
     // The manifest's flags do not reach the test entry point that SwiftPM generates, which would index Foundation.
     environment["ADDITIONAL_SWIFT_DRIVER_FLAGS", default: ""] += " -index-ignore-system-modules"
     return environment
@@ -117,7 +122,7 @@ extension SuiteBuild {
     return try FolderLock.hold(folder.root, on: terminal) {
       for _ in 1...2 {
         let sources = try proof.sources()
-        proof.discardAll(but: sources)
+        try proof.discardAll(but: sources)
         let output = try build.run(arguments(extent) + more, on: terminal, while: mayGoOn)
         guard try proof.confirm(sources) else { continue }
         if output == nil, extent == .all { try finish(on: terminal) }
@@ -139,7 +144,7 @@ extension SuiteBuild {
 
   /// The fingerprint of the code under test, which is the code that users edit between builds.
   private var proof: BuildFingerprint {
-    let modules = lesson.stack.map {
+    let modules = Lesson.all.filter(suites.flatMap(\.stack).contains).map {
       BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
     }
     return BuildFingerprint(package: Checkout(root: package), folder: folder, modules: modules)
@@ -152,7 +157,7 @@ extension SuiteBuild {
           + " compiled. If a result looks out of date, save the file again.")
     }
     guard isShared, let testProgram else { return }
-    // `swift test` links the solutions to the same path. A link of its own keeps this program from being replaced.
+    // A search is linked to the same path. A link of its own keeps this program from being replaced.
     _ = try Checkout(root: testProgram.deletingLastPathComponent()).makeFolder(".")
     try? FileManager.default.removeItem(at: testProgram)
     let binary = folder.testBinary(of: testTarget)
@@ -172,7 +177,7 @@ extension SuiteBuild {
   /// The executable that runs a submission's servers.
   package var submissionProgram: URL { folder.program(lesson.submissionTarget) }
 
-  /// The executable of the tests; nil where `swift test` has to run them.
+  /// The executable of the tests; nil unless it is standalone.
   package var testProgram: URL? {
     guard folder.hasStandaloneTests else { return nil }
     let binary = folder.testBinary(of: testTarget)
@@ -181,17 +186,36 @@ extension SuiteBuild {
     return isShared ? scratch.appending(path: "\(place)/\(binary.lastPathComponent)") : binary
   }
 
-  /// A process that runs tests on the terminal. It bypasses `swift test`, which would give them pipes.
-  func interactiveTests(_ arguments: [String], environment: [String: String]) throws -> Child {
-    let binary = testProgram ?? folder.testBinary(of: testTarget)
-    let arguments = ["--testing-library", "swift-testing"] + arguments
+  /// A command that starts the tests without `swift test`, which would lock the build folder, write to it, and give the
+  /// tests pipes instead of the terminal.
+  package struct Launcher {
+    package let program: URL
+    package let arguments: [String]
+    /// The variables to add to the environment.
+    package var environment: [String: String] = [:]
+  }
+
+  /// Returns the command that starts the built tests, or `replacement`. Throws if only `swift test` can start them.
+  package func launcher(of replacement: URL? = nil) throws -> Launcher {
+    let binary = replacement ?? testProgram ?? folder.testBinary(of: testTarget)
+    let arguments = ["--testing-library", "swift-testing"]
     #if os(macOS)
-      let helper = try toolchain.testingHelper()
-      return Child(
+      guard let helper = Toolchain.testingHelper else {
+        throw CommandError.environment("this command needs swiftpm-testing-helper, which the toolchain does not have")
+      }
+      return Launcher(
         program: helper.program, arguments: ["--test-bundle-path", binary.path] + arguments,
-        environment: environment.merging(helper.environment) { $1 }, output: .conversation)
+        environment: helper.environment)
     #else
-      return Child(program: binary, arguments: arguments, environment: environment, output: .conversation)
+      return Launcher(program: binary, arguments: arguments)
     #endif
+  }
+}
+
+extension SuiteBuild.Launcher {
+  func child(running tests: [String], environment variables: [String: String], output: Child.Output) -> Child {
+    Child(
+      program: program, arguments: arguments + tests, environment: variables.merging(environment) { $1 }, output: output
+    )
   }
 }

@@ -46,6 +46,23 @@ package struct Toolchain: Sendable {
     return FileManager.default.fileExists(atPath: root.appending(path: "lib/swift_static/linux").path)
   }
 
+  /// Whether the toolchain includes LLVM's linker for this platform, which is faster than the default one.
+  var hasLLD: Bool {
+    #if os(Linux)
+      FileManager.default.isExecutableFile(atPath: swift.deletingLastPathComponent().appending(path: "ld.lld").path)
+    #else
+      false
+    #endif
+  }
+
+  /// Whether SwiftPM accepts Swift Build, but not the native build system, which Swift 6.4 deprecates.
+  func lacksNativeBuildSystem() throws -> Bool {
+    func accepts(_ system: BuildFolder.System) throws -> Bool {
+      try Child.output(of: swift, ["build", "--version", "--build-system", system.rawValue]) != nil
+    }
+    return try !accepts(.native) && accepts(.swiftbuild)
+  }
+
   /// A text that changes when another toolchain is installed or selected.
   package var identity: String {
     let path = swift.resolvingSymlinksInPath().path
@@ -57,14 +74,25 @@ package struct Toolchain: Sendable {
 // MARK: Xcode
 
 extension Toolchain {
-  /// The program that loads a test bundle on macOS, and the search paths that `swift test` would give it.
-  func testingHelper() throws -> (program: URL, environment: [String: String]) {
-    let compiler = swift.path == "/usr/bin/swift" ? Self.xcrun("--find", "swift") ?? swift : swift
-    let root = compiler.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
-    let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
-    guard FileManager.default.isExecutableFile(atPath: helper.path) else {
-      throw CommandError.environment("\(helper.path) is missing, so the tests cannot run interactively")
+  private struct TargetInfo: Decodable {
+    struct Paths: Decodable {
+      let runtimeResourcePath: String
     }
+
+    let paths: Paths
+  }
+
+  /// The program that loads a test bundle on macOS, and the search paths that `swift test` would give it. Nil if the
+  /// toolchain has no such program.
+  static let testingHelper = try? find().findTestingHelper()
+
+  func findTestingHelper() throws -> (program: URL, environment: [String: String])? {
+    // Xcode and swiftly put a proxy on the PATH, so only the compiler knows where the toolchain is.
+    guard let json = try Child.output(of: swift, ["-print-target-info"]) else { return nil }
+    let resources = try JSONDecoder().decode(TargetInfo.self, from: Data(json.utf8)).paths.runtimeResourcePath
+    let root = URL(filePath: resources).deletingLastPathComponent().deletingLastPathComponent()
+    let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
+    guard FileManager.default.isExecutableFile(atPath: helper.path) else { return nil }
     let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")
     let frameworks = ["Developer/Library/Frameworks", "Developer/Library/PrivateFrameworks"]
       .compactMap { platform?.appending(path: $0) }

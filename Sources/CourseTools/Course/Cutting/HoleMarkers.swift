@@ -77,16 +77,20 @@ extension HoleMarkers {
       "expected `// hole 1.2`, `// hole 1.2: return VALUE` or `// end of hole 1.2`"
 
     init?(_ line: some StringProtocol) {
-      // Few lines are markers, and this check is much faster than the regular expressions.
+      // Every `lab test` reads the markers, and compiling a regular expression for each line would be slow.
       guard line.lowercased().containsBytes("hole ") else { return nil }
       let text = line.trimmed
       guard text.hasPrefix("//") else { return nil }
-      if let hole = text.wholeMatch(of: /\/\/ end of hole (\d+\.\d+)/) {
-        self = .ends(String(hole.1))
-      } else if let hole = text.wholeMatch(of: /\/\/ hole (\d+\.\d+)/) {
-        self = .begins(String(hole.1), value: nil)
-      } else if let hole = text.wholeMatch(of: /\/\/ hole (\d+\.\d+): return (\S.*)/) {
-        self = .begins(String(hole.1), value: String(hole.2))
+      let start = text.drop { !$0.isNumber }
+      let number = String(start.prefix { $0.isNumber || $0 == "." })
+      let isNumber = number.split(separator: ".", omittingEmptySubsequences: false).map(\.isEmpty) == [false, false]
+      let value = start.dropFirst("\(number): return ".count).trimmed
+      if isNumber, text == "// end of hole \(number)" {
+        self = .ends(number)
+      } else if isNumber, text == "// hole \(number)" {
+        self = .begins(number, value: nil)
+      } else if isNumber, text == "// hole \(number): return \(value)" {
+        self = .begins(number, value: value)
       } else if text.firstMatch(of: /^\/\/+ *(end of )?hole \d/.ignoresCase()) != nil {
         self = .malformed("\"\(text)\" is not a valid marker; \(Self.accepted)")
       } else {

@@ -95,7 +95,9 @@ extension SuiteRunner {
   /// The map for the tests that have just run. Nil if the lessons are not instrumented.
   package func counterMap() throws -> CounterMap? {
     guard let profile = build.counterProfile else { return nil }
-    let program = program ?? build.folder.testBinary(of: build.testTarget)
-    return try CounterMap(profile: profile, program: program, toolchain: build.toolchain)
+    let program = program ?? build.folder.testCode(of: build.testTarget)
+    let map = try CounterMap(profile: profile, program: program, toolchain: build.toolchain)
+    if map == nil { terminal.note("Warning: the code coverage could not be read, so the report names no functions.") }
+    return map
   }
 }

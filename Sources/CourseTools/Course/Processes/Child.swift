@@ -51,7 +51,7 @@ package struct Child {
     let interrupts = Interrupts.hold()
     defer { interrupts.release() }
     let process = try spawn(unblocking: interrupts)
-    var pause: UInt32 = 1_000
+    var milliseconds: UInt32 = 1
     while true {
       if let ending = Self.ending(of: process) { return ending }
       if Interrupts.arePending {
@@ -59,8 +59,12 @@ package struct Child {
         throw Interrupted()
       }
       if !mayGoOn(process) { return end(process) }
-      usleep(pause)
-      pause = min(pause * 2, 40_000)
+      // Checking for the child's exit is much cheaper than `mayGoOn`, so it happens more often.
+      for _ in 1...4 {
+        usleep(milliseconds * 250)
+        if let ending = Self.ending(of: process) { return ending }
+      }
+      milliseconds = min(milliseconds * 2, 40)
     }
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Synchronization
 
 /// Blocks the termination signals while a child runs, so that the child can be terminated before this process.
 package struct Interrupts {
@@ -6,6 +7,8 @@ package struct Interrupts {
   let former: sigset_t
 
   private static let signals = [SIGINT, SIGTERM, SIGHUP]
+  /// Whether a signal is pending on a thread that waits for others.
+  private static let isRelayed = Atomic(false)
 
   package static func hold() -> Interrupts {
     var set = sigset_t()
@@ -26,7 +29,16 @@ package struct Interrupts {
   package static var arePending: Bool {
     var pending = sigset_t()
     sigpending(&pending)
-    return signals.contains { sigismember(&pending, $0) == 1 }
+    return signals.contains { sigismember(&pending, $0) == 1 } || isRelayed.load(ordering: .relaxed)
+  }
+
+  /// Calls `poll` until it returns true, and meanwhile makes this thread's pending signals visible to all threads. On
+  /// macOS, a signal that every thread blocks is pending only on the first one.
+  static func relay(until poll: () -> Bool) {
+    defer { isRelayed.store(false, ordering: .relaxed) }
+    while !poll() {
+      if arePending { isRelayed.store(true, ordering: .relaxed) }
+    }
   }
 }
 

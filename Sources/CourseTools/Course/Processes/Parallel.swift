@@ -4,9 +4,13 @@ import Synchronization
 /// Runs work on several threads.
 package enum Parallel {
   /// Calls `body` for each element on its own thread. After all threads finish, rethrows the first error.
+  ///
+  /// An interrupt is held until then, so that each thread can terminate its child processes.
   package static func forEach<Element: Sendable>(
-    _ elements: [Element], _ body: @escaping @Sendable (Element) throws -> Void
+    _ elements: [Element], _ body: @escaping @Sendable (Element) throws -> Void, whileWaiting poll: () -> Void = {}
   ) throws {
+    let interrupts = Interrupts.hold()
+    defer { interrupts.release() }
     let problem = FirstProblem()
     let group = DispatchGroup()
     for element in elements {
@@ -23,7 +27,10 @@ package enum Parallel {
       thread.stackSize = 8 << 20
       thread.start()
     }
-    group.wait()
+    Interrupts.relay {
+      poll()
+      return group.wait(timeout: .now() + .milliseconds(50)) == .success
+    }
     try problem.throwIfAny()
   }
 

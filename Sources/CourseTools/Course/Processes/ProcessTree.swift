@@ -21,6 +21,19 @@ package struct ProcessTree {
   /// The total memory usage, in bytes.
   package var memory: Int { members.reduce(0) { $0 + Platform.memory(of: $1) } }
 
+  /// Suspends the processes and returns them. A running build could start a compiler after its children were listed.
+  private func suspend() -> [pid_t] {
+    var suspended: [pid_t] = []
+    for _ in 1...10 {
+      let running = members.filter { !suspended.contains($0) }
+      if running.isEmpty { break }
+      running.forEach { kill($0, SIGSTOP) }
+      suspended += running
+      usleep(2_000)
+    }
+    return suspended
+  }
+
   /// Sends SIGTERM to the root, so that it can stop its own children. Terminates the whole tree if it does not exit in
   /// time.
   package static func ask(_ root: pid_t, within seconds: Int) -> Child.Ending {
@@ -34,8 +47,8 @@ package struct ProcessTree {
 
   /// Terminates a process and its descendants with SIGTERM, followed by SIGKILL after half a second.
   package static func end(_ root: pid_t) -> Child.Ending {
-    let members = ProcessTree(root: root).members
-    members.forEach { kill($0, SIGTERM) }
+    let members = ProcessTree(root: root).suspend()
+    for signal in [SIGTERM, SIGCONT] { members.forEach { kill($0, signal) } }
     var ending: Child.Ending?
     for _ in 0..<50 where ending == nil {
       usleep(10_000)

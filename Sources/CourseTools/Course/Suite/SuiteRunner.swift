@@ -3,9 +3,9 @@ import Foundation
 
 /// Runs a lesson's tests in child processes. When a test crashes, exits or hangs, the remaining tests run in a new
 /// process.
-package struct SuiteRunner {
+package struct SuiteRunner: Sendable {
   /// The tests and seeds to run.
-  package struct Choice {
+  package struct Choice: Sendable {
     /// A test or a suite; nil for all.
     package var only: String?
     /// The runner adds the options that follow from the build, the terminal and the sandbox.
@@ -18,6 +18,8 @@ package struct SuiteRunner {
     package var among: [String]?
     /// The file in the build's scratch folder that receives the output of the tests.
     package var outputFile = "tests.txt"
+    /// The file that receives their events.
+    var eventFile = "ledger.jsonl"
     /// The tests to skip.
     package var skipped: [String] = []
     /// Returns whether a failing test is sufficient, so that the remaining tests can be skipped.
@@ -43,14 +45,14 @@ package struct SuiteRunner {
   }
 
   /// The results of all processes together.
-  package struct Outcome {
+  package struct Outcome: Sendable {
     package var results: [TestResult] = []
     /// The last output of a process that failed without reporting a failing test.
     package var unexplained: String?
     /// The reason why some tests did not run, if any.
     package var cut: Cut?
 
-    package enum Cut: Equatable {
+    package enum Cut: Equatable, Sendable {
       /// The deadline passed.
       case time
       /// This many tests hung.
@@ -64,13 +66,14 @@ package struct SuiteRunner {
 
   package let build: SuiteBuild
   package let terminal: Terminal
-  /// The executable of the tests; nil where `swift test` has to run them.
+  /// The executable of the tests; nil unless it is standalone.
   let program: URL?
   /// Creates the sandbox for one test process, if the code under test is untrusted.
-  private let makeSandbox: (() throws -> any TestSandbox)?
+  private let makeSandbox: (@Sendable () throws -> any TestSandbox)?
 
   package init(
-    build: SuiteBuild, terminal: Terminal, program: URL? = nil, makeSandbox: (() throws -> any TestSandbox)? = nil
+    build: SuiteBuild, terminal: Terminal, program: URL? = nil,
+    makeSandbox: (@Sendable () throws -> any TestSandbox)? = nil
   ) {
     self.build = build
     self.terminal = terminal
@@ -118,7 +121,7 @@ package struct SuiteRunner {
   private func runProcess(
     _ choice: Choice, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
   ) throws -> TestProcessResult {
-    let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: "ledger.jsonl"))
+    let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: choice.eventFile))
     defer { ledger.close() }
     let output = sandbox?.output ?? build.scratch.appending(path: choice.outputFile)
     var options = try options(choice, in: sandbox)
@@ -138,7 +141,8 @@ package struct SuiteRunner {
   package func open(_ choice: Choice, isFailing: Bool) throws -> Child.Ending {
     var options = try options(choice, in: nil)
     options.player = isFailing ? .failing : .any
-    return try build.interactiveTests(tests(choice, skipping: []), environment: environment(with: options)).run()
+    return try build.launcher()
+      .child(running: tests(choice, skipping: []), environment: environment(with: options), output: .conversation).run()
   }
 
   private func watch(
@@ -168,10 +172,8 @@ package struct SuiteRunner {
   ) throws -> Child {
     let environment = try environment(with: options)
     if let sandbox { return try sandbox.child(running: tests, of: build, environment) }
-    if let program {
-      return Child(
-        program: program, arguments: ["--testing-library", "swift-testing"] + tests, environment: environment,
-        output: .file(output))
+    if let launcher = try? build.launcher(of: program) {
+      return launcher.child(running: tests, environment: environment, output: .file(output))
     }
     return Child(
       program: build.toolchain.swift, arguments: ["test", "--skip-build"] + tests + build.options,

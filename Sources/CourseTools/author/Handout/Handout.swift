@@ -92,12 +92,14 @@ struct Handout: Equatable {
   /// Writes the included solutions and labs into the manifest's `handout` line. SwiftPM caches a manifest by its text,
   /// so it detects new folders only if this line changes.
   static func package(_ text: String, _ through: Int, _ last: Int) -> String {
-    text.replacing(/(let handout: .* = ).*/) { "\($0.1)(solutions: \(through), labs: \(last))" }
+    EditedLab.setting(nil, in: text).replacing(/(let handout: .* = ).*/) {
+      "\($0.1)(solutions: \(through), labs: \(last))"
+    }
   }
 
   /// Returns the checksum that an update uses to detect edits to a file. Settings in the manifest are ignored.
   static func checksum(of text: String, at path: String) -> String {
-    let settings = /\nlet (mine:[^\]]*|handout:|lessons = 1\.\.\.).*/
+    var settings: some RegexComponent { /\nlet (mine:[^\]]*|editing:|handout:|lessons = 1\.\.\.).*/ }
     let text = path == package ? text.replacing(settings, with: "") : text
     return String(CRC32.of(Array(text.utf8)), radix: 16)
   }

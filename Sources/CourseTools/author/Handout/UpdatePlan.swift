@@ -79,11 +79,13 @@ extension UpdatePlan {
     }
   }
 
-  /// A new manifest keeps the line `mine`, which students are told to edit.
+  /// A new manifest keeps the student's settings `mine` and `editing`.
   private func withSettings(_ text: String, at path: String) -> String {
     let setting = /\nlet mine:[^\]]*.*/
-    guard path == Handout.package, let mine = existing.text(of: path)?.firstMatch(of: setting) else { return text }
-    return text.replacing(setting, with: mine.0)
+    guard path == Handout.package, let old = existing.text(of: path), let mine = old.firstMatch(of: setting) else {
+      return text
+    }
+    return EditedLab.setting(EditedLab.value(in: old), in: text.replacing(setting, with: mine.0))
   }
 
   /// Gives a file the course's text, or removes it.

@@ -53,8 +53,9 @@ private struct PackageTests {
   private var program: URL { compiler.folder.appending(path: "tests") }
 
   init(of package: URL, in folder: URL, on terminal: Terminal) throws {
+    let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": ""]) { $1 }
     let build = try PackageBuild(
-      of: package, in: BuildFolder(package.appending(path: ".build")), environment: PackageBuild.inheritedEnvironment)
+      of: package, in: BuildFolder(package.appending(path: ".build")), environment: environment)
     if let output = try build.run(["--build-tests"], on: terminal) {
       throw CommandError.failed("the tests do not compile:\n\(output.summary)")
     }

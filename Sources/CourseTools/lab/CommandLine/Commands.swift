@@ -28,7 +28,8 @@ struct Commands {
 
   /// The commands for students, in the order in which students need them.
   private static let forStudents: [Entry] = [
-    .command(MapCommand.self), .tool(.demo), .command(StartCommand.self), .command(ResetCommand.self),
+    .command(MapCommand.self), .tool(.demo), .command(StartCommand.self), .command(EditCommand.self),
+    .command(ResetCommand.self),
     .command(TestCommand.self), .command(WatchCommand.self), .command(HintCommand.self), .command(ReplayCommand.self),
     .command(SearchCommand.self), .command(PlayCommand.self), .command(ViewCommand.self), .command(DiffCommand.self),
     .command(SubmitCommand.self),

@@ -118,9 +118,9 @@ extension Tool {
   /// Builds the tool. If it does not compile, prints the errors and returns nil.
   private func build(with selection: LessonSelection?, in context: Context) throws -> URL? {
     let terminal = context.terminal
-    let folder = BuildFolder(
-      try scratch(for: context.checkout, isMine: selection?.own.isEmpty == false),
-      configuration: isOptimized ? .release : .debug, system: try .selected())
+    let folder = try BuildFolder(
+      scratch(for: context.checkout, isMine: selection?.own.isEmpty == false),
+      configuration: isOptimized ? .release : .debug, selecting: .selected(), of: .find())
     let build = try PackageBuild(of: context.checkout.root, in: folder, environment: environment(for: selection))
     return try FolderLock.hold(folder.root, on: terminal) {
       terminal.note("Building \(target) …")
@@ -133,10 +133,12 @@ extension Tool {
     }
   }
 
-  /// The build folder. Optimized programs use other compiler flags than everything else, so they have their own. A
-  /// read-only checkout builds in the user's cache folder.
+  /// The build folder. Optimized programs use other compiler flags than everything else, so they have their own. The
+  /// others share the simulator with the suites, or else `Course` with `lab`. A read-only checkout builds in the user's
+  /// cache folder.
   private func scratch(for checkout: Checkout, isMine: Bool) throws -> URL {
-    let path = isOptimized ? ".build/lab/programs\(isMine ? "-mine" : "")" : ".build"
+    let shared = needsLessons || self == .book ? BuildFolder.lessons : ".build"
+    let path = isOptimized ? ".build/lab/programs\(isMine ? "-mine" : "")" : shared
     if let folder = try? checkout.makeFolder(path) { return folder }
     let caches = FileManager.default.urls(for: .cachesDirectory, in: .userDomainMask)
     let digest = SHA256.hexadecimal(of: Array(checkout.root.path.utf8)).prefix(16)

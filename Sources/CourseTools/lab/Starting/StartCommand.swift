@@ -13,6 +13,8 @@ struct StartCommand: Command {
   /// Whether to start the lesson even if earlier lessons are unfinished.
   var isEarly = false
   var format = OutputFormat.text
+  /// Whether to build the tests afterward, if the command runs in a terminal.
+  var builds = true
 
   func run(in context: Context) throws -> Bool {
     let checkout = context.checkout
@@ -34,14 +36,32 @@ struct StartCommand: Command {
     }
     try files.bringMissing(to: checkout)
     try context.updateProgress { $0.begin(lesson) }
+    let isEditing = EditedLab.isSelected(in: checkout)
+    if isEditing { try EditedLab.select(lesson, in: checkout) }
     let beginning = StartSummary(
       lesson: lesson, form: checkout.form(of: lesson), shelf: shelf, files: files.files,
       open: try checkout.openHoles(of: lesson),
       below: try checkout.ownLessons(for: lesson, .labs).dropLast().flatMap { try checkout.openHoles(of: $0) },
       hasHandout: checkout.exists(lesson.handout), hasHints: try !checkout.settings.withholdHints,
+      isEditing: isEditing,
       next: try LessonStatus(of: lesson, in: checkout).next)
     try context.show(format, text: beginning.text(on: context.terminal), document: beginning.document)
+    if builds, format == .text, context.terminal.isInteractive { try buildTests(in: context) }
     return true
+  }
+
+  /// Builds the tests while the student reads. The lesson has already started, so a failed build is not an error.
+  private func buildTests(in context: Context) throws {
+    let terminal = context.terminal
+    let test = "`swift run lab test \(lesson.number)`"
+    terminal.note("\nBuilding the tests while you read. Ctrl-C is safe: the build resumes later.")
+    do {
+      let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: .labs)
+      let errors = try FolderLock.hold(build.scratch, on: terminal) { try build.build(on: terminal) }
+      terminal.note(errors == nil ? "The tests are ready for \(test)." : "The build failed; \(test) shows the errors.")
+    } catch let problem as CommandError {
+      terminal.note("The tests were not built: \(problem.message)")
+    }
   }
 
   /// Replaces the placeholder servers of this lesson and its prerequisites with the real files. A student repository
@@ -97,7 +117,8 @@ struct StartCommand: Command {
 
 extension StartCommand {
   init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, flags: ["--open", "--guided", "--early"], values: ["--format"])
+    let arguments = try Arguments(
+      words, of: Self.name, flags: ["--open", "--guided", "--early", "--no-build"], values: ["--format"])
     lesson = try arguments.lesson(for: Self.name)
     try arguments.refuseOperands(after: 1)
     guard !arguments.has("--open") || !arguments.has("--guided") else {
@@ -105,14 +126,16 @@ extension StartCommand {
     }
     form = arguments.has("--open") ? .open : arguments.has("--guided") ? .guided : nil
     isEarly = arguments.has("--early")
+    builds = !arguments.has("--no-build")
     format = try arguments.format()
   }
 
   static let help = """
-    swift run lab start N [--open | --guided] [--early] [--format text|json]
+    swift run lab start N [--open | --guided] [--early] [--no-build] [--format text|json]
 
     Sets up lesson N in Labs/, and shows its topic, the required reading and the first step. Your existing work is not
-    changed. Files that you deleted are restored to their original versions.
+    changed. Files that you deleted are restored to their original versions. In a terminal, it then builds the tests
+    while you read.
 
     You can solve a lesson in two forms. In the guided form (the default), you fill in missing function bodies, called
     holes. In the open form, you design the whole server, and the tests check only its behavior. You can switch at any
@@ -121,6 +144,7 @@ extension StartCommand {
       --open           switch to the open form
       --guided         switch back to the guided form
       --early          start before finishing the earlier lessons; the new files reveal part of their solutions
+      --no-build       do not build the tests
       --format json    print the result as JSON
 
     Examples:

@@ -14,6 +14,8 @@ struct StartSummary {
   var below: [OpenHole] = []
   let hasHandout: Bool
   var hasHints = true
+  /// Whether editors have been switched to this lab.
+  var isEditing = false
   /// The next step; nil if the lesson is done.
   let next: String?
 
@@ -23,7 +25,7 @@ struct StartSummary {
     let title = terminal.paint("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
     let next = (foundation ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
     let work = self.form == .open ? design : holes
-    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, next]
+    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, editor, next]
     return parts.joined(separator: "\n\n").reflowed(to: terminal.reportColumns)
   }
 
@@ -53,6 +55,11 @@ struct StartSummary {
     let (choice, option) =
       form == .open ? ("fill holes in a given design", "--guided") : ("design the server yourself", "--open")
     return "To \(choice) instead, for the same points, run `swift run lab start \(lesson.number) \(option)`.".wrapped()
+  }
+
+  private var editor: String {
+    guard !isEditing else { return "Your editor and `swift test` now use this lab." }
+    return "For code completion and tests in VS Code or Xcode, run `swift run lab edit \(lesson.number)`.".wrapped()
   }
 
   /// The instructions for the open form.

@@ -10,7 +10,7 @@ struct FailureSummary {
   let terminal: Terminal
 
   var elements: [Sheet.Element] {
-    let mark = result.verdict == .open ? terminal.paint("open", .yellow) : terminal.paint("FAIL", .red)
+    let mark = result.verdict.label(on: terminal)
     let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let body = postMortem?.elements(columns: terminal.reportColumns) ?? result.shownFailure.map(elements(of:)) ?? []
     return [.text("\(mark)  \(terminal.paint(name, .bold))")] + body + [.text(places.text)]

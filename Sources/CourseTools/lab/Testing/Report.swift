@@ -20,6 +20,8 @@ struct Report {
   var seedOptions = ""
   /// The number of tests that were skipped because too many others timed out.
   var missing = 0
+  /// Whether so many tests timed out that the run was cut short.
+  var isCut = false
   /// The next steps to suggest if every test passed.
   var next: String?
   /// The last output of a test process that failed even though all of its tests passed.
@@ -53,7 +55,7 @@ struct Report {
     return [counts + score, capNotice, missing > 0 ? skipped : nil].compactMap(\.self).joined(separator: "\n")
   }
 
-  private var score: String {
+  var score: String {
     guard grade.rubric != nil else { return ", \(grade.earned) of \(counted(grade.points, "point"))." }
     return grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "."
   }
@@ -91,15 +93,7 @@ struct Report {
     let name = result.shortName.padded(to: nameWidth)
     let figures = isWide ? "\(points)  \(seeds)  \(time)" : points
     let words = "\(figures)  \(name)  \(result.title)"
-    return "  \(label(of: result.verdict)) \(words.shortened(to: terminal.reportColumns - 7))"
-  }
-
-  private func label(of verdict: TestResult.Verdict) -> String {
-    switch verdict {
-    case .passed: terminal.paint("ok  ", .green)
-    case .failed: terminal.paint("FAIL", .red)
-    case .open: terminal.paint("open", .yellow)
-    }
+    return "  \(result.verdict.label(on: terminal)) \(words.shortened(to: terminal.reportColumns - 7))"
   }
 
   /// The output of the student's code in passing tests. A failing test includes the output in its own report.
@@ -137,7 +131,7 @@ struct Report {
 
   private func details(of result: TestResult) -> String {
     let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
-    let title = label(of: result.verdict) + "  " + terminal.paint(name, .bold)
+    let title = result.verdict.label(on: terminal) + "  " + terminal.paint(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
     let death = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
@@ -165,5 +159,16 @@ struct Report {
       "\(counted(count, "other test")) reached an open hole and cannot be judged yet.".wrapped(
         to: terminal.reportColumns)
     ]
+  }
+}
+
+extension TestResult.Verdict {
+  /// The verdict in four columns.
+  func label(on terminal: Terminal) -> String {
+    switch self {
+    case .passed: terminal.paint("ok  ", .green)
+    case .failed: terminal.paint("FAIL", .red)
+    case .open: terminal.paint("open", .yellow)
+    }
   }
 }

@@ -7,7 +7,9 @@ struct TestCommand: Command {
   static let example = "test 1"
   static let purpose = "test your code for lesson 1"
 
-  let lesson: Lesson
+  var lesson: Lesson
+  /// Whether to test all lessons instead of `lesson`.
+  var isAll = false
   var source = CodeSource.labs
   var only: String?
   var seeds: Int?
@@ -26,6 +28,7 @@ struct TestCommand: Command {
   var seedOptions: String { (seeds.map { " --seeds \($0)" } ?? "") + (seedBase.map { " --seed-base \($0)" } ?? "") }
 
   func run(in context: Context) throws -> Bool {
+    if isAll { return try CourseTestRun(self, in: context).run() }
     let outcome = try TestRun(self, in: context).run()
     try context.show(
       format, text: isVerbose ? outcome.text : outcome.summary(on: context.terminal), document: outcome.document)
@@ -56,7 +59,8 @@ extension TestCommand {
   }
 
   init(_ arguments: Arguments, of command: String) throws {
-    lesson = try arguments.lesson(for: command)
+    isAll = command == Self.name && arguments.operands.first == "all"
+    lesson = try isAll ? Lesson.all[0] : arguments.lesson(for: command)
     try arguments.refuseOperands(after: 1)
     source = try arguments.source()
     only = arguments.text("--only")
@@ -72,6 +76,9 @@ extension TestCommand {
     format = try arguments.format()
     tellsEditor = arguments.has("--problems")
     isVerbose = arguments.has("--verbose")
+    if isAll, only != nil || isVerbose || tellsEditor {
+      throw CommandError.usage("--only, --verbose and --problems need a lesson number instead of `all`")
+    }
   }
 
   static let help = """
@@ -81,8 +88,10 @@ extension TestCommand {
     Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your mark and, if any tests fail,
     the failure that is most likely to lead you to the bug. A failing randomized run is shrunk to the events that matter.
 
+    With `all` as N, it tests every lab that you have started, and prints one line for each.
+
       --mine           use your own code for the earlier lessons too, instead of the reference solutions
-      --reference      test the reference solution in Sources/ instead of your code
+      --reference      test the reference solution in Sources/ instead of your code; with `all`, every solution
       --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)
       --seeds K        run each randomized test with K seeds
       --seed-base S    start at seed S
@@ -98,6 +107,8 @@ extension TestCommand {
       swift run lab test 1
       swift run lab test 1 --only FirstLeader/isElected
       swift run lab test 3 --mine
+      swift run lab test all
+      swift run lab test all --reference
       swift run lab test 1 --only Reelection --seed 17
       swift run lab test 1 --reference --release --seeds 10000
     """

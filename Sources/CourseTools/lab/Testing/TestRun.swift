@@ -35,11 +35,25 @@ struct TestRun {
       of: context.checkout, lesson: command.lesson, source: command.source, release: command.release)
   }
 
-  func run() throws -> Outcome {
-    try FolderLock.hold(build.scratch, on: context.terminal) { try buildAndTest() }
+  /// Builds and tests the lesson.
+  ///
+  /// - Parameters:
+  ///   - first: a test to run before the others.
+  ///   - preview: receives that test's result as soon as it is known.
+  func run(first: String? = nil, preview: (TestResult) -> Void = { _ in }) throws -> Outcome {
+    try FolderLock.hold(build.scratch, on: context.terminal) { try buildAndTest(first: first, preview: preview) }
   }
 
-  private func buildAndTest() throws -> Outcome {
+  /// Tests the lesson in a finished build of several suites, without diagnosing a failure.
+  ///
+  /// - Parameter files: the checksum of the lesson's files in that build.
+  func run(in shared: SuiteBuild, files: UInt32) throws -> Report {
+    var build = shared
+    build.lesson = lesson
+    return try test(with: SuiteRunner(build: build, terminal: context.terminal), files: files)
+  }
+
+  private func buildAndTest(first: String?, preview: (TestResult) -> Void) throws -> Outcome {
     context.announce(build)
     let filesBefore = try context.checkout.checksum(of: lesson)
     if let output = try build.build(on: context.terminal) {
@@ -54,12 +68,20 @@ struct TestRun {
     // The student may edit files while the tests run, so take the checksum of the files that were built.
     let files = try context.checkout.checksum(of: lesson)
     let runner = SuiteRunner(build: build, terminal: context.terminal)
-    let outcome = try runTests(with: runner)
+    var early: TestResult?
+    if let first, tests.count > 1 { early = try runner.run(choice(only: first)).results.first }
+    if let early { preview(early) }
+    return .graded(try diagnose(test(with: runner, files: files, reusing: early), with: runner))
+  }
+
+  /// Runs the tests and records their results.
+  private func test(with runner: SuiteRunner, files: UInt32, reusing known: TestResult? = nil) throws -> Report {
+    let outcome = try runTests(with: runner, reusing: known)
     try refuseNothing(outcome)
     try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
-    let isWhole = command.only == nil && outcome.cut == nil
     var grade = Grade(
-      lesson: lesson, source: command.source, own: build.own, results: outcome.results, openHoles: try openHoles())
+      lesson: lesson, source: command.source, own: runner.build.own.filter(lesson.stack.contains),
+      results: outcome.results, openHoles: try openHoles())
     (grade.rubric, grade.mark) = (settings.rubric, mark(for: outcome.results))
     if !command.isLook, isAboutThisLesson(grade) {
       let suite = try context.checkout.suiteChecksum(of: lesson)
@@ -69,28 +91,39 @@ struct TestRun {
         $0.record(graded, of: lesson, from: command.source, areAll: command.only == nil, files: files, suite: suite)
       }
     }
-    let places = isWhole ? try LikelyPlaces(of: grade, map: runner.counterMap(), in: context.checkout) : LikelyPlaces()
-    let shrunk = try command.format == .text ? grade.focus.flatMap(runner.shrinking) : nil
-    let page = RunPage(of: grade, focus: shrunk)
-    try page?.write(in: context.checkout)
-    return .graded(
-      Report(
-        grade: grade, shrunk: shrunk, invitation: page?.invitation,
-        postMortem: try grade.focus.flatMap { try runner.postMortem(of: $0) },
-        places: places,
-        hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided,
-        areHintsWithheld: settings.withholdHints, only: command.only,
-        seedOptions: command.seedOptions,
-        missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count,
-        next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
-        terminal: context.terminal))
+    return Report(
+      grade: grade, hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided,
+      areHintsWithheld: settings.withholdHints, only: command.only, seedOptions: command.seedOptions,
+      missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count, isCut: outcome.cut != nil,
+      next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
+      terminal: context.terminal)
   }
 
-  private func runTests(with runner: SuiteRunner) throws -> SuiteRunner.Outcome {
-    var choice = SuiteRunner.Choice(only: command.only, seeds: command.seeds, seedBase: command.seedBase)
+  /// Adds what helps to find the cause of the reported failure.
+  private func diagnose(_ report: Report, with runner: SuiteRunner) throws -> Report {
+    var report = report
+    let grade = report.grade
+    if command.only == nil, !report.isCut {
+      report.places = try LikelyPlaces(of: grade, map: runner.counterMap(), in: context.checkout)
+    }
+    if command.format == .text { report.shrunk = try grade.focus.flatMap(runner.shrinking) }
+    let page = RunPage(of: grade, focus: report.shrunk)
+    try page?.write(in: context.checkout)
+    report.invitation = page?.invitation
+    report.postMortem = try grade.focus.flatMap { try runner.postMortem(of: $0) }
+    return report
+  }
+
+  private func choice(only: String?) -> SuiteRunner.Choice {
+    var choice = SuiteRunner.Choice(only: only, seeds: command.seeds, seedBase: command.seedBase)
     choice.maxHangs = Self.maxHangs
     choice.options.points = suite.points
-    var outcome = try runner.run(choice, of: tests.count)
+    return choice
+  }
+
+  private func runTests(with runner: SuiteRunner, reusing known: TestResult?) throws -> SuiteRunner.Outcome {
+    var choice = choice(only: command.only)
+    var outcome = try runner.runInParallel(choice, of: tests.count, reusing: known)
     guard outcome.cut != nil, settings.rubric != nil, command.only == nil else { return outcome }
     // The grader counts the hangs of its two groups of tests separately. The marks agree only if the same tests run.
     choice.options.timeLimit = 2

@@ -13,9 +13,8 @@ struct WatchCommand: Command {
   /// The command that regenerates the interactive page, if `--play` was given.
   var page: PlayCommand?
 
-  /// The polling interval in microseconds. It is too short for a user to notice, but longer than the gap between the
-  /// writes of a "save all".
-  private static let interval: UInt32 = 150_000
+  /// The polling interval in microseconds. If a "save all" takes longer, the build detects that and starts again.
+  private static let interval: UInt32 = 40_000
 
   func run(in context: Context) throws -> Bool {
     let attempt = try TestRun(test, in: context)
@@ -24,8 +23,10 @@ struct WatchCommand: Command {
     var watch = FolderWatch(look: { checkout.labState(of: lessons) }, wait: { usleep(Self.interval) == 0 })
     var changes: [String]? = []
     var isGood = false
+    var reported: String?
     while let changed = changes {
-      let outcome = try runTests(attempt, after: changed, on: context.terminal)
+      let outcome = try runTests(attempt, first: reported, after: changed, on: context.terminal)
+      if case .graded(let report) = outcome, test.format == .text { reported = report.focus?.test }
       isGood = outcome?.isGood ?? false
       try tolerate(on: context.terminal) {
         guard try page?.run(in: context) == true else { return }
@@ -39,12 +40,24 @@ struct WatchCommand: Command {
     return isGood
   }
 
-  private func runTests(_ attempt: TestRun, after changed: [String], on terminal: Terminal) throws -> TestRun.Outcome? {
+  private func runTests(_ attempt: TestRun, first: String?, after changed: [String], on terminal: Terminal) throws
+    -> TestRun.Outcome?
+  {
     terminal.clear()
     if !changed.isEmpty { terminal.note("\(listed(changed.map(fileName))) changed") }
-    guard let outcome = try tolerate(on: terminal, attempt.run) else { return nil }
-    try show(outcome, after: changed, on: terminal)
+    let outcome = try tolerate(on: terminal) {
+      try attempt.run(first: first) { terminal.note(Self.preview(of: $0, on: terminal.resized)) }
+    }
+    if let outcome { try show(outcome, after: changed, on: terminal) }
     return outcome
+  }
+
+  /// Describes the first test's result, which is shown while the others run.
+  static func preview(of result: TestResult, on terminal: Terminal) -> String {
+    let lines = ["\(result.test): \(result.title)", result.summary].filter { !$0.isEmpty }
+      .map { $0.wrapped(to: terminal.reportColumns, after: "      ") }
+    return
+      "\n\(result.verdict.label(on: terminal))  \(lines.joined(separator: "\n").trimmed)\n\nRunning the other tests …"
   }
 
   /// Runs an action and prints its error instead of throwing it, because the next save may fix the problem.
@@ -99,7 +112,8 @@ extension WatchCommand {
                           [--play] [--problems] [--format text|json]
 
     Builds and tests lesson N, and repeats this whenever you save one of its Swift files in Labs/. After each run, it
-    shows your score and the next thing to fix, shortened to fit the terminal. Press Ctrl-C to stop.
+    shows your score and the next thing to fix, shortened to fit the terminal. After the next save, that test runs
+    first, and its result appears while the others run. Press Ctrl-C to stop.
 
       --mine           use and watch your own code for the earlier lessons too
       --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)

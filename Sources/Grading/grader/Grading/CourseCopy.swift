@@ -9,6 +9,7 @@ struct CourseCopy: Sendable {
     [
       "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground", "ServerTable",
       "TerminalPlayer", "Schedules", "StoreHistory", "Wire", "SuiteProtocol", "ServerHost", "RemoteServer", "Console",
+      "AuditRules",
     ].map(Layout.folder) + ["Tests/LabSuite"]
 
   /// The grader itself.
@@ -35,7 +36,7 @@ struct CourseCopy: Sendable {
       if checkout.exists(readme) { files[readme] = try checkout.text(of: readme) }
       for (path, text) in try LabFiles(lesson: lesson, checkout: checkout).cuts() { files[path] = text }
     }
-    files["Package.swift"] = try checkout.text(of: "Package.swift")
+    files["Package.swift"] = EditedLab.setting(nil, in: try checkout.text(of: "Package.swift"))
     self.files = files
   }
 

@@ -132,12 +132,7 @@ struct GradeCommand {
     // The judge and a submission's servers alternate, so each job uses one CPU.
     let machine = ProcessInfo.processInfo
     let room = max(1, Int(machine.physicalMemory >> 20) / Limits.enoughMebibytes)
-    var count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
-    if count > 1, try judge.build(of: plan.lessons[0]).testProgram == nil {
-      // `swift test` locks the judge's build folder, and a job that waits for the lock would time out.
-      terminal.note("On this system the tests run through `swift test`, so submissions are graded one at a time.")
-      count = 1
-    }
+    let count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
     return try (1...count).map {
       try GradingCheckout(number: $0, of: count, course: course, judge: judge, plan: plan, in: context.checkout)
     }

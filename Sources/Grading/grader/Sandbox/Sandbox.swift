@@ -36,15 +36,13 @@ struct Sandbox: TestSandbox {
   /// The supervisor, which starts the tests.
   func child(running tests: [String], of build: SuiteBuild, _ variables: [String: String]) throws -> Child {
     let grader = try Self.ownProgram.path
-    let program = build.testProgram
-    let command =
-      (program.map { [$0.path, "--testing-library", "swift-testing"] }
-        ?? [build.toolchain.swift.path, "test", "--skip-build"] + build.options) + tests
-    let environment = environment(variables)
+    let launcher = try build.launcher()
+    let command = [launcher.program.path] + launcher.arguments + tests
+    let environment = environment(variables).merging(launcher.environment) { $1 }
     guard servers != nil else {
       // Tests run on Dispatch, which traps if it cannot read its threads' status in /proc. Server processes may not
       // read /proc because it reveals the seeds, but this process already knows them.
-      let readable = program.map { [$0.deletingLastPathComponent(), URL(filePath: "/proc")] } ?? []
+      let readable = [launcher.program.deletingLastPathComponent(), URL(filePath: "/proc")]
       let policy = policy(writing: [folder], reading: readable)
       return Child(
         program: URL(filePath: grader),

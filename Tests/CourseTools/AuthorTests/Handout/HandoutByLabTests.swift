@@ -1,6 +1,7 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -11,7 +12,9 @@ import Testing
 struct HandoutByLabTests {
   private static let course = Checkout.own
 
-  @Test("no lab in a student repository reveals answers to an earlier one", arguments: [0, 2])
+  @Test(
+    "no lab in a student repository reveals answers to an earlier one",
+    arguments: TestSize.choose(quick: [0], full: [0, 2]))
   func givesNothingAway(through: Int) throws {
     let handout = try Handout(of: Self.course, through: through)
     for lesson in handout.withheld {

@@ -1,6 +1,7 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -87,7 +88,7 @@ struct HandoutTests {
     }
   }
 
-  @Test("no file reveals a withheld solution", arguments: [0, 5])
+  @Test("no file reveals a withheld solution", arguments: TestSize.choose(quick: [0], full: [0, 5]))
   func showsNoSolution(through: Int) throws {
     let handout = try Handout(of: Self.course, through: through)
     let sources = try handout.withheld.flatMap { lesson in
@@ -100,7 +101,9 @@ struct HandoutTests {
 
   // MARK: Texts
 
-  @Test("no document or help text mentions an unavailable command, option or path", arguments: [2, 8])
+  @Test(
+    "no document or help text mentions an unavailable command, option or path",
+    arguments: TestSize.choose(quick: [8], full: [2, 8]))
   func textsAreTrue(last: Int) throws {
     let files = try Handout(of: Self.course, through: 0, last: last, settings: Self.course.settings).files
     try withCheckout(of: []) { checkout in

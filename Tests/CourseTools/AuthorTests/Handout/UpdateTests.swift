@@ -81,7 +81,8 @@ struct UpdateTests {
       try handout.write("my helper", to: "\(first.labFolder)/Mine.swift")
       try FileManager.default.removeItem(at: handout.url("\(second.labFolder)/A.swift"))
       let package = try handout.text(of: "Package.swift").replacing(
-        /let mine.*/, with: "let mine: Set<Int> = [\n  1\n]")
+        /let mine.*/, with: "let mine: Set<Int> = [\n  1\n]"
+      ).replacing("Bool)? = nil", with: "Bool)? = (lesson: 1, isOpen: true)")
       try handout.write(package, to: "Package.swift")
       try course.write(course.text(of: "Package.swift") + "// corrected\n", to: "Package.swift")
       try course.write(Self.code("1.2", given: "// corrected"), to: "\(first.sourceFolder)/Server.swift")

@@ -1,4 +1,5 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
@@ -67,7 +68,7 @@ struct HuntTests {
     #expect(try !play([]).isFound)
   }
 
-  @Test("most known bugs can be hunted", arguments: Lesson.all)
+  @Test("most known bugs can be hunted", arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func hunts(lesson: Lesson) throws {
     let bugs = try Zoo(lesson: lesson, checkout: .own).bugs()
     let hunts = try bugs.compactMap { bug in

@@ -1,4 +1,5 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
@@ -119,7 +120,8 @@ struct MutationTests {
     }
   }
 
-  @Test("every lesson has mutations of every kind", arguments: Lesson.all)
+  @Test(
+    "every lesson has mutations of every kind", arguments: TestSize.choose(quick: [Lesson.all[1]], full: Lesson.all))
   func lessons(lesson: Lesson) throws {
     let kinds = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { Mutator($0.text).mutations.map(\.kind) }
     #expect(Set(kinds) == Set(Mutator.kinds))

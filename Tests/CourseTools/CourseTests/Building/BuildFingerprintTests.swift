@@ -1,6 +1,7 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -24,15 +25,15 @@ struct BuildFingerprintTests {
     let objects = ["build/debug/LeaderElection.build/A.o", "build/debug/Vocabulary.build/V.o"]
     try withCheckout(of: ["\(Self.folder)/A.swift", "Sources/0-Vocabulary/V.swift"] + objects) { checkout in
       let proof = try proof(of: checkout)
-      proof.discardAll(but: try proof.sources())
+      try proof.discardAll(but: try proof.sources())
       #expect(objects.map(checkout.exists) == [true, true], "what `swift test` has built is reused")
 
       #expect(try proof.confirm(try proof.sources()))
-      proof.discardAll(but: try proof.sources())
+      try proof.discardAll(but: try proof.sources())
       #expect(objects.map(checkout.exists) == [true, true])
 
       try checkout.write("let a = 1", to: "\(Self.folder)/A.swift")
-      proof.discardAll(but: try proof.sources())
+      try proof.discardAll(but: try proof.sources())
       #expect(objects.map(checkout.exists) == [false, true])
     }
   }
@@ -46,23 +47,24 @@ struct BuildFingerprintTests {
       try checkout.write("let a = 1", to: "\(Self.folder)/A.swift")
       #expect(try !proof.confirm(before))
       try checkout.write("", to: "\(Self.folder)/A.swift")
-      proof.discardAll(but: try proof.sources())
+      try proof.discardAll(but: try proof.sources())
       #expect(!checkout.exists(object), "the edit may have been compiled, although it is undone now")
     }
   }
 
   /// The edit keeps the file's size and date, so that nothing but its content tells it from the text before.
-  @Test("an edit immediately after a build is compiled, even if the file's size and date are unchanged")
+  @Test("an edit immediately after a build is compiled, even if the file's size and date are unchanged", .fullSize)
   func seesEdits() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write(Self.manifest, to: "Package.swift")
       try checkout.write("import LeaderElection\nimport Testing\n\(Self.test)", to: "Tests/1-LeaderElection/T.swift")
       let path = checkout.url("\(Self.folder)/A.swift").path
-      try checkout.write(Self.text(0), to: "\(Self.folder)/A.swift")
+      try checkout.write(Self.text(4), to: "\(Self.folder)/A.swift")
+      try checkout.write("public let answer = Answer.bitWidth", to: "\(Self.folder)/B.swift")
       let date = try FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
       let build = try SuiteBuild(of: checkout, lesson: Lesson.all[0], source: .reference)
       let printed = Printed()
-      for number in 1...2 {
+      for number in [1, 2, 1] {
         let file = try #require(FileHandle(forWritingAtPath: path))
         try file.write(contentsOf: Data(Self.text(number).utf8))
         try file.close()
@@ -75,16 +77,17 @@ struct BuildFingerprintTests {
           environment: build.environment, output: .file(log)
         ).run()
         #expect(ending == .exited(0))
-        #expect(try checkout.text(of: "tests.txt").contains("the answer is \(number)"))
+        #expect(try checkout.text(of: "tests.txt").contains("the answer is \(16 * number) and \(16 * number)"))
       }
       #expect(!printed.notes.contains("Warning"), "the layout of the build folder is recognized")
     }
   }
 
-  private static func text(_ number: Int) -> String { "public let answer = \(number)\n" }
+  /// The edit also changes the code of a file and a module that are not edited.
+  private static func text(_ number: Int) -> String { "public typealias Answer = Int\(16 * number)\n" }
 
   private static let test = """
-    @Test func prints() { print("the answer is \\(answer)") }
+    @Test func prints() { print("the answer is \\(answer) and \\(Answer.bitWidth)") }
 
     """
 

@@ -23,7 +23,9 @@ struct ToolchainTests {
   }
 
   private func staticLinks(in checkout: Checkout) throws -> [Bool] {
-    try checkout.text(of: "calls").lines.map { $0.contains("--static-swift-stdlib") }
+    try checkout.text(of: "calls").lines.filter { !$0.contains("--version") }.map {
+      $0.contains("--static-swift-stdlib")
+    }
   }
 
   @Test("a static link that fails falls back to a dynamic one, and is not tried again")
@@ -75,9 +77,37 @@ struct ToolchainTests {
       #expect(output == nil)
       #expect(try checkout.text(of: "calls").contains("--build-system native"))
     }
-    #expect(try BuildFolder.System.selected(in: [:]) == .native)
+    #expect(try BuildFolder.System.selected(in: [:]) == nil)
     #expect(try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "swiftbuild"]) == .swiftbuild)
     #expect(throws: CommandError.self) { try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "xcode"]) }
+  }
+
+  private static let withoutNative = "case \"$*\" in *'--build-system native'*) exit 64;; esac"
+
+  @Test("Swift Build is the default only if SwiftPM rejects the native build system")
+  func withoutNativeBuildSystem() throws {
+    for (script, expected) in [(Self.withoutNative, BuildFolder.System.swiftbuild), ("", .native), ("exit 1", .native)]
+    {
+      try withSwift(script) { build, _ in
+        let folder = try BuildFolder(build.folder.root, configuration: .debug, selecting: nil, of: build.toolchain)
+        #expect(folder.system == expected)
+      }
+    }
+    try withSwift(Self.withoutNative) { build, _ in
+      let error = #expect(throws: CommandError.self) { try build.run([], on: .silent) }
+      #expect(error?.message.contains("no native build system") == true)
+    }
+  }
+
+  @Test("the testing helper is found behind a proxy for `swift`")
+  func testingHelper() throws {
+    let answer = #"printf '{"paths": {"runtimeResourcePath": "%s/usr/lib/swift"}}' "${0%/bin/swift}""#
+    try withSwift(answer) { build, checkout in
+      #expect(try build.toolchain.findTestingHelper() == nil)
+      let helper = try checkout.makeFolder("usr/libexec/swift/pm").appending(path: "swiftpm-testing-helper")
+      try FileManager.default.copyItem(at: build.toolchain.swift, to: helper)
+      #expect(try build.toolchain.findTestingHelper()?.program.standardized == helper.standardized)
+    }
   }
 
   @Test(

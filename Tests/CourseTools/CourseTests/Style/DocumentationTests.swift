@@ -36,11 +36,13 @@ struct DocumentationTests {
     }
   }
 
-  @Test("relative links lead to existing files and headings", arguments: documents)
-  func links(path: String) throws {
-    for link in MarkdownLink.all(in: try checkout.text(of: path), at: path) {
-      try #require(checkout.exists(link.path), "\(link.source)")
-      if let anchor = link.anchor { #expect(try anchors(of: link.path).contains(anchor), "\(link.source)") }
+  @Test("relative links lead to existing files and headings")
+  func links() throws {
+    for path in Self.documents {
+      for link in MarkdownLink.all(in: try checkout.text(of: path), at: path) {
+        try #require(checkout.exists(link.path), "\(path): \(link.source)")
+        if let anchor = link.anchor { #expect(try anchors(of: link.path).contains(anchor), "\(path): \(link.source)") }
+      }
     }
   }
 
@@ -59,25 +61,30 @@ struct DocumentationTests {
     #expect(notes.filter { note in !linked.contains { note == $0 || note.hasPrefix($0 + "/") } } == [])
   }
 
-  @Test("lab commands exist, and their options are in their help", arguments: documents)
-  func commands(path: String) throws {
-    for words in try labCommands(in: path) {
-      guard let name = words.first, name != "help", name.first?.isLowercase == true else { continue }
-      guard case .help(let help) = try Commands(in: checkout).invocation(of: ["help", name]) else { continue }
-      let options = words.compactMap { $0.firstMatch(of: /^\[?(--[a-z-]+)/).map { String($0.1) } }
-      let documented = Set(help.matches(of: /--[a-z-]+/).map { String($0.0) } + ["--help"])
-      #expect(options.filter { !documented.contains($0) } == [], "lab \(words.joined(separator: " "))")
+  @Test("lab commands exist, and their options are in their help")
+  func commands() throws {
+    for path in Self.documents {
+      for words in try labCommands(in: path) {
+        guard let name = words.first, name != "help", name.first?.isLowercase == true else { continue }
+        guard case .help(let help) = try Commands(in: checkout).invocation(of: ["help", name]) else { continue }
+        let options = words.compactMap { $0.firstMatch(of: /^\[?(--[a-z-]+)/).map { String($0.1) } }
+        let documented = Set(help.matches(of: /--[a-z-]+/).map { String($0.0) } + ["--help"])
+        #expect(options.filter { !documented.contains($0) } == [], "\(path): lab \(words.joined(separator: " "))")
+      }
     }
   }
 
-  @Test("tests mentioned in documented commands exist", arguments: documents)
-  func namedTests(path: String) throws {
-    for words in try labCommands(in: path) where words.count > 2 {
-      guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
-      let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
-      let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.testNames(of: lesson).tests
-      for name in selected + (words[0] == "replay" ? [words[2]] : []) where name != "TEST" {
-        #expect(tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "lab \(words.joined(separator: " "))")
+  @Test("tests mentioned in documented commands exist")
+  func namedTests() throws {
+    for path in Self.documents {
+      for words in try labCommands(in: path) where words.count > 2 {
+        guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
+        let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
+        let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.testNames(of: lesson).tests
+        for name in selected + (words[0] == "replay" ? [words[2]] : []) where name != "TEST" {
+          #expect(
+            tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "\(path): lab \(words.joined(separator: " "))")
+        }
       }
     }
   }
@@ -97,11 +104,13 @@ struct DocumentationTests {
     }
   }
 
-  @Test("CI stages mentioned in the documentation exist", arguments: documents)
-  func stages(path: String) throws {
-    let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
-      .flatMap { $0.1.split(separator: " ") }.filter { !["all", "list"].contains($0) }
-    let scripts = named.map { $0.firstMatch(of: /^(zoo|designs)-/)?.1 ?? $0 }
-    #expect(scripts.filter { !checkout.exists(".ci/stages/\($0).sh") } == [])
+  @Test("CI stages mentioned in the documentation exist")
+  func stages() throws {
+    for path in Self.documents {
+      let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
+        .flatMap { $0.1.split(separator: " ") }.filter { !["all", "list"].contains($0) }
+      let scripts = named.map { $0.firstMatch(of: /^(zoo|designs|steps)-/)?.1 ?? $0 }
+      #expect(scripts.filter { !checkout.exists(".ci/stages/\($0).sh") } == [], "\(path)")
+    }
   }
 }

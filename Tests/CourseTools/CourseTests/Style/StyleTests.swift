@@ -58,6 +58,7 @@ private enum Layers {
     "EmptyServers": ["KeyValue", "Vocabulary", "Bytes", "JournalProtocol"],
     "JournalProtocol": ["Vocabulary", "Bytes"],
     "JournalRules": ["Checkers", "JournalProtocol", "Simulator", "Vocabulary"],
+    "AuditRules": ["Checkers", "Simulator", "Vocabulary"],
     "Simulator": ["Vocabulary", "Synchronization"],
     "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
   ]) { imports, lesson in

@@ -1,3 +1,5 @@
+import Testing
+
 @testable import Course
 @testable import grader
 
@@ -81,4 +83,9 @@ enum SampleGrades {
     TestGrade(
       test: name, title: "what it is about", section: "§5.3", passed: false, of: points, seeds: 0, seconds: 0)
   }
+}
+
+extension SubmissionGrade: CustomTestStringConvertible {
+  /// Keeps Swift Testing from printing the whole grade for each test case.
+  public var testDescription: String { submission }
 }

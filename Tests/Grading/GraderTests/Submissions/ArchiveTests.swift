@@ -1,5 +1,6 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -241,7 +242,7 @@ struct DamageTests {
   func anyDamage(kind: String) throws {
     let archive = try #require(Self.archives[kind])
     var chance = Chance(state: 2014)
-    for _ in 0..<2000 {
+    for _ in 0..<TestSize.choose(quick: 200, full: 2000) {
       var bytes = archive
       for _ in 0..<Int.random(in: 1...4, using: &chance) { Self.damage(&bytes, &chance) }
       guard let entries = try? Archive.entries(of: bytes, limits: Self.limits) else { continue }
@@ -254,7 +255,7 @@ struct DamageTests {
   func damagedInflate() {
     var chance = Chance(state: 1951)
     for packed in [PackedSample.deflatedSquares, PackedSample.deflatedRose] {
-      for _ in 0..<4000 {
+      for _ in 0..<TestSize.choose(quick: 400, full: 4000) {
         var bytes = packed
         Self.damage(&bytes, &chance)
         #expect((try? Inflate(bytes[...], limit: 1000).output.count) ?? 0 <= 1000)

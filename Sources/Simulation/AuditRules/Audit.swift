@@ -1,3 +1,9 @@
+// The AuditRules module has the additional checks of the mixed runs. It is separate from Checkers, so that the labs
+// that never run these checks do not wait for them to be optimized.
+//
+// Start with `check` below, which passes each step to the rules in the other files.
+
+import Checkers
 import Simulator
 import Vocabulary
 
@@ -7,14 +13,7 @@ import Vocabulary
 /// These checks are optional (`CheckedCluster.audit`), because they assume that servers exchange only their own
 /// messages, sync instantly, and have clocks that are good enough for leases. Many scripted tests break those
 /// assumptions on purpose.
-package struct Audit: Sendable {
-  /// A server's immediate reply to a request, which a `Step` does not contain.
-  package enum Reply: Hashable {
-    case proposal(Proposal)
-    case change(ChangeAnswer)
-    case transfer(TransferAnswer)
-  }
-
+package struct Audit: Auditor {
   /// The combinations of feature and situation that have occurred.
   package private(set) var combinations = Combinations()
   private let lesson: Int
@@ -40,7 +39,7 @@ package struct Audit: Sendable {
     contacts = Array(repeating: Contacts(term: .zero), count: servers)
   }
 
-  mutating func enforce(_ conventions: Conventions) {
+  package mutating func enforce(_ conventions: Conventions) {
     self.conventions = conventions
     changes.conventions = conventions
     transfers.conventions = conventions
@@ -55,7 +54,7 @@ package struct Audit: Sendable {
   package func unansweredReads(at id: ServerID) -> [ReadID] { clients.unansweredReads[id.number - 1] }
 
   /// Checks a step that `logs` has already seen.
-  mutating func check(_ step: Step, _ reply: Reply?, logs: LogRules, in world: World) throws(Violation) {
+  package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
     let (id, place) = (step.server, step.server.number - 1)
     count += 1
     let target = transfers.target(of: id)
@@ -82,7 +81,7 @@ package struct Audit: Sendable {
   // MARK: Lesson 7
 
   private mutating func checkAvailability(
-    _ step: Step, _ reply: Reply?, transferringTo target: ServerID?, logs: LogRules, in world: World
+    _ step: Step, _ reply: Step.Reply?, transferringTo target: ServerID?, logs: LogRules, in world: World
   ) throws(Violation) {
     let id = step.server
     try candidacies.check(step)
@@ -136,8 +135,15 @@ package struct Audit: Sendable {
   }
 }
 
-extension ServerView {
-  func leads(in term: Term) -> Bool { isLeader && self.term == term }
+extension CheckedCluster {
+  /// The additional checks of a mixed run, or nil if they are disabled.
+  package var audit: Audit? { auditors.first as? Audit }
+
+  /// Enables the additional checks of a mixed run of `lesson`'s servers.
+  package mutating func startAudit(lesson: Int) {
+    auditors = [Audit(lesson: lesson, servers: servers.count, settings: simulation.settings)]
+    auditors[0].enforce(conventions)
+  }
 }
 
 extension LogRules {
@@ -146,4 +152,10 @@ extension LogRules {
     let count = server.commitIndex.place
     return count > 0 && count <= committed.count && committed[count - 1].term == server.term
   }
+}
+
+// Checkers keeps these internal, because they would be ambiguous in tests that also import a lesson.
+extension Timer {
+  static let quorumCheck = Timer("quorum check")
+  static let stickiness = Timer("stickiness")
 }

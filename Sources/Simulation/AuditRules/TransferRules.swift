@@ -1,3 +1,4 @@
+import Checkers
 import Simulator
 import Vocabulary
 
@@ -24,7 +25,7 @@ struct TransferRules: Sendable {
 
   /// Checks a step. `active` is the set of servers that have replied to this server recently, and `isChanging` is true
   /// if it was in the middle of a membership change when the step began.
-  mutating func check(_ step: Step, _ reply: Audit.Reply?, active: ServerSet, isChanging: Bool) throws(Violation) {
+  mutating func check(_ step: Step, _ reply: Step.Reply?, active: ServerSet, isChanging: Bool) throws(Violation) {
     let (id, place) = (step.server, step.server.number - 1)
     guard let before = step.before, let after = step.after else { return transfers[place] = nil }
     if case .transfer(let target) = step.event, case .transfer(let answer) = reply {
@@ -84,7 +85,7 @@ struct TransferRules: Sendable {
     }
   }
 
-  private func checkPrompt(of target: ServerID, in step: Step, _ answer: Audit.Reply?, _ leader: ServerView)
+  private func checkPrompt(of target: ServerID, in step: Step, _ answer: Step.Reply?, _ leader: ServerView)
     throws(Violation)
   {
     let isDue =

@@ -1,3 +1,4 @@
+import Checkers
 import Simulator
 import Vocabulary
 
@@ -35,7 +36,7 @@ package enum Feature: String, CaseIterable, Sendable {
   case leaseReadIndex = "answers ReadIndex under a lease"
 
   /// Returns the features that a step shows, except those that `ClientRules` detects.
-  static func all(in step: Step, _ reply: Audit.Reply?) -> [Feature] {
+  static func all(in step: Step, _ reply: Step.Reply?) -> [Feature] {
     var features: [Feature] = []
     switch step.event {
     case .boot: if step.after?.term != .zero { features.append(.restart) }

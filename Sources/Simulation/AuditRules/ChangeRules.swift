@@ -1,3 +1,4 @@
+import Checkers
 import Simulator
 import Vocabulary
 
@@ -40,7 +41,7 @@ struct ChangeRules: Sendable {
 
   /// Checks a step. `active` is the set of servers that have replied to this server recently, or nil before lesson 7.
   mutating func check(
-    _ step: Step, _ reply: Audit.Reply?, logs: LogRules, active: ServerSet?, isTransferring: Bool
+    _ step: Step, _ reply: Step.Reply?, logs: LogRules, active: ServerSet?, isTransferring: Bool
   ) throws(Violation) {
     let (id, place) = (step.server, step.server.number - 1)
     guard let before = step.before, let after = step.after else { return changes[place] = nil }

@@ -1,3 +1,4 @@
+import Checkers
 import Simulator
 import Vocabulary
 
@@ -52,7 +53,7 @@ struct Contacts: Sendable {
   }
 
   /// Records the leader's step, which is the `number`th of the run.
-  mutating func record(_ step: Step, number: Int, _ reply: Audit.Reply?) {
+  mutating func record(_ step: Step, number: Int, _ reply: Step.Reply?) {
     if case .transfer(.accepted) = reply { hasTransferred = true }
     if step.isChange, let old = step.before?.configuration, old != step.after?.configuration {
       replaced.append((old, number, step.time))
@@ -88,13 +89,5 @@ struct Contacts: Sendable {
     let id = request.receiver
     confirmed[id] = max(confirmed[id] ?? step, step)
     if !request.isRound || roundsAreSticky { promised[id] = max(promised[id] ?? time, time) }
-  }
-}
-
-extension Configuration {
-  /// Returns whether these servers are a quorum. The checkers must not rely on the code under test.
-  package func isQuorum(_ servers: ServerSet) -> Bool {
-    let margins = groups.lazy.map { $0.reduce(0) { $0 + (servers.contains($1) ? 1 : -1) } }
-    return (margins.min() ?? 0) > 0
   }
 }

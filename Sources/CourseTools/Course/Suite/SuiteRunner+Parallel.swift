@@ -1,0 +1,84 @@
+import Console
+import Foundation
+import Synchronization
+
+extension SuiteRunner {
+  /// Runs the chosen tests in several processes at once, with the same results in the same order as `run`.
+  ///
+  /// Processes that share the machine get lower limits for time and memory, and exceeding those is not a verdict. The
+  /// first test that does so, and all later ones, run serially with the usual limits.
+  ///
+  /// - Parameter known: the result of a test that has already run on this build.
+  package func runInParallel(
+    _ choice: Choice, of total: Int, reusing known: TestResult? = nil,
+    jobs: Int = ProcessInfo.processInfo.activeProcessorCount
+  ) throws -> Outcome {
+    guard total > 1, known?.exceededLimit != true, (try? build.launcher(of: program)) != nil else {
+      return try run(choice, of: total)
+    }
+    let queue = try TestQueue(at: build.scratch.appending(path: "queue.txt"), finished: known?.test)
+    let shares = choice.divided(by: min(jobs, total), through: queue)
+    let outcomes = try run(shares, from: queue, of: total)
+    let all = outcomes.flatMap(\.results) + [known].compactMap(\.self)
+    let results = queue.claimed.map { test in all.first { $0.test == test } }
+      .prefix { $0?.exceededLimit == false }.compactMap(\.self)
+
+    var rest = choice
+    (rest.skipped, rest.outputFile) = (choice.skipped + results.map(\.test), "tests-serial.txt")
+    var outcome = try results.count < max(total, queue.claimed.count) ? run(rest, of: total) : Outcome()
+    outcome.results = results + outcome.results
+    let unexplained = ([outcome] + outcomes).compactMap(\.unexplained).first
+    outcome.unexplained = outcome.results.allSatisfy(\.passed) ? unexplained : nil
+    try merge((shares + [rest]).map(\.outputFile), into: choice.outputFile, appending: known != nil)
+    return outcome
+  }
+
+  private func run(_ shares: [Choice], from queue: TestQueue, of total: Int) throws -> [Outcome] {
+    defer { terminal.endProgress() }
+    let worker = SuiteRunner(build: build, terminal: .silent, program: program)
+    let outcomes = Mutex<[Outcome]>([])
+    try Parallel.forEach(shares) { share in
+      // A worker that stops has either visited every test or exceeded a limit.
+      defer { queue.close() }
+      let outcome = try worker.run(share)
+      outcomes.withLock { $0.append(outcome) }
+    } whileWaiting: {
+      guard terminal.showsProgress, case let claimed = queue.claimed, let test = claimed.last else { return }
+      terminal.progress("test \(claimed.count) of \(total): \(test)")
+    }
+    return outcomes.withLock { $0 }
+  }
+
+  /// Moves the output of all processes into one file.
+  private func merge(_ parts: [String], into name: String, appending: Bool) throws {
+    let url = build.scratch.appending(path: name)
+    if !appending { try Data().write(to: url) }
+    let file = try FileHandle(forWritingTo: url)
+    defer { try? file.close() }
+    try file.seekToEnd()
+    for part in parts.map({ build.scratch.appending(path: $0) }) {
+      guard let output = try? Data(contentsOf: part, options: .mappedIfSafe) else { continue }
+      try file.write(contentsOf: output)
+      try FileManager.default.removeItem(at: part)
+    }
+  }
+}
+
+extension SuiteRunner.Choice {
+  /// Returns the choice of each of `count` workers.
+  fileprivate func divided(by count: Int, through queue: TestQueue) -> [Self] {
+    (1...count).map { number in
+      var share = self
+      (share.outputFile, share.eventFile) = ("tests-\(number).txt", "ledger-\(number).jsonl")
+      share.options.queue = queue
+      share.options.timeLimit = min(options.timeLimit, 2)
+      share.options.memoryLimit = max(options.memoryLimit / count, 256)
+      share.isEnough = { $0.exceededLimit }
+      return share
+    }
+  }
+}
+
+extension TestResult {
+  fileprivate var exceededLimit: Bool { [.endless, .memory, .crowded].contains(death?.kind) }
+}

@@ -1,0 +1,25 @@
+import CourseTestSupport
+import Synchronization
+import Testing
+
+@testable import Course
+
+@Suite("Dividing a suite among processes")
+struct TestQueueTests {
+  @Test("each test runs once, and the queue has the serial order")
+  func claims() throws {
+    try withCheckout(of: []) { folder in
+      let tests = (1...50).reversed().map { "Suite/test\($0)" }
+      let queue = try TestQueue(at: folder.url("queue"), finished: tests[7])
+      let ran = Mutex<[String]>([])
+      try Parallel.forEach([1, 2, 3, 4]) { _ in
+        let own = tests.filter(queue.claim)
+        ran.withLock { $0 += own }
+      }
+      #expect(ran.withLock { $0.sorted() } == tests.filter { $0 != tests[7] }.sorted())
+      queue.close()
+      #expect(!queue.claim("Suite/late"))
+      #expect(queue.claimed == tests)
+    }
+  }
+}
