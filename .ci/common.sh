@@ -50,7 +50,7 @@ swift_test() {
   swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'
   grep -q 'Test run with [1-9]' "$log" || fail "no test ran: swift test $*"
   { grep -oE '(Suite|Test) ".*" skipped.*' "$log" || true; } |
-    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE)' || true; } >>"$CI_SKIPPED"
+    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE|FULL_SIZE)' || true; } >>"$CI_SKIPPED"
 }
 
 # test_targets TARGETS OPTION...: builds and runs only these comma-separated test targets.
@@ -65,6 +65,9 @@ expect() {
   cat "$CI_WORK/output.txt"
   fail "expected exit status $1 and \"$2\", got exit status $status: ${*:3}"
 }
+
+# shows PATTERN: the last command printed a line that matches the pattern.
+shows() { grep -E -m 1 -e "$1" "$CI_WORK/output.txt" || { cat "$CI_WORK/output.txt" && fail "expected \"$1\""; }; }
 
 # SwiftPM 6.3 occasionally crashes while Swift Build plans a build. This runs the calling stage and exits with its
 # result, unless that crash made it fail. In that case it returns, so that the stage runs once more.

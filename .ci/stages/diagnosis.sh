@@ -12,9 +12,6 @@ solve() {
   if cmp -s "Sources/2-LogReplication/$1" "$lab_folder/$1"; then fail "$2 does not change $1"; fi
 }
 
-# shows PATTERN: the last command printed a line that matches the pattern.
-shows() { grep -E -m 1 -e "$1" "$CI_WORK/output.txt" || { cat "$CI_WORK/output.txt" && fail "expected \"$1\""; }; }
-
 step "The search rediscovers Figure 8, and lab test names the hole"
 solve Replication.swift '/guard log.term(at: index) == term/d'
 expect 1 'became the leader of term 4, but its log lacks the committed' lab search 2

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the open form of each lesson.
+# Checks the open form of each lesson, and `lab test all --reference`.
 source .ci/common.sh
 
 install_lab
@@ -17,3 +17,6 @@ for folder in Sources/CourseTools/EmptyServers/*; do
   fi
   lab start "$lesson" --guided >/dev/null
 done
+
+step "One build tests every solution"
+expect 0 "^$last_lesson of $last_lesson lessons passed" lab test all --reference

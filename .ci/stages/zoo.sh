@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the known bugs. The argument is "check" (all compile), "sample" (a sixth of one lesson), or a lesson.
+# Checks the known bugs. The argument is "check" (all compile), "sample" (a sixth of one lesson), a lesson or "cluster".
 source .ci/common.sh
 
 case $1 in
