@@ -263,7 +263,7 @@ enum Build {
   static let variant = Set(words(in: "RAFTLABS_VARIANT"))
   static let isJudge = variant.contains("judge")
 
-  /// The default settings. All commands share `.build`, so they must use the same debug flags to avoid recompilation.
+  /// The default settings. Commands that share a build folder must use the same debug flags to avoid recompilation.
   static var standard: [SwiftSetting] {
     var settings: [SwiftSetting] = [
       .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
