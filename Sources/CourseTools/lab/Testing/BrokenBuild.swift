@@ -35,8 +35,8 @@ struct BrokenBuild {
       ]
     }
     guard !missing.isEmpty else {
-      guard output.summary.contains("'Timer' is ambiguous") else { return [] }
-      return ["Foundation has a `Timer` too. No lab needs Foundation, so remove `import Foundation`."]
+      guard let type = output.summary.firstMatch(of: /'(Timer|Progress)' is ambiguous/)?.1 else { return [] }
+      return ["Foundation has a `\(type)` too. No lab needs Foundation, so remove `import Foundation`."]
     }
     let verb = missing.count == 1 ? "is" : "are"
     return [

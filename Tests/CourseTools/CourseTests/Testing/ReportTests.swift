@@ -256,6 +256,13 @@ struct ReportTests {
         "Labs/1-LeaderElection/Election.swift is missing. Run `swift run lab start 1` to restore the original") == true)
   }
 
+  @Test("a clash with one of Foundation's types is explained", arguments: ["Timer", "Progress", "Entry"])
+  func explainsClashes(type: String) {
+    let error = "/p/Labs/4-Snapshots/A.swift:1:1: error: '\(type)' is ambiguous for type lookup in this context\n"
+    let broken = BrokenBuild(output: CompilerOutput(error, of: "/p"), lesson: Lesson.all[3], source: .labs)
+    #expect(broken.text.contains("Foundation has a `\(type)` too") == (type != "Entry"))
+  }
+
   @Test("the verdict names the lesson whose files do not compile")
   func tellsWhoseErrors() {
     func verdict(on places: [String], _ source: CodeSource = .ownStack) -> String {
