@@ -45,16 +45,17 @@ struct SessionTests {
     #expect(try SessionPair().reply(to: command + "\r\n") == reply + "\r\n")
   }
 
-  @Test(
-    "a transaction is aborted if one of its commands cannot be queued",
-    arguments: [
+  @Test("a transaction is aborted if one of its commands cannot be queued")
+  func abortedTransactions() throws {
+    let commands: [String] = [
       "NOSUCH", "GET", "SET a 1 EX 5", "SELECT 1", "RAFT SNAPSHOT", "GET " + String(repeating: "k", count: 2000),
-    ])
-  func abortedTransactions(command: String) throws {
-    let pair = try SessionPair()
-    let replies = try pair.reply(to: "MULTI\r\nINCR a\r\n\(command)\r\nINCR b\r\nEXEC\r\n").split(separator: "\r\n")
-    #expect(replies.map { $0.prefix(4) } == ["+OK", "+QUE", "-ERR", "+QUE", "-EXE"])
-    #expect(pair.work.isEmpty)
+    ]
+    for command in commands {
+      let pair = try SessionPair()
+      let replies = try pair.reply(to: "MULTI\r\nINCR a\r\n\(command)\r\nINCR b\r\nEXEC\r\n").split(separator: "\r\n")
+      #expect(replies.map { $0.prefix(4) } == ["+OK", "+QUE", "-ERR", "+QUE", "-EXE"], "\(command)")
+      #expect(pair.work.isEmpty, "\(command)")
+    }
   }
 
   @Test("a transaction pipelined after a WATCH is aborted if the WATCH fails")

@@ -98,10 +98,10 @@ struct CounterexampleTests {
     return try counterexample(writes + lost + read)
   }
 
-  @Test("timeline rows fit the width and contain no control characters", arguments: strange)
-  func keepsToTheWidth(text: String) throws {
+  @Test("timeline rows fit the width and contain no control characters", arguments: strange.indices)
+  func keepsToTheWidth(text index: Int) throws {
     for client in [1, 1_000_000] {
-      let found = try counterexample(about: text, client: client)
+      let found = try counterexample(about: Self.strange[index], client: client)
       for width in [60, 80, 100] {
         let lines = found.timeline(width: width).split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines.allSatisfy { $0.count <= width }, "\(width)")

@@ -134,10 +134,11 @@ struct SmallHistoryTests {
     ),
   ]
 
-  @Test("register histories get the expected verdicts", arguments: register + lost)
-  func judges(name: String, events: [Register], isLinearizable: Bool) {
-    let checker = LinearizabilityChecker(RegisterModel())
-    #expect(checker.isLinearizable(History(events)) == isLinearizable)
+  @Test("register histories get the expected verdicts")
+  func registers() {
+    for (name, events, isLinearizable) in Self.register + Self.lost {
+      #expect(LinearizabilityChecker(RegisterModel()).isLinearizable(History(events)) == isLinearizable, "\(name)")
+    }
   }
 
   typealias Store = Event<KeyValueModel>
@@ -190,11 +191,13 @@ struct SmallHistoryTests {
     ),
   ]
 
-  @Test("store histories get the expected verdicts, with or without partitioning", arguments: store)
-  func judges(name: String, events: [Store], isLinearizable: Bool) {
-    for (isSplitting, inParts) in [(true, true), (false, true), (true, false)] {
-      let checker = LinearizabilityChecker(KeyValueModel(inParts: inParts), isSplitting: isSplitting)
-      #expect(checker.isLinearizable(History(events)) == isLinearizable, "\(isSplitting) \(inParts)")
+  @Test("store histories get the expected verdicts, with or without partitioning")
+  func stores() {
+    for (name, events, isLinearizable) in Self.store {
+      for (isSplitting, inParts) in [(true, true), (false, true), (true, false)] {
+        let checker = LinearizabilityChecker(KeyValueModel(inParts: inParts), isSplitting: isSplitting)
+        #expect(checker.isLinearizable(History(events)) == isLinearizable, "\(name) \(isSplitting) \(inParts)")
+      }
     }
   }
 
@@ -223,8 +226,10 @@ struct SmallHistoryTests {
     ),
   ]
 
-  @Test("counter histories get the expected verdicts", arguments: counter)
-  func judges(name: String, events: [Counter], isLinearizable: Bool) {
-    #expect(LinearizabilityChecker(CounterModel()).isLinearizable(History(events)) == isLinearizable)
+  @Test("counter histories get the expected verdicts")
+  func counters() {
+    for (name, events, isLinearizable) in Self.counter {
+      #expect(LinearizabilityChecker(CounterModel()).isLinearizable(History(events)) == isLinearizable, "\(name)")
+    }
   }
 }

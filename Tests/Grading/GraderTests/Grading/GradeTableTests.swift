@@ -24,20 +24,19 @@ struct GradeTableTests {
       ])
   }
 
-  @Test(
-    "commas, quotes and line breaks are quoted, and no value can be interpreted as a formula",
-    arguments: [
+  @Test("commas, quotes and line breaks are quoted, and no value can be interpreted as a formula")
+  func quotes() {
+    let names: [(String, String)] = [
       ("plain", "plain"), ("a,b", "\"a,b\""), ("say \"a\"", "\"say \"\"a\"\"\""), ("a\nb", "\"a\nb\""),
       ("a\r\nb", "\"a\r\nb\""), ("=1+1", "'=1+1"), ("+1", "'+1"), ("-1", "'-1"), ("@a", "'@a"), ("\ta", "'\ta"),
       ("=\"a\",b", "\"'=\"\"a\"\",b\""), ("=\u{338}1", "'=\u{338}1"), ("a\"\u{338}", "\"a\"\"\u{338}\""),
       ("a\u{1B}[2J", "a\u{FFFD}[2J"), ("a-1", "a-1"), ("", ""),
       ("x;=1+1;y", "x;'=1+1;y"), ("x;\"=1", "\"x;'\"\"=1\""),
-    ])
-  func quotes(name: String, field: String) {
-    let table = GradeTable(book: Gradebook([SubmissionGrade(submission: name, digest: "", labs: [])])).csv
-    #expect(
-      Array(table.unicodeScalars)
-        == Array(
-          "student,points,of,result,state,submission,remarks\r\n\(field),0,0,0.00,graded,\(field),\r\n".unicodeScalars))
+    ]
+    for (name, field) in names {
+      let table = GradeTable(book: Gradebook([SubmissionGrade(submission: name, digest: "", labs: [])])).csv
+      let expected = "student,points,of,result,state,submission,remarks\r\n\(field),0,0,0.00,graded,\(field),\r\n"
+      #expect(Array(table.unicodeScalars) == Array(expected.unicodeScalars))
+    }
   }
 }

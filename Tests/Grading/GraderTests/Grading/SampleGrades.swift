@@ -86,6 +86,6 @@ enum SampleGrades {
 }
 
 extension SubmissionGrade: CustomTestStringConvertible {
-  /// Keeps Swift Testing from printing the whole grade for each test case.
-  public var testDescription: String { submission }
+  /// Keeps Swift Testing from printing the whole grade, or a name's control characters, for each test case.
+  public var testDescription: String { submission.debugDescription }
 }

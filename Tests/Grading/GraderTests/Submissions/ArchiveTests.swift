@@ -172,9 +172,9 @@ struct TarTests {
     #expect(try entries(TarMaker.entry("x", sparse, type: "x") + TarMaker.entry("a"))[0].kind == .other)
   }
 
-  @Test(
-    "a malformed archive is rejected with the reason",
-    arguments: [
+  @Test("a malformed archive is rejected with the reason")
+  func refuses() {
+    let archives: [([UInt8], String)] = [
       (TarMaker.entry("a", size: "77777777777"), "it is damaged (unexpected end of data)"),
       (TarMaker.entry("a", size: "9"), "it is neither a folder nor"),
       (TarMaker.entry("a", size: "-1"), "it is neither a folder nor"),
@@ -185,13 +185,14 @@ struct TarTests {
       (gzipped(Array("no tar".utf8)), "it is gzipped, but does not contain a tar archive"),
       ([], "it is neither a folder nor"),
       (Array("struct Election {}".utf8), "it is neither a folder nor"),
-    ] as [([UInt8], String)])
-  func refuses(archive: [UInt8], reason: String) {
-    do {
-      _ = try entries(archive)
-      Issue.record("read, instead of: \(reason)")
-    } catch {
-      #expect("\(error)".contains(reason))
+    ]
+    for (archive, reason) in archives {
+      do {
+        _ = try entries(archive)
+        Issue.record("read, instead of: \(reason)")
+      } catch {
+        #expect("\(error)".contains(reason))
+      }
     }
   }
 

@@ -105,9 +105,9 @@ struct ChecksumTests {
     #expect(CRC32.of([]) == 0)
   }
 
-  @Test(
-    "SHA-256 matches NIST's test vectors",
-    arguments: [
+  @Test("SHA-256 matches NIST's test vectors")
+  func sha() {
+    let vectors: [(String, String)] = [
       ("", "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"),
       ("abc", "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"),
       (
@@ -117,8 +117,9 @@ struct ChecksumTests {
       (
         String(repeating: "a", count: 10_000), "27dd1f61b867b6a0f6e9d8a41c43231de52107e53ae424de8f847b821db4b711"
       ),
-    ])
-  func sha(text: String, digest: String) {
-    #expect(SHA256.hexadecimal(of: Array(text.utf8)) == digest)
+    ]
+    for (text, digest) in vectors {
+      #expect(SHA256.hexadecimal(of: Array(text.utf8)) == digest)
+    }
   }
 }

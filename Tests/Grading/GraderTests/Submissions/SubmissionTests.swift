@@ -109,9 +109,9 @@ struct SubmissionTests {
       ])
   }
 
-  @Test(
-    "absolute paths, paths outside the submission and invalid names are rejected",
-    arguments: [
+  @Test("absolute paths, paths outside the submission and invalid names are rejected")
+  func paths() throws {
+    let paths: [(String, String)] = [
       ("../Labs/1-LeaderElection/Election.swift", "points outside"),
       ("Labs/1-LeaderElection/../../../x.swift", "points outside"),
       ("Labs\\1-LeaderElection\\..\\..\\..\\x.swift", "points outside"),
@@ -121,12 +121,13 @@ struct SubmissionTests {
       ("Labs/2-LogReplication/A.swift/B.swift", "the name is not allowed"),
       ("Labs/2-LogReplication/README.md/B.swift", "the name is not allowed"),
       ("Labs/1-LeaderElection/\(String(repeating: "a", count: 300)).swift", "the name is not allowed"),
-    ])
-  func paths(path: String, remark: String) throws {
-    let found = try submission(of: Self.log, path)
-    #expect(Set(found.files.keys) == [Self.log])
-    #expect(found.remarks.count == 1)
-    #expect(found.remarks.first?.contains(remark) == true)
+    ]
+    for (path, remark) in paths {
+      let found = try submission(of: Self.log, path)
+      #expect(Set(found.files.keys) == [Self.log], "\(path.debugDescription)")
+      #expect(found.remarks.count == 1, "\(path.debugDescription)")
+      #expect(found.remarks.first?.contains(remark) == true)
+    }
   }
 
   @Test("Windows paths are accepted, and the folders that enclose the course may have any name")
