@@ -42,7 +42,7 @@ struct HandoutReadme {
     tests every lab that you have worked on, and the run's summary shows your points. An unfinished lab does not fail the
     run. Alternatively, run `swift run lab submit` and hand in the archive.
 
-    Only your files in `Labs/` are graded, using the course's own tests. Don't change anything outside that folder.
+    Only your files in `Labs/` are graded, using the course's own tests. Don't edit files outside that folder.
     Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marks)
 
     Keep your repository private, and don't publish your solutions: other students will take this course too.
