@@ -8,6 +8,8 @@ enum ExhaustiveChecks {
   private struct Table: Hashable {
     var sessions = Sessions()
     var last = Index.zero
+    /// Whether a session was opened at the current log time, and may have shortened the lifetime of the others.
+    var hasNewLimits = false
   }
 
   static func sessions() throws {
@@ -21,13 +23,18 @@ enum ExhaustiveChecks {
       }
     }
     for seconds in 1...3 {
-      check.step("advance(to: \(seconds) s)") { table, _ in table.sessions.advance(to: .seconds(seconds)) }
+      // Solutions for course version 2 may apply a shorter lifetime before the time advances, which is harmless.
+      let isSpecified = { (table: Table) in !table.hasNewLimits || table.sessions.time < .seconds(seconds) }
+      check.step("advance(to: \(seconds) s)", if: isSpecified) { table, _ in
+        table.sessions.advance(to: .seconds(seconds))
+        table.hasNewLimits = false
+      }
     }
     for size in 1...2 {
       let limits = SessionLimits(lifetime: .seconds(3 - size), count: size, resultSize: size)
       let text = "open(at: the next index, lifetime: \(3 - size) s, count: \(size), resultSize: \(size))"
       check.call(text, if: { $0.last < 3 }) { table, _ in
-        table.last = table.last.next
+        (table.last, table.hasNewLimits) = (table.last.next, true)
         return table.sessions.open(at: table.last, limits: limits)
       }
     }
