@@ -26,11 +26,15 @@ package struct Toolchain: Sendable {
       .first { FileManager.default.isExecutableFile(atPath: $0.path) }
   }
 
-  /// A program that comes with the compiler.
+  /// A program that comes with the compiler. The PATH is the last resort, because it may have another version of LLVM.
   package func program(_ name: String) throws -> URL {
-    let places = [swift, swift.resolvingSymlinksInPath()].map { $0.deletingLastPathComponent().appending(path: name) }
-    let found = places.first { FileManager.default.isExecutableFile(atPath: $0.path) }
-    guard let program = found ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
+    func find(in folder: URL?) -> URL? {
+      guard let program = folder?.appending(path: name) else { return nil }
+      return FileManager.default.isExecutableFile(atPath: program.path) ? program : nil
+    }
+    let beside = [swift, swift.resolvingSymlinksInPath()].compactMap { find(in: $0.deletingLastPathComponent()) }.first
+    let included = try beside ?? find(in: root()?.appending(path: "bin"))
+    guard let program = included ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
       throw CommandError.environment(
         "cannot find `\(name)` next to \(swift.path); install the toolchain from swift.org")
     }
@@ -71,7 +75,7 @@ package struct Toolchain: Sendable {
   }
 }
 
-// MARK: Xcode
+// MARK: Proxies and Xcode
 
 extension Toolchain {
   private struct TargetInfo: Decodable {
@@ -82,15 +86,20 @@ extension Toolchain {
     let paths: Paths
   }
 
+  /// The toolchain's `usr` folder. Xcode and toolchain managers put a proxy on the PATH, so only the compiler knows it.
+  private func root() throws -> URL? {
+    guard let json = try Child.output(of: swift, ["-print-target-info"]),
+      let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(json.utf8))
+    else { return nil }
+    return URL(filePath: info.paths.runtimeResourcePath).deletingLastPathComponent().deletingLastPathComponent()
+  }
+
   /// The program that loads a test bundle on macOS, and the search paths that `swift test` would give it. Nil if the
   /// toolchain has no such program.
   static let testingHelper = try? find().findTestingHelper()
 
   func findTestingHelper() throws -> (program: URL, environment: [String: String])? {
-    // Xcode and swiftly put a proxy on the PATH, so only the compiler knows where the toolchain is.
-    guard let json = try Child.output(of: swift, ["-print-target-info"]) else { return nil }
-    let resources = try JSONDecoder().decode(TargetInfo.self, from: Data(json.utf8)).paths.runtimeResourcePath
-    let root = URL(filePath: resources).deletingLastPathComponent().deletingLastPathComponent()
+    guard let root = try root() else { return nil }
     let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
     guard FileManager.default.isExecutableFile(atPath: helper.path) else { return nil }
     let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")

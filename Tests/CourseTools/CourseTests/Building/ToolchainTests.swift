@@ -99,10 +99,20 @@ struct ToolchainTests {
     }
   }
 
+  private static let proxy = #"printf '{"paths": {"runtimeResourcePath": "%s/usr/lib/swift"}}' "${0%/bin/swift}""#
+
+  @Test("a program behind a proxy for `swift` is preferred to one on the PATH")
+  func programs() throws {
+    try withSwift(Self.proxy) { build, checkout in
+      let own = try checkout.makeFolder("usr/bin").appending(path: "install")
+      try FileManager.default.copyItem(at: build.toolchain.swift, to: own)
+      #expect(try build.toolchain.program("install").standardized == own.standardized)
+    }
+  }
+
   @Test("the testing helper is found behind a proxy for `swift`")
   func testingHelper() throws {
-    let answer = #"printf '{"paths": {"runtimeResourcePath": "%s/usr/lib/swift"}}' "${0%/bin/swift}""#
-    try withSwift(answer) { build, checkout in
+    try withSwift(Self.proxy) { build, checkout in
       #expect(try build.toolchain.findTestingHelper() == nil)
       let helper = try checkout.makeFolder("usr/libexec/swift/pm").appending(path: "swiftpm-testing-helper")
       try FileManager.default.copyItem(at: build.toolchain.swift, to: helper)
