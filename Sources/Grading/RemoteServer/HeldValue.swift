@@ -1,10 +1,11 @@
-/// A server or a client in another process, as long as a copy of its stand-in needs it.
+/// A reference-counted handle to a server or client in another process. When the last proxy or probe releases it, its
+/// number becomes available for reuse. The process is not notified, and keeps the value until it is overwritten.
 final class HeldValue: Sendable {
   let process: ServerProcess
-  /// Its number in the process.
+  /// The number that identifies the value in calls. The judge allocates it, never the untrusted process.
   let number: Int
 
-  /// A place for one that is yet to be made or copied.
+  /// Reserves a number for a value that a later call creates or copies.
   init(in process: ServerProcess) {
     self.process = process
     number = process.takeNumber()

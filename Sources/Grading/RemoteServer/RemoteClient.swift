@@ -1,11 +1,14 @@
 import ServerHost
 import Vocabulary
 
-/// Stands for a client of a service whose code runs in another process. Like `RemoteServer` it is a value.
+/// A proxy for a service's client whose code runs in another process. Like `RemoteServer`, it is a copy-on-write value.
+///
+/// Responses are untrusted input. They must decode, but the effects are not validated further here. Once the process
+/// has failed, every event returns no effects.
 package struct RemoteClient<Client: ServiceClient>: ServiceClient {
   private var held: HeldValue
 
-  /// A client that knows these servers.
+  /// Creates a client that knows these servers.
   package init(of servers: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
     let process = Submission.process(holding: "\(Client.self)")
     held = HeldValue(in: process)
@@ -32,12 +35,12 @@ package struct RemoteClient<Client: ServiceClient>: ServiceClient {
     return effects.list
   }
 
-  /// Whether the clients in the process are equal.
+  /// Asks the remote process whether the two clients are equal. Both must be hosted by the same process.
   package static func == (one: RemoteClient, other: RemoteClient) -> Bool {
     one.held === other.held
       || one.held.process.ask(ClientCall.compare(one.held.number, with: other.held.number)) ?? false
   }
 
-  /// What clients hold is not known here.
+  /// Hashes nothing, because the proxy has no access to the client's state.
   package func hash(into hasher: inout Hasher) {}
 }

@@ -1,5 +1,5 @@
 // The RemoteServer module lets the grader's tests simulate a cluster without loading submitted code into their own
-// process.
+// process, the judge. This module is trusted, and everything that it receives from the submission is untrusted input.
 //
 // The simulator uses `RemoteServer` like any other `RaftServer`. The proxy encodes each event as a `ServerCall` and
 // sends it to a `ServerProcess`, whose child process runs the submitted server and returns its effects. If the child
@@ -21,6 +21,10 @@ package protocol RemoteKind {}
 /// The proxy is a value, like any other server. Copies are made on write: the remote process copies its server only
 /// when one of the proxies handles an event. Each response includes the server's observable state. Only the name and
 /// the capabilities of the `Server` type are used, never its code.
+///
+/// The proxy checks that a response is well formed, not that it is truthful or follows Raft: the state is whatever the
+/// submission reports, and the tests judge it. Once the process has failed, events have no effects and requests are
+/// refused, until `Submission.endRun` reports the failure.
 package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
   package typealias Client = RemoteClient<Server.Client>
 
@@ -85,7 +89,8 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     return (outcome.reply, adopt(outcome))
   }
 
-  /// Records the server's observable state after an event, and returns the event's effects.
+  /// Validates an untrusted outcome, records the server's observable state, and returns the effects. An invalid outcome
+  /// fails the process instead.
   private mutating func adopt(_ outcome: Outcome) -> [Effect] {
     do throws(Undecodable) {
       guard outcome.isCountable else { throw Undecodable("it contains a number that is too large") }
@@ -150,7 +155,8 @@ extension RemoteServer: Service where Server: Service {}
 // MARK: Comparing
 
 extension RemoteServer {
-  /// Asks the remote process whether the two servers are equal.
+  /// Asks the remote process whether the two servers are equal. Both must be hosted by the same process, and its answer
+  /// is not verified.
   package static func == (one: RemoteServer, other: RemoteServer) -> Bool {
     one.held === other.held
       || one.held.process.ask(ServerCall.compare(one.held.number, with: other.held.number)) ?? false

@@ -4,18 +4,22 @@ import ServerHost
 import Synchronization
 import Wire
 
-/// A process that holds servers whose code is not trusted. It is told events, and answers with effects.
+/// A child process that hosts untrusted servers or clients. It receives events and returns effects.
 ///
-/// Nothing that the process does can harm this one: it answers late or never, ends, or sends what makes no sense. Then
-/// it is ended, and every further call fails for the same reason.
+/// If the process times out, exits, exceeds its memory limit or sends a malformed response, it is killed and every
+/// later call returns nil. `failure` keeps the first reason.
+///
+/// This class does not confine the process: the command that starts it must do that. It also does not limit or kill the
+/// process's descendants, and sending a call has no timeout, so it blocks if the pipe is full and the process has
+/// stopped reading. The grader's `Supervisor` and `TestProcessMonitor` cover those cases from outside the judge.
 package final class ServerProcess: Sendable {
-  /// What a process may use.
+  /// The limits on a process, which are checked only while waiting for a response.
   package struct Limits: Sendable {
-    /// When it must have answered, whatever it is asked for.
+    /// The deadline for all calls of the current run.
     package var end = ContinuousClock.now + .seconds(10)
-    /// How long it may take for a single answer. An event is handled within a moment, however busy the machine is.
+    /// How long to wait for the next bytes of a response. It is far longer than an event takes, even on a busy machine.
     package var answer = Duration.seconds(5)
-    /// How much memory it may hold, in MiB.
+    /// The maximum resident memory, in MiB. It is polled only while a response is delayed by 50 ms or more.
     package var mebibytes = 4096
 
     package init() {}
@@ -28,21 +32,21 @@ package final class ServerProcess: Sendable {
   }
 
   private let process = Process()
-  /// What it prints, in a file without a name.
+  /// The anonymous file that receives the process's standard error. Its contents are untrusted.
   private let output: FileHandle
   private let state: Mutex<State>
   /// The pipes stay open as long as this object does.
   private let pipes: [Pipe]
-  /// Answers that are asked for once more, later.
+  /// The calls that are queued for replay, to check determinism.
   private let rehearsals = Mutex(Rehearsals())
-  /// The numbers of servers that are free, and the first that was never used.
+  /// The allocator for the numbers of hosted values: the free list, and the lowest number that was never used.
   private let numbers = Mutex<(free: [Int], next: Int)>(([], 0))
 
-  /// Starts a program that holds servers of a kind.
+  /// Starts a program that hosts the server or client type named `kind`.
   ///
-  /// - Parameters:
-  ///   - command: the program, by its absolute path, and its arguments. The kind follows them.
+  /// - Parameter command: the program's absolute path, and its arguments. `kind` is appended as the last argument.
   package init(_ command: [String], holding kind: String) throws {
+    // Otherwise the child could kill the judge by closing its end of the pipe.
     signal(SIGPIPE, SIG_IGN)
     let (calls, answers) = (Pipe(), Pipe())
     output = try Self.unnamedFile()
@@ -66,13 +70,14 @@ package final class ServerProcess: Sendable {
     if process.isRunning { kill(process.processIdentifier, SIGKILL) }
   }
 
-  /// What the process learns of its surroundings: where its libraries are.
+  /// The child's environment. It inherits only the search paths, because the judge's environment contains the seeds.
   private static var environment: [String: String] {
     var environment = ProcessInfo.processInfo.environment.filter { ["PATH", "LD_LIBRARY_PATH"].contains($0.key) }
     environment["SWIFT_BACKTRACE"] = "enable=no"
     return environment
   }
 
+  /// Creates a temporary file and unlinks it. Unlike a pipe, it never blocks the writer, so it needs no draining.
   private static func unnamedFile() throws -> FileHandle {
     let url = FileManager.default.temporaryDirectory.appending(path: "submission-\(UUID().uuidString).txt")
     try Data().write(to: url)
@@ -80,13 +85,13 @@ package final class ServerProcess: Sendable {
     return try FileHandle(forUpdating: url)
   }
 
-  /// Why the process answers no more, or nil.
+  /// The reason why the process failed; nil if it has not.
   package var failure: SubmissionFailure? { state.withLock(\.failure) }
 
-  /// Sets what the process may use from now on.
+  /// Sets the limits for subsequent calls.
   package func setLimits(_ limits: Limits) { state.withLock { $0.limits = limits } }
 
-  /// Notes what is wrong with the servers, and ends the process.
+  /// Records a failure, unless there is an earlier one, and kills the process.
   package func fail(_ failure: SubmissionFailure) {
     state.withLock { $0.failure = $0.failure ?? failure }
     end()
@@ -94,10 +99,10 @@ package final class ServerProcess: Sendable {
 
   // MARK: Calls
 
-  /// Asks for something, and returns the bytes of the answer. Nil if the process has failed.
+  /// Sends a call, and returns the undecoded response. Returns nil if the process has failed.
   func call(_ call: some HostCall) -> [UInt8]? { exchange { call.encode(into: &$0) } }
 
-  /// The holes that were reached since this was last asked.
+  /// The holes that the process claims to have reached since the previous query. The names are not validated.
   func takeHoles() -> [String] {
     let list: HoleList? = exchange { _ in }.flatMap { decode($0) }
     return list?.names ?? []
@@ -127,12 +132,12 @@ package final class ServerProcess: Sendable {
     }
   }
 
-  /// Asks for something, and decodes the answer. Nil if the process has failed, or answers what makes no sense.
+  /// Sends a call, and decodes the response. Returns nil if the process has failed or the response is malformed.
   func ask<Answer: WireValue>(_ call: some HostCall, for kind: Answer.Type = Answer.self) -> Answer? {
     self.call(call).flatMap { decode($0) }
   }
 
-  /// An answer; nil if it makes no sense.
+  /// Decodes an untrusted response. If it is malformed, fails the process and returns nil.
   func decode<Answer: WireValue>(_ bytes: [UInt8]) -> Answer? {
     do throws(Undecodable) {
       return try Answer(decoding: bytes)
@@ -142,45 +147,46 @@ package final class ServerProcess: Sendable {
     }
   }
 
-  /// Waits until there is something to read.
+  /// Waits until the response pipe is readable. Returns a failure if the process exceeds a limit or exits first.
   private func wait(within limits: Limits) -> SubmissionFailure? {
     var file = pollfd(fd: pipes[1].fileHandleForReading.fileDescriptor, events: Int16(POLLIN), revents: 0)
     let begin = ContinuousClock.now
     if limits.end < begin { return .endless }
-    // A signal may end the wait, too, and then there is nothing to read yet.
+    // `poll` returns 0 on timeout and -1 if a signal interrupts it. In both cases there is nothing to read yet.
     while poll(&file, 1, 50) < 1 {
       if min(limits.end, begin + limits.answer) < .now { return .endless }
       if residentMebibytes(of: process.processIdentifier) > limits.mebibytes { return .memory(limits.mebibytes) }
-      // A process that it has started may still hold the pipe.
+      // A descendant may keep the pipe open, so an exit does not always produce end-of-file.
       if !process.isRunning { return ending }
     }
     return nil
   }
 
-  /// How the process has ended by itself.
+  /// The failure of a process that has exited or closed a pipe. Waits up to a second for its termination status.
   private var ending: SubmissionFailure {
     for _ in 1...100 where process.isRunning { usleep(10_000) }
     guard !process.isRunning else { return .silent }
     return .ended(signal: Self.lastSignal(of: process), lastWords: lastWords)
   }
 
-  /// The signal that ended a process; nil if it has ended in order. A supervisor adds 128 to it.
+  /// The signal that killed a process; nil if it exited normally. An exit code from 129 to 192 is interpreted as 128
+  /// plus a signal number, which is how shells and the supervisor report a signal.
   private static func lastSignal(of process: Process) -> Int32? {
     let status = process.terminationStatus
     if process.terminationReason == .uncaughtSignal { return status }
     return 129...192 ~= status ? status - 128 : nil
   }
 
-  /// The end of what the process has printed.
+  /// The last 64 KiB of the process's output, with any invalid UTF-8 replaced.
   private var lastWords: String {
     let end = (try? output.seekToEnd()) ?? 0
     try? output.seek(toOffset: end - min(end, 64 << 10))
     return String(decoding: (try? output.readToEnd()) ?? Data(), as: UTF8.self)
   }
 
-  // MARK: Numbers of servers
+  // MARK: Numbers of hosted values
 
-  /// A number under which the process holds no server that is still needed.
+  /// Allocates a number for a hosted value, reusing a released one if possible.
   func takeNumber() -> Int {
     numbers.withLock { numbers in
       if let number = numbers.free.popLast() { return number }
@@ -189,20 +195,20 @@ package final class ServerProcess: Sendable {
     }
   }
 
-  /// The server under this number is not needed any more.
+  /// Makes a number available for reuse.
   func release(_ number: Int) { numbers.withLock { $0.free.append(number) } }
 
-  // MARK: Rehearsals
+  // MARK: Determinism checks
 
-  /// Whether the server is to be kept as it is before the event that comes now.
+  /// Whether the next event will be replayed, so that the state before it must be kept. Each access counts one event.
   var isDueForRehearsal: Bool { rehearsals.withLock { $0.isDue() } }
 
-  /// Has a call answered once more later, and one of the earlier calls now.
+  /// Queues a call for replay, and replays the oldest one if the queue overflows.
   func rehearse(_ rehearsal: DeterminismProbe) {
     if let earlier = rehearsals.withLock({ $0.exchange(rehearsal) }) { repeatCall(earlier) }
   }
 
-  /// Has all calls answered once more that are left, and begins to count anew.
+  /// Replays all queued calls, and resets the sampling for the next run.
   package func finishRehearsals() {
     let left = rehearsals.withLock { rehearsals in
       defer { rehearsals = Rehearsals() }
@@ -222,7 +228,7 @@ package final class ServerProcess: Sendable {
   }
 }
 
-/// The memory that a process holds, in MiB; zero where that is unknown.
+/// The resident memory of a process, excluding its children, in MiB; zero if it cannot be determined.
 private func residentMebibytes(of process: pid_t) -> Int {
   #if canImport(Darwin)
     var info = proc_taskinfo()

@@ -4,7 +4,10 @@ import ServerHost
 import SuiteProtocol
 import Synchronization
 
-/// The submitted code that this process tests. It runs in separate processes, one for each server type.
+/// The submitted code that this process tests. It runs in separate processes, one for each server or client type.
+///
+/// A process is reused across runs and tests until it fails, and hosts all the servers of a cluster. They are isolated
+/// from the judge, but not from each other.
 package enum Submission {
   /// Identifies the purpose of a process.
   private struct Role: Hashable {
@@ -15,7 +18,7 @@ package enum Submission {
   }
 
   private struct State {
-    /// The program that hosts the servers, and its arguments.
+    /// The program that hosts the servers, and its arguments. The grader supplies a command that enters the sandbox.
     var command = SuiteOptions.current.serverCommand ?? []
     var processes: [Role: ServerProcess] = [:]
     var limits = ServerProcess.Limits()
@@ -62,7 +65,8 @@ package enum Submission {
     }
   }
 
-  /// Ends a run, and records the holes that it reached as if they had been reached in this process.
+  /// Ends a run, and records the holes that it reached as if they had been reached in this process. Their names are
+  /// untrusted, so only those of the form `1.3` are accepted, and nothing verifies that they were reached.
   ///
   /// - Returns: the failure of a server process, which takes precedence over any rule violation.
   package static func endRun() -> SubmissionFailure? {

@@ -2,16 +2,19 @@ import Bytes
 import Foundation
 
 /// The reason why a process that hosts submitted servers receives no more calls.
+///
+/// The payloads can contain text that the submission controls. It is not sanitized here, so a report must escape it.
+/// The submission also controls how it exits, so the case is a diagnosis for the student, not evidence.
 package enum SubmissionFailure: Error, Hashable, Sendable {
   /// The process exited or was killed by a signal. Its last output may explain why.
   case ended(signal: Int32?, lastWords: String)
   /// The process did not respond in time.
   case endless
-  /// The process closed its pipes.
+  /// The process closed a pipe, but did not exit.
   case silent
   /// The process exceeded this memory limit, in MiB.
   case memory(Int)
-  /// A response could not be decoded.
+  /// A response could not be decoded, or failed validation.
   case nonsense(Undecodable)
   /// The same call in the same state produced two different responses.
   case changeable(call: String, first: String, second: String)

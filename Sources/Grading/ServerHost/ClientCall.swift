@@ -19,7 +19,7 @@ package enum ClientCall: Hashable, Sendable {
   }
 }
 
-/// The effects that a client returns for one event.
+/// The effects that a client returns for one event. The judge decodes them from untrusted bytes.
 package struct ClientEffects: Hashable, Sendable {
   package var list: [ClientEffect] = []
 }
@@ -50,7 +50,7 @@ extension ClientCall: HostCall {
   }
 }
 
-// MARK: Bytes
+// MARK: Wire format
 
 extension ClientCall {
   package func encode(into bytes: inout [UInt8]) {

@@ -2,9 +2,10 @@ import Bytes
 import Vocabulary
 import Wire
 
-/// Holds clients of a service until the other process ends, if the command line asks for this kind.
+/// Hosts clients of this type until the other process exits, if the command line names the type. Like `ServerHost`,
+/// this runs in the submission's process, and is not trusted by the judge.
 ///
-/// - Parameter make: makes a client that knows these servers.
+/// - Parameter make: creates a client that knows the given servers.
 package func hold<Client: ServiceClient>(
   _ kind: Client.Type, makingThem make: (ServerSet, ServiceSettings) -> Client
 ) {

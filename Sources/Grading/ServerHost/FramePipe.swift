@@ -8,8 +8,11 @@ import Bytes
   import Darwin
 #endif
 
-/// A pair of pipes that carries requests and responses between two processes. Each frame is a four-byte length followed
-/// by that many bytes.
+/// A pair of pipes that carries requests and responses between two processes. Each frame is a four-byte little-endian
+/// length followed by that many bytes. Requests and responses alternate, so only one frame is in flight at a time.
+///
+/// Received bytes are untrusted: the length is bounded, and the payload is left to the caller to validate. There are no
+/// timeouts, except for any that the caller of `receive` implements.
 package struct FramePipe {
   /// The maximum length of a frame. Longer frames are rejected as malformed.
   package static let longest = 256 << 20
@@ -23,7 +26,8 @@ package struct FramePipe {
     (self.input, self.output) = (input, output)
   }
 
-  /// Sends the frame that `fill` writes. Returns false if the other process has exited.
+  /// Sends the frame that `fill` writes, and blocks while the pipe is full. Returns false if the write fails, as it
+  /// does when the other end is closed and `SIGPIPE` is ignored.
   package mutating func send(_ fill: (inout [UInt8]) -> Void) -> Bool {
     var frame: [UInt8] = [0, 0, 0, 0]
     frame.reserveCapacity(512)
@@ -42,10 +46,10 @@ package struct FramePipe {
     }
   }
 
-  /// Receives a frame. Returns nil if the other process has exited.
+  /// Receives a frame. Returns nil at end-of-file, on a read error, or if `waits` returns false.
   ///
-  /// - Parameter waits: called before each read; returns whether data is available. A read blocks until data arrives.
-  /// - Throws: `Undecodable`, if the other process sends too many bytes.
+  /// - Parameter waits: called before each read, which blocks until data arrives. Return false to give up instead.
+  /// - Throws: `Undecodable` if the length exceeds the limit, or if bytes beyond the end of the frame were read.
   package mutating func receive(after waits: () -> Bool = { true }) throws(Undecodable) -> ArraySlice<UInt8>? {
     var received = 0
     while true {

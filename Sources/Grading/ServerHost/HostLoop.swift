@@ -11,10 +11,11 @@ import Wire
 #endif
 
 /// Serves calls until the input is closed, and then exits. Returns immediately unless the last command-line argument is
-/// `kind`.
+/// `kind`. Calls come from the trusted judge, so one that cannot be decoded or executed is a fatal error.
 ///
-/// Calls arrive on standard input, and responses go to standard output. Anything that the hosted code prints is
-/// redirected to standard error.
+/// Calls arrive on standard input, and responses go to standard output. Both pipes are moved to new file descriptors,
+/// and anything that the hosted code prints is redirected to standard error. This keeps a stray `print` from corrupting
+/// the protocol, but does not keep the hosted code from using the pipes deliberately.
 func answerCalls(
   toKind kind: String, _ answer: (ArraySlice<UInt8>, inout [UInt8]) throws(Undecodable) -> Void
 ) {
@@ -36,6 +37,7 @@ func answerCalls(
   exit(0)
 }
 
+/// Responds to an empty frame with the holes that were reached since the previous one.
 private func nameHoles(into bytes: inout [UInt8]) {
   HoleList(names: Holes.reached).encode(into: &bytes)
   Holes.forget()

@@ -1,10 +1,13 @@
 import Vocabulary
 
 extension Outcome {
-  /// Whether all numbers are so small that one can count on from them. No cluster comes near the limit, but a process
-  /// can send any number.
+  /// Whether the terms, indexes and request numbers that the judge computes with are below 2^62, and no disk write
+  /// extends a file beyond `FramePipe.longest`. No real run comes near these limits, but an untrusted process can send
+  /// any number, and an integer overflow or a huge allocation would crash the judge.
   ///
-  /// What a reply says is an exception: it repeats the numbers of its request, which another one may have made up.
+  /// Reply messages are exempt, except for `readIndexReply`, because they echo numbers from a request that the sender
+  /// did not choose. `timeoutNow`, `confirmLeadership` and `readIndex` messages and `reply` are not checked either. The
+  /// limit on file size applies to each file, not to their total.
   package var isCountable: Bool {
     var bits = status.term.number | status.last.bits | status.commitIndex.number | base.bits | change.term.number
     for follower in status.followers { bits |= follower.matchIndex.number | follower.nextIndex.number }
@@ -17,12 +20,12 @@ extension Outcome {
 }
 
 extension LogPosition {
-  /// All bits that are set in the term or the index.
+  /// The bitwise OR of the term and the index, which is below 2^62 exactly if both are.
   fileprivate var bits: UInt64 { term.number | index.number }
 }
 
 extension Effect {
-  /// All bits that are set in the numbers that a host or a checker counts on from.
+  /// The bitwise OR of the numbers that the simulator or a checker computes with; `.max` for an oversized disk write.
   fileprivate var bits: UInt64 {
     switch self {
     case .send(.requestVote(let request), _), .send(.requestVoteInTransfer(let request), _):
@@ -43,6 +46,6 @@ extension Effect {
     }
   }
 
-  /// Whether a file in memory can have this many bytes.
+  /// Whether a simulated file, which the judge keeps in memory, may have this size.
   private static func isPlace(_ place: Int) -> Bool { place <= FramePipe.longest }
 }

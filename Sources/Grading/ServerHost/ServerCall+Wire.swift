@@ -1,3 +1,7 @@
+// The wire format of server calls and their responses. The judge decodes responses from untrusted bytes, so a decoder
+// must throw instead of trapping, and must not allocate memory based on a claimed length. Decoding checks the structure
+// of a response. `Outcome.isCountable` checks the range of its numbers.
+
 import Bytes
 import Vocabulary
 import Wire
@@ -40,7 +44,7 @@ extension ServerCall: WireValue {
 }
 
 extension ByteReader {
-  /// Reads the number that identifies a hosted value.
+  /// Reads the number that identifies a hosted value. It is bounded because `ServerHost` grows an array to that index.
   mutating func held() throws(Undecodable) -> Int {
     let number = try size()
     guard number < ServerCall.most else { throw Undecodable("the number of a hosted value is out of range") }

@@ -15,6 +15,9 @@ package protocol HostCall: WireValue, Sendable, CustomStringConvertible {
 ///
 /// Servers are values, and the process stores each under a number. An event can store the updated server under a new
 /// number and leave the original unchanged, which is how a server is copied.
+///
+/// Everything in a call is visible to the submission, so calls do not carry the seed, the test's name or the simulated
+/// time.
 package enum ServerCall: Hashable, Sendable {
   /// Starts a server. The response is a `Start`.
   case boot(ServerID, in: Configuration, settings: Settings, from: DiskImage, as: Int)
@@ -50,7 +53,8 @@ package enum Start: Hashable, Sendable {
   case failed(BootFailure)
 }
 
-/// A server's response to an event: its effects, and its observable state afterwards.
+/// A server's response to an event: its effects, and its observable state afterwards. The submission controls every
+/// field, so the judge checks `isCountable` before using one.
 package struct Outcome: Hashable, Sendable {
   /// The value returned to a caller that is not another server.
   package enum Reply: Hashable, Sendable {
@@ -94,7 +98,7 @@ package struct StateChange: Hashable, Sendable {
 }
 
 extension PersistentState {
-  /// Applies a change.
+  /// Applies an untrusted change. It checks only that the change can be applied, not that Raft permits it.
   ///
   /// - Throws: `Undecodable` if the change keeps more entries than the log has.
   package mutating func make(_ change: StateChange) throws(Undecodable) {

@@ -2,9 +2,13 @@ import Console
 import Course
 import Foundation
 
-/// Enters a sandbox, and then executes another program, which cannot leave the sandbox.
+/// Restricts this process, and then replaces it with an untrusted program. The program and its descendants inherit the
+/// restrictions and cannot lift them.
 ///
 ///     grader confine --write FOLDER … -- PROGRAM …
+///
+/// The command line is trusted. The environment and the open file descriptors pass to the program unchanged, so the
+/// caller must not leak anything through them. Only the rlimits apply on macOS.
 struct Confinement {
   static let name = "confine"
 
@@ -21,6 +25,8 @@ struct Confinement {
 
   /// Does not return unless it throws.
   func run() throws -> Never {
+    // Core dumps and oversized files would fill the disk. The CPU limit stops a runaway process even if nothing is
+    // monitoring it. These limits apply per file and per process, not to the sandbox as a whole.
     ResourceLimit.set(.cores, to: 0)
     ResourceLimit.set(.fileSize, to: UInt(policy.fileMebibytes) << 20)
     ResourceLimit.set(.processorTime, to: UInt(policy.processorSeconds))
@@ -30,7 +36,9 @@ struct Confinement {
     throw CommandError.environment("cannot run \(command[0]): \(String(cString: strerror(error)))")
   }
 
-  /// Applies every mechanism that `Isolation.current` records, or fails.
+  /// Drops privileges, and applies Landlock and seccomp. A mechanism that the kernel lacks is skipped, which
+  /// `Isolation` records. One that is available but fails is an error, so the program never runs with less than was
+  /// recorded.
   private func enterSandbox() throws {
     #if os(Linux)
       guard Kernel.dropPrivileges() else { throw CommandError.environment("the process cannot drop its privileges") }
@@ -45,11 +53,12 @@ struct Confinement {
   }
 }
 
-/// A resource limit, which applies to a process and is inherited by its children.
+/// An rlimit, which applies to one process and is inherited by its children.
 enum ResourceLimit {
   case cores, fileSize, processorTime
 
-  /// Sets a limit for this process. Does nothing if the system does not support the limit.
+  /// Sets both the soft and the hard limit, so that an unprivileged process cannot raise it again. Errors are ignored,
+  /// and leave the inherited limit in place.
   static func set(_ resource: ResourceLimit, to value: UInt) {
     var limit = rlimit(rlim_cur: rlim_t(value), rlim_max: rlim_t(value))
     let known = (cores: RLIMIT_CORE, fileSize: RLIMIT_FSIZE, processorTime: RLIMIT_CPU)

@@ -1,19 +1,23 @@
 import Foundation
 
 #if os(Linux)
-  /// A group of processes whose memory and number the kernel limits (Documentation/admin-guide/cgroup-v1 and cgroup-v2
-  /// of the kernel). What a process of the group starts is in the group, too.
+  /// A cgroup that limits the total memory, tasks and CPU bandwidth of this process and the descendants that it starts
+  /// afterwards (see Documentation/admin-guide/cgroup-v1 and cgroup-v2 in the kernel).
+  ///
+  /// The kernel enforces the limits immediately, whereas a fork bomb or a burst of allocations can outrun polling. Swap
+  /// and disk usage are not limited. The cgroup's files belong to the grader's user, so only the sandbox's restrictions
+  /// on writing keep a member from raising the limits or leaving.
   struct ControlGroup {
-    /// A folder of the system that stands for a group, and the one of the group that this process comes from.
+    /// The directory of a cgroup, and that of the cgroup that this process was in before it joined.
     private struct Place: Hashable {
       let folder: URL
       let former: URL
     }
 
-    /// In version 1 each kind of limit has groups of its own.
+    /// One entry per controller, because cgroup v1 can mount each controller as a separate hierarchy.
     private let places: [Place]
 
-    /// A kind of limit: its name, and the files that set it in the two versions.
+    /// A controller: its name, and the file that sets its limit in cgroup v1 (`old`) and v2 (`new`).
     private struct Kind {
       let name: String
       let old: String
@@ -22,22 +26,23 @@ import Foundation
 
     private static let memory = Kind(name: "memory", old: "memory.limit_in_bytes", new: "memory.max")
     private static let tasks = Kind(name: "pids", old: "pids.max", new: "pids.max")
-    /// Groups share the processors fairly, however many threads each of them has.
+    /// Caps CPU bandwidth, so that a submission with many threads cannot starve those that are graded in parallel.
     private static let processors = Kind(name: "cpu", old: "cpu.cfs_quota_us", new: "cpu.max")
 
-    /// Whether this process can make one.
+    /// Whether this process can create a cgroup. The check briefly moves the process into one with generous limits.
     static var isAvailable: Bool {
       guard let group = ControlGroup(mebibytes: 1 << 20, tasks: 1 << 15) else { return false }
       group.remove()
       return true
     }
 
-    /// Makes a group, and puts this process into it. Nil where the system has none, or lets this user make none.
+    /// Creates a cgroup and moves this process into it. Returns nil unless both the memory limit and the task limit can
+    /// be set. The CPU limit is best effort.
     ///
-    /// - Parameter tasks: how many threads all processes may have together.
+    /// - Parameter tasks: the maximum number of threads in all processes together.
     init?(mebibytes: Int, tasks: Int) {
       let needed = [Self.place(with: Self.memory, mebibytes << 20), Self.place(with: Self.tasks, tasks)]
-      // Of each tenth of a second as much as two processors have.
+      // A quota of 200 ms in each default period of 100 ms, which is equivalent to two CPUs.
       let more = Self.place(with: Self.processors, 200_000)
       places = (needed + [more]).compactMap(\.self)
       guard !needed.contains(nil) else {
@@ -46,20 +51,21 @@ import Foundation
       }
     }
 
-    /// Makes a group with a limit, and puts this process into it. Nil if that cannot be.
+    /// Sets a controller's limit in the first candidate cgroup that accepts it, and moves this process there. Returns
+    /// nil if none does.
     private static func place(with kind: Kind, _ value: Int) -> Place? {
       candidates(for: kind).first { place, file in
         try? FileManager.default.createDirectory(at: place.folder, withIntermediateDirectories: false)
         if write(value, to: place.folder.appending(path: file)) && write(getpid(), to: place.folder.members) {
           return true
         }
-        // It stays if it is in use for another kind of limit.
+        // This fails harmlessly if the process has already joined the cgroup for another controller.
         rmdir(place.folder.path)
         return false
       }?.place
     }
 
-    /// Takes this process out again, and removes the group, in which no other process must be left.
+    /// Moves this process back and removes the cgroup. The cgroup remains if it still contains other processes.
     func remove() {
       for place in Set(places) {
         _ = Self.write(getpid(), to: place.former.members)
@@ -67,11 +73,11 @@ import Foundation
       }
     }
 
-    /// Where a group with this kind of limit may be made, and the file there that sets it.
+    /// The directories in which to try creating a cgroup for a controller, each with the name of its limit file.
     private static func candidates(for kind: Kind) -> [(place: Place, file: String)] {
       let system = URL(filePath: "/sys/fs/cgroup")
       let name = "raftlabs-\(getpid())"
-      // Lines like `4:memory:/user` in version 1, and `0::/user` in version 2.
+      // A line has the form `4:memory:/user` in cgroup v1, and `0::/user` in v2.
       let lines = ((try? String(contentsOfFile: "/proc/self/cgroup", encoding: .utf8)) ?? "").split(separator: "\n")
       return lines.flatMap { line -> [(Place, String)] in
         let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
@@ -81,7 +87,8 @@ import Foundation
           return [(Place(folder: own.appending(path: name), former: own), kind.old)]
         }
         guard parts[1].isEmpty else { return [] }
-        // In version 2 a group with processes of its own has no limited groups in it, so the one around it comes first.
+        // In v2, a non-root cgroup that contains processes cannot enable the memory controller for its children, so try
+        // a sibling first. A sibling is not subject to the limits of this process's current cgroup.
         return [own.deletingLastPathComponent(), own].map {
           (Place(folder: $0.appending(path: name), former: own), kind.new)
         }
@@ -95,11 +102,11 @@ import Foundation
   }
 
   extension URL {
-    /// The file that a process is written to, to put it into a group.
+    /// The cgroup's member list. Writing a PID to it moves that process into the cgroup.
     fileprivate var members: URL { appending(path: "cgroup.procs") }
   }
 #else
-  /// macOS has no groups of processes with limits.
+  /// macOS has no cgroups, so these limits are enforced only by polling.
   struct ControlGroup {
     static let isAvailable = false
 

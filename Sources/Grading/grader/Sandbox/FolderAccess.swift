@@ -3,7 +3,7 @@ import Foundation
 import Synchronization
 
 /// Detects folders that a confined process cannot enter. Root needs its capabilities to enter another user's private
-/// folder, and the sandbox drops them.
+/// folder, and the sandbox drops them. This is only a diagnostic, and restricts nothing.
 enum FolderAccess {
   /// Throws unless a confined process could reach the path, so that the failure is not blamed on a submission.
   static func require(toReach path: URL) throws {

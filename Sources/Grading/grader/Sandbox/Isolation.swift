@@ -1,6 +1,7 @@
 import Console
 
-/// The mechanisms that confine submitted code on a machine. Each grade records them.
+/// The mechanisms that confine submitted code on a machine. Each grade records them, because the sandbox skips those
+/// that are unavailable instead of refusing to run.
 struct Isolation: Codable, Equatable, Sendable {
   /// The version of Landlock, which restricts access to files; 0 if the kernel has none.
   let landlock: Int
@@ -8,7 +9,7 @@ struct Isolation: Codable, Equatable, Sendable {
   let filtersSystemCalls: Bool
   /// Whether the process gives up its capabilities, and cannot gain new ones.
   let dropsPrivileges: Bool
-  /// Whether control groups enforce the limits on memory and processes, which are otherwise polled.
+  /// Whether the grader can create cgroups. Without them, only polling enforces the limits on memory and processes.
   let controlGroups: Bool
 
   static let current: Isolation = {
@@ -29,7 +30,7 @@ struct Isolation: Codable, Equatable, Sendable {
     return mechanisms.isEmpty ? "none" : mechanisms.joined(separator: ", ")
   }
 
-  /// What submitted code can do here that it could not in the full sandbox.
+  /// A warning about what submitted code can do for lack of Landlock or seccomp; nil if both are available.
   var weakness: String? {
     switch (landlock > 0, filtersSystemCalls) {
     case (true, true): nil

@@ -1,7 +1,8 @@
 import Foundation
 
 #if os(Linux)
-  /// System calls that Swift does not import, because they take a varying number of arguments.
+  /// Wrappers for `syscall` and `prctl`, and the process attributes that the sandbox sets with them. Swift does not
+  /// import variadic C functions, so both are resolved with `dlsym`.
   enum Kernel {
     private typealias Call = @convention(c) (Int, Int, Int, Int, Int, Int) -> Int
 
@@ -9,18 +10,23 @@ import Foundation
       dlsym(nil, name).map { unsafeBitCast($0, to: Call.self) }
     }
 
-    /// The system call with this number; a negative number if it fails.
+    /// Makes a system call by number. Returns -1 if it fails.
     static func call(_ number: Int, _ one: Int = 0, _ two: Int = 0, _ three: Int = 0, _ four: Int = 0) -> Int {
       named("syscall")?(number, one, two, three, four, 0) ?? -1
     }
 
-    /// `prctl`
+    /// Calls `prctl`. The operations used here return 0 on success.
     static func control(_ operation: Int32, _ value: Int, _ more: Int = 0) -> Int {
       named("prctl")?(Int(operation), value, more, 0, 0, 0) ?? -1
     }
 
-    /// Gives up all capabilities (`capset`) for good (`PR_SET_NO_NEW_PRIVS`), and returns whether that succeeded. With
-    /// them, a process of root could inspect every other process.
+    /// Sets `PR_SET_NO_NEW_PRIVS` and clears the calling thread's capabilities (`capset`). Returns whether both
+    /// succeeded.
+    ///
+    /// With capabilities, a process that runs as root could bypass file permissions, raise its rlimits and inspect any
+    /// other process. `no_new_privs` keeps `execve` from granting them again, and both Landlock and seccomp require it
+    /// of an unprivileged process. The user ID does not change, so the thread keeps an owner's access to that user's
+    /// files, even if the user is root.
     static func dropPrivileges() -> Bool {
       guard control(38, 1) == 0 else { return false }
       #if arch(x86_64)
@@ -28,7 +34,8 @@ import Foundation
       #else
         let setCapabilities = 91
       #endif
-      // The version of the call, and this process; then three sets of 64 capabilities.
+      // The header is `_LINUX_CAPABILITY_VERSION_3` and PID 0, which means the caller. The effective, permitted and
+      // inheritable sets have 64 bits each.
       var header: [UInt32] = [0x2008_0522, 0]
       var sets = [UInt32](repeating: 0, count: 6)
       return header.withUnsafeMutableBytes { header in
@@ -38,11 +45,12 @@ import Foundation
       }
     }
 
-    /// Makes this process the parent of every process below it that loses its own (`PR_SET_CHILD_SUBREAPER`).
+    /// Makes this process a subreaper (`PR_SET_CHILD_SUBREAPER`). Orphaned descendants are reparented to it instead of
+    /// init, so they cannot leave its process tree by daemonizing.
     static func adoptOrphans() { _ = control(36, 1) }
   }
 #else
-  /// What only Linux can do.
+  /// Other systems have no subreapers, so an orphan leaves the supervisor's process tree.
   enum Kernel {
     static func adoptOrphans() {}
   }

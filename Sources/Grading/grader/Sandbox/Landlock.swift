@@ -5,6 +5,11 @@ import Foundation
 #if os(Linux)
   /// Linux's unprivileged file system sandbox (see Documentation/userspace-api/landlock in the kernel). Neither a
   /// process nor its children can leave it.
+  ///
+  /// It keeps submitted code from reading the solutions and the tests, and from writing to results or builds: only the
+  /// policy's paths, the system folders and a few devices are accessible. It also denies ptrace access to processes
+  /// outside the sandbox. It does not hide whether a path exists, restrict changes to metadata (`SystemCallFilter` does
+  /// that), or revoke file descriptors that are already open.
   enum Landlock {
     /// The kernel's Landlock ABI version, or 0 if Landlock is unavailable.
     static var version: Int { max(0, Kernel.call(createRuleset, 0, 0, 1)) }
@@ -26,8 +31,8 @@ import Foundation
       return 1 << rights - 1
     }
 
-    /// Restricts this process's access to files. It must have dropped its privileges, and the system must have
-    /// Landlock.
+    /// Restricts the calling thread and the programs that it executes. Call `Kernel.dropPrivileges` first, and only if
+    /// `version` is positive.
     static func enter(_ policy: SandboxPolicy) throws {
       let version = version
       let ruleset = try ruleset(version)
@@ -42,8 +47,9 @@ import Foundation
     }
 
     private static func ruleset(_ version: Int) throws -> Int {
-      // The fields restrict files, TCP connections (since version 4), and signals and abstract sockets (since version
-      // 6).
+      // The fields of `landlock_ruleset_attr` select what is denied unless a rule allows it: file access, TCP bind and
+      // connect (from version 4), and signals and abstract UNIX sockets that cross the sandbox's boundary (from version
+      // 6). The rules allow only file access.
       var rights: [UInt64] = [all(version), version >= 4 ? 0b11 : 0, version >= 6 ? 0b11 : 0]
       let size = version >= 6 ? 24 : version >= 4 ? 16 : 8
       let ruleset = rights.withUnsafeMutableBytes {
@@ -53,9 +59,12 @@ import Foundation
       return ruleset
     }
 
-    /// The folders with programs, libraries and system information. Only parts of /usr are included, because the course
-    /// itself may be in /usr/src. In /proc, the process's own folder is included because the threading library needs
-    /// it; those of other processes are not, because their command lines reveal the seeds.
+    /// The folders with programs, libraries and system information. Submitted code can read any file in them that the
+    /// grader's user ID has permission to read, including those in /etc.
+    ///
+    /// Only parts of /usr are included, because the course itself may be in /usr/src. In /proc, the process's own
+    /// folder is included because the threading library needs it. Those of other processes are not, because a command
+    /// line can reveal the seed base or the names of tests.
     private static var systemFolders: [String] {
       let toolchain = (try? Toolchain.find())?.swift.resolvingSymlinksInPath().deletingLastPathComponent()
         .deletingLastPathComponent()
@@ -73,7 +82,8 @@ import Foundation
 
     private static let devices = ["/dev/null", "/dev/zero", "/dev/urandom", "/dev/random"]
 
-    /// Grants rights beneath a path. A path that does not exist is ignored.
+    /// Grants rights to a file, or to everything beneath a folder. Errors, such as a missing path, are ignored, which
+    /// leaves the access denied.
     private static func allow(_ rights: UInt64, beneath path: String, _ ruleset: Int) {
       let file = open(path, onlyItsPlace | O_CLOEXEC)
       guard file >= 0 else { return }

@@ -3,10 +3,17 @@ import Course
 import Foundation
 
 /// The environment of one test process for a submission: a folder for its results, resource limits, and a supervisor
-/// that kills any leftover processes.
+/// that kills any leftover processes. There are two arrangements:
 ///
-/// The judge runs outside the sandbox, and starts each server process inside it, without write access. Component tests
-/// run inside the sandbox with the submitted code, and can write to the folder.
+///     judged tests:     Supervisor → judge → Confinement → submitted servers
+///     component tests:  Supervisor → Confinement → tests linked with the submitted code
+///
+/// The judge is trusted, so it is supervised but not confined. It writes the results, and starts each server process
+/// confined and without write access. Component tests share a process with the submitted code, which can therefore
+/// write to the folder and forge their results.
+///
+/// Submitted code runs as the grader's user, without separate namespaces, so its confinement depends on the mechanisms
+/// that `Isolation` lists. The compiler does not run in this sandbox.
 struct Sandbox: TestSandbox {
   let folder: URL
   let output: URL
@@ -29,11 +36,12 @@ struct Sandbox: TestSandbox {
     }
   }
 
+  /// The command that the judge runs to start a server process. The policy grants access only to the executable.
   func serverCommand() throws -> [String]? {
     try servers.map { [try Self.ownProgram.path] + confined([$0.path], by: policy(writing: [], reading: [$0])) }
   }
 
-  /// The supervisor, which starts the tests.
+  /// Returns the supervisor process that runs the tests. They are confined only if they contain submitted code.
   func child(running tests: [String], of build: SuiteBuild, _ variables: [String: String]) throws -> Child {
     let grader = try Self.ownProgram.path
     let launcher = try build.launcher()
@@ -67,7 +75,8 @@ struct Sandbox: TestSandbox {
 
   func end(_ process: pid_t) -> Child.Ending { ProcessTree.ask(process, within: 3) }
 
-  /// The tests' environment. Nothing is inherited from the grader's own environment.
+  /// The tests' environment. Only allowlisted variables are passed on, so that credentials elsewhere in the grader's
+  /// environment do not reach submitted code.
   private func environment(_ variables: [String: String]) -> [String: String] {
     var environment = variables.filter { name, _ in
       name.hasPrefix("RAFTLABS_") || name.hasPrefix("SWIFT_") || ["PATH", "LD_LIBRARY_PATH", "LANG"].contains(name)

@@ -1,14 +1,16 @@
 import Console
 
-/// The permissions and limits of a sandbox, which are passed to `grader confine` as options.
+/// The permissions and limits of a sandbox, which are passed to `grader confine` as options. The grader chooses them,
+/// so they are trusted. The lists of paths are enforced only where Landlock is available.
 struct SandboxPolicy: Equatable, Sendable {
-  /// The folders that the program may write to.
+  /// The folders to which the program has full access. Without Landlock, seccomp denies all writes if this list is
+  /// empty, and none otherwise.
   var writable: [String] = []
-  /// The folders that the program may read, in addition to the system's.
+  /// The files and folders that the program may read and execute, in addition to the system folders.
   var readable: [String] = []
-  /// The maximum size of a file.
+  /// The maximum size of each file that the program writes (`RLIMIT_FSIZE`). It does not limit the number of files.
   var fileMebibytes = 256
-  /// The maximum CPU time of a process.
+  /// The maximum CPU time of each process (`RLIMIT_CPU`). Time spent sleeping or blocked does not count.
   var processorSeconds = 1200
 
   /// The policy as command-line options.

@@ -2,17 +2,21 @@ import Console
 import Course
 import Foundation
 
-/// Runs a program, and when that ends, or when the supervisor receives a signal to end, ends every process that the
-/// program has started, also one whose parent is gone. Where the system lets it, all of them together have limits.
+/// Runs a program, and kills all of its descendants when it exits or the supervisor is interrupted, so that submitted
+/// code does not outlive its test process. On Linux this includes orphans. If a `ControlGroup` is available, the
+/// supervisor and its descendants share one limit on memory and tasks.
 ///
 ///     grader supervise MEBIBYTES TASKS PROGRAM …
+///
+/// The supervisor is trusted, and neither confines the program nor limits its running time. It depends on `Confinement`
+/// to keep submitted code from signaling it, and on `TestProcessMonitor` for deadlines and polled limits.
 struct Supervisor {
   static let name = "supervise"
 
-  /// How much memory all processes may use, and how many threads they may have together.
+  /// The cgroup's limits on the memory and the threads of all processes together.
   let mebibytes: Int
   let tasks: Int
-  /// The program, by its absolute path, and its arguments.
+  /// The program's absolute path, and its arguments.
   let command: [String]
 
   init(parsing words: [String]) throws {
@@ -23,15 +27,16 @@ struct Supervisor {
     command = Array(words.dropFirst(3))
   }
 
-  /// The words that start a command under a supervisor.
+  /// The grader's arguments for running a command under a supervisor.
   static func words(starting command: [String], within limits: Limits) -> [String] {
-    // The program with the tests needs memory, too, and a limit that it sees itself is to be met first.
+    // The margin leaves memory for the test process, and lets the polled limits trigger first. They report which limit
+    // was exceeded, whereas the kernel's OOM killer only kills a process.
     [name, "\(limits.mebibytes + 2048)", "\(limits.processes + limits.threads)"] + command
   }
 
-  /// Returns the ending of the program: its exit code, or 128 and the number of the signal.
+  /// Runs the program, and returns its exit code, or 128 plus the number of the signal that killed it.
   func run() throws -> ExitCode {
-    // The supervisor ends after everything else, so signals wait.
+    // Block termination signals, so that the supervisor can clean up before it exits. `Child.run` polls for them.
     _ = Interrupts.hold()
     Kernel.adoptOrphans()
     let group = ControlGroup(mebibytes: mebibytes, tasks: tasks)
@@ -55,8 +60,8 @@ struct Supervisor {
 }
 
 extension ProcessTree {
-  /// Ends every process that this one has started, and every process that those have started. Each is stopped before it
-  /// is ended, so that it cannot start another meanwhile.
+  /// Kills and reaps all descendants of this process. Each round stops them before killing them, so that they cannot
+  /// fork in between, and the next round finds any that were missed. Gives up silently after 1,000 rounds.
   static func endAllDescendants() {
     for _ in 0..<1000 {
       while waitpid(-1, nil, WNOHANG) > 0 {}

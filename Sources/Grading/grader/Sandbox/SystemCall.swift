@@ -1,18 +1,17 @@
 #if os(Linux)
-  /// A system call, by its numbers on the two kinds of processors that the sandbox knows; nil where there is no such
-  /// call.
+  /// A system call, identified by its numbers on x86-64 and arm64. A number is nil if that architecture lacks the call.
   struct SystemCall {
     private let x86: UInt32?
     private let arm: UInt32?
-    /// Whether zero stands for the process itself.
+    /// Whether a PID of 0 means the calling process. For `kill` it means the whole process group, so it is denied.
     let takesZero: Bool
 
-    /// The name is for readers.
+    /// The name only documents the numbers.
     private init(_: StaticString, _ x86: UInt32?, _ arm: UInt32?, takesZero: Bool = false) {
       (self.x86, self.arm, self.takesZero) = (x86, arm, takesZero)
     }
 
-    /// Its number on this machine.
+    /// The call's number on the current architecture.
     var number: UInt32? {
       #if arch(x86_64)
         x86
@@ -23,7 +22,8 @@
   }
 
   extension SystemCall {
-    /// Those that name a process by their first argument, and are allowed for the process itself.
+    /// The calls whose first argument is a PID. They may target only the process that installed the filter, so that it
+    /// can call `abort` or query its rlimits, but cannot signal the judge or lower the judge's rlimits.
     static let onProcess = [
       SystemCall("kill", 62, 129), SystemCall("tgkill", 234, 131), SystemCall("prlimit64", 302, 261, takesZero: true),
     ]
@@ -31,7 +31,8 @@
     /// The calls that open a file, each with the index of its flags argument.
     static let opening: [(SystemCall, UInt32)] = [(SystemCall("open", 2, nil), 1), (SystemCall("openat", 257, 56), 2)]
 
-    /// The calls that create, rename or remove files. A filter cannot read the flags of `openat2`.
+    /// The calls that create, rename or remove files. `openat2` is included because it passes its flags in a struct,
+    /// and a seccomp filter cannot dereference pointers.
     static let changingFolders = [
       SystemCall("creat", 85, nil), SystemCall("openat2", 437, 437), SystemCall("rename", 82, nil),
       SystemCall("renameat", 264, 38), SystemCall("renameat2", 316, 276), SystemCall("unlink", 87, nil),
@@ -41,12 +42,14 @@
       SystemCall("mknodat", 259, 33),
     ]
 
-    /// Those that no submission needs, and by which it could reach others past the rules about files.
+    /// The calls that are always denied. No submission needs them, and Landlock restricts them only partly or not at
+    /// all. Any call that is not listed in this file is allowed.
     static let forbidden = [
-      // Sockets.
+      // Sockets, which could reach the network or a local service.
       SystemCall("socket", 41, 198),
       SystemCall("socketpair", 53, 199),
-      // Memory, semaphores, queues and keys that processes share, and that outlive them.
+      // System V IPC, POSIX message queues and kernel keyrings. They outlive the process, so they could carry state
+      // between tests or submissions, and hold memory after the sandbox is gone.
       SystemCall("shmget", 29, 194),
       SystemCall("shmat", 30, 196),
       SystemCall("shmctl", 31, 195),
@@ -63,9 +66,10 @@
       SystemCall("add_key", 248, 217),
       SystemCall("request_key", 249, 218),
       SystemCall("keyctl", 250, 219),
-      // Files that no folder lists.
+      // Anonymous files, which hold memory that does not count toward the process's resident size.
       SystemCall("memfd_create", 319, 279),
-      // What a path leads to, although the file may not be opened: its rights, its owner, its times, its length.
+      // Changes to a file's mode, owner, timestamps and attributes, which Landlock does not restrict, and truncation by
+      // path, which it restricts only from ABI version 3.
       SystemCall("chmod", 90, nil),
       SystemCall("fchmod", 91, 52),
       SystemCall("fchmodat", 268, 53),
@@ -88,11 +92,12 @@
       SystemCall("removexattrat", 466, 466),
       SystemCall("file_setattr", 469, 469),
       SystemCall("truncate", 76, 45),
-      // What happens to the files of others.
+      // File system notifications, which would reveal the activity of other processes.
       SystemCall("inotify_init", 253, nil),
       SystemCall("inotify_init1", 294, 26),
       SystemCall("fanotify_init", 300, 262),
-      // Other processes: their memory, their signals, their share of the processors.
+      // Access to other processes: their memory, file descriptors, signals and scheduling. These calls are denied even
+      // if the target is the caller.
       SystemCall("ptrace", 101, 117),
       SystemCall("process_vm_readv", 310, 270),
       SystemCall("process_vm_writev", 311, 271),
@@ -108,7 +113,7 @@
       SystemCall("sched_setscheduler", 144, 119),
       SystemCall("sched_setaffinity", 203, 122),
       SystemCall("sched_setattr", 314, 274),
-      // Ways around this filter.
+      // eBPF loads code into the kernel, and io_uring performs operations that seccomp does not see.
       SystemCall("bpf", 321, 280),
       SystemCall("io_uring_setup", 425, 425),
     ]

@@ -1,10 +1,15 @@
 #if os(Linux)
   import Foundation
 
-  /// Takes system calls away from this process for ever (seccomp, Documentation/userspace-api/seccomp_filter of the
-  /// kernel): those by which a process reaches others past the file system, or their files without opening them.
+  /// A seccomp filter that keeps untrusted code from opening sockets, accessing other processes and changing file
+  /// metadata (see Documentation/userspace-api/seccomp_filter in the kernel). It is inherited across `fork` and
+  /// `execve`, and cannot be removed.
+  ///
+  /// The filter is a denylist, defined in SystemCall.swift, so it does little to reduce the kernel's attack surface. It
+  /// allows creating processes and namespaces, executing programs, and every `ioctl` and `fcntl`, including
+  /// signal-driven I/O. It sees only a call's number and raw arguments, so restrictions by path are left to `Landlock`.
   enum SystemCallFilter {
-    /// One instruction of the filter, as the kernel reads it.
+    /// A classic BPF instruction, with the layout of the kernel's `sock_filter`.
     private struct Instruction {
       let code: UInt16
       var ifTrue: UInt8 = 0
@@ -12,7 +17,7 @@
       let value: UInt32
     }
 
-    /// How the kernel calls this kind of processor; nil if its calls are unknown here.
+    /// The `AUDIT_ARCH` value of the current architecture; nil if `SystemCall` has no numbers for it.
     private static var processor: UInt32? {
       #if arch(x86_64)
         0xC000_003E
@@ -31,7 +36,11 @@
       processor != nil && Kernel.control(setSeccomp, filterMode, 0) != 0 && errno == EFAULT
     }
 
-    /// Installs the filter, and returns whether that succeeded. The process must have dropped its privileges.
+    /// Installs the filter on the calling thread, and returns whether that succeeded. Call `Kernel.dropPrivileges`
+    /// first.
+    ///
+    /// - Parameter forbiddingWrites: whether to also deny writes to every path, as a fallback where Landlock is
+    ///   unavailable.
     static func install(forbiddingWrites: Bool) -> Bool {
       guard let processor else { return false }
       return install(instructions(on: processor) + (forbiddingWrites ? writeRules : []) + [allow])
@@ -45,10 +54,16 @@
       }
     }
 
-    /// A call is looked at by its number; what is forbidden fails with "operation not permitted".
+    /// The rules that always apply. A denied call fails with `EPERM` instead of killing the process. A call that
+    /// matches no rule falls through to the following instructions, with its number still loaded.
+    ///
+    /// The architecture is checked first, because another ABI, such as i386 on x86-64, numbers its calls differently
+    /// and would bypass the denylist. The permitted PID is fixed when the filter is built, so a forked child may target
+    /// the original process, but not its own PID.
     private static func instructions(on processor: UInt32) -> [Instruction] {
+      // Offsets in `seccomp_data`. Only the low 32 bits of an argument are loaded, which is the size of a PID.
       let (numberPlace, processorPlace, firstArgument): (UInt32, UInt32, UInt32) = (0, 4, 16)
-      // Numbers from here on are those of another set of calls (x32), which do the same.
+      // The x32 ABI shares x86-64's architecture value, but sets this bit in its call numbers. Deny all of them.
       let otherCalls: UInt32 = 0x4000_0000
       return [load(processorPlace), skip(1, ifEqual: processor), refuse, load(numberPlace)]
         + [skip(0, ifFrom: otherCalls, else: 1), refuse]
@@ -61,29 +76,33 @@
         }
     }
 
-    /// Refuses the calls that change a folder, and opening a file in any mode but read-only.
+    /// Denies the calls that change a folder, and opening a file in any mode but read-only. File descriptors that are
+    /// already open remain writable, and reading is not restricted.
     private static var writeRules: [Instruction] {
       let writing = UInt32(O_WRONLY | O_RDWR | O_CREAT | O_TRUNC)
       return SystemCall.changingFolders.compactMap(\.number).flatMap { [skip(0, ifEqual: $0, else: 1), refuse] }
         + SystemCall.opening.flatMap { call, flagsArgument -> [Instruction] in
           guard let number = call.number else { return [] }
+          // `BPF_JSET`, which tests whether any of these flags is set.
           let hasAnyBit = Instruction(code: 0x45, ifFalse: 1, value: writing)
           return [skip(0, ifEqual: number, else: 4), load(16 + 8 * flagsArgument), hasAnyBit, refuse, allow]
         }
     }
 
+    /// Return instructions for `SECCOMP_RET_ALLOW` and `SECCOMP_RET_ERRNO`.
     private static let allow = Instruction(code: 0x06, value: 0x7FFF_0000)
     private static let refuse = Instruction(code: 0x06, value: 0x0005_0000 | UInt32(EPERM))
 
-    /// Loads a number of the call: which one it is, on which processor, or an argument.
+    /// Loads the 32-bit word at an offset in `seccomp_data`: the call's number, its architecture or an argument.
     private static func load(_ place: UInt32) -> Instruction { Instruction(code: 0x20, value: place) }
 
-    /// Skips instructions if the loaded number is this one, and others if not.
+    /// Skips `count` instructions if the loaded word equals `value`, and `other` instructions otherwise (`BPF_JEQ`).
     private static func skip(_ count: Int, ifEqual value: UInt32, else other: Int = 0) -> Instruction {
       Instruction(code: 0x15, ifTrue: UInt8(count), ifFalse: UInt8(other), value: value)
     }
 
-    /// Skips instructions if the loaded number is this one or higher, and others if not.
+    /// Skips `count` instructions if the loaded word is at least `value`, and `other` instructions otherwise
+    /// (`BPF_JGE`).
     private static func skip(_ count: Int, ifFrom value: UInt32, else other: Int) -> Instruction {
       Instruction(code: 0x35, ifTrue: UInt8(count), ifFalse: UInt8(other), value: value)
     }
