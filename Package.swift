@@ -113,8 +113,6 @@ let folders: [String: [Target]] = [
     program("book", "\(tooling) Checkers KnownBugs", embed: ["help.txt", "hunt.js"], exclude: ["Assets"]),
   ],
   "Sources/Analysis": [
-    library("Topologies", "LogReplication Simulator Vocabulary"),
-    library("SeededRun", "Persistence Membership KeyValue Simulator Vocabulary", exclude: ["WebAssembly"]),
     program("bench", "\(lessons) \(simulation) Linearizability Console"),
     program("fuzz", "Cluster Wire Persistence Simulator Vocabulary Console"),
     program("history", "\(tooling) Linearizability"),
@@ -175,6 +173,8 @@ let folders: [String: [Target]] = [
     tests("ViewerTests", "\(simulation) \(toolTests) lab book LessonPlaygrounds Playground KeyValue LogReplication"),
   ],
   "Tests/Analysis": [
+    library("Topologies", "LogReplication Simulator Vocabulary"),
+    library("SeededRun", "Persistence Membership KeyValue Simulator Vocabulary", exclude: ["WebAssembly"]),
     program("embedded", "SeededRun Simulator", path: "Embedded", embed: [], exclude: ["check"]),
     tests("HistoryTests", "\(toolTests) history Linearizability"),
   ],

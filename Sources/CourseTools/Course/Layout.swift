@@ -2,7 +2,7 @@
 ///
 /// `LayoutTests` compares the table with `Package.swift`.
 package enum Layout {
-  /// The folder of each module, and of each set of templates, scripts or generated data, by its name.
+  /// The folder of each module, and of each set of templates or scripts, by its name.
   package static let folders: [String: String] = groups.reduce(into: course) { folders, group in
     for name in group.value { folders[name] = "Sources/\(group.key)/\(name)" }
   }
@@ -13,8 +13,8 @@ package enum Layout {
   }
 
   private static let groups = [
-    "Analysis": ["bench", "fuzz", "history", "SeededRun", "Topologies"],
-    "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers", "Generated"],
+    "Analysis": ["bench", "fuzz", "history"],
+    "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers"],
     "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
     "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
     "Simulation": [
@@ -42,8 +42,17 @@ package enum Layout {
     return folders[String(module)].map { $0 + file.dropFirst(module.count) }
   }
 
-  /// The current path of a file or folder from a version 2 repository, where `Sources/` and `Notes/` were flat.
-  package static func path(fromVersion2 path: String) -> String {
+  /// The current path of a file or folder from a student repository of the given version.
+  package static func path(of path: String, from version: CourseVersion) -> String {
+    let path = version == .second ? self.path(fromVersion2: path) : path
+    let generated = "Sources/CourseTools/Generated"
+    let moves = ["\(generated)/stories": StoryFile.recordingFolder, "\(generated)/demo-run.txt": StoryFile.demoTranscript]
+    guard let (old, new) = moves.first(where: { path == $0.key || path.hasPrefix($0.key + "/") }) else { return path }
+    return new + path.dropFirst(old.count)
+  }
+
+  /// In version 2, `Sources/` and `Notes/` were flat.
+  private static func path(fromVersion2 path: String) -> String {
     if path.hasPrefix("Sources/") { return self.path(of: path.dropFirst("Sources/".count)) ?? path }
     guard path.hasPrefix("Notes/") else { return path }
     let name = path.dropFirst("Notes/".count)
@@ -51,8 +60,7 @@ package enum Layout {
     case "swift.md": "Notes/guides/\(name)"
     case "departures.md", "glossary.md", "host.md", "journal-format.md", "linearizability.md", "pages.md":
       "Notes/reference/\(name)"
-    case "mistakes": "\(folder(of: "Generated"))/\(name)"
-    case "a-run.txt": "\(folder(of: "Generated"))/demo-run.txt"
+    case "a-run.txt": StoryFile.demoTranscript
     default: path
     }
   }

@@ -8,7 +8,9 @@ package struct StoryFile: Encodable {
   package static let folder = "Notes/stories"
   /// The stories of the website's front page and tour.
   package static let tourFolder = "\(folder)/tour"
-  package static let recordingFolder = "\(Layout.folder(of: "Generated"))/stories"
+  package static let recordingFolder = "\(folder)/recordings"
+  /// The output of the demo on the reference solution.
+  package static let demoTranscript = "\(folder)/demo-run.txt"
 
   /// The path relative to the checkout.
   package let path: String

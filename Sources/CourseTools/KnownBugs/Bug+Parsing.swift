@@ -2,20 +2,23 @@ import Console
 import Course
 
 extension Bug {
-  /// Reads the text of a file in `Tests/Zoo`.
-  package init(parsing text: String) throws {
+  /// Parses the text of one bug.
+  package init(parsing text: String) throws { try self.init(parsing: text.lines, from: 1) }
+
+  /// Parses the lines of one bug. Errors count lines from `firstLine`.
+  init(parsing lines: [Substring], from firstLine: Int) throws {
     var reader = Reader()
-    for (number, line) in text.lines.enumerated() {
+    for (number, line) in zip(firstLine..., lines) {
       do {
         try reader.read(String(line))
       } catch let problem as CommandError {
-        throw CommandError.failed("line \(number + 1): \(problem.message)")
+        throw CommandError.failed("line \(number): \(problem.message)")
       }
     }
     self = try reader.bug()
   }
 
-  /// An incremental, line-by-line parser for a bug file.
+  /// An incremental, line-by-line parser for one bug.
   private struct Reader {
     private enum Part {
       case title, head, find, replacement
@@ -44,7 +47,7 @@ extension Bug {
     private mutating func readTitle(_ line: String) throws {
       guard let match = line.wholeMatch(of: /(\w+): (.+)/) else {
         throw CommandError.failed(
-          "a bug file must start with an ID and a title, as in \"E01: Timer reset on a refused RequestVote\"")
+          "a bug must start with an ID and a title, as in \"E01: Timer reset on a refused RequestVote\"")
       }
       title = (String(match.1), String(match.2))
       part = .head
@@ -87,7 +90,7 @@ extension Bug {
     }
 
     mutating func bug() throws -> Bug {
-      guard part == .replacement else { throw CommandError.failed("the file ends before its last ---- replace") }
+      guard part == .replacement else { throw CommandError.failed("the bug ends before its last ---- replace") }
       endEdit()
       guard edits.allSatisfy({ !$0.find.isEmpty }) else { throw CommandError.failed("a ---- find section is empty") }
       let properties = (fields["property"] ?? "").split(separator: "/").map { $0.trimmed }.filter { !$0.isEmpty }

@@ -11,15 +11,9 @@ package struct ClusterBug: Sendable {
   /// The contents of the edited files with the bug applied, keyed by path.
   package let texts: [String: String]
 
-  /// Loads all cluster bugs, sorted by name. Throws if one cannot be parsed or applied.
+  /// Loads all cluster bugs, sorted by ID. Throws if one cannot be parsed or applied.
   package static func all(in checkout: Checkout) throws -> [ClusterBug] {
-    try checkout.files(in: folder, endingIn: ".bug").map { file in
-      do {
-        return try ClusterBug(try Bug(parsing: try checkout.text(of: "\(folder)/\(file)")), in: checkout)
-      } catch let problem as CommandError {
-        throw CommandError(kind: problem.kind, message: "\(folder)/\(file): \(problem.message)")
-      }
-    }
+    try BugText.all(in: folder, of: checkout).map { text in try text.parsed { try ClusterBug($0, in: checkout) } }
   }
 
   private init(_ bug: Bug, in checkout: Checkout) throws {

@@ -1,9 +1,9 @@
 // The KnownBugs module loads the zoo, a collection of known bugs that the test suites must catch. The `author` program
 // uses these bugs to test the suites, and the book shows them next to the code.
 //
-// `Zoo` reads a lesson's `.bug` files from Tests/Zoo. Each file becomes a `Bug`, which lists find-and-replace edits to
-// the reference solution and the rules that the edited code violates. `Hunt` locates a bug's faulty lines for
-// `lab hunt`, and `BrokenRun` is the recording of a run in which a bug violates a rule.
+// `Zoo` reads a lesson's bugs from Tests/Zoo. Each `Bug` lists find-and-replace edits to the reference solution and the
+// rules that the edited code violates. `Hunt` locates a bug's faulty lines for `lab hunt`, and `BrokenRun` is the
+// recording of a run in which a bug violates a rule.
 //
 // Start with Bug.swift, which shows the file format.
 
@@ -21,38 +21,34 @@ package struct Zoo: Sendable {
     self.checkout = checkout
   }
 
-  /// One bug file: the parsed bug, or the error that prevented loading it.
+  /// One bug, or the error that prevented loading it.
   package struct Entry: Sendable {
-    /// The file, by its path in the package.
+    /// The bug's file, by its path in the package.
     package let path: String
+    package let id: String
     package let bug: Result<Bug, CommandError>
-
-    /// The bug's identifier, which the name of the file begins with.
-    package var id: String {
-      let name = path.split(separator: "/").last ?? ""
-      return (try? bug.get().id) ?? String(name.prefix { $0 != "-" && $0 != "." })
-    }
   }
 
-  /// Loads the bug files, sorted by name. An entry is an error if it cannot be parsed or applied, or if its identifier
-  /// is not unique.
+  /// Loads the bugs, sorted by ID. An entry is an error if it cannot be parsed or applied, or if its ID is not unique.
   package func entries() throws -> [Entry] {
-    let files = checkout.files(in: lesson.zooFolder, endingIn: ".bug")
-    guard !files.isEmpty else {
+    let texts = try BugText.all(in: lesson.zooFolder, of: checkout)
+    guard !texts.isEmpty else {
       throw CommandError.usage("\(lesson.zooFolder) contains no known bugs for lesson \(lesson.number)")
     }
-    let entries = files.map { file in
-      let path = "\(lesson.zooFolder)/\(file)"
-      return Entry(path: path, bug: Result { () throws(CommandError) in try bug(in: path) })
-    }
-    let count = Dictionary(entries.compactMap { try? $0.bug.get().id }.map { ($0, 1) }, uniquingKeysWith: +)
-    return entries.map { entry in
-      guard let bug = try? entry.bug.get(), count[bug.id, default: 0] > 1 else { return entry }
-      return Entry(path: entry.path, bug: .failure(.failed("\(entry.path): the ID \(bug.id) is not unique")))
+    let counts = Dictionary(texts.map { ($0.id, 1) }, uniquingKeysWith: +)
+    return texts.map { text in
+      let bug = Result { () throws(CommandError) in
+        try text.parsed { bug in
+          guard counts[bug.id] == 1 else { throw CommandError.failed("the ID is not unique") }
+          _ = try edited(bug)
+          return bug
+        }
+      }
+      return Entry(path: text.path, id: text.id, bug: bug)
     }
   }
 
-  /// The bugs, sorted by name. Throws if one cannot be parsed or applied.
+  /// The bugs, sorted by ID. Throws if one cannot be parsed or applied.
   package func bugs() throws -> [Bug] { try entries().map { try $0.bug.get() } }
 
   /// The bugs that are suitable for `lab hunt`, which are those in the lesson's own files.
@@ -60,18 +56,6 @@ package struct Zoo: Sendable {
     try bugs().compactMap { bug in
       let path = "\(lesson.sourceFolder)/\(bug.edits[0].file)"
       return checkout.exists(path) ? Hunt(bug, in: try checkout.text(of: path)) : nil
-    }
-  }
-
-  private func bug(in path: String) throws(CommandError) -> Bug {
-    do {
-      let bug = try Bug(parsing: try checkout.text(of: path))
-      _ = try edited(bug)
-      return bug
-    } catch let problem as CommandError {
-      throw CommandError(kind: problem.kind, message: "\(path): \(problem.message)")
-    } catch {
-      throw .failed("\(path): \(error.localizedDescription)")
     }
   }
 

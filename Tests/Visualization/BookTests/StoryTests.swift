@@ -12,7 +12,7 @@ import Testing
 /// RAFTLABS_TELL=1 regenerates both.
 @Suite("Stories")
 struct StoryTests {
-  private static let paths = Checkout.own.files(below: StoryFile.folder)
+  private static let paths = Checkout.own.files(below: StoryFile.folder).filter { $0.hasSuffix(".md") }
   /// The story that runs on servers with a deliberate bug.
   private static let withoutRule = "\(StoryFile.folder)/2-figure-8-without-the-rule.md"
 

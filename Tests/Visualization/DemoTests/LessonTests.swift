@@ -145,8 +145,8 @@ struct LessonTests {
   func recordedRun() throws {
     let printed = Printed()
     _ = try DemoRunner(Options(), on: printed.terminal).play(as: .lines)
-    let file = Checkout.own.url("Sources/CourseTools/Generated/demo-run.txt")
+    let file = Checkout.own.url("Notes/stories/demo-run.txt")
     let isSame = try String(contentsOf: file, encoding: .utf8) == printed.results
-    #expect(isSame, "regenerate it: swift run lab demo --plain > Sources/CourseTools/Generated/demo-run.txt")
+    #expect(isSame, "regenerate it: swift run lab demo --plain > Notes/stories/demo-run.txt")
   }
 }

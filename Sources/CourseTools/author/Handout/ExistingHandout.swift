@@ -4,7 +4,7 @@ import Foundation
 
 /// A student repository in its state before an update.
 ///
-/// Paths are those of the present layout, also if the repository still has the layout of version 2.
+/// Paths are those of the present layout, also if the repository still has an older one.
 struct ExistingHandout {
   let repository: Checkout
   /// The last lesson whose solution it has; 0 for none.
@@ -25,7 +25,7 @@ struct ExistingHandout {
       let version = repository.courseVersion
     else { throw CommandError.usage("\(name) is not a student repository; to create one, omit --update") }
     let record = try Self.record(of: repository, named: name, version: version, course: course)
-    let move = version == .second ? Layout.path(fromVersion2:) : { $0 }
+    let move = { Layout.path(of: $0, from: version) }
     let files = ["Sources", "Notes"].flatMap { folder in repository.entries(in: folder).map { "\(folder)/\($0)" } }
       .filter { repository.exists($0) && !repository.isFolder($0) }
     // Only a file of the course shows that a solution was handed out. An instructor's own file in its folder does not.

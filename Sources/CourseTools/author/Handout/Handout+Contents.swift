@@ -1,5 +1,4 @@
 import Course
-import KnownBugs
 
 extension Handout {
   /// Selects the files to copy into a student repository. It excludes files that require the full repository, files
@@ -11,14 +10,14 @@ extension Handout {
 
     /// The grader, the authors' tools, and the modules that need or reveal the solutions.
     private static let programs: Set = [
-      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "Topologies", "author",
+      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "author",
       "bench", "fuzz", "visits", "Classroom",
     ]
     /// The documents about those programs, and the picture in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
-      "website.md", "state-machine.md", "README.md",
+      "website.md", "state-machine.md", "cluster-internals.md", "grader.md", "README.md",
     ]
     /// The folders in `Tests/` that all lessons share.
     private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]
@@ -28,7 +27,7 @@ extension Handout {
     func keep(_ path: String) -> Bool {
       guard !Lesson.all.dropFirst(last).contains(where: { $0.owns(path) }) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
-      guard path != Handout.legacyRecord, !path.hasPrefix(BrokenRun.folder + "/") else { return false }
+      guard path != Handout.legacyRecord else { return false }
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {
       case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")

@@ -87,7 +87,7 @@ struct Handout: Equatable {
 
   static let package = "Package.swift"
   /// The record to use for version 2 repositories, which have none. It lists every file that they could contain.
-  static let legacyRecord = "\(Layout.folder(of: "Generated"))/handout-2.json"
+  static let legacyRecord = "Notes/reference/handout-2.json"
 
   /// Writes the included solutions and labs into the manifest's `handout` line. SwiftPM caches a manifest by its text,
   /// so it detects new folders only if this line changes.

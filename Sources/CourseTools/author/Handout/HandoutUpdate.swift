@@ -73,10 +73,14 @@ struct HandoutUpdate: Encodable {
     return (sections + (keepsOtherSettings ? [rules] : []) + end).joined(separator: "\n\n")
   }
 
-  /// One line for each folder in `Sources/` or entry of `Notes/` that moved.
+  /// One line for each folder that moved, and for each file that moved by itself.
   private var movedFolders: [String] {
-    Set(moved.keys.map { $0.split(separator: "/").prefix(2).joined(separator: "/") }).sorted()
-      .map { "\($0) -> \(Layout.path(fromVersion2: $0))" }
+    let lines = moved.map { old, new in
+      var (old, new) = (old.split(separator: "/"), new.split(separator: "/"))
+      while min(old.count, new.count) > 2, old.last == new.last { (old, new) = (old.dropLast(), new.dropLast()) }
+      return "\(old.joined(separator: "/")) -> \(new.joined(separator: "/"))"
+    }
+    return Set(lines).sorted()
   }
 }
 

@@ -82,7 +82,7 @@ struct BugsCheck {
     let twins = groups.values.filter { $0.count > 1 }.map { $0.map(\.id) }
     return entries.compactMap { entry in
       guard let others = twins.first(where: { $0.contains(entry.id) })?.filter({ $0 != entry.id }) else { return nil }
-      return Fault(file: entry.path, message: "makes the same edit as \(listed(others)); keep only one of them")
+      return Fault(file: entry.path, message: "\(entry.id) makes the same edit as \(listed(others)); keep only one of them")
     }
   }
 
@@ -96,7 +96,8 @@ struct BugsCheck {
   private static func faults(in group: BugGroup, _ zoo: Zoo, _ compiler: inout ModuleCompiler) throws -> [Fault] {
     guard let output = try compiler.check(group.texts) else { return [] }
     if group.entries.count == 1 {
-      return [Fault(file: group.entries[0].path, message: "does not compile\n\(output.summary)")]
+      let entry = group.entries[0]
+      return [Fault(file: entry.path, message: "\(entry.id) does not compile\n\(output.summary)")]
     }
     let half = group.entries.count / 2
     let halves = [group.entries.prefix(half), group.entries.dropFirst(half)]
@@ -105,7 +106,7 @@ struct BugsCheck {
 }
 
 extension BugsCheck.Fault {
-  /// A bug file that could not be loaded.
+  /// A bug that could not be loaded.
   fileprivate init(of entry: Zoo.Entry, _ problem: CommandError) {
     // The error may already start with the file's path.
     let prefix = "\(entry.path): "

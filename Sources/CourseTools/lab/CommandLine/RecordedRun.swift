@@ -5,7 +5,7 @@ import Foundation
 /// A recording of the demo, for students who have not written a server yet.
 struct RecordedRun {
   /// The recording, which is the output of `swift run lab demo --plain`.
-  static let path = "\(Layout.folder(of: "Generated"))/demo-run.txt"
+  static let path = StoryFile.demoTranscript
 
   /// The factor by which playback is slower than simulated time.
   private static let slowness = 10.0

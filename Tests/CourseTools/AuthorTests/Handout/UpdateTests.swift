@@ -243,6 +243,18 @@ struct UpdateTests {
     }
   }
 
+  @Test("the recordings of a version 3 repository move next to their scenarios")
+  func movesRecordings() throws {
+    try withHandout { course, handout in
+      let old = "Sources/CourseTools/Generated"
+      try handout.write("the instructor's", to: "\(old)/stories/1-extra.txt")
+      let report = try update(handout, from: course)
+      #expect(try handout.text(of: StoryFile.recordingPath(of: "Notes/stories/1-extra.md")) == "the instructor's")
+      #expect(!handout.exists(old))
+      #expect(report.text.contains("  \(old)/stories -> Notes/stories/recordings\n"))
+    }
+  }
+
   @Test("a repository from version 1 or a newer version is rejected with a reason, and left unchanged")
   func refusesVersions() throws {
     try withHandout { course, handout in

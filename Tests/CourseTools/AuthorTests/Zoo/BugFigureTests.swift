@@ -1,5 +1,6 @@
 import Console
 import CourseTestSupport
+import KnownBugs
 import Testing
 
 @testable import Course
@@ -44,15 +45,14 @@ struct BugFigureTests {
     #expect(throws: CommandError.self) { _ = try BugFigures(in: "# A\n") }
   }
 
-  @Test("the table in Notes/reference/benchmarks.md counts every bug file of each lesson")
+  @Test("the table in Notes/reference/benchmarks.md counts every bug of each lesson")
   func areAll() throws {
     let checkout = Checkout.own
     let figures = try BugFigures(in: try checkout.text(of: BugFigures.file))
     for row in figures.rows {
       let lesson = try Lesson.named("\(row.lesson)")
-      let files = checkout.files(in: lesson.zooFolder, endingIn: ".bug").count
-      #expect(
-        row.bugs + row.equivalent == files, "run `swift run lab bugs \(row.lesson) --write`")
+      let count = try Zoo(lesson: lesson, checkout: checkout).entries().count
+      #expect(row.bugs + row.equivalent == count, "run `swift run lab bugs \(row.lesson) --write`")
     }
   }
 }

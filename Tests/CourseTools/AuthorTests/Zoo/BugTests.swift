@@ -84,6 +84,23 @@ struct BugTests {
     }
   }
 
+  @Test("a file can have several bugs, and an error in one of them names it and spares the others")
+  func severalInOneFile() throws {
+    let lesson = Lesson.all[0]
+    try withCheckout(of: []) { checkout in
+      let body = "property: P\nfile: A.swift\n---- find\nlet\n---- replace\nvar\n"
+      let file = "\(lesson.zooFolder)/A.bugs"
+      try checkout.write("let a = 1\n", to: "\(lesson.sourceFolder)/A.swift")
+      try checkout.write("\n==== E4: D\n\(body)==== E2: B\ncolor: red\n\(body)==== E1: A\n\(body)", to: file)
+      try checkout.write("E3: C\n\(body)", to: "\(lesson.zooFolder)/single.bug")
+      let entries = try Zoo(lesson: lesson, checkout: checkout).entries()
+      #expect(entries.map(\.id) == ["E1", "E2", "E3", "E4"])
+      #expect(entries.map { try? $0.bug.get().edits.map(\.replacement) } == [["var"], nil, ["var"], ["var"]])
+      let problem = #expect(throws: CommandError.self) { try entries[1].bug.get() }
+      #expect(problem?.message.hasPrefix("\(file): E2: line 10: expected property:") == true)
+    }
+  }
+
   @Test("an edit can be marked as equivalent to correct code")
   func readsEquivalence() throws {
     let text = "E02: A\nproperty: P\nfile: A.swift\nwhy: equivalent: because\n---- find\na\n---- replace\nb"

@@ -39,7 +39,7 @@ struct LayoutTests {
       paths[target.name] = Lesson.all.first { $0.labFolder == target.path }?.sourceFolder ?? target.path
     }
     var expected = Layout.folders
-    for name in ["EmptyServers", "Generated", "submissions", "Viewer", "WebAssembly"] { expected[name] = nil }
+    for name in ["EmptyServers", "submissions", "Viewer", "WebAssembly"] { expected[name] = nil }
     for lesson in Lesson.all {
       expected[lesson.submissionTarget] = lesson.submissionFolder
       #expect(paths[lesson.testTarget] == lesson.testFolder)
