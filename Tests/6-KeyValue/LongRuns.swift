@@ -10,7 +10,8 @@ import Vocabulary
 struct LongRuns {
   @Test("Calls are linearizable under random changes, snapshots and faults", .graded("§8"))
   func faults() {
-    durableLab.alwaysRunning(seeds: 4, 5, 11, 21, 24, 28).examineMix(servers: 5, seeds: 30) { cluster in
+    durableLab.alwaysRunning(seeds: 4, 5, 11, 21, 24, 28).auditing(.service).examineMix(servers: 5, seeds: 30) {
+      cluster in
       cluster.addClients(3, knowing: cluster.servers)
       try cluster.run(for: .seconds(4), mixing: [.calls(anything(keys: 3)), .compact, .change])
       try cluster.settle()

@@ -25,7 +25,8 @@ let electionTimeout = ElectionSettings().timeout.upperBound
 
 /// Enforces a rule's conventions in short randomized runs, which reach situations that a script does not.
 func examineUnderFaults(_ rule: Property, seeds: Int, at location: SourceLocation = #_sourceLocation) {
-  lab.enforcing(rule).examineMix(servers: 5, seeds: seeds, coversPairs: false, at: location) { cluster in
+  lab.enforcing(rule).auditing(.availability).examineMix(servers: 5, seeds: seeds, coversPairs: false, at: location) {
+    cluster in
     try cluster.run(for: .seconds(4), mixing: [.propose, .compact, .change, .setLearners, .transfer])
   }
 }

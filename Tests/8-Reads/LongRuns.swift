@@ -12,7 +12,7 @@ import Vocabulary
 struct LongRuns {
   @Test("Reads and writes are linearizable under random changes, transfers and faults", .graded("Thesis §6.4"))
   func faults() {
-    durableLab.examineMix(servers: 5, seeds: 40) { cluster in
+    durableLab.auditing([.service, .availability, .reads]).examineMix(servers: 5, seeds: 40) { cluster in
       cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
       var probes = Probes()
       let read = Action<Submitted<Durable<StoreServer>>>(weight: 10) { cluster, id in

@@ -33,6 +33,8 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// The seeds that a randomized scenario runs whatever the seed base is.
   private var fixedSeeds: [UInt64] = [1]
   private var hasLearners = false
+  /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
+  package private(set) var audit: Audit.Scope?
 
   /// Creates a cluster with the given number of servers, settings, links, seed and trace.
   package typealias ClusterFactory = @Sendable (Int, Settings, Link, UInt64, Trace?) -> CheckedCluster<Server>
@@ -78,6 +80,13 @@ public struct Lab<Server: RaftServer>: Sendable {
   public func alwaysRunning(seeds: UInt64...) -> Lab {
     var lab = self
     lab.fixedSeeds += seeds
+    return lab
+  }
+
+  /// Returns a harness for servers that implement membership changes and these further features.
+  package func auditing(_ scope: Audit.Scope) -> Lab {
+    var lab = self
+    lab.audit = scope
     return lab
   }
 
@@ -127,15 +136,16 @@ public struct Lab<Server: RaftServer>: Sendable {
     servers: Int, seeds: Int, coversPairs: Bool = true, at location: SourceLocation = #_sourceLocation,
     _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
+    let scope = audit ?? []
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: [],
       makeCluster: { run, trace in
-        let setup = MixSetup(servers: run.servers, lesson: lesson, seed: run.seed)
+        let setup = MixSetup(servers: run.servers, scope: scope, seed: run.seed)
         var cluster = cluster(for: run, voters: setup.voters, settings: setup.settings, link: Link(), trace: trace)
-        cluster.startAudit(lesson: lesson)
+        cluster.startAudit(scope)
         return cluster
       }, story: story)
-    let pairs = coversPairs && CodeOrigin.isReference ? RequiredPairs(lesson: lesson) : nil
+    let pairs = coversPairs && CodeOrigin.isReference ? RequiredPairs(scope: scope) : nil
     examine(scenario, servers: servers, seeds: seeds, covering: [.crash, .committedConfiguration], pairs, at: location)
   }
 

@@ -1,3 +1,4 @@
+import AuditRules
 import Checkers
 import Simulator
 import Vocabulary
@@ -10,13 +11,13 @@ struct MixSetup {
   let voters: ServerSet
   let settings: Settings
 
-  init(servers: Int, lesson: Int, seed: UInt64) {
+  init(servers: Int, scope: Audit.Scope, seed: UInt64) {
     // The simulation's generator starts from the same seed, so use a different sequence.
     var random = Random(seed: ~seed)
     func pick<Value>(_ values: Value...) -> Value { values[Int(random.below(UInt64(values.count)))] }
     voters = ServerSet(first: min(servers, pick(1, 2, 3, 3, 4, 5)))
     // Entries and snapshots are larger when they contain requests and sessions.
-    let scale = lesson == 6 || lesson == 8 ? 4 : 1
+    let scale = scope.contains(.service) ? 4 : 1
     var settings = Settings()
     settings.replication = ReplicationSettings(batch: .init(entries: pick(1, 3, 512)), window: pick(1, 2, 4))
     settings.snapshots = SnapshotSettings(
@@ -32,7 +33,7 @@ struct MixSetup {
       retry: pick(.milliseconds(20) ... .milliseconds(40), ServiceSettings().retry), longestRetry: .milliseconds(400),
       attempts: pick(nil, nil, nil, 6))
     settings.availability.uncommittedBytes = pick(60 * scale, 200 * scale, 1 << 26)
-    if lesson == 8 { settings.reads.way = pick(.log, .readIndex, .lease, .lease) }
+    if scope.contains(.reads) { settings.reads.way = pick(.log, .readIndex, .lease, .lease) }
     self.settings = settings
   }
 }

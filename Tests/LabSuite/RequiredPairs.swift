@@ -6,12 +6,13 @@ import Checkers
 /// A pair is listed unless it is impossible, such as accepting a change in a joint configuration, or occurs in less
 /// than about one run in twenty, such as granting a vote as a learner. Scripted tests cover those that matter.
 struct RequiredPairs {
-  let lesson: Int
+  let scope: Audit.Scope
 
   /// Returns a violation that names a missing pair, or nil if all have occurred.
   func gap(in combinations: Combinations) -> Violation? {
-    for feature in Feature.allCases where feature.isAvailable(in: lesson) {
-      let required = feature.situations.filter { lesson >= 7 || ![.learner, .hasLearners, .transfer].contains($0) }
+    let impossible: [Situation] = scope.contains(.availability) ? [] : [.learner, .hasLearners, .transfer]
+    for feature in Feature.allCases where feature.isAvailable(in: scope) {
+      let required = feature.situations.filter { !impossible.contains($0) }
       guard let missing = required.first(where: { !combinations.contains(feature, in: $0) }) else { continue }
       return Violation(
         .progress(.coverage),
@@ -23,14 +24,15 @@ struct RequiredPairs {
 }
 
 extension Feature {
-  fileprivate func isAvailable(in lesson: Int) -> Bool {
+  fileprivate func isAvailable(in scope: Audit.Scope) -> Bool {
     switch self {
     case .vote, .victory, .commit, .restart, .compaction, .installation, .changeRequest, .change: true
-    case .result, .redirect, .busy, .retryAfterBusy, .duplicate, .expiry: lesson == 6 || lesson == 8
-    case .preVote, .quorumLoss, .transferRequest, .timeoutNow: lesson >= 7
-    // In lesson 8, the service turns a postponement into "busy".
-    case .postponement: lesson == 7
-    case .read, .confirmedRead, .leaseRead, .forwardedRead, .staleRead, .readIndexRequest, .leaseReadIndex: lesson == 8
+    case .result, .redirect, .busy, .retryAfterBusy, .duplicate, .expiry: scope.contains(.service)
+    case .preVote, .quorumLoss, .transferRequest, .timeoutNow: scope.contains(.availability)
+    // A service turns a postponement into "busy".
+    case .postponement: scope.contains(.availability) && !scope.contains(.service)
+    case .read, .confirmedRead, .leaseRead, .forwardedRead, .staleRead, .readIndexRequest, .leaseReadIndex:
+      scope.contains(.reads)
     }
   }
 

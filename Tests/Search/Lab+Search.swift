@@ -23,12 +23,13 @@ extension Lab {
     from scenario: Setup? = nil
   ) {
     let (test, options) = (Test.current?.shortName ?? "?", SuiteOptions.current)
+    let replicates = Server.self is any ReplicatedLog.Type
     var bounds = bounds
     bounds.maxStates = options.maxStates ?? (options.ledger == nil ? 50_000 : bounds.maxStates)
     bounds.faults = options.maxFaults ?? bounds.faults
     var blank = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
     blank.conventions = conventions
-    if lesson >= 5 { blank.startAudit(lesson: lesson) }
+    if let audit { blank.startAudit(audit) }
     if !bounds.checksReactions { blank.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
@@ -42,7 +43,7 @@ extension Lab {
       }
     }
     // Without a no-op, logs grow only by commands. Figure 8 needs two that differ.
-    if lesson > 1, Printout.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
+    if replicates, Printout.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
       let hasProposal = bounds.requests.contains { if case .proposal = $0 { true } else { false } }
       if !hasProposal { bounds.requests.append(.propose("x")) }
       if !bounds.checksReactions { bounds.requests.append(.propose("y")) }
@@ -64,7 +65,7 @@ extension Lab {
 
     EventStream.write(.status(search.finding == nil ? result.covered : result.finding), of: test)
     if let (violation, schedule) = search.finding { return report(violation, in: schedule, from: blank, at: location) }
-    inspect(at: location) { try result.requireConclusive(commits: lesson > 1) }
+    inspect(at: location) { try result.requireConclusive(commits: replicates) }
   }
 
   /// Returns whether a new leader appends no entry.

@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Search: lesson 5")
 struct Search5 {
-  private let lab = Lab<ReconfigurableServer>(lesson: 5)
+  private let lab = Lab<ReconfigurableServer>(lesson: 5).auditing([])
 
   /// S1 leads, and all voters have its log.
   private func elect(_ cluster: inout CheckedCluster<ReconfigurableServer>) throws {

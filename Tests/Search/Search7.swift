@@ -7,7 +7,7 @@ import Vocabulary
 
 @Suite("Search: lesson 7")
 struct Search7 {
-  private let lab = Lab<AvailableServer>(lesson: 7)
+  private let lab = Lab<AvailableServer>(lesson: 7).auditing(.availability)
 
   /// S1 leads, and all voters have its log.
   private func elect(_ cluster: inout CheckedCluster<AvailableServer>) throws {

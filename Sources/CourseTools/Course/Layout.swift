@@ -10,8 +10,11 @@ package enum Layout {
   private static let topLevel = ["Vocabulary": "Sources/0-Vocabulary", "Classroom": "Sources/Classroom"]
   private static let course = Lesson.all.reduce(into: topLevel) { folders, lesson in
     folders[lesson.name] = lesson.sourceFolder
+    for name in lesson.libraries { folders[name] = "Sources/Support/\(name)" }
+    for name in lesson.checkers { folders[name] = "Sources/Simulation/\(name)" }
   }
 
+  /// The modules that belong to no lesson.
   private static let groups = [
     "Analysis": ["bench", "fuzz", "history"],
     "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers"],
@@ -19,9 +22,9 @@ package enum Layout {
     "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
     "Simulation": [
       "Simulator", "Checkers", "Linearizability", "Schedules", "ScheduleSearch", "StoreHistory", "Playground",
-      "LessonPlaygrounds", "JournalRules", "AuditRules",
+      "LessonPlaygrounds", "AuditRules",
     ],
-    "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol", "JournalProtocol"],
+    "Support": ["Bytes", "Holes", "Wire", "Console", "Digest", "SuiteProtocol"],
     "Visualization": ["demo", "quiz", "book", "TerminalPlayer", "ServerTable", "Viewer", "WebAssembly"],
   ]
 
@@ -46,7 +49,9 @@ package enum Layout {
   package static func path(of path: String, from version: CourseVersion) -> String {
     let path = version == .second ? self.path(fromVersion2: path) : path
     let generated = "Sources/CourseTools/Generated"
-    let moves = ["\(generated)/stories": StoryFile.recordingFolder, "\(generated)/demo-run.txt": StoryFile.demoTranscript]
+    let moves = [
+      "\(generated)/stories": StoryFile.recordingFolder, "\(generated)/demo-run.txt": StoryFile.demoTranscript,
+    ]
     guard let (old, new) = moves.first(where: { path == $0.key || path.hasPrefix($0.key + "/") }) else { return path }
     return new + path.dropFirst(old.count)
   }

@@ -24,13 +24,26 @@ package struct Lesson: Hashable, Sendable {
   var chapters: [String] = []
   /// The student's files that belong to both forms of the lesson.
   var shared: [String] = []
-  /// The numbers of earlier lessons that it does not build on.
-  private var skipped: Set<Int> = []
-  /// Whether the lesson implements another protocol than Raft. Such a lesson is graded only on request, and has no
-  /// guided demo, quiz or real cluster.
-  package var isElective = false
-  /// The modules that only this lesson needs, such as its messages and its checker, in dependency order.
-  package var modules: [String] = []
+  /// The numbers of the lessons that it directly builds on.
+  package var requires: [Int] = []
+  /// Whether the lesson is graded, and counts toward a student's progress, only on request.
+  package var isOptional = false
+  /// The tools that apply to it. All other tools apply to every lesson.
+  package var tools: Set<Tool> = []
+  /// The provided modules in `Sources/Support` that it introduces, such as its messages, in dependency order. They
+  /// import no lesson.
+  var libraries: [String] = []
+  /// The modules in `Sources/Simulation` that check its rules. They import no lesson either.
+  var checkers: [String] = []
+
+  /// A tool that needs support from a lesson.
+  package enum Tool: String, CaseIterable, Sendable {
+    /// `lab demo N`, which narrates the lesson's features.
+    case demo
+    /// `lab demo` without a number, which runs the servers of the first lesson that has this tool.
+    case fullDemo
+    case quiz, cluster, search
+  }
 
   /// A publication that a lesson follows.
   package struct Text: Hashable, Sendable {
@@ -62,7 +75,7 @@ package struct Lesson: Hashable, Sendable {
   /// The test target that grades it.
   var testTarget: String { "\(name)Lab" }
   package var searchSuite: String { "Search\(number)" }
-  /// The presets of `lab search`. Not every lesson has this file.
+  /// The presets of `lab search`. Only lessons with the tool `search` have this file.
   package var searchPresets: String { "Tests/Search/\(searchSuite).swift" }
   /// The executable that runs a submission's servers during grading.
   var submissionTarget: String { "submission-\(number)" }
@@ -76,7 +89,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Quorums", "Rules", "Electors", "FirstLeader", "Votes", "SplitVotes", "Timers", "NewerTerms", "Reelection",
         "Restarts", "BadNetworks", "LongRuns",
-      ]),
+      ], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 2, name: "LogReplication", title: "Log replication",
       teaches: "Replicating a log, and deciding when an entry is committed (§5.3, §5.4)",
@@ -84,7 +97,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Logs", "Followers", "Leaderships", "Commitment", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
         "Pipelines", "Elections", "Failures", "BadNetworks", "LongRuns",
-      ]),
+      ], requires: [1], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 3, name: "Persistence", title: "Persistence",
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
@@ -92,7 +105,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes",
         "LongRuns",
-      ], shared: ["Durable+Forwarding.swift"]),
+      ], shared: ["Durable+Forwarding.swift"], requires: [2], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 4, name: "Snapshots", title: "Snapshots",
       teaches: "Compacting the log so that it does not grow forever (§7)",
@@ -100,7 +113,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "LongRuns",
-      ], shared: ["Durable+Compaction.swift"]),
+      ], shared: ["Durable+Compaction.swift"], requires: [3], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 5, name: "Membership", title: "Membership",
       teaches: "Adding and removing servers while the cluster is running (§6)",
@@ -109,7 +122,7 @@ package struct Lesson: Hashable, Sendable {
         "ConfigurationHistories", "ChangeSteps", "CatchUps", "Stickiness", "Leaderships", "Votes", "Requests",
         "NewServers", "Changes", "RemovedLeaders", "RemovedServers", "WipedServers", "Interruptions", "Restarts",
         "LongRuns",
-      ], shared: ["Durable+Changes.swift"]),
+      ], shared: ["Durable+Changes.swift"], requires: [4], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 6, name: "KeyValue", title: "Key-value service",
       teaches: "Client sessions, retries and exactly-once execution (§8)",
@@ -121,7 +134,7 @@ package struct Lesson: Hashable, Sendable {
       shared: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
         "StoreResult.swift",
-      ]),
+      ], requires: [5], tools: [.demo, .fullDemo, .quiz, .cluster]),
     Lesson(
       number: 7, name: "Availability", title: "Availability",
       teaches: "PreVote, CheckQuorum and leadership transfer (thesis §3.10, §6.2, §9.6)",
@@ -130,7 +143,7 @@ package struct Lesson: Hashable, Sendable {
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
         "EarlierLessons", "LongRuns", "Stalls", "Priorities",
-      ], shared: ["Durable+Transfer.swift"], skipped: [6]),
+      ], shared: ["Durable+Transfer.swift"], requires: [5], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
       teaches: "Linearizable reads that bypass the log (thesis §6.4)",
@@ -138,42 +151,15 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
         "StaleReads", "LongRuns", "Detours", "Stalls",
-      ], shared: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"]),
+      ], shared: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"], requires: [6, 7],
+      tools: [.demo, .quiz, .cluster]),
     Lesson(
       number: 9, name: "QuorumJournal", title: "Quorum journal",
-      teaches: "An elective: the edit log of HDFS, which has epochs but no elections",
+      teaches: "Optional: the edit log of HDFS, which has epochs but no elections",
       text: .hadoop, reading: "the sections Background and Architecture",
       chapters: [
         "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",
         "LongRuns",
-      ], skipped: [4, 5, 6, 7, 8], isElective: true, modules: ["JournalProtocol", "JournalRules"]),
+      ], requires: [3], isOptional: true, libraries: ["JournalProtocol"], checkers: ["JournalRules"]),
   ]
-
-  /// The lessons that implement Raft.
-  package static let core = all.filter { !$0.isElective }
-}
-
-extension Lesson {
-  /// The lessons that this one builds on, in ascending order, followed by the lesson itself.
-  package var stack: [Lesson] { Lesson.all.prefix(number).filter { !skipped.contains($0.number) } }
-
-  /// The position of a suite in `chapters`. Unlisted suites come last.
-  package func place(ofChapter chapter: String) -> Int { chapters.firstIndex(of: chapter) ?? chapters.count }
-
-  /// Throws if the lesson is an elective, to which `feature` does not apply. The error suggests what to run instead.
-  package func requireRaft(for feature: String) throws {
-    guard isElective else { return }
-    throw CommandError.usage(
-      "\(feature) needs Raft servers, and lesson \(number) (\(title.lowercased())) has none. To watch its nodes, run"
-        + " `swift run lab play \(number)`, or `swift run lab demo \(number) --script FILE` with a story from"
-        + " \(StoryFile.folder)")
-  }
-
-  /// Looks up a lesson by its number, as given on the command line.
-  package static func named(_ word: String) throws -> Lesson {
-    guard let lesson = all.first(where: { String($0.number) == word }) else {
-      throw CommandError.usage("there is no lesson \"\(word)\"; lessons are numbered 1 to \(all.count)")
-    }
-    return lesson
-  }
 }

@@ -43,8 +43,9 @@ extension Checkout {
   /// lesson either.
   package func withholds(_ lesson: Lesson) -> Bool { !exists(lesson.sourceFolder) && !exists(lesson.zooFolder) }
 
-  /// Whether this is a student repository that includes the lesson's solution and starts at a later lesson.
-  package func gives(_ lesson: Lesson) -> Bool {
-    exists(lesson.sourceFolder) && Lesson.all.contains { $0.number > lesson.number && withholds($0) }
-  }
+  /// Whether this is a student repository that includes the lesson's solution, but not those of all lessons.
+  package func gives(_ lesson: Lesson) -> Bool { exists(lesson.sourceFolder) && Lesson.all.contains(where: withholds) }
+
+  /// Whether this is a student repository that has the lesson's lab without its solution.
+  package func assigns(_ lesson: Lesson) -> Bool { holds(lesson) && withholds(lesson) }
 }

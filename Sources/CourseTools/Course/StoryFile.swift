@@ -34,12 +34,13 @@ package struct StoryFile: Encodable {
     recording = isCurrent ? recorded : nil
   }
 
-  /// Reads the course's stories or the tour's, sorted by path. `skip` receives a message about any other Markdown file.
+  /// Reads the course's stories or the tour's, sorted by name. `skip` receives a message about any other Markdown file.
   package static func all(
     in folder: String = folder, of checkout: Checkout, skip: (String) -> Void = { _ in }
   ) throws -> [StoryFile] {
     // Without the extension, a story sorts before its variants.
-    try checkout.files(in: folder, endingIn: ".md").sorted { $0.dropLast(3) < $1.dropLast(3) }.map { "\(folder)/\($0)" }
+    func order(_ name: String) -> (Int, Substring) { (Int(name.prefix(while: \.isNumber)) ?? .max, name.dropLast(3)) }
+    return try checkout.files(in: folder, endingIn: ".md").sorted { order($0) < order($1) }.map { "\(folder)/\($0)" }
       .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
       .compactMap { path in
         if let story = try StoryFile(at: path, in: checkout) { return story }

@@ -10,7 +10,7 @@
 import Console
 import Course
 
-private let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
+private let help = Lesson.expanding(String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed)
 
 switch CommandLine.arguments.dropFirst().first {
 case LinkerCheck.name: Program(name: "grader").run { try LinkerCheck(parsing: $0).run(on: $1) }

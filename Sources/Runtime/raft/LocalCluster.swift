@@ -63,8 +63,8 @@ struct LocalCluster {
         "  S\(server.number)   redis-cli -p \(server.redisPort)   http://127.0.0.1:\(server.statusPort)"
           + "   \(server.address)")
     }
-    if lesson == 1 {
-      try terminal.say("\nLesson 1's servers only elect a leader; they cannot store keys yet.")
+    if !ServerFeature.entries.isSupported(byLesson: lesson) {
+      try terminal.say("\nLesson \(lesson)'s servers only elect a leader; they cannot store keys yet.")
     } else if password == nil {
       try terminal.say(
         "\nExample Swift client (Sources/Runtime/visits): swift run visits \(servers[0].servers)")
@@ -77,8 +77,10 @@ struct LocalCluster {
     let all = try LocalServer.cluster(of: try folders.count(wanted), in: folder)
     for number in all.map(\.number) {
       if folders.isNew(number) {
-        guard lesson >= 5 else {
-          throw CommandError.usage("\(folder.path) contains a smaller cluster, and adding servers requires lesson 5")
+        guard ServerFeature.membership.isSupported(byLesson: lesson) else {
+          throw CommandError.usage(
+            "\(folder.path) contains a smaller cluster, and adding servers requires lesson "
+              + "\(ServerFeature.membership.lesson)")
         }
         try folders.setJoining(true, number)
       } else if folders.isLost(number) {

@@ -14,9 +14,23 @@ import Vocabulary
 /// messages, sync instantly, and have clocks that are good enough for leases. Many scripted tests break those
 /// assumptions on purpose.
 package struct Audit: Auditor {
+  /// What the servers implement beyond membership changes.
+  package struct Scope: OptionSet, Sendable {
+    package let rawValue: Int
+
+    package init(rawValue: Int) { self.rawValue = rawValue }
+
+    /// Client sessions (§8).
+    package static let service = Scope(rawValue: 1)
+    /// PreVote, CheckQuorum, learners and leadership transfer.
+    package static let availability = Scope(rawValue: 2)
+    /// Reads that bypass the log (thesis §6.4).
+    package static let reads = Scope(rawValue: 4)
+  }
+
   /// The combinations of feature and situation that have occurred.
   package private(set) var combinations = Combinations()
-  private let lesson: Int
+  private let scope: Scope
   private let settings: Settings
   private var conventions = Conventions.all
   private var changes: ChangeRules
@@ -28,9 +42,9 @@ package struct Audit: Auditor {
   /// The number of steps so far.
   private var count = 0
 
-  /// Creates the checks for a cluster of `lesson`'s servers.
-  package init(lesson: Int, servers: Int, settings: Settings) {
-    self.lesson = lesson
+  /// Creates the checks for a cluster.
+  package init(_ scope: Scope, servers: Int, settings: Settings) {
+    self.scope = scope
     self.settings = settings
     changes = ChangeRules(servers: servers, method: settings.membership.method)
     transfers = TransferRules(servers: servers)
@@ -58,7 +72,7 @@ package struct Audit: Auditor {
     let (id, place) = (step.server, step.server.number - 1)
     count += 1
     let target = transfers.target(of: id)
-    if lesson >= 7 {
+    if scope.contains(.availability) {
       if let after = step.after, after.isLeader, contacts[place].term != after.term {
         contacts[place] = Contacts(term: after.term)
       }
@@ -67,10 +81,10 @@ package struct Audit: Auditor {
       }
       try checkAvailability(step, reply, transferringTo: target, logs: logs, in: world)
     }
-    let active = lesson >= 7 ? contacts[place].recentlyActive : nil
+    let active = scope.contains(.availability) ? contacts[place].recentlyActive : nil
     try changes.check(step, reply, logs: logs, active: active, isTransferring: target != nil)
     let served = try clients.check(step, number: count, committed: logs.committed.count)
-    if lesson >= 8 { try checkReads(step, served.leaderReads) }
+    if scope.contains(.reads) { try checkReads(step, served.leaderReads) }
 
     let features = Feature.all(in: step, reply) + served.features
     guard !features.isEmpty else { return }
@@ -78,7 +92,7 @@ package struct Audit: Auditor {
       features, in: Situation.all(at: step, logs: logs, running: world.running, isTransferring: target != nil))
   }
 
-  // MARK: Lesson 7
+  // MARK: Availability
 
   private mutating func checkAvailability(
     _ step: Step, _ reply: Step.Reply?, transferringTo target: ServerID?, logs: LogRules, in world: World
@@ -112,7 +126,7 @@ package struct Audit: Auditor {
       """)
   }
 
-  // MARK: Lesson 8
+  // MARK: Reads
 
   private mutating func checkReads(_ step: Step, _ served: [(read: ReadID, arrival: Int)]) throws(Violation) {
     let id = step.server
@@ -139,9 +153,9 @@ extension CheckedCluster {
   /// The additional checks of a mixed run, or nil if they are disabled.
   package var audit: Audit? { auditors.first as? Audit }
 
-  /// Enables the additional checks of a mixed run of `lesson`'s servers.
-  package mutating func startAudit(lesson: Int) {
-    auditors = [Audit(lesson: lesson, servers: servers.count, settings: simulation.settings)]
+  /// Enables the additional checks of a mixed run.
+  package mutating func startAudit(_ scope: Audit.Scope) {
+    auditors = [Audit(scope, servers: servers.count, settings: simulation.settings)]
     auditors[0].enforce(conventions)
   }
 }

@@ -19,7 +19,7 @@ struct Layers {
     let rows = self.rows.reversed().flatMap { row in
       row.map { lesson -> Markup in
         let kinds =
-          (row.count == 1 ? "broad " : "") + (lesson.isElective ? "elective " : "") + (lesson == lit ? "lit" : "")
+          (row.count == 1 ? "broad " : "") + (lesson.isOptional ? "optional " : "") + (lesson == lit ? "lit" : "")
         return "<a class=\"\(kinds)\" href=\"\(lesson.page)\">\(lesson.number)  \(lesson.title)</a>"
       }
     }

@@ -80,11 +80,11 @@ struct LessonPage {
       """
   }
 
-  /// The diff between this lesson's server type and that of the closest earlier lesson that has one.
+  /// The diff between this lesson's server type and that of its last prerequisite that has one.
   private var step: Markup? {
     // Without a reference solution, the comparison would use the student's files.
-    guard Lesson.all.prefix(lesson.number).allSatisfy({ checkout.exists($0.sourceFolder) }) else { return nil }
-    let earlier = Lesson.all.prefix(lesson.number - 1).reversed()
+    guard lesson.stack.allSatisfy({ checkout.exists($0.sourceFolder) }) else { return nil }
+    let earlier = lesson.prerequisites.reversed()
     guard let step = earlier.lazy.compactMap({ try? ServerComparison(from: $0, to: lesson, in: checkout) }).first else {
       return nil
     }

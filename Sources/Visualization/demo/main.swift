@@ -8,10 +8,11 @@
 // Start with Demo.swift.
 
 import Console
+import Course
 import Foundation
 import TerminalPlayer
 
-let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
+let help = Lesson.expanding(String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed)
 Program(name: "lab", help: help).run { words, terminal in
   let environment = ProcessInfo.processInfo.environment
   var options = try Options(parsing: words)

@@ -14,16 +14,17 @@ struct Question {
     case preVote, timeoutNow
     case read
 
-    var lesson: Int {
+    /// The name of the lesson that introduces the topic.
+    var lesson: String {
       switch self {
-      case .vote, .election, .newerTerm: 1
-      case .consistency, .commitment, .endOfLog: 2
-      case .restart, .orderOfEffects: 3
-      case .compaction, .transferOfSnapshot: 4
-      case .configuration: 5
-      case .request: 6
-      case .preVote, .timeoutNow: 7
-      case .read: 8
+      case .vote, .election, .newerTerm: "LeaderElection"
+      case .consistency, .commitment, .endOfLog: "LogReplication"
+      case .restart, .orderOfEffects: "Persistence"
+      case .compaction, .transferOfSnapshot: "Snapshots"
+      case .configuration: "Membership"
+      case .request: "KeyValue"
+      case .preVote, .timeoutNow: "Availability"
+      case .read: "Reads"
       }
     }
   }

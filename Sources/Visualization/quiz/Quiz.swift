@@ -8,21 +8,21 @@ struct Quiz {
   let questions: [Question]
 
   init(lesson: Lesson, seed: UInt64) throws {
-    try lesson.requireRaft(for: "the quiz")
+    try lesson.require(.quiz)
     var texts: Set<String> = []
     let all = try QuizEvent.all(ofLesson: lesson.number, seed: seed).compactMap { Question(about: $0) }
       .filter { texts.insert($0.text).inserted }
-    questions = Self.choice(of: all, for: lesson.number)
+    questions = Self.choice(of: all, for: lesson)
   }
 
   /// Selects varied questions, favoring the topics that the lesson introduces.
-  private static func choice(of all: [Question], for lesson: Int) -> [Question] {
+  private static func choice(of all: [Question], for lesson: Lesson) -> [Question] {
     var asked: [String: Int] = [:]
     let ranked = all.enumerated().map { place, question in
       let answer = question.answers.firstIndex(of: question.right) ?? 0
       let kind = "\(question.topic) \(answer)"
       asked[kind, default: 0] += 1
-      return (rank: asked[kind, default: 0] - (question.topic.lesson == lesson ? lead : 0), place: place)
+      return (rank: asked[kind, default: 0] - (question.topic.lesson == lesson.name ? lead : 0), place: place)
     }
     return ranked.sorted { ($0.rank, $0.place) < ($1.rank, $1.place) }.prefix(size).map(\.place).sorted().map {
       all[$0]

@@ -7,7 +7,7 @@
 import Console
 import Course
 
-let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
+let help = Lesson.expanding(String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed)
 Program(name: "lab", help: help).run { words, terminal in
   let arguments = try Arguments(words, of: "quiz", values: ["--seed"])
   guard let word = arguments.operands.first else {

@@ -77,9 +77,9 @@ struct ShrinkingTests {
     "no part of a mixed run makes correct servers violate a rule, even with leases",
     arguments: 1...12 as ClosedRange<UInt64>)
   func isSound(seed: UInt64) throws {
-    let setup = MixSetup(servers: 5, lesson: 8, seed: seed)
+    let setup = MixSetup(servers: 5, scope: [.service, .availability, .reads], seed: seed)
     var blank = CheckedCluster<StoreServer>(of: 5, voters: setup.voters, settings: setup.settings, seed: seed)
-    blank.startAudit(lesson: 8)
+    blank.startAudit([.service, .availability, .reads])
     var original = blank.tracing(Trace(schedulingServers: 5))
     try original.startAll()
     original.add((1...3).map { _ in StoreServer.Client(of: original.servers, setup.settings.service) })
@@ -110,7 +110,7 @@ struct ShrinkingTests {
       Request(number: 1, .command(StoreCommand.get("k").bytes, in: .zero), consistency: .linearizable), from: 1,
       to: leader)
 
-    blank.startAudit(lesson: 8)
+    blank.startAudit([.service, .availability, .reads])
     var runner = ScheduleRunner(blank, requests: .transferring)
     for command in try #require(original.trace).schedule {
       // A heartbeat would also end a lease, by starting the next one.

@@ -10,7 +10,7 @@ import Testing
 struct HandoutSiteTests {
   @Test("it shows the included solution, and no withheld solution, student's code, known bug or later lesson")
   func revealsNothing() throws {
-    let handout = try Handout(of: .own, through: 1, last: 2)
+    let handout = try Handout(of: .own, selection: LabSelection(assigning: [Lesson.all[1]]))
     let withheld = Lesson.all[1]
     let solution = try Checkout.own.sources(in: withheld.sourceFolder)
     let pages = try withCheckout(of: []) { checkout in

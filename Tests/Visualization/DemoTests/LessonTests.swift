@@ -13,7 +13,7 @@ import Vocabulary
 
 @Suite("The demo of a lesson")
 struct LessonTests {
-  private static let lessons = Lesson.core.map(\.number)
+  private static let lessons = Lesson.all(with: .demo).map(\.number)
 
   private func tour(of lesson: Int, servers: Int = 5, seed: UInt64 = 1) throws -> Demo {
     try Demo(Scene.tour(of: lesson), of: lesson, servers: servers, seed: seed)

@@ -30,7 +30,7 @@ struct OptionTests {
   @Test(
     "an invalid option produces a one-line error that lists the valid input",
     arguments: [
-      ("9", "the guided demo needs Raft servers"),
+      ("9", "the guided demo covers lessons 1 to 8, but not lesson 9"),
       ("fast", "an optional lesson number from 1 to \(Lesson.all.count), not \"fast\""),
       ("\(Lesson.all.count + 1)", "from 1 to \(Lesson.all.count)"),
       ("1 2", "unexpected argument \"2\""), ("1 --story crash", "omit either --story or 1"),

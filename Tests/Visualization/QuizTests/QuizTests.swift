@@ -8,12 +8,12 @@ import Testing
 
 @Suite("The quiz")
 struct QuizTests {
-  @Test("each round asks eight different questions, and some are about the lesson", arguments: Lesson.core)
+  @Test("each round asks eight different questions, and some are about the lesson", arguments: Lesson.all(with: .quiz))
   func questions(lesson: Lesson) throws {
     for seed in 1...TestSize.choose(quick: 1, full: 3) as ClosedRange<UInt64> {
       let questions = try Quiz(lesson: lesson, seed: seed).questions
       #expect(questions.count == Quiz.size)
-      #expect(questions.count { $0.topic.lesson == lesson.number } > 1)
+      #expect(questions.count { $0.topic.lesson == lesson.name } > 1)
       #expect(Set(questions.map(\.text)).count == Quiz.size)
       for question in questions {
         #expect(question.answers.count > 1 && Set(question.answers).count == question.answers.count)

@@ -51,11 +51,12 @@ package struct ServersModule {
 
   /// The modules and their sources, in dependency order.
   private var modules: [String] {
-    let stack = Lesson.all.filter(lessons.flatMap(\.stack).contains).map {
+    let needed = lessons.withPrerequisites
+    let stack = needed.map {
       "\($0.name)=\(own.contains($0) ? $0.labFolder : $0.sourceFolder)"
     }
     let entries = lessons.map { ",\(Self.playgrounds)/Lesson\($0.number).swift,-DLESSON_\($0.number)" }
     let servers = "Servers=\(Self.playgrounds)/WebAssembly/Exports.swift\(entries.joined())"
-    return (Self.surroundings + lessons.flatMap(\.modules)).map { "\($0)=\(Layout.folder(of: $0))" } + stack + [servers]
+    return (Self.surroundings + needed.flatMap(\.modules)).map { "\($0)=\(Layout.folder(of: $0))" } + stack + [servers]
   }
 }

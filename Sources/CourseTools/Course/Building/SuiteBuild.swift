@@ -144,7 +144,7 @@ extension SuiteBuild {
 
   /// The fingerprint of the code under test, which is the code that users edit between builds.
   private var proof: BuildFingerprint {
-    let modules = Lesson.all.filter(suites.flatMap(\.stack).contains).map {
+    let modules = suites.withPrerequisites.map {
       BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
     }
     return BuildFingerprint(package: Checkout(root: package), folder: folder, modules: modules)

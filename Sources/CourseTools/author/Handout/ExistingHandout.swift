@@ -7,10 +7,7 @@ import Foundation
 /// Paths are those of the present layout, also if the repository still has an older one.
 struct ExistingHandout {
   let repository: Checkout
-  /// The last lesson whose solution it has; 0 for none.
-  let through: Int
-  /// The last lesson that it has.
-  let last: Int
+  let selection: LabSelection
   /// The lessons that were handed out with a hidden server.
   let hidden: [Lesson]
   /// The checksums of what the course wrote, by path.
@@ -30,12 +27,15 @@ struct ExistingHandout {
       .filter { repository.exists($0) && !repository.isFolder($0) }
     // Only a file of the course shows that a solution was handed out. An instructor's own file in its folder does not.
     let handedOut = files.filter { record.files[$0] != nil }.map(move)
-    let given = Lesson.all.prefix { lesson in handedOut.contains { $0.hasPrefix(lesson.sourceFolder + "/") } }
+    let solved = Lesson.all.filter { lesson in handedOut.contains { $0.hasPrefix(lesson.sourceFolder + "/") } }
+    // A deleted lab is restored if the course wrote it and a later one is still there.
+    let held = Lesson.all.reversed().drop { !repository.holds($0) }.filter { lesson in
+      repository.holds(lesson) || record.files.keys.contains { $0.hasPrefix(lesson.labFolder + "/") }
+    }
     let absent = Lesson.all.filter { !repository.holds($0) }
 
     self.repository = repository
-    through = given.count
-    last = Lesson.all.last(where: repository.holds)?.number ?? 0
+    selection = LabSelection(lessons: held, solutions: solved.filter { $0.stack.allSatisfy(solved.contains) })
     hidden = Lesson.all.filter { repository.exists($0.hiddenFolder) }
     checksums = record.files.reduce(into: [:]) { checksums, file in
       let path = move(file.key)

@@ -4,8 +4,7 @@ extension Handout {
   /// Selects the files to copy into a student repository. It excludes files that require the full repository, files
   /// that are generated separately, and withheld solutions.
   struct Contents {
-    let through: Int
-    let last: Int
+    let selection: LabSelection
     let settings: CourseSettings
 
     /// The grader, the authors' tools, and the modules that need or reveal the solutions.
@@ -25,7 +24,7 @@ extension Handout {
     private static let replaced: Set = [".ci", ".github", "README.md"]
 
     func keep(_ path: String) -> Bool {
-      guard !Lesson.all.dropFirst(last).contains(where: { $0.owns(path) }) else { return false }
+      guard Lesson.all.filter({ $0.owns(path) }).allSatisfy(selection.lessons.contains) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
       guard path != Handout.legacyRecord else { return false }
       let folders = path.split(separator: "/").map(String.init)
@@ -40,11 +39,12 @@ extension Handout {
 
     private func isWithheld(_ path: String, of lesson: Lesson) -> Bool {
       lesson.isHiddenTest(path) || settings.withholdHints && path == lesson.hints
-        || settings.withholdNotes && path == lesson.note && lesson.number > through
+        || settings.withholdNotes && path == lesson.note && !selection.solutions.contains(lesson)
     }
 
     private func isHandedOut(_ module: String) -> Bool {
-      !Self.programs.contains(module) && !Lesson.all.dropFirst(through).contains { $0.name == module }
+      !Self.programs.contains(module)
+        && Lesson.all.filter { $0.name == module }.allSatisfy(selection.solutions.contains)
     }
   }
 }

@@ -10,42 +10,39 @@ struct Handout: Equatable {
     let text: String
   }
 
-  /// The last lesson whose solution is included, or 0 if no solutions are included.
-  let through: Int
-  /// The last lesson that is included. An update can add later lessons.
-  let last: Int
+  let selection: LabSelection
   /// The files, sorted by path.
   let files: [File]
   /// The labs' Swift files, keyed by path, before any server is replaced with a placeholder.
   let cuts: [String: String]
   let settings: CourseSettings
 
-  /// Assembles a student repository from the course. A lesson's server is hidden if the lesson is in `hidden` or comes
-  /// after the first lesson that students solve.
+  /// Assembles a student repository from the course. A lesson's server is hidden if the lesson is in `hidden` or builds
+  /// on a lesson that students solve.
   init(
-    of course: Checkout, through: Int, last: Int = Lesson.all.count, hidden: [Lesson] = [],
+    of course: Checkout, selection: LabSelection, hidden: [Lesson] = [],
     settings: CourseSettings = CourseSettings(), omitting privateFile: URL? = nil
   ) throws {
     var cuts: [String: String] = [:]
-    var files = try Lesson.all.prefix(last).flatMap { lesson in
+    var files = try selection.lessons.flatMap { lesson in
       try LabFiles(lesson: lesson, checkout: course).cuts().flatMap { path, text in
         cuts[path] = text
-        let isHidden = lesson.number > through + 1 || hidden.contains(lesson)
+        let isHidden = lesson.prerequisites.contains(where: selection.assigned.contains) || hidden.contains(lesson)
         return isHidden ? Self.hiding(path, text, of: lesson, in: course) : [File(path: path, text: text)]
       }
     }
-    for path in try course.ownFiles().filter(Contents(through: through, last: last, settings: settings).keep)
+    for path in try course.ownFiles().filter(Contents(selection: selection, settings: settings).keep)
     where course.url(path).standardized != privateFile?.standardized {
       let text = try course.text(of: path)
-      files.append(File(path: path, text: path == Self.package ? Self.package(text, through, last) : text))
+      files.append(File(path: path, text: path == Self.package ? Self.package(text, selection) : text))
     }
-    files.append(File(path: "README.md", text: HandoutReadme(through: through, settings: settings).text))
+    files.append(File(path: "README.md", text: HandoutReadme(selection: selection, settings: settings).text))
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
-    files += Lesson.all.prefix(last).map { File(path: $0.answers, text: $0.answersTemplate) }
+    files += selection.lessons.map { File(path: $0.answers, text: $0.answersTemplate) }
     if settings != CourseSettings() { files.append(File(path: CourseSettings.file, text: try settings.json() + "\n")) }
-    (self.through, self.last, self.cuts, self.settings) = (through, last, cuts, settings)
+    (self.selection, self.cuts, self.settings) = (selection, cuts, settings)
     self.files = Self.unlinkingWithheldFiles(in: files).sorted { $0.path < $1.path }
-    for lesson in Lesson.all.prefix(last) { try requireListedTests(of: lesson, in: course) }
+    for lesson in selection.lessons { try requireListedTests(of: lesson, in: course) }
   }
 
   /// Refuses a points table that lists a test from an untracked file, because the students' `lab test` would stop.
@@ -91,9 +88,9 @@ struct Handout: Equatable {
 
   /// Writes the included solutions and labs into the manifest's `handout` line. SwiftPM caches a manifest by its text,
   /// so it detects new folders only if this line changes.
-  static func package(_ text: String, _ through: Int, _ last: Int) -> String {
+  static func package(_ text: String, _ selection: LabSelection) -> String {
     EditedLab.setting(nil, in: text).replacing(/(let handout: .* = ).*/) {
-      "\($0.1)(solutions: \(through), labs: \(last))"
+      "\($0.1)(solutions: \(selection.solutions.map(\.number)), labs: \(selection.lessons.map(\.number)))"
     }
   }
 
@@ -115,10 +112,10 @@ struct Handout: Equatable {
   }
 
   /// The lessons whose solutions are included.
-  var given: [Lesson] { Lesson.all.filter { $0.number <= through } }
+  var given: [Lesson] { selection.solutions }
 
   /// The lessons that students solve themselves.
-  var withheld: [Lesson] { Lesson.all.filter { $0.number > through && $0.number <= last } }
+  var withheld: [Lesson] { selection.assigned }
 
   /// The Swift files in `Labs/`, which students edit.
   var labs: [File] { files.filter { $0.path.hasPrefix("Labs/") && $0.path.hasSuffix(".swift") } }

@@ -8,10 +8,12 @@ struct HandoutCommand: Equatable {
 
   /// The folder for the repository.
   let folder: String
-  /// The last lesson whose solution the repository contains; 0 for none.
+  /// The number of lessons at the start of the course whose solutions the repository gets.
   var through = 0
-  /// The last lesson that the repository contains; nil for all lessons, or in an update for the next one.
-  var last: Int?
+  /// The labs to assign; nil for all lessons, or in an update for the next one.
+  var labs: [Lesson]?
+  /// Whether `labs` was given as one number or range. An update then also adds the lessons before them.
+  var isRange = false
   /// Whether to update an existing student repository.
   var isUpdate = false
   /// Whether an update replaces edited code that the course has changed too.
@@ -36,7 +38,7 @@ struct HandoutCommand: Equatable {
     let folder = try HandoutFolder(folder, outside: course)
     try requireSolutions(in: course)
     let handout = try Handout(
-      of: course, through: through, last: last ?? Lesson.all.count,
+      of: course, selection: labs.map(LabSelection.init(assigning:)) ?? LabSelection(through: through),
       settings: requestedSettings(in: course) ?? course.settings, omitting: settings)
     let report = HandoutReport(
       handout: handout, folder: folder.root.path, leaks: try leaks(of: course, in: handout),
@@ -50,11 +52,12 @@ struct HandoutCommand: Equatable {
     let repository = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true).standardizedFileURL)
     let rescued = try FileTransaction.undoInterrupted(in: repository)
     let existing = try ExistingHandout(repository, named: folder, course: course)
-    let through = max(existing.through, through)
-    let last = max(last ?? min(existing.last + 1, Lesson.all.count), existing.last, through)
+    let between = isRange ? existing.selection.later(through: labs?.last?.number ?? 0) : []
+    // Students may still be working on earlier lessons, so an update adds solutions only on request.
+    let selection = existing.selection.adding((labs ?? existing.selection.next) + between, solutionsThrough: through)
     try requireSolutions(in: course)
     let handout = try Handout(
-      of: course, through: through, last: last, hidden: existing.hidden,
+      of: course, selection: selection, hidden: existing.hidden,
       settings: requestedSettings(in: course) ?? existing.settings(checkedAgainst: course), omitting: settings)
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
@@ -87,20 +90,20 @@ struct HandoutCommand: Equatable {
 
   /// Finds the places where the repository would reveal a withheld solution.
   private func leaks(of course: Checkout, in handout: Handout) throws -> [LeakCheck.Leak] {
-    let withheld = Lesson.all.filter { $0.number > handout.through }
+    let withheld = Lesson.all.filter { !handout.given.contains($0) }
     let labs = try withheld.flatMap { try LabFiles(lesson: $0, checkout: course).cuts() }.map(Handout.File.init)
     let check = LeakCheck(of: try solutions(of: withheld, in: course), given: labs)
     return handout.files.flatMap(check.leaks)
   }
 
-  /// Finds the labs that reveal answers to earlier labs. There should be none, because the servers that contain such
-  /// answers are hidden until their lessons start.
+  /// Finds the labs that reveal answers to labs that do not build on them. There should be none, because the servers
+  /// that contain such answers are hidden until their lessons start.
   private func spoilers(of course: Checkout, in handout: Handout) throws -> [Spoiler] {
     let checks = try handout.withheld.map { ($0, LeakCheck(of: try solutions(of: [$0], in: course), given: [])) }
     return Lesson.all.compactMap { lab in
       let files = handout.labs.filter { $0.path.hasPrefix(lab.labFolder + "/") }
       let shown = checks.filter { lesson, check in
-        lesson.number < lab.number && files.contains { !check.leaks(in: $0).isEmpty }
+        !lesson.stack.contains(lab) && files.contains { !check.leaks(in: $0).isEmpty }
       }
       return shown.isEmpty ? nil : Spoiler(lab: lab.number, lessons: shown.map(\.0.number))
     }
@@ -128,30 +131,14 @@ extension HandoutCommand {
     force = arguments.has("--force")
     settings = arguments.text("--settings").map { URL(filePath: $0).absoluteURL }
     guard isUpdate || !force else { throw CommandError.usage("--force applies only to --update") }
-    if let labs = try arguments.text("--labs").map(Self.range) {
+    if let list = arguments.text("--labs") {
+      (labs, isRange) = (try Lesson.list(list), !list.contains(","))
       guard isUpdate || arguments.text("--through") == nil else {
         throw CommandError.usage(
-          "--labs already includes the solutions to earlier lessons, so it cannot be combined with --through")
+          "--labs already includes the solutions that its labs need, so it cannot be combined with --through")
       }
-      last = labs.upperBound
-      // Students may still be working on earlier lessons, so an update adds solutions only on request.
-      if !isUpdate { through = labs.lowerBound - 1 }
     }
     format = try arguments.format()
-  }
-}
-
-extension HandoutCommand {
-  /// Parses a range of lessons, such as `1-2` or `3`.
-  private static func range(_ word: String) throws -> ClosedRange<Int> {
-    let numbers = word.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
-    guard numbers.count <= 2, let first = numbers[0], let last = numbers.last ?? first,
-      1 <= first, first <= last, last <= Lesson.all.count
-    else {
-      throw CommandError.usage(
-        "--labs must be a lesson or range from 1 to \(Lesson.all.count), such as 1-2, not \"\(word)\"")
-    }
-    return first...last
   }
 }
 

@@ -3,8 +3,7 @@ import Course
 
 /// The README of a student repository.
 struct HandoutReadme {
-  /// The last lesson whose solution students receive, or 0 if they receive none.
-  let through: Int
+  let selection: LabSelection
   var settings = CourseSettings()
 
   var text: String {
@@ -58,27 +57,16 @@ struct HandoutReadme {
   }
 
   private var startingPoint: String {
-    switch through {
-    case 0:
-      """
-      Start with lesson 1: `swift run lab start 1`. Each lab builds on your earlier ones, so finish them in order. The
-      exception is lab 9, an elective that needs only labs 1 to 3.
-      """
-    case Lesson.all.count:
-      "The reference solutions for all lessons are in `Sources/`."
-    default:
-      """
-      The reference solutions for \(solvedLessons) are in `Sources/`. Start with lesson \(through + 1), which builds on
-      them: `swift run lab start \(through + 1)`.
-      """
+    guard let first = selection.assigned.first else {
+      return "The reference solutions for all lessons are in `Sources/`."
     }
-  }
-
-  private var solvedLessons: String {
-    switch through {
-    case 1: "lesson 1"
-    case 2: "lessons 1 and 2"
-    default: "lessons 1 to \(through)"
+    let given = selection.solutions
+    let solutions = given.isEmpty ? [] : ["The reference solutions for \(given.inWords) are in `Sources/`."]
+    let start = "Start with lesson \(first.number): `swift run lab start \(first.number)`. Finish the labs in order."
+    let branches = selection.assigned.filter(\.isOptional).map { lesson in
+      let optional = lesson.isOptional(among: selection.lessons) && lesson != first ? " is optional, and" : ""
+      return "Lab \(lesson.number)\(optional) builds on \(lesson.prerequisites.inWords)."
     }
+    return (solutions + [start] + branches).joined(separator: "\n")
   }
 }

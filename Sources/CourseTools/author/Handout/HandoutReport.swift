@@ -29,10 +29,11 @@ struct HandoutReport {
   }
 
   private var lessons: String {
-    Lesson.all.map { lesson in
-      let task = handout.withheld.contains(lesson) ? "assigned in \(lesson.labFolder)" : "not included yet"
+    let width = 1 + (Lesson.all.map(\.title.count).max() ?? 0)
+    return Lesson.all.map { lesson in
+      let task = handout.withheld.contains(lesson) ? "assigned in \(lesson.labFolder)" : "not included"
       let state = handout.given.contains(lesson) ? "solution provided in \(lesson.sourceFolder)" : task
-      return "  \(lesson.number)  \(lesson.title.padded(to: 18)) \(state)"
+      return "  \(lesson.alignedNumber)  \(lesson.title.padded(to: width)) \(state)"
     }.joined(separator: "\n")
   }
 

@@ -18,8 +18,8 @@ struct UpdatePlan {
     texts = Dictionary(uniqueKeysWithValues: handout.files.map { ($0.path, $0.text) })
     report = HandoutUpdate(
       folder: repository.root.path, backups: repository.newBackupFolder(named: "update"),
-      lessons: Lesson.all.prefix(handout.last).filter { !repository.holds($0) }.map(\.number),
-      solutions: handout.given.dropFirst(existing.through).map(\.number))
+      lessons: handout.selection.lessons.filter { !repository.holds($0) }.map(\.number),
+      solutions: handout.given.filter { !existing.selection.solutions.contains($0) }.map(\.number))
 
     var paths = Set(texts.keys).union(existing.checksums.keys).union(existing.movingPaths).sorted()
     for lesson in Lesson.all.filter(repository.holds) {
@@ -105,7 +105,7 @@ extension UpdatePlan {
   /// Keeps a file's contents, at its path in the present layout.
   private mutating func carry(_ path: String) {
     if path == Handout.package, let text = existing.text(of: path) {
-      let changed = Handout.package(text, handout.through, handout.last)
+      let changed = Handout.package(text, handout.selection)
       if changed != text { changes[path] = .write(changed) }
     }
     if let location = existing.location(of: path), location != path { changes[path] = .copy(from: location) }

@@ -24,7 +24,7 @@ struct BugSurvey {
   }
 
   func run() throws -> Bool {
-    let lessons = request.lessons.filter { subject == .shrink || context.checkout.exists($0.searchPresets) }
+    let lessons = request.lessons.filter { subject == .shrink || $0.tools.contains(.search) }
     guard !lessons.isEmpty else { throw CommandError.usage("this lesson has no search presets") }
     let all = try lessons.flatMap(survey)
     switch subject {

@@ -29,7 +29,7 @@ extension LessonSelection {
   init?(asFarAsWritten lesson: Lesson, in checkout: Checkout) throws {
     let hasWork = try checkout.hasWork(in: lesson)
     guard hasWork || checkout.exists(lesson.sourceFolder) else { return nil }
-    let below = try lesson.stack.dropLast().filter {
+    let below = try lesson.prerequisites.filter {
       // Later lessons import the components of the guided form.
       try !checkout.exists($0.sourceFolder) || (checkout.form(of: $0) == .guided && checkout.gap(in: $0) == nil)
     }

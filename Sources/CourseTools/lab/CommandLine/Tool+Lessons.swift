@@ -6,7 +6,7 @@ import Course
 extension Tool {
   private static let sourceFlags = ["--mine", "--reference"]
   /// The lesson whose servers the full demo runs.
-  private static let lessonOfStory = Lesson.all[5]
+  private static let lessonOfStory = Lesson.all(with: .fullDemo)[0]
 
   /// Runs a program that is built with lessons. `--mine` and `--reference` select the code and are not passed on.
   func runWithLessons(_ words: [String], in context: Context) throws -> ExitCode {
@@ -25,7 +25,7 @@ extension Tool {
     let named = try Self.operand(in: words).map(Lesson.named)
     let lesson = named ?? Self.lessonOfStory
     let hasScript = words.contains { $0.hasPrefix("--script") }
-    if !hasScript { try lesson.requireRaft(for: "the guided demo") }
+    if !hasScript { try lesson.require(.demo) }
     // The scenarios that --story selects need the servers of the full demo.
     let mayBeEarlier = named == nil && !words.contains { $0.hasPrefix("--story") }
     guard let selection = try Self.ofDemo(lesson, orEarlier: mayBeEarlier, source, context) else {
@@ -56,19 +56,21 @@ extension Tool {
     guard let lesson = try Self.operand(in: words).map(Lesson.named) else {
       throw CommandError.usage("name the lesson, as in `swift run lab quiz 1`")
     }
-    try lesson.requireRaft(for: "the quiz")
+    try lesson.require(.quiz)
     let source = source == .labs && context.checkout.exists(lesson.sourceFolder) ? .reference : source
     try context.require(lesson, from: source)
     return LessonSelection(of: lesson, from: source, in: context.checkout)
   }
 
-  /// A cluster is built with all Raft lessons, whichever it runs.
+  /// A cluster is built with all lessons that it supports, whichever it runs.
   private func ofCluster(_ words: [String], _ source: CodeSource, _ context: Context) throws -> LessonSelection {
     let words = words.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
-    let last = Lesson.core[Lesson.core.count - 1]
+    let supported = Lesson.all(with: .cluster)
+    let last = supported[supported.count - 1]
     let lesson = try zip(words, words.dropFirst()).first { $0.0 == "--lesson" }.map { try Lesson.named($1) } ?? last
-    try lesson.requireRaft(for: "the real cluster")
-    let own = source == .ownStack ? Array(Lesson.all.prefix(lesson.number)) : []
+    try lesson.require(.cluster)
+    // Besides its prerequisites, a server runs the journal and the service of the lessons before it.
+    let own = source == .ownStack ? Array(supported.prefix { $0 != lesson }) + [lesson] : []
     if let open = own.first(where: { context.checkout.form(of: $0) == .open }) {
       throw CommandError.failed(
         "the cluster needs the components of the guided form, but your lesson \(open.number) is in open form;"

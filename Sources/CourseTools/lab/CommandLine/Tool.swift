@@ -76,7 +76,7 @@ struct Tool: Equatable, Sendable {
   var absence: CommandError { .environment("`lab \(name)` is not available in this checkout (\(folder) is missing)") }
 
   func help(in checkout: Checkout) throws -> String {
-    try checkout.text(of: "\(folder)/\(isOneOfSeveral ? "Help/\(name)" : "help").txt").trimmed
+    Lesson.expanding(try checkout.text(of: "\(folder)/\(isOneOfSeveral ? "Help/\(name)" : "help").txt").trimmed)
   }
 }
 

@@ -1,4 +1,5 @@
 import Console
+import Course
 
 /// The text output of the course map, which fits in 80 columns.
 extension CourseMap {
@@ -13,12 +14,12 @@ extension CourseMap {
   /// Formats a lesson as two lines: the student's progress, and the lesson's topic.
   private func row(of place: Place, on terminal: Terminal) -> String {
     let (lesson, standing) = place
-    let title = "\(lesson.number)  \(lesson.title)"
+    let title = "\(lesson.alignedNumber)  \(lesson.title)"
     let state = state(of: place)
     let cells = standing.flatMap { isAssigned(place) ? Self.cells($0) : nil } ?? ["", "", ""]
     let first = Self.row(title, cells)
     let painted = terminal.paint(String(first.prefix(Self.titleWidth)), .bold) + first.dropFirst(Self.titleWidth)
-    let rest = terminal.paint("     \(lesson.teaches)", .faint)
+    let rest = terminal.paint("  \(Self.indent)\(lesson.teaches)", .faint)
     return "\(painted)  \(terminal.paint(state.label, state.colour))\n\(rest)"
   }
 
@@ -34,14 +35,16 @@ extension CourseMap {
     let totals = totals
     let scores = places.filter(isAssigned).compactMap(\.standing?.score)
     return Self.row(
-      "   total",
+      "\(Self.indent)total",
       [
         totals.holes == 0 ? "" : "\(totals.filled) of \(totals.holes)", "\(totals.passed) of \(totals.tests)",
         "\(scores.reduce(0) { $0 + $1.earned }) of \(scores.reduce(0) { $0 + $1.of })",
       ])
   }
 
-  private static let titleWidth = 24
+  /// The room for a lesson's number.
+  private static let indent = "".padded(to: Lesson.all[0].alignedNumber.count + 2)
+  private static let titleWidth = max(24, 2 + indent.count + (Lesson.all.map(\.title.count).max() ?? 0))
 
   private static func row(_ title: String, _ cells: [String]) -> String {
     "  \(title)".padded(to: titleWidth) + cells.map { $0.alignedRight(in: 12) }.joined()

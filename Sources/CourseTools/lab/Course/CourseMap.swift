@@ -32,17 +32,18 @@ struct CourseMap {
       }
       if let step = standing.next { return step }
     }
-    guard let step = places.first(where: isOptional)?.standing?.next else { return "all lessons are complete" }
-    return "all required lessons are complete; optionally, \(step)"
+    let steps = places.filter(isOptional).compactMap(\.standing?.next)
+    guard !steps.isEmpty else { return "all lessons are complete" }
+    return "all required lessons are complete; optionally, \(steps.joined(separator: ", or "))"
   }
 
   /// Whether a lesson counts toward the student's progress.
   func isAssigned(_ place: Place) -> Bool { !isGiven(place) && !isOptional(place) }
 
-  /// Whether a lesson is an elective that the student has not started, unless all Raft lessons are given.
+  /// Whether a lesson is optional and the student has not started it, unless all required lessons are given.
   private func isOptional(_ place: Place) -> Bool {
-    place.lesson.isElective && place.standing?.hasBegun == false
-      && places.contains { !$0.lesson.isElective && !isGiven($0) }
+    place.lesson.isOptional(among: places.map(\.lesson)) && place.standing?.hasBegun == false
+      && places.contains { !$0.lesson.isOptional && !isGiven($0) }
   }
 
   /// Whether the student repository includes a lesson's solution, and the student has not started the lesson anyway.

@@ -22,7 +22,7 @@ struct NextSteps {
       return "Next: fill hole \(hole.number) (\(hole.place)). No test reached it, but it is still open."
     }
     let steps = seeds + stack + demo + note + following
-    let isLast = lesson == Lesson.core.last
+    let isLast = lesson == Lesson.required.last
     let title = "Lesson \(lesson.number) is done\(isLast ? ", and you have built Raft. You can also" : ". Next steps"):"
     return ([title] + steps.map { "  - \($0)" } + questions).joined(separator: "\n")
   }
@@ -55,7 +55,9 @@ struct NextSteps {
   private var demo: [String] {
     guard Tool.demo.isHere(checkout) else { return [] }
     let servers = "\(lesson.number)\(source.option)"
-    guard !lesson.isElective else { return ["Explore your servers in a browser: swift run lab play \(servers)"] }
+    guard lesson.tools.contains(.demo) else {
+      return ["Explore your servers in a browser: swift run lab play \(servers)"]
+    }
     return [
       "Watch your servers run, and try crashing them: swift run lab demo \(servers)",
       "Explore them in a browser: swift run lab play \(servers)",
@@ -78,12 +80,17 @@ struct NextSteps {
     return note + solution
   }
 
+  /// Suggests the next required lesson, and the optional lessons that build on this one. After the last required
+  /// lesson, it suggests all optional ones.
   private var following: [String] {
-    guard let next = Lesson.all.first(where: { $0.number == lesson.number + 1 }), !checkout.lacks(next) else {
-      return []
+    let held = Lesson.all.filter(checkout.holds)
+    let later = Lesson.all.drop { $0 != lesson }.dropFirst().filter { held.contains($0) && !checkout.gives($0) }
+    let next = lesson.isOptional ? nil : later.first { !$0.isOptional }
+    let isEnd = !lesson.isOptional && next == nil
+    return later.filter { $0 == next || $0.isOptional && (isEnd || $0.requires.contains(lesson.number)) }.map { next in
+      let option = checkout.missingParts(for: next, .labs) == nil ? "" : " --open"
+      let title = next.title.lowercased() + (next.isOptional(among: held) ? ", optional" : "")
+      return "Start lesson \(next.number) (\(title)): swift run lab start \(next.number)\(option)"
     }
-    let option = checkout.missingParts(for: next, .labs) == nil ? "" : " --open"
-    let title = next.title.lowercased() + (next.isElective ? ", an elective" : "")
-    return ["Start lesson \(next.number) (\(title)): swift run lab start \(next.number)\(option)"]
   }
 }

@@ -83,8 +83,8 @@ struct SearchCommand: Command {
 
   /// The names of the selected presets.
   private func presets(in checkout: Checkout) throws -> [String] {
-    guard checkout.exists(lesson.searchPresets) else {
-      let supported = Lesson.all.filter { checkout.exists($0.searchPresets) }.map(\.number)
+    guard lesson.tools.contains(.search) else {
+      let supported = Lesson.all(with: .search).filter(checkout.holds).map(\.number)
       throw CommandError.usage(
         "lesson \(lesson.number) has no search presets; the lessons that do are \(listed(supported))")
     }
@@ -134,7 +134,8 @@ extension SearchCommand {
 
     Runs your servers for lesson N through every schedule within a few small bounds, and checks the same rules as the
     tests. Each preset injects one kind of fault. A violation is shrunk and reported like a test failure; otherwise the
-    command states what it covered. It supports lessons 1 to 5 and 7, and is not graded. See Notes/guides/search.md.
+    command states what it covered. It supports \(Lesson.all(with: .search).inWords), and is not graded.
+    See Notes/guides/search.md.
 
       --mine           use your own code for the earlier lessons too, instead of the reference solutions
       --reference      search the reference solution in Sources/ instead of your code

@@ -20,7 +20,7 @@ struct StartCommand: Command {
     let checkout = context.checkout
     // A progress file of a newer version is refused before any file changes.
     _ = try checkout.progress
-    if checkout.gives(lesson), let first = Lesson.all.first(where: checkout.withholds) {
+    if checkout.gives(lesson), let first = Lesson.all.first(where: checkout.assigns) {
       throw CommandError.failed(
         "lesson \(lesson.number) is not assigned, and its solution is in \(lesson.sourceFolder); begin with"
           + " `swift run lab start \(first.number)`")
@@ -83,7 +83,7 @@ struct StartCommand: Command {
 
   private func requireEarlierLessons(in context: Context) throws {
     let checkout = context.checkout
-    for earlier in lesson.stack.dropLast() where checkout.withholds(earlier) && checkout.holds(earlier) {
+    for earlier in lesson.prerequisites where checkout.assigns(earlier) {
       var standing = try LessonStatus(of: earlier, in: checkout)
       guard standing.passed.count < standing.testCount else { continue }
       // The progress file stays on one computer, so a solved lesson may have no results here.

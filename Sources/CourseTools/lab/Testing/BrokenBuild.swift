@@ -53,7 +53,9 @@ struct BrokenBuild {
         ? "The code does not compile yet."
         : "The errors are in code that calls yours. Do not change the provided names or function signatures."
     }
-    guard broken.number < lesson.number else { return "Your code for lesson \(broken.number) does not compile yet." }
+    guard lesson.prerequisites.contains(broken) else {
+      return "Your code for lesson \(broken.number) does not compile yet."
+    }
     return "Lesson \(lesson.number) depends on your code for lesson \(broken.number), which does not compile. Run"
       + " `swift run lab test \(broken.number)` and fix that lesson first."
   }

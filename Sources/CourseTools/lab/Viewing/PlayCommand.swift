@@ -19,11 +19,11 @@ struct PlayCommand: Command {
   private static let path = ".build/lab/play.html"
 
   func run(in context: Context) throws -> Bool {
-    guard lesson != nil || !Lesson.core.contains(where: context.checkout.withholds) else {
+    guard lesson != nil || !Lesson.required.contains(where: context.checkout.withholds) else {
       throw CommandError.usage("play needs a lesson number, as in `swift run lab play 1`")
     }
     let lessons =
-      lesson.map { [$0] } ?? Lesson.all.filter { !$0.isElective || context.checkout.exists($0.sourceFolder) }
+      lesson.map { [$0] } ?? Lesson.all.filter { !$0.isOptional || context.checkout.exists($0.sourceFolder) }
     for lesson in lessons { try context.require(lesson, from: source) }
     let stories = try StoryFile.all(of: context.checkout) { context.terminal.note($0) }
     var page = Playgrounds(

@@ -21,9 +21,9 @@ struct InitCommand: Equatable {
     let course = try source.fetch(into: staging, on: terminal)
     try move(course, to: destination)
     let workspace = Checkout(root: destination)
-    let isOlder = workspace.courseVersion.map { $0 < .current } ?? false
-    let given = Lesson.all.prefix { isOlder ? workspace.exists("Sources/\($0.name)") : !workspace.withholds($0) }
-    let first = Lesson.all.dropFirst(given.count).first ?? Lesson.all[0]
+    // Version 2 kept a solution in a folder without a number.
+    let assigned = Lesson.all.filter { workspace.assigns($0) && !workspace.exists("Sources/\($0.name)") }
+    let first = assigned.first ?? Lesson.all[0]
     try terminal.say(
       """
       Created a workspace in \(folder). Change to that folder, then run:

@@ -6,7 +6,7 @@ struct GradeOptions: Equatable, Sendable {
   /// Archives and folders, each of which is one submission or contains many.
   let submissions: [String]
   /// Electives are graded only on request, so that a new one does not lower the totals of an existing course.
-  var labs = Lesson.core
+  var labs = Lesson.required
   var seeds: Int?
   var seedBase: UInt64?
   /// The number of submissions to grade in parallel; nil for as many as the machine's CPUs and memory allow.
@@ -70,22 +70,5 @@ extension GradeOptions {
       .flatMap(GradescopeResults.Visibility.init) ?? .visible
     book = try BookOptions(arguments)
     format = try arguments.format()
-  }
-}
-
-extension Lesson {
-  /// Parses a list such as `1,3-5`, and returns the lessons in ascending order.
-  static func list(_ text: String) throws -> [Lesson] {
-    let numbers = try text.split(separator: ",", omittingEmptySubsequences: false).flatMap { part in
-      let ends = part.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
-      guard (1...2).contains(ends.count), let first = ends[0], let last = ends[ends.count - 1], first <= last,
-        first >= 1, last <= all.count
-      else {
-        throw CommandError.usage(
-          "--labs requires a list of labs from 1 to \(all.count), such as 1,3-5, not \"\(text)\"")
-      }
-      return Array(first...last)
-    }
-    return all.filter { numbers.contains($0.number) }
   }
 }

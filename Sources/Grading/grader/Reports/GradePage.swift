@@ -1,4 +1,5 @@
 import Console
+import Course
 
 /// A student's feedback page: the mark and its reasons, then each lab's tests and one failure report per cause.
 struct GradePage {
@@ -78,7 +79,9 @@ struct GradePage {
   private func ground(of lab: LabGrade) -> String {
     switch lab.stack {
     case .own: ", built on the submission's own earlier labs"
-    case .reference: lab.lesson == 1 ? "" : ", built on the reference solutions for earlier labs"
+    case .reference:
+      Lesson.all.contains { $0.number == lab.lesson && $0.requires.isEmpty }
+        ? "" : ", built on the reference solutions for earlier labs"
     }
   }
 

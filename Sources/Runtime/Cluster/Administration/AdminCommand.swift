@@ -25,13 +25,13 @@ enum AdminCommand: Hashable, Sendable {
     }
   }
 
-  /// The first lesson whose server supports the command.
-  var lesson: Int {
+  /// The feature that a server needs to execute the command.
+  var feature: ServerFeature {
     switch self {
-    case .status, .settings, .set: 1
-    case .snapshot: 4
-    case .change(.setLearners), .transfer: 7
-    case .change, .reset: 5
+    case .status, .settings, .set: .elections
+    case .snapshot: .snapshots
+    case .change(.setLearners), .transfer: .learners
+    case .change, .reset: .membership
     }
   }
 

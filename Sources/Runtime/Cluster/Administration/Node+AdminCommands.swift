@@ -5,8 +5,8 @@ import Vocabulary
 extension Node {
   /// Starts an admin command in a group. The result may be reported later.
   func execute(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
-    guard order.lesson <= plan.lesson else {
-      let reason = "this command requires lesson \(order.lesson), but the server runs lesson \(plan.lesson)"
+    guard order.feature.isSupported(byLesson: plan.lesson) else {
+      let reason = "this command requires lesson \(order.feature.lesson), but the server runs lesson \(plan.lesson)"
       return report(.failed(reason), to: client)
     }
     if order.isForLeader, !servers[group].server.status.isLeader { return handOn(order, in: group, from: client) }

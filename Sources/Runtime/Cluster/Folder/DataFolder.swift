@@ -207,10 +207,11 @@ struct DataFolder {
       throw refusal(
         "contains \(record.groups) groups, not \(plan.groups): start the server with --groups \(record.groups)")
     }
-    guard isUnused || plan.lesson.storageLevel >= record.lesson.storageLevel else {
+    let stored = ServerFeature(ofLesson: record.lesson)
+    guard isUnused || stored.isSupported(byLesson: plan.lesson) else {
       throw refusal(
         "contains a log that a lesson \(plan.lesson) server would misread: start the server with --lesson "
-          + "\(record.lesson.storageLevel) or later")
+          + "\(stored.lesson) or later")
     }
     if plan.isJoining, identity.isEstablished, identity.founders == [plan.id], identity.folders.count == 1 {
       throw refusal(
@@ -222,9 +223,11 @@ struct DataFolder {
     } else if !identity.isEstablished, !identity.founders.isEmpty {
       record.isJoining = plan.isJoining
     }
-    if plan.lesson < 5, !record.isJoining, plan.servers != record.identity.founders {
+    let hasFixedMembers = !ServerFeature.membership.isSupported(byLesson: plan.lesson)
+    if hasFixedMembers, !record.isJoining, plan.servers != record.identity.founders {
       throw refusal(
-        "belongs to a cluster of \(identity.founders), and membership changes require lesson 5: "
+        "belongs to a cluster of \(identity.founders), and membership changes require lesson "
+          + "\(ServerFeature.membership.lesson): "
           + "list exactly these servers in --servers")
     }
     previousGroups = record.groups
@@ -246,12 +249,6 @@ struct DataFolder {
       "\(plan.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
         + "start the server with --groups \(previousGroups)")
   }
-}
-
-extension Int {
-  /// The first lesson that stores the same kinds of data as this one. Lesson 2 adds entries, lesson 4 snapshots, lesson
-  /// 5 configurations, and lesson 7 learners.
-  var storageLevel: Int { [7, 5, 4, 2].first { $0 <= self } ?? 1 }
 }
 
 extension [UInt8] {

@@ -39,7 +39,7 @@ extension FolderRecord {
     // A snapshot's configuration may be newer than the first one. That is harmless as long as the members know it.
     let first = states.lazy.compactMap { $0.snapshot?.metadata.configuration ?? $0.configurations.first }.first
     let planned = identity.founders
-    lesson = states.map { $0.earliestLesson(startedWith: planned) }.max() ?? 1
+    lesson = states.map { $0.lastFeature(startedWith: planned).lesson }.max() ?? ServerFeature.elections.lesson
     if let first { identity.founders = first.voters }
     return first != nil
   }
@@ -50,12 +50,12 @@ extension PersistentState {
     entries.compactMap { if case .configuration(let configuration) = $0.content { configuration } else { nil } }
   }
 
-  /// The first lesson whose server understands all of this state.
-  fileprivate func earliestLesson(startedWith voters: ServerSet) -> Int {
+  /// The last feature that a server needs to understand this state.
+  fileprivate func lastFeature(startedWith voters: ServerSet) -> ServerFeature {
     let (logged, compacted) = (configurations, snapshot?.metadata.configuration)
-    if logged.contains(where: { !$0.learners.isEmpty }) || compacted?.learners.isEmpty == false { return 7 }
-    if !logged.isEmpty { return 5 }
-    if let compacted { return compacted.voters == voters ? 4 : 5 }
-    return entries.isEmpty ? 1 : 2
+    if logged.contains(where: { !$0.learners.isEmpty }) || compacted?.learners.isEmpty == false { return .learners }
+    if !logged.isEmpty { return .membership }
+    if let compacted { return compacted.voters == voters ? .snapshots : .membership }
+    return entries.isEmpty ? .elections : .entries
   }
 }

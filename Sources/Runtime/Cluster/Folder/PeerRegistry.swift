@@ -73,7 +73,7 @@ final class PeerRegistry {
   func admit(_ greeting: Greeting, dialed: Bool) throws(Undecodable) {
     let peer = greeting.sender
     try checkAddressee(of: greeting)
-    guard greeting.lesson.storageLevel == plan.lesson.storageLevel else {
+    guard ServerFeature(ofLesson: greeting.lesson) == ServerFeature(ofLesson: plan.lesson) else {
       throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), but \(plan.id) runs lesson \(plan.lesson)")
     }
     try judge(peer, with: greeting.identity, mayStop: dialed)

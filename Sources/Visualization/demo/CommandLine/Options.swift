@@ -55,7 +55,7 @@ extension Options {
     format = try arguments.format()
     script = arguments.text("--script")
     guard script != nil else {
-      if let lesson { try Lesson.all[lesson - 1].requireRaft(for: "the guided demo") }
+      if let lesson { try Lesson.named("\(lesson)").require(.demo) }
       return
     }
     guard lesson != nil else {

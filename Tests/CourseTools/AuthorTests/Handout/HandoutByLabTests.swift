@@ -16,7 +16,7 @@ struct HandoutByLabTests {
     "no lab in a student repository reveals answers to an earlier one",
     arguments: TestSize.choose(quick: [0], full: [0, 2]))
   func givesNothingAway(through: Int) throws {
-    let handout = try Handout(of: Self.course, through: through)
+    let handout = try Handout(of: Self.course, selection: LabSelection(through: through))
     for lesson in handout.withheld {
       let check = LeakCheck(of: try Self.course.sources(in: lesson.sourceFolder).map(\.text), given: [])
       let later = handout.labs.filter { file in

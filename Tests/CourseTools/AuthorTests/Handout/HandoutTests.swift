@@ -12,7 +12,7 @@ import Testing
 struct HandoutTests {
   private static let course = Checkout.own
   /// Generating a repository is slow, so the tests share one.
-  private static let handout = Result { try Handout(of: course, through: 2) }
+  private static let handout = Result { try Handout(of: course, selection: LabSelection(through: 2)) }
 
   private func handout() throws -> Handout { try Self.handout.get() }
 
@@ -59,7 +59,7 @@ struct HandoutTests {
     try withCourse { course in
       try course.write("my work", to: "Labs/1-LeaderElection/Code.swift")
       try course.write("my notes", to: "Labs/1-LeaderElection/Extra.swift")
-      let handout = try Handout(of: course, through: 0)
+      let handout = try Handout(of: course, selection: LabSelection(through: 0))
       #expect(try text("Labs/1-LeaderElection/Code.swift", of: handout) == "func f() {\n  hole(\"1.1\")\n}\n")
       #expect(!handout.files.contains { $0.path.hasSuffix("Extra.swift") })
     }
@@ -72,7 +72,7 @@ struct HandoutTests {
       _ = try git.answer(to: ["init", "--quiet"])
       _ = try git.answer(to: ["add", "."])
       try course.write("the grades of last year", to: "Notes/grades.md")
-      let paths = try Handout(of: course, through: 0).files.map(\.path)
+      let paths = try Handout(of: course, selection: LabSelection(through: 0)).files.map(\.path)
       #expect(paths.contains("Notes/1-leader-election.md") && !paths.contains("Notes/grades.md"))
     }
   }
@@ -82,7 +82,7 @@ struct HandoutTests {
     try withCourse { course in
       try course.write(".build/\nsubmission*.zip\n", to: ".gitignore")
       for path in ["submission-1.zip", ".build/a.swift", "Notes/.build/a.md"] { try course.write("", to: path) }
-      let paths = try Handout(of: course, through: 0).files.map(\.path)
+      let paths = try Handout(of: course, selection: LabSelection(through: 0)).files.map(\.path)
       #expect(paths.contains("Notes/1-leader-election.md"))
       #expect(!paths.contains { $0.contains("submission") || $0.contains(".build") })
     }
@@ -90,7 +90,7 @@ struct HandoutTests {
 
   @Test("no file reveals a withheld solution", arguments: TestSize.choose(quick: [0], full: [0, 5]))
   func showsNoSolution(through: Int) throws {
-    let handout = try Handout(of: Self.course, through: through)
+    let handout = try Handout(of: Self.course, selection: LabSelection(through: through))
     let sources = try handout.withheld.flatMap { lesson in
       try Checkout.own.sources(in: lesson.sourceFolder).map(\.text)
     }
@@ -105,7 +105,10 @@ struct HandoutTests {
     "no document or help text mentions an unavailable command, option or path",
     arguments: TestSize.choose(quick: [8], full: [2, 8]))
   func textsAreTrue(last: Int) throws {
-    let files = try Handout(of: Self.course, through: 0, last: last, settings: Self.course.settings).files
+    let files = try Handout(
+      of: Self.course, selection: LabSelection(assigning: Array(Lesson.all.prefix(last))),
+      settings: Self.course.settings
+    ).files
     try withCheckout(of: []) { checkout in
       for file in files { try checkout.write(file.text, to: file.path) }
       let commands = Commands(in: checkout)
@@ -127,10 +130,10 @@ struct HandoutTests {
 
   @Test("the README lists the included solutions and the first lesson to solve")
   func readmeSaysWhere() throws {
-    func readme(_ through: Int) -> String { HandoutReadme(through: through).text }
+    func readme(_ through: Int) -> String { HandoutReadme(selection: LabSelection(through: through)).text }
     let last = Lesson.all.count
     #expect(readme(0).contains("Start with lesson 1:"))
-    #expect(readme(1).contains("solutions for lesson 1 are in `Sources/`. Start with lesson 2"))
+    #expect(readme(1).contains("solutions for lesson 1 are in `Sources/`.\nStart with lesson 2"))
     #expect(readme(last - 2).contains("solutions for lessons 1 to \(last - 2) are in"))
     #expect(readme(last).contains("solutions for all lessons are in"))
   }
@@ -140,7 +143,7 @@ struct HandoutTests {
     try withCourse { course in
       try course.write("[lab](../Labs/1-LeaderElection), [grader](guides/grading.md#a)\n", to: "Notes/a.md")
       try course.write("", to: "Notes/guides/grading.md")
-      let note = try Handout(of: course, through: 0).files.first { $0.path == "Notes/a.md" }
+      let note = try Handout(of: course, selection: LabSelection(through: 0)).files.first { $0.path == "Notes/a.md" }
       #expect(note?.text == "[lab](../Labs/1-LeaderElection), grader\n")
     }
   }

@@ -18,8 +18,8 @@ struct UpdateTests {
     "\(given)\nfunc f() {\n  // hole \(hole)\n  solve()\n  // end of hole \(hole)\n}\n"
   }
 
-  /// Runs the body with a small course, and with a handout of its first two labs.
-  func withHandout(_ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
+  /// Runs the body with a small course, and with a student repository of these labs.
+  func withHandout(labs: String = "1-2", _ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
     try withCheckout(of: []) { place in
       let (course, handout) = (Checkout(root: place.url("course")), Checkout(root: place.url("handout")))
       for lesson in Lesson.all {
@@ -36,7 +36,7 @@ struct UpdateTests {
       try course.write("// tool\n", to: tool)
       try course.write("// obsolete\n", to: "\(Layout.folder(of: "lab"))/Old/Old.swift")
       try course.write("guide\n", to: "Notes/guide.md")
-      _ = try HandoutCommand(parsing: [handout.root.path, "--labs", "1-2"]).make(from: course)
+      _ = try HandoutCommand(parsing: [handout.root.path, "--labs", labs]).make(from: course)
       try body(course, handout)
     }
   }

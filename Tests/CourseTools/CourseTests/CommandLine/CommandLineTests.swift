@@ -193,12 +193,12 @@ struct CommandLineTests {
   }
 
   @Test(
-    "a tool that needs Raft servers says that it does not apply to lesson 9",
+    "a tool says which lessons it applies to",
     arguments: [(Tool.quiz, ["9"]), (.demo, ["9", "--plain"]), (.cluster, ["--lesson", "9"])])
   func electives(tool: Tool, words: [String]) throws {
     let context = Context(checkout: .own, terminal: Printed().terminal)
     let problem = try #require(throws: CommandError.self) { try tool.run(words, in: context) }
-    #expect(problem.message.contains("needs Raft servers, and lesson 9 (quorum journal) has none"))
+    #expect(problem.message.contains("covers lessons 1 to 8, but not lesson 9 (quorum journal)"))
   }
 
   @Test("a tool that is not in the checkout is not listed, and running it gives a one-line error")

@@ -1,5 +1,6 @@
 import Console
 import CourseTestSupport
+import Foundation
 import Testing
 
 @testable import Course
@@ -114,10 +115,18 @@ struct CourseMapTests {
     try checkout.write("| 9.1 | a |\n| 9.2 | b |\n", to: "Labs/9-QuorumJournal/README.md")
   }
 
-  @Test("an elective counts only after the student starts it")
+  @Test("an optional lesson counts only after the student starts it")
   func leavesElectiveOut() throws {
     try withLesson("") { checkout in
       try addElective(to: checkout)
+      // The other required lessons are handed out solved.
+      try FileManager.default.removeItem(at: checkout.url("Tests/Zoo"))
+      for lesson in Lesson.required.dropFirst() {
+        for folder in [lesson.labFolder, lesson.sourceFolder] {
+          try checkout.write("hole(\"\(lesson.number).1\")", to: "\(folder)/A.swift")
+        }
+        try checkout.write("| \(lesson.number).1 | |\n", to: lesson.handout)
+      }
       var progress = Progress()
       progress.record(
         ["A/a", "A/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }, of: Lesson.all[0],
@@ -136,7 +145,7 @@ struct CourseMapTests {
     }
   }
 
-  @Test("an elective is assigned if it is the only lab without a solution")
+  @Test("an optional lesson is assigned if it is the only lab without a solution")
   func assignsLoneElective() throws {
     try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOthers: true) { checkout in
       try addElective(to: checkout)

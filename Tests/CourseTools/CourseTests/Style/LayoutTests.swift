@@ -11,6 +11,7 @@ struct LayoutTests {
     struct Target: Decodable {
       let name: String
       let path: String
+      let dependencies: [[String: [String?]]]
     }
 
     let targets: [Target]
@@ -43,6 +44,8 @@ struct LayoutTests {
     for lesson in Lesson.all {
       expected[lesson.submissionTarget] = lesson.submissionFolder
       #expect(paths[lesson.testTarget] == lesson.testFolder)
+      let imported = targets.first { $0.name == lesson.name }?.dependencies.compactMap { $0["byName"]?[0] } ?? []
+      #expect(Lesson.all.filter { imported.contains($0.name) }.withPrerequisites == lesson.prerequisites)
     }
     #expect(paths.filter { $0.value.hasPrefix("Sources/") } == expected)
     let tested = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }

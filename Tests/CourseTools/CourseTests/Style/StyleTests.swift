@@ -10,10 +10,11 @@ import Testing
 struct StyleTests {
   private let checkout = Checkout.own
 
-  @Test("lessons import only earlier lessons and the vocabulary; the simulator and the tools import no lesson")
+  @Test("lessons import only their prerequisites and the vocabulary; the simulator and the tools import no lesson")
   func layers() throws {
-    for layer in Array(Layers.closed.keys) + Layers.withoutLessons {
-      let files = try checkout.sources(in: Layout.folder(of: layer))
+    let modules = (Array(Layers.closed.keys) + Layers.withoutLessons).map { ($0, Layout.folder(of: $0)) }
+    for (layer, folder) in modules + Lesson.all.map({ ($0.name, $0.emptyServerFolder) }) {
+      let files = try checkout.sources(in: folder)
       #expect(!files.isEmpty, "\(layer) has no sources")
       for (path, text) in files {
         let forbidden = text.lines.compactMap(Layers.module).filter { !Layers.allows(layer, toImport: $0) }
@@ -55,15 +56,14 @@ private enum Layers {
     "Bytes": [],
     "Classroom": ["Vocabulary"],
     "Holes": ["Synchronization"],
-    "EmptyServers": ["KeyValue", "Vocabulary", "Bytes", "JournalProtocol"],
-    "JournalProtocol": ["Vocabulary", "Bytes"],
-    "JournalRules": ["Checkers", "JournalProtocol", "Simulator", "Vocabulary"],
     "AuditRules": ["Checkers", "Simulator", "Vocabulary"],
     "Simulator": ["Vocabulary", "Synchronization"],
     "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
   ]) { imports, lesson in
-    imports[lesson.name] = Set(
-      Lesson.all.prefix(lesson.number - 1).map(\.name) + ["Vocabulary", "Bytes", "JournalProtocol"])
+    let provided = Set(["Vocabulary", "Bytes"] + lesson.stack.flatMap(\.libraries))
+    imports[lesson.name] = provided.union(lesson.prerequisites.map(\.name))
+    for name in lesson.libraries { imports[name] = provided }
+    for name in lesson.checkers { imports[name] = provided.union(["Checkers", "Simulator", "Linearizability"]) }
   }
 
   /// The modules that must still work when a student's lesson does not compile.

@@ -1,0 +1,66 @@
+import Console
+import CourseTestSupport
+import Foundation
+import Testing
+
+@testable import Course
+@testable import author
+@testable import lab
+
+@Suite("A student repository is a set of labs")
+struct LabSelectionTests {
+  @Test(
+    "a repository has exactly the solutions that its labs need",
+    arguments: [
+      ("1-3,9", "1-3,9", ""), ("9", "1-3,9", "1-3"), ("7", "1-5,7", "1-5"), ("4,9", "1-4,9", "1-3"),
+      ("6,8", "1-8", "1-5,7"), ("3-4", "1-4", "1-2"),
+    ])
+  func solutions(labs: String, lessons: String, solutions: String) throws {
+    let selection = try LabSelection(assigning: Lesson.list(labs))
+    #expect(selection.lessons.asOption == lessons && selection.solutions.asOption == solutions)
+  }
+
+  @Test(
+    "a needed solution that contains answers to an assigned lab is refused, with a list that works",
+    arguments: [("1,3", "1-3"), ("2,9", "2-3,9"), ("5,8", "5-8")])
+  func refuses(labs: String, suggestion: String) throws {
+    let problem = #expect(throws: CommandError.self) { try LabSelection(assigning: Lesson.list(labs)) }
+    #expect(problem?.message.hasSuffix("use --labs \(suggestion)") == true)
+    #expect(try LabSelection(assigning: Lesson.list(suggestion)).assigned.asOption == suggestion)
+  }
+
+  @Test(
+    "an update adds what was asked for, and never a lesson that was left out",
+    arguments: [
+      ("1-2", "", "1-3", ""), ("1-3", "--labs 9", "1-9", ""), ("1-3", "--labs 1-3,9", "1-3,9", ""),
+      ("1-3,9", "", "1-3,9", ""), ("1-3,9", "--labs 9", "1-3,9", ""), ("1-3,9", "--labs 5", "1-5,9", ""),
+      ("1-3,9", "--through 9", "1-3,9", "1-3,9"), ("1", "--labs 1 --through 3", "1-3", "1-3"),
+      ("7", "", "1-5,7", "1-5"), ("7", "--labs 8", "1-8", "1-5"),
+    ])
+  func updates(labs: String, options: String, lessons: String, solutions: String) throws {
+    try UpdateTests().withHandout(labs: labs) { course, handout in
+      let words = [handout.root.path, "--update"] + options.split(separator: " ").map(String.init)
+      _ = try HandoutCommand(parsing: words[...]).update(from: course)
+      let (held, given) = (Lesson.all.filter(handout.holds), Lesson.all.filter { handout.exists($0.sourceFolder) })
+      #expect(held.asOption == lessons && given.asOption == solutions)
+      let line = "= (solutions: \(given.map(\.number)), labs: \(held.map(\.number)))\n"
+      #expect(try handout.text(of: "Package.swift").contains(line))
+    }
+  }
+
+  @Test("an optional lab that replaces required ones is assigned, and nothing mentions the omitted lessons' files")
+  func withGap() throws {
+    try withCheckout(of: []) { place in
+      let handout = Checkout(root: place.url("handout"))
+      let report = try HandoutCommand(parsing: [handout.root.path, "--labs", "3,9"]).make(from: .own)
+      #expect(report.leaks.isEmpty && report.spoilers.isEmpty)
+      let omitted = try Lesson.list("4-8")
+      #expect(handout.files(below: "").filter { path in omitted.contains { $0.owns(path) } } == [])
+      let map = try CourseMap(of: handout)
+      #expect(map.places.filter(map.isAssigned).map(\.lesson).asOption == "3,9")
+      let next = NextSteps(lesson: try Lesson.named("3"), checkout: handout, areAll: true, areOtherSeeds: true).text
+      #expect(
+        next.matches(of: /Start lesson .*/).map(\.0) == ["Start lesson 9 (quorum journal): swift run lab start 9"])
+    }
+  }
+}
