@@ -200,7 +200,7 @@ let folders: [String: [Target]] = [
       "ClassroomTests",
       course.flatMap(\.checkedModules) + simulation + [
         "LabSuite", "HostConformance", "Topologies", "LessonPlaygrounds", "Playground", "Holes", "AuditRules",
-        "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom",
+        "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom", "ServerTable",
       ]),
     tests("LinearizabilityTests", ["Linearizability", "Checkers", "Simulator", "TestTraits"]),
   ],
@@ -242,7 +242,8 @@ let folders: [String: [Target]] = [
       simulation + toolTests + ["book", "author", "LessonPlaygrounds", "Playground", "LogReplication", "KnownBugs"]),
     tests(
       "ViewerTests",
-      simulation + toolTests + ["lab", "book", "LessonPlaygrounds", "Playground", "KeyValue", "LogReplication"]),
+      simulation + toolTests + ["lab", "book", "LessonPlaygrounds", "Playground", "KeyValue", "LogReplication"],
+      exclude: ["Fixtures"]),
   ],
   "Tests/Analysis": [
     library("Topologies", ["LogReplication", "Simulator", "Vocabulary"]),

@@ -109,12 +109,13 @@ extension CheckedCluster where Server: ReplicatedLog {
     try ensureEntryInTerm()
   }
 
-  /// Proposes a command if the leader has appended no no-op. It cannot commit earlier entries without one (§5.4.2).
+  /// Proposes a command to each leader that has appended no no-op, so that it can commit earlier entries (§5.4.2).
   public mutating func ensureEntryInTerm() throws {
-    guard let leader, let status = status(leader), status.last.term != status.term else { return }
-    try conventions.requireIfStrict(
-      false, .replication, "Expected \(leader) to append an entry when it was elected, but it appended none.")
-    try propose(command("first"), to: leader)
+    for leader in leaders where status(leader)?.last.term != status(leader)?.term {
+      try conventions.requireIfStrict(
+        false, .replication, "Expected \(leader) to append an entry when it was elected, but it appended none.")
+      try propose(command("first"), to: leader)
+    }
   }
 }
 

@@ -57,7 +57,7 @@ extension CheckedCluster {
   /// Returns a copy of the cluster with a different trace.
   package func tracing(_ trace: Trace?) -> CheckedCluster {
     var cluster = self
-    cluster.simulation.world.trace = trace
+    cluster.setTrace(trace)
     return cluster
   }
 

@@ -35,7 +35,8 @@ package struct ViewerPage {
   private static let folder = Layout.folder(of: "Viewer")
   /// The classic scripts, which declare globals, followed by the module that starts the page.
   private static let scripts = [
-    "state.js", "run.js", "words.js", "diagram.js", "panel.js", "shiviz.js", "quiz.js", "viewer.js", "comparison.js",
+    "state.js", "presentation.js", "run.js", "words.js", "diagram.js", "panel.js", "shiviz.js", "quiz.js", "viewer.js",
+    "comparison.js",
     "fuel.js", "servers.js", "main.js",
   ]
 

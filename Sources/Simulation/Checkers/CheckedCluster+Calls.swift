@@ -52,9 +52,17 @@ extension CheckedCluster where Server: Service {
   public func history<Model: SequentialModel>(
     of model: Model.Type = Model.self, input: ([UInt8]) -> Model.Input, output: ([UInt8]) -> Model.Output
   ) -> History<Model> {
+    history(including: { _ in true }, input: input, output: output)
+  }
+
+  /// Converts only the calls whose commands `isIncluded` accepts, for a service whose model does not cover them all.
+  public func history<Model: SequentialModel>(
+    of model: Model.Type = Model.self, including isIncluded: ([UInt8]) -> Bool, input: ([UInt8]) -> Model.Input,
+    output: ([UInt8]) -> Model.Output
+  ) -> History<Model> {
     var history = History<Model>()
     var operations: [Int: Int] = [:]
-    for moment in simulation.clients.moments {
+    for moment in moments(including: isIncluded) {
       switch moment {
       case .began(let place):
         operations[place] = history.call(input(calls[place].command), by: calls[place].client.number)
@@ -74,6 +82,14 @@ extension CheckedCluster where Server: Service {
   public func expectLinearizable<Model: SequentialModel>(
     _ history: History<Model>, _ model: Model, bounds: Bounds = Bounds(steps: 3_000_000)
   ) throws(Violation) {
+    try expectLinearizable(history, model, including: { _ in true }, bounds: bounds)
+  }
+
+  /// Checks a history that `history(of:including:input:output:)` returned for the same `isIncluded`.
+  public func expectLinearizable<Model: SequentialModel>(
+    _ history: History<Model>, _ model: Model, including isIncluded: ([UInt8]) -> Bool,
+    bounds: Bounds = Bounds(steps: 3_000_000)
+  ) throws(Violation) {
     switch LinearizabilityChecker(model, bounds: bounds).check(history) {
     case .linearizable: break
     case .unknown(let reason):
@@ -82,18 +98,29 @@ extension CheckedCluster where Server: Service {
         advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
     case .notLinearizable(let found):
       throw Violation(
-        .safety(.linearizability), "\(found)", drawing: found.timeline(last: 16), at: end(of: found))
+        .safety(.linearizability), "\(found)", drawing: found.timeline(last: 16),
+        at: end(of: found, including: isIncluded))
     }
   }
 
   /// Returns when the offending call ended. The history's logical clock ticks when a call begins or returns a result.
-  private func end<Model: SequentialModel>(of found: Counterexample<Model>) -> Instant? {
-    let ticks = simulation.clients.moments.filter { moment in
+  private func end<Model: SequentialModel>(of found: Counterexample<Model>, including isIncluded: ([UInt8]) -> Bool)
+    -> Instant?
+  {
+    let ticks = moments(including: isIncluded).filter { moment in
       guard case .ended(let place) = moment else { return true }
       guard case .done = calls[place].outcome else { return false }
       return true
     }
     guard case .ended(let place)? = ticks.dropFirst(found.moment).first else { return nil }
     return calls[place].end
+  }
+
+  private func moments(including isIncluded: ([UInt8]) -> Bool) -> [CallMoment] {
+    simulation.clients.moments.filter { moment in
+      switch moment {
+      case .began(let place), .ended(let place): isIncluded(calls[place].command)
+      }
+    }
   }
 }

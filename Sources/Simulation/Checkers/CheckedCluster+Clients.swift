@@ -42,8 +42,10 @@ extension CheckedCluster where Server: Reconfigurable {
     try crash(id)
     world { $0.setDisk(DiskImage(), of: id) }
     simulation.wipedServers.insert(id)
-    raft.elections.forget(id)
-    raft.logs.forget(id)
+    for place in raft.indices where raft[place].group.servers.contains(id) {
+      raft[place].rules.elections.forget(id)
+      raft[place].rules.logs.forget(id)
+    }
   }
 
   /// Starts a server without a configuration, as a new server that has not joined the cluster yet.
@@ -101,12 +103,14 @@ extension CheckedCluster where Server: ReplicatedLog {
   }
 
   /// Runs until the given servers (by default, all running servers) have applied the entry at this position.
+  /// They must belong to one Raft group.
   ///
   /// - Throws: `Property.replication` if that takes longer than `limit`.
   public mutating func awaitApplied(
     _ position: LogPosition, by group: ServerSet? = nil, within limit: Duration = .seconds(5)
   ) throws(Violation) {
     let group = group ?? running
+    try requireOneGroup(group, for: "awaitApplied")
     let isDone = try run(
       until: { cluster in group.allSatisfy { cluster.simulation.world.applied(by: $0) >= position.index } },
       within: limit)
@@ -117,36 +121,38 @@ extension CheckedCluster where Server: ReplicatedLog {
       Expected \(group) to apply entry \(position) within \(limit) of simulated time, but \(ServerSet(late)) did not. \
       \(summary(of: group)).
       """)
-    guard position != .origin else { return }
-    let place = Int(position.index.number) - 1
-    try require(
-      committed[place].term == position.term, .progress(.replication),
+    guard let other = entry(replacing: position, in: group) else { return }
+    throw Violation(
+      .progress(.replication),
       """
       Expected the entry accepted at \(position) to be committed, but the entry committed at that index is \
-      \(committed[place].content) from term \(committed[place].term).
+      \(other.content) from term \(other.term).
       """)
   }
 
   /// Commits a command and waits until the given servers (by default, all running servers) have applied it.
   ///
-  /// The command is proposed to the leader, and proposed again if a new leader overwrites it or appends no no-op.
+  /// The command is proposed to the leader, and proposed again if a new leader overwrites it or appends no no-op. The
+  /// servers must belong to one Raft group.
   @discardableResult
   public mutating func commit(
     _ command: [UInt8], by group: ServerSet? = nil, within limit: Duration = .seconds(5)
   ) throws(Violation) -> LogPosition {
+    try requireOneGroup(group ?? running, for: "commit")
     let end = now + limit
     while now < end {
       let leader = try awaitLeader(of: group, within: end.duration(since: now))
       let position = try accept(command, by: leader)
       let group = group ?? running
-      let leaders = coverage[.electedLeader]
+      let elections = coverage[.electedLeader]
       func isApplied(_ cluster: borrowing CheckedCluster) -> Bool {
         group.allSatisfy { cluster.simulation.world.applied(by: $0) >= position.index }
       }
+      func isLost(_ cluster: borrowing CheckedCluster) -> Bool { cluster.entry(replacing: position, in: group) != nil }
       _ = try run(
-        until: { isApplied($0) || $0.lost(position) || $0.coverage[.electedLeader] > leaders && $0.needsCommand },
+        until: { isApplied($0) || isLost($0) || $0.coverage[.electedLeader] > elections && $0.needsCommand(group) },
         within: end.duration(since: now))
-      if isApplied(self), !lost(position) { return position }
+      if isApplied(self), !isLost(self) { return position }
     }
     throw Violation(
       .progress(.replication),
@@ -156,13 +162,15 @@ extension CheckedCluster where Server: ReplicatedLog {
       """)
   }
 
-  /// Whether the leader has no entry from its term, and therefore cannot commit until it receives a command.
-  private var needsCommand: Bool { leader.flatMap { status($0) }.map { $0.last.term != $0.term } ?? false }
+  /// Returns whether a group's leader has no entry from its term, and therefore cannot commit until it gets a command.
+  private func needsCommand(_ group: ServerSet) -> Bool {
+    leader(in: group).flatMap { status($0) }.map { $0.last.term != $0.term } ?? false
+  }
 
-  /// Returns whether a different entry was committed at this position's index.
-  private func lost(_ position: LogPosition) -> Bool {
-    let place = Int(position.index.number) - 1
-    return place < committed.count && committed[place].term != position.term
+  /// Returns the entry that a group committed at this position's index, if it is from another term.
+  private func entry(replacing position: LogPosition, in group: ServerSet) -> Entry? {
+    let (committed, offset) = (committed(in: group), position.index.place - 1)
+    return committed.indices.contains(offset) && committed[offset].term != position.term ? committed[offset] : nil
   }
 }
 

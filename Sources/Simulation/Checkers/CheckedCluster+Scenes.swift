@@ -76,21 +76,26 @@ extension CheckedCluster {
 
 /// Leaders.
 extension CheckedCluster {
-  /// The running leader with the highest term, or nil if there is none.
-  public var leader: ServerID? {
-    running.filter { status($0)?.isLeader == true }.max { termOf($0) < termOf($1) }
-  }
+  /// The running leader with the highest term, or nil if there is none. With several Raft groups, use `leader(in:)`.
+  public var leader: ServerID? { highestLeader(among: servers) }
 
   /// Returns whether all of these servers are running, are in the same term, and agree on one of them as the leader.
+  /// Servers of different Raft groups agree within each group.
   public func agree(_ group: ServerSet) -> Bool {
-    guard let leader = leader, group.contains(leader) else { return false }
+    let parts = split(group)
+    return !parts.isEmpty && parts.allSatisfy { haveOneLeader($0) }
+  }
+
+  private func haveOneLeader(_ group: ServerSet) -> Bool {
+    guard let leader = leader(in: group), group.contains(leader) else { return false }
     return group.allSatisfy { id in
-      guard let status = status(id), status.term == termOf(leader) else { return false }
+      guard let status = status(id), status.term == term(of: leader) else { return false }
       return id == leader || status.role == .follower(of: leader)
     }
   }
 
   /// Runs until the given servers (by default, all running servers) agree on one of them as the leader, and returns it.
+  /// If they belong to several Raft groups, it waits for each group, and returns the first one's leader.
   ///
   /// - Throws: `Property.liveness` if that takes longer than `limit`.
   @discardableResult
@@ -99,7 +104,8 @@ extension CheckedCluster {
   {
     let group = group ?? running
     let isSettled = try run(until: { $0.agree(group) }, within: limit)
-    guard isSettled, let leader else {
+    guard isSettled, let leader = leader(in: group) else {
+      let group = split(group).first { !haveOneLeader($0) } ?? group
       throw Violation(
         .progress(.liveness),
         """
@@ -110,12 +116,12 @@ extension CheckedCluster {
     return leader
   }
 
-  /// Runs for `duration`, and throws if a server starts an election or the leader changes.
+  /// Runs for `duration`, and throws if a server starts an election or a leader changes.
   public mutating func expectNoElection(for duration: Duration) throws(Violation) {
-    let (before, leaderBefore) = (coverage[.election], leader)
+    let (before, leadersBefore) = (coverage[.election], leaders)
     try run(for: duration)
     try require(
-      coverage[.election] == before && leader == leaderBefore, .progress(.stability),
+      coverage[.election] == before && leaders == leadersBefore, .progress(.stability),
       """
       Expected no elections and no change of leader during \(duration) without faults, but the number of elections was \
       \(coverage[.election] - before). \(summary(of: running)).
@@ -141,6 +147,4 @@ extension CheckedCluster {
       return "\(id) \(wording.state(status))"
     }.joined(separator: ", ")
   }
-
-  private func termOf(_ id: ServerID) -> Term { status(id)?.term ?? .zero }
 }

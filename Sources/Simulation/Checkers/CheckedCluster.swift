@@ -1,10 +1,10 @@
 // The Checkers module checks Raft's invariants during a simulation. The lessons' tests and the playgrounds are built on
 // it.
 //
-// `CheckedCluster` wraps a `Simulation` and passes every `Step` to a `RuleSet`, which is `RaftRules` by default. Each
-// invariant is a named `Property`, and each `Check` of it concerns safety, progress or a convention. The first check
-// that fails throws a `Violation`, unless `Conventions` exempts it. The extensions of `CheckedCluster` let a test
-// script a scenario and check its clients' history for linearizability.
+// `CheckedCluster` wraps a `Simulation` and passes every `Step` to the `RaftRules` of the server's group, and to any
+// other `RuleSet`. Each invariant is a named `Property`, and each `Check` of it concerns safety, progress or a
+// convention. The first check that fails throws a `Violation`, unless `Conventions` exempts it. The extensions of
+// `CheckedCluster` let a test script a scenario and check its clients' history for linearizability.
 //
 // Start with `checkRules(for:)` below, then read RaftRules.swift and ElectionRules.swift.
 
@@ -17,12 +17,12 @@ import Vocabulary
 public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// The underlying simulation.
   public var simulation: Simulation<Server>
-  /// The default rules. `committed`, `log(_:)` and the audit use the history that they keep.
-  var raft: RaftRules
-  /// The rule sets that replace `raft`, if there are any.
-  private var groups: [RuleGroup<Server>] = []
-  /// Caches `groups.isEmpty`, which would otherwise cost a generic metadata lookup on every event.
-  private var usesDefaultRules = true
+  /// The Raft groups with their rules. `committed`, `log(_:)` and the audit use the history that the rules keep.
+  var raft: [CheckedGroup]
+  /// The other rule sets.
+  private var ruleSets: [RuleGroup<Server>] = []
+  /// Caches `!ruleSets.isEmpty`, which would otherwise cost a generic metadata lookup on every event.
+  private var hasRuleSets = false
   /// How traces and reports describe the servers and their clients' messages.
   public private(set) var wording = Wording()
   /// The additional checks of a mixed run. An inline existential would keep closures from capturing a borrowed cluster.
@@ -30,9 +30,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// The conventions that end the run if a server breaks them. Set it to `.ignored` to check only safety and progress.
   public var conventions = Conventions.all {
     didSet {
-      raft.enforce(conventions)
+      for place in raft.indices { raft[place].rules.enforce(conventions) }
       for place in auditors.indices { auditors[place].enforce(conventions) }
-      for place in groups.indices { groups[place].enforce(conventions) }
+      for place in ruleSets.indices { ruleSets[place].enforce(conventions) }
     }
   }
   /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
@@ -42,7 +42,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   private var second = (began: Instant.start, events: 0)
 
   /// The limit on events per second of simulated time. Reaching it indicates a livelock.
-  private static var busiestSecond: Int { 10_000 }
+  private var maxEventsPerSecond: Int { 10_000 * max(1, raft.count) }
 
   /// Creates a cluster of servers S1 through S`count`. All servers are initially down.
   ///
@@ -61,15 +61,34 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   package init(
     of count: Int, in configuration: Configuration?, settings: Settings, link: Link, seed: UInt64, trace: Trace?
   ) {
-    simulation = Simulation(servers: count, configuration: configuration, settings: settings, link: link, seed: seed)
-    raft = RaftRules(simulation.configuration, servers: count, compactsLog: Server.compactsLog)
-    simulation.world.trace = trace
+    let group = RaftGroup(ServerSet(first: count), configuration: configuration)
+    self.init(groups: [group], settings: settings, link: link, seed: seed, trace: trace)
+  }
+
+  /// Creates a cluster of several Raft groups, and checks Raft's invariants in each. All servers are initially down.
+  ///
+  /// - Precondition: The groups do not overlap, and their servers are numbered from S1 without gaps.
+  ///
+  /// - Parameters:
+  ///   - rules: further rules to check, such as those that relate the groups to each other.
+  ///   - wording: how traces and reports describe the servers and their clients' messages.
+  public init(
+    groups: [RaftGroup], rules: [RuleGroup<Server>] = [], wording: Wording = Wording(), settings: Settings = Settings(),
+    link: Link = Link(), seed: UInt64, trace: Trace? = nil
+  ) {
+    simulation = Simulation(groups: groups, settings: settings, link: link, seed: seed)
+    let count = simulation.world.servers.count
+    raft = groups.map { group in
+      CheckedGroup(group: group, rules: RaftRules(group.configuration, servers: count, compactsLog: Server.compactsLog))
+    }
+    (ruleSets, hasRuleSets, self.wording) = (rules, !rules.isEmpty, wording)
+    setTrace(trace)
   }
 
   /// Creates a cluster that checks the given rules instead of treating all servers as one Raft group.
   ///
-  /// Groups may overlap. Such a cluster has no single log, so `committed` stays empty, and the methods that wait for
-  /// a committed entry do not apply.
+  /// Groups may overlap, and those with `RaftRules` count as Raft groups. Every server starts with all servers as its
+  /// configuration; use `init(groups:)` to give each group its own.
   ///
   /// - Precondition: `count` is in the range 1 to 64, and every server is in at least one group.
   ///
@@ -78,12 +97,21 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     of count: Int, rules: [RuleGroup<Server>], wording: Wording = Wording(), settings: Settings = Settings(),
     link: Link = Link(), seed: UInt64, trace: Trace? = nil
   ) {
-    self.init(of: count, settings: settings, link: link, seed: seed, trace: trace)
+    self.init(of: count, settings: settings, link: link, seed: seed)
     precondition(servers.allSatisfy { id in rules.contains { $0.servers.contains(id) } }, "a server has no rules")
-    groups = rules
-    usesDefaultRules = rules.isEmpty
-    self.wording = wording
-    simulation.world.trace?.use(wording)
+    raft = rules.compactMap { group in
+      group.raft.map { CheckedGroup(group: RaftGroup(group.servers, configuration: $0.configuration), rules: $0) }
+    }
+    ruleSets = rules.filter { $0.raft == nil }
+    (hasRuleSets, self.wording) = (!ruleSets.isEmpty, wording)
+    setTrace(trace)
+  }
+
+  /// Replaces the trace, and tells the new one how to describe the cluster.
+  package mutating func setTrace(_ trace: Trace?) {
+    let (wording, groups) = (wording, groups)
+    simulation.world.trace = trace
+    simulation.world.trace?.use(wording, groups: groups)
   }
 
   /// All servers, running or not.
@@ -98,13 +126,14 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// The counts of notable events so far.
   public var coverage: Coverage { simulation.world.coverage }
 
-  /// Every entry committed so far, starting at index 1.
-  public var committed: [Entry] { raft.logs.committed }
+  /// Every entry committed so far, starting at index 1. It is empty unless there is exactly one Raft group; see
+  /// `committed(in:)`.
+  public var committed: [Entry] { raft.count == 1 ? raft[0].rules.logs.committed : [] }
 
   /// Returns a server's log, including compacted entries. If the server is down, returns its log at the time of the
-  /// crash. A cluster with its own rules returns only the entries in `state(_:)`.
+  /// crash. A server outside all Raft groups has only the entries in `state(_:)`.
   public func log(_ id: ServerID) -> [Entry] {
-    usesDefaultRules ? raft.logs.logs[id.number - 1] : state(id)?.entries ?? []
+    groupIndex(of: id).map { raft[$0].rules.logs.logs[id.number - 1] } ?? state(id)?.entries ?? []
   }
 
   /// Returns a server's persistent state, or nil if it is down. The state excludes compacted entries.
@@ -138,7 +167,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Advances to the next server event and checks it. If there is none by `end`, advances to `end` and returns nil.
   @discardableResult
   public mutating func step(until end: Instant) throws(Violation) -> Step? {
-    guard let step = usesDefaultRules ? simulation.step(until: end) : try nextStep(until: end) else { return nil }
+    guard let step = hasRuleSets ? try nextStep(until: end) : simulation.step(until: end) else { return nil }
     try checkPace(at: step.time)
     return try check(step)
   }
@@ -160,9 +189,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     if time > second.began + .seconds(1) { second = (time, 0) }
     second.events += 1
     try require(
-      second.events < Self.busiestSecond, .progress(.cost),
+      second.events < maxEventsPerSecond, .progress(.cost),
       """
-      More than \(Self.busiestSecond) events occurred in one second of simulated time. Check whether a timer expires \
+      More than \(maxEventsPerSecond) events occurred in one second of simulated time. Check whether a timer expires \
       as soon as it is armed, or every message triggers another message.
       """)
   }
@@ -171,18 +200,25 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   /// Stops checking that a leader commits only entries from its own term (§5.4.2). A run with that mistake then
   /// continues until a committed entry is actually lost, as in Figure 8.
-  package mutating func tolerateOldTermCommits() { raft.logs.toleratesOldTermCommits = true }
+  package mutating func tolerateOldTermCommits() {
+    for place in raft.indices { raft[place].rules.logs.toleratesOldTermCommits = true }
+  }
 
   /// Stops checking that a new leader has all committed entries (§5.4). A run then continues until the leader has
   /// overwritten such an entry and commits another in its place.
-  package mutating func tolerateIncompleteLeaders() { raft.logs.toleratesIncompleteLeaders = true }
+  package mutating func tolerateIncompleteLeaders() {
+    for place in raft.indices { raft[place].rules.logs.toleratesIncompleteLeaders = true }
+  }
 
   /// Checks a step that `simulation` has just returned, and the server's reply if the event was a request.
   @discardableResult
   package mutating func check(_ step: Step, _ reply: Step.Reply? = nil) throws(Violation) -> Step {
     do throws(Violation) {
       try checkRules(for: step)
-      for place in auditors.indices { try auditors[place].check(step, reply, logs: raft.logs, in: simulation.world) }
+      for place in auditors.indices {
+        guard let group = groupIndex(of: step.server) else { break }
+        try auditors[place].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
+      }
       if let failure = step.failure {
         throw Violation(.safety(.stateMachineSafety), "\(step.server) stopped: \(failure)")
       }
@@ -200,18 +236,18 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 
   private mutating func checkRules(for step: Step) throws(Violation) {
     simulation.world.coverage.note(step)
-    guard usesDefaultRules else {
-      for place in groups.indices { try groups[place].check(step, in: simulation) }
-      return
+    for place in raft.indices where raft[place].group.servers.contains(step.server) {
+      let changes = raft[place].rules.logs.configurations.count
+      try raft[place].rules.check(step, in: simulation)
+      simulation.world.coverage[.committedConfiguration] += raft[place].rules.logs.configurations.count - changes
     }
-    let changes = raft.logs.configurations.count
-    try raft.check(step, in: simulation)
-    simulation.world.coverage[.committedConfiguration] += raft.logs.configurations.count - changes
+    guard hasRuleSets else { return }
+    for place in ruleSets.indices { try ruleSets[place].check(step, in: simulation) }
   }
 
   /// Checks the clients' calls. Raft's rules do not, so this matters only to a cluster with its own rule sets.
   package mutating func checkCalls() throws(Violation) {
-    for place in groups.indices { try groups[place].checkCalls(in: simulation) }
+    for place in ruleSets.indices { try ruleSets[place].checkCalls(in: simulation) }
   }
 }
 

@@ -3,6 +3,8 @@ import Vocabulary
 
 /// Raft's invariants for one group of servers: those of elections, availability, logs and timers.
 public struct RaftRules: RuleSet {
+  /// The initial configuration.
+  let configuration: Configuration
   var elections: ElectionRules
   var logs: LogRules
   private var availability = AvailabilityRules()
@@ -15,6 +17,7 @@ public struct RaftRules: RuleSet {
   ///   - count: the number of servers in the whole simulation.
   ///   - compactsLog: whether the servers take snapshots.
   public init(_ configuration: Configuration, servers count: Int, compactsLog: Bool) {
+    self.configuration = configuration
     timers = TimerRules(initial: configuration, compactsLog: compactsLog)
     elections = ElectionRules(configuration)
     logs = LogRules(configuration, servers: count, compact: compactsLog)

@@ -28,11 +28,20 @@ extension RuleSet {
 public struct RuleGroup<Server: RaftServer>: Sendable {
   /// The servers whose events the rules check.
   public let servers: ServerSet
+  /// The rules, if they are Raft's. A cluster then treats the servers as a Raft group.
+  private(set) var raft: RaftRules?
   private var box: AnyRuleBox<Server>
 
   /// Creates a group.
   public init(_ rules: some RuleSet, for servers: ServerSet) {
     self.servers = servers
+    box = RuleBox(rules)
+  }
+
+  /// Creates a Raft group.
+  public init(_ rules: RaftRules, for servers: ServerSet) {
+    self.servers = servers
+    raft = rules
     box = RuleBox(rules)
   }
 

@@ -12,6 +12,9 @@ extension CheckedCluster {
     self.init(
       of: count, rules: [RuleGroup(JournalRules(nodes: nodes), for: nodes)], wording: .journal, settings: settings,
       link: link, seed: seed, trace: trace)
+    simulation.details = { node in
+      [Presentation.Field("segments", JournalRules.reportedSegments(of: node)?.inWords ?? "unknown")]
+    }
   }
 
   /// Returns a journal node's segments, or nil if the node is down.
@@ -26,6 +29,7 @@ extension Wording {
   public static var journal: Wording {
     var wording = Wording()
     wording.names = (server: "journal node", term: "epoch")
+    wording.presentation = .journal
     wording.request = { request in JournalRequest(request).map { "#\(request.number) \($0)" } ?? "\(request)" }
     wording.response = { response in JournalReply(response).map { "#\(response.number) \($0)" } ?? "\(response)" }
     wording.command = { bytes in JournalCommand(bytes).map { "\"\($0)\"" } ?? bytes.sizeInWords }
@@ -33,5 +37,38 @@ extension Wording {
       JournalResult(outcome)?.description ?? (outcome == .unknown ? "outcome unknown" : "\(outcome)")
     }
     return wording
+  }
+}
+
+extension Presentation {
+  fileprivate static var journal: Presentation {
+    var presentation = Presentation()
+    presentation.legend = [
+      (.message, "request"), (.entries, "edits, colored by epoch"), (.reply, "reply (hollow)"), (.refusal, "refusal"),
+      (.uncommitted, "not finalized"), (.committed, "finalized"), (.lostMessage, "lost message"),
+    ]
+    presentation.captions = [
+      (.logs, "Each edit shows the epoch in which its node stored or accepted it."),
+      (.invitation, "Click a node to crash it or to give the clients a command, or click a message and drop it."),
+      (.uncommitted, "not finalized"), (.committed, "finalized"), (.commitIndex, "final"),
+    ]
+    (presentation.hasPeerLinks, presentation.hasTimers, presentation.persistsCommitIndex) = (false, false, true)
+    presentation.entryLabel = { entry in
+      if case .command(let edit) = entry.content { label(of: [edit]) } else { nil }
+    }
+    presentation.entriesInRequest = { request in
+      switch JournalRequest(request) {
+      case .segment(_, .append(let edits, _), let epoch)?, .segment(_, .accept(let edits), let epoch)?:
+        (epoch, label(of: edits))
+      default: nil
+      }
+    }
+    return presentation
+  }
+
+  /// The edits as text, or an empty label if they are not short.
+  private static func label(of edits: [Edit]) -> String {
+    let bytes = Array(edits.joined(separator: [UInt8(ascii: " ")]))
+    return bytes.count <= 8 && edits.allSatisfy { $0.shortText != nil } ? String(decoding: bytes, as: UTF8.self) : ""
   }
 }

@@ -140,12 +140,18 @@ public struct JournalRules: RuleSet {
 
   /// Returns a node's segments. A node is a value, so reading from a copy of it does not affect the run.
   package static func segments(of server: some RaftServer, named node: ServerID) throws(Violation) -> [Segment] {
+    if let segments = reportedSegments(of: server) { return segments }
+    throw Violation(
+      .progress(.nodeReplies), "Expected \(node) to answer a Read request with its segments, but it did not.")
+  }
+
+  /// Returns the segments with which a copy of a node answers a Read request, or nil if it does not.
+  static func reportedSegments(of server: some RaftServer) -> [Segment]? {
     var copy = server
     for case .respond(let response, _) in copy.receive(Request(number: 0, journal: .read), from: 1) {
       if case .segments(let segments)? = JournalReply(response) { return segments }
     }
-    throw Violation(
-      .progress(.nodeReplies), "Expected \(node) to answer a Read request with its segments, but it did not.")
+    return nil
   }
 }
 

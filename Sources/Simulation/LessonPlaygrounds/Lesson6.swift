@@ -11,9 +11,6 @@ extension Playground where Server == Lesson6Server {
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
     Playground(
       servers: count, seed: seed, trace: trace, clients: [Client(of: ServerSet(first: count))],
-      abilities: [
-        .call("get") { _ in StoreCommand.get("a").bytes },
-        .call("put") { value in StoreCommand.put("a", Array(value.utf8)).bytes },
-      ])
+      abilities: Ability.store(get: StoreCommand.get("a").bytes) { StoreCommand.put("a", Array($0.utf8)).bytes })
   }
 }

@@ -18,7 +18,6 @@ extension CheckedCluster {
       log += place + 1 == view.commitIndex.place ? "|" : " "
     }
     while log.utf8.last == UInt8(ascii: " ") { log.removeLast() }
-    if let names = wording.names { return "  \(id) \(names.server)  \(names.term) \(view.term)  \(log)" }
-    return "  \(id) \(role) term \(view.term)  \(log)"
+    return "  \(id) \(wording.names.map { $0.server + " " } ?? role) \(wording.termName) \(view.term)  \(log)"
   }
 }

@@ -34,16 +34,17 @@ public struct Playground<Server: RaftServer>: Sendable {
     servers count: Int, seed: UInt64, trace: Trace, settings: Settings = .forPlay, clients: [Server.Client] = [],
     abilities: [Ability<Server>] = []
   ) {
-    self.abilities = abilities
-    trace.recording?.add(orders: abilities.map { $0.verb })
-    cluster = CheckedCluster(of: count, settings: settings, seed: seed, trace: trace)
-    cluster.simulation.add(clients)
+    let cluster = CheckedCluster<Server>(of: count, settings: settings, seed: seed, trace: trace)
+    self.init(on: cluster, clients: clients, abilities: abilities)
   }
 
-  /// Creates a playground on a new cluster, which may check other rules than Raft's.
+  /// Creates a playground on a new cluster, which may have several groups or other rules than Raft's.
   package init(on cluster: CheckedCluster<Server>, clients: [Server.Client], abilities: [Ability<Server>]) {
     self.init(from: cluster, abilities: abilities)
     cluster.trace?.recording?.add(orders: verbs)
+    cluster.trace?.recording?.add(
+      actions: abilities.flatMap { $0.buttons },
+      commands: abilities.compactMap { ability in ability.sentence.map { (ability.verb, $0) } })
     self.cluster.simulation.add(clients)
   }
 

@@ -20,8 +20,10 @@ import Vocabulary
 /// The functions on the path of every event are inlinable, so that a release build can specialize them for each server
 /// type.
 public struct Simulation<Server: RaftServer>: Sendable {
-  /// The cluster's initial configuration.
+  /// The cluster's initial configuration, or that of the first group.
   public let configuration: Configuration
+  /// The Raft groups. Each server belongs to exactly one.
+  public let groups: [RaftGroup]
   /// The settings that the servers start with.
   public let settings: Settings
   /// The servers that lost their disks. They start without a configuration, even if they were initial members.
@@ -30,6 +32,8 @@ public struct Simulation<Server: RaftServer>: Sendable {
   public var world: World
   /// The clients of the service, and their calls.
   public internal(set) var clients = Clients<Server.Client>()
+  /// Describes the state that the viewer and the terminal show for a server, beyond its role and its log.
+  public var details: (@Sendable (Server) -> [Presentation.Field])?
   @usableFromInline
   var servers: [Server?]
   @usableFromInline
@@ -42,7 +46,19 @@ public struct Simulation<Server: RaftServer>: Sendable {
     servers count: Int, configuration: Configuration? = nil, settings: Settings = Settings(), link: Link = Link(),
     seed: UInt64
   ) {
-    self.configuration = configuration ?? Configuration(voters: ServerSet(first: count))
+    let group = RaftGroup(ServerSet(first: count), configuration: configuration)
+    self.init(groups: [group], settings: settings, link: link, seed: seed)
+  }
+
+  /// Creates a simulation of several Raft groups. All servers are initially down.
+  ///
+  /// - Precondition: The groups do not overlap, and their servers are numbered from S1 without gaps.
+  public init(groups: [RaftGroup], settings: Settings = Settings(), link: Link = Link(), seed: UInt64) {
+    let count = groups.reduce(0) { $0 + $1.servers.count }
+    let all = groups.reduce(ServerSet()) { $0.union($1.servers) }
+    precondition(!groups.isEmpty && all == ServerSet(first: count), "each server must be in exactly one group")
+    self.groups = groups
+    configuration = groups[0].configuration
     self.settings = settings
     world = World(machines: count, link: link, seed: seed)
     servers = Array(repeating: nil, count: count)
@@ -58,10 +74,14 @@ public struct Simulation<Server: RaftServer>: Sendable {
   /// Returns a server's observable state, or nil if it is down.
   public func status(_ id: ServerID) -> ServerView? { views[id.position] }
 
+  /// Returns the result of `details` for a server. It is empty if the server is down.
+  public func details(of id: ServerID) -> [Presentation.Field] { servers[id.position].flatMap { details?($0) } ?? [] }
+
   /// Returns the configuration that a server starts with. It is `.none` unless the server is an initial member and
   /// still has its disk.
   public func initialConfiguration(of id: ServerID) -> Configuration {
-    configuration.voters.contains(id) && !wipedServers.contains(id) ? configuration : .none
+    let configuration = groups.first { $0.servers.contains(id) }?.configuration ?? .none
+    return configuration.voters.contains(id) && !wipedServers.contains(id) ? configuration : .none
   }
 
   // MARK: Time
@@ -121,7 +141,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
     views[id.position] = after
     if let after, !after.hasSameRole(as: before) { world.recordChange(of: id, to: after) }
     if world.isRecorded, let after {
-      world.record(after, entries: servers[id.position]?.persistent.entries ?? [], of: id)
+      world.record(after, entries: servers[id.position]?.persistent.entries ?? [], details: details(of: id), of: id)
     }
 
     let performed: Int

@@ -125,9 +125,14 @@ public struct Trace: Sendable {
   mutating func setClients(_ count: Int) { chart.clients = count }
 
   /// Sets how the following records are described.
-  package mutating func use(_ wording: Wording) {
+  package mutating func use(_ wording: Wording, groups: [RaftGroup]) {
     chart.wording = wording
-    if let names = wording.names { recording?.add(names: names) }
+    recording?.add(wording, groups: groups)
+  }
+
+  /// Records a server's state after an event.
+  mutating func add(_ state: RecordedState, of id: ServerID) {
+    recording?.add(state, of: id, chart.wording.presentation)
   }
 
   /// The chart's header line, which contains the servers' names.

@@ -7,6 +7,8 @@ import Vocabulary
 public struct Wording: Sendable {
   /// What to call the servers and their terms instead of Raft's roles and "term", or nil if they are Raft servers.
   public var names: (server: String, term: String)?
+  /// How the viewer and the terminal display the servers, or nil to display them as Raft servers.
+  public var presentation: Presentation?
   /// Describes a client's request.
   public var request: @Sendable (Request) -> String = { $0.description }
   /// Describes a server's response.
@@ -18,6 +20,9 @@ public struct Wording: Sendable {
 
   /// Creates the default wording.
   public init() {}
+
+  /// What the protocol calls a term.
+  package var termName: String { names?.term ?? "term" }
 
   /// Describes a server's role and term, in a phrase that follows its name.
   package func state(_ view: ServerView) -> String {

@@ -65,8 +65,8 @@ extension World {
 
   /// Records a server's state after an event.
   @usableFromInline
-  mutating func record(_ view: ServerView, entries: [Entry], of id: ServerID) {
-    trace?.recording?.add(view, entries: entries, of: id)
+  mutating func record(_ view: ServerView, entries: [Entry], details: [Presentation.Field], of id: ServerID) {
+    trace?.add(RecordedState(view: view, entries: entries, details: details), of: id)
   }
 }
 

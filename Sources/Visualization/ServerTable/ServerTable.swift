@@ -6,6 +6,7 @@
 // Start with `ServerTable` below.
 
 import Checkers
+import Console
 import Simulator
 import Vocabulary
 
@@ -26,12 +27,17 @@ package struct ServerTable<Server: RaftServer> {
   ) {
     (self.cluster, self.lastSeen, self.columns) = (cluster, lastSeen, columns)
     self.servers = servers ?? cluster.servers
-    self.newcomers = newcomers ?? cluster.servers.subtracting(cluster.simulation.configuration.voters)
+    self.newcomers = newcomers ?? cluster.groups.reduce(cluster.servers) { $0.subtracting($1.configuration.voters) }
     sides = Sides(of: self.servers, in: cluster.simulation.world.network)
   }
 
-  /// The header and the servers' rows.
-  package var lines: [Line] { [header] + servers.map { line(for: $0) } }
+  /// A header and the servers' rows, under a title for each Raft group if there are several.
+  package var lines: [Line] {
+    guard cluster.groups.count > 1 else { return block(of: servers) }
+    return cluster.groups.flatMap {
+      [Line(" \($0.name)", .strong).cut(to: columns)] + block(of: servers.intersection($0.servers))
+    }
+  }
 }
 
 // Each column is wide enough for its largest value in any demo.
@@ -47,26 +53,36 @@ private enum Width {
 }
 
 extension ServerTable {
-  private var strip: LogStrip {
+  private func block(of servers: ServerSet) -> [Line] {
     let end = servers.map { cluster.log($0).count }.max() ?? 0
-    return LogStrip(cells: (columns - Width.withoutLog) / 2, end: end)
+    let strip = LogStrip(cells: (columns - Width.withoutLog) / 2, end: end)
+    return [header(strip)] + servers.flatMap { [line(for: $0, strip)] + details(of: $0) }
   }
 
-  private var header: Line {
+  /// The state that the lesson supplies, one line per field.
+  private func details(of id: ServerID) -> [Line] {
+    cluster.simulation.details(of: id).map { field in
+      Line("".padded(to: Width.name) + "\(field.label): \(field.text)", .faint).cut(to: columns)
+    }
+  }
+
+  private func header(_ strip: LogStrip) -> Line {
+    let presentation = cluster.wording.presentation
+    let term = cluster.wording.termName
     var line = Line()
     line.add("", in: Width.name)
-    line.add("role", .faint, in: Width.role)
-    line.add("term", .faint, atRightOf: Width.term)
+    line.add("role", .faint, in: Width.role + Width.term - term.count)
+    line.add(term, .faint)
     line.add("  timer", .faint, in: Width.timer)
     line.add("base ", .faint, atRightOf: Width.base)
-    line.add("log │ committed  # compacted", .faint, in: 2 * strip.cells)
+    line.add("log │ \(presentation?.text(for: .committed) ?? "committed")  # compacted", .faint, in: 2 * strip.cells)
     line.add("last", .faint, atRightOf: Width.last)
-    line.add("commit", .faint, atRightOf: Width.commit)
+    line.add(presentation?.text(for: .commitIndex) ?? "commit", .faint, atRightOf: Width.commit)
     return line
   }
 
   /// A server's row. For a server that is down, it shows the state on disk.
-  private func line(for id: ServerID) -> Line {
+  private func line(for id: ServerID, _ strip: LogStrip) -> Line {
     let status = cluster.status(id)
     let seen = status ?? (lastSeen.indices.contains(id.number - 1) ? lastSeen[id.number - 1] : nil)
     let (role, look) = role(of: id, status)
@@ -85,8 +101,8 @@ extension ServerTable {
 
   private func role(of id: ServerID, _ status: ServerView?) -> (String, Look) {
     guard let status else { return ("down", .bad) }
-    if let names = cluster.wording.names { return (names.server, .plain) }
-    let voters = status.configuration?.voters ?? cluster.simulation.configuration.voters
+    if let name = cluster.wording.names?.server { return (name, .plain) }
+    let voters = (status.configuration ?? cluster.group(of: id)?.configuration)?.voters ?? cluster.servers
     switch status.role {
     case .leader: return ("leader", .good)
     case .candidate(let votes): return ("candidate \(votes.count)/\(voters.count)", .warning)

@@ -54,16 +54,16 @@ class Panel {
 
   servers(world, event) {
     if (!world.servers.size) return "";
-    const { names } = this.run;
+    const { serverName, termName } = this.run.presentation;
     const rows = [...world.servers.values()].map(server => {
       const cells = server.isUp
-        ? [escaped(names?.server ?? server.role), server.term, server.vote ?? "–", this.timers(server, event.at), this.disk(server)]
+        ? [escaped(serverName ?? server.role), server.term, server.vote ?? "–", this.timers(server, event.at), this.disk(server)]
         : ["down", server.term, server.vote ?? "–", "", ""];
       const mark = server.name === event.by ? " class=\"selected\"" : "";
       return `<tr${mark}><th>${server.name}</th><td class="role ${server.role}">${cells[0]}</td>`
         + cells.slice(1).map(cell => `<td>${cell}</td>`).join("") + "</tr>";
     });
-    return `<section><table class="servers"><thead><tr><td></td><th>role</th><th>${escaped(names?.term ?? "term")}</th>`
+    return `<section><table class="servers"><thead><tr><td></td><th>role</th><th>${escaped(termName)}</th>`
       + `<th>vote</th><th>timers (ms left)</th><th>disk</th></tr></thead><tbody>${rows.join("")}</tbody></table>`
       + `${this.leaderships(world)}${this.configurations(world)}</section>`;
   }

@@ -122,7 +122,7 @@ class Quiz {
     if (!question) {
       const [title, words] = questions.length
         ? [`${right} of ${questions.length} correct`, "There are no more questions about this run."]
-        : this.run.names ? ["No quiz for this run", "The quiz asks only about Raft servers."]
+        : this.run.presentation.serverName ? ["No quiz for this run", "The quiz asks only about Raft servers."]
         : ["Nothing to predict yet", "Run the cluster until a leader is elected, then try again."];
       const end = Quiz.button("end", "Back to the run");
       return `<section class="story"><h2>${title}</h2><p>${words}</p>${end}</section>`;

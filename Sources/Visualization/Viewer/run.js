@@ -13,9 +13,9 @@ const milliseconds = nanoseconds => (nanoseconds / 1e6).toFixed(3);
 
 /** A message that was sent in an event. A page may have a hundred thousand, so they are all of the same shape. */
 class SentMessage {
-  constructor({ n, by, to, term, text }, event) {
+  constructor({ n, by, to, term, text, entries }, event) {
     [this.n, this.by, this.to, this.term, this.text, this.sentIn] = [n, by, to, term, text, event];
-    [this.arrivals, this.copies, this.loss, this.lostIn] = [[], 0, null, undefined];
+    [this.entries, this.arrivals, this.copies, this.loss, this.lostIn] = [entries, [], 0, null, undefined];
   }
 }
 
@@ -28,8 +28,7 @@ class Run {
     this.servers = [];
     this.clients = [];
     this.violation = null;
-    /** @type {{ server: string, term: string } | null} What to call servers and terms if the protocol is not Raft. */
-    this.names = null;
+    this.presentation = new Presentation();
     // The event that broke a rule, or, beside another run, the first that is not the same.
     this.departure = null;
     this.worlds = [];
@@ -62,10 +61,8 @@ class Run {
       this.verbs = line.verbs;
       return;
     }
-    if (line.is === "names") {
-      this.names = line;
-      return;
-    }
+    if (line.is === "names") return this.presentation.rename(line);
+    if (line.is === "presentation") return this.presentation.add(line);
     if (line.at !== undefined) this.now = line.at;
     if (!impersonal.has(line.is)) this.actor = line.by ??= this.actor;
     if (line.by?.startsWith("C") && !this.clients.includes(line.by)) {
@@ -90,8 +87,9 @@ class Run {
 
   turn(name, event) {
     const { role } = this.latest.servers.get(name);
-    const lost = new Set(this.latest.cut.filter(link => link.includes(name)).flat());
-    const isCut = lost.size > 0 && 2 * (this.servers.length + 1 - lost.size) <= this.servers.length;
+    const peers = this.presentation.peers(name, this.servers);
+    const lost = new Set(this.latest.cut.filter(link => link.includes(name)).flat().filter(end => peers.includes(end)));
+    const isCut = lost.size > 1 && 2 * (peers.length + 1 - lost.size) <= peers.length;
     if (!this.turns.has(name)) this.turns.set(name, []);
     this.turns.get(name).push({ event: event.number, role, isCut });
   }
@@ -175,6 +173,7 @@ class Run {
   until(number) {
     const run = new Run();
     run.isScripted = this.showsSteps;
+    run.presentation = this.presentation;
     run.take({ is: "run", servers: this.servers.length, order: !this.isTimed });
     for (const event of this.events.slice(0, number)) event.lines.forEach(line => run.take(line));
     run.verbs = this.verbs;

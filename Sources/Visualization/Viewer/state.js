@@ -40,7 +40,7 @@ class ServerState {
 
   change(line) {
     switch (line.is) {
-      case "start": this.isUp = true; break;
+      case "start": [this.isUp, this.details] = [true, undefined]; break;
       case "crash": this.crash(); break;
       case "state": this.become(line); break;
       case "arm": this.timers[line.timer] = line.until; break;

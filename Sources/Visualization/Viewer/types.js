@@ -24,13 +24,27 @@
  * @property {string} to
  * @property {string} text
  * @property {number} [term]
+ * @property {[term: number, label: string]} [entries] What a client's request carries.
  * @property {number} sentIn The number of the event that sent it.
  * @property {number[]} arrivals The events that received it.
  * @property {number} copies How many of the arrivals were duplicates.
  * @property {number} [lostIn] The event in which it was lost.
  */
 
-/** @typedef {[term: number, content: string]} Entry */
+/** @typedef {[term: number, content: string, label?: string]} Entry */
+
+/**
+ * @typedef {object} PresentationRecord
+ * @property {string[][]} [groups] Each group's name, followed by its servers.
+ * @property {string[][]} [legend]
+ * @property {string[][]} [captions]
+ * @property {string[][]} [actions]
+ * @property {string[][]} [expertActions]
+ * @property {string[][]} [commands]
+ * @property {boolean} [hasPeerLinks]
+ * @property {boolean} [hasTimers]
+ * @property {boolean} [persistsCommitIndex]
+ */
 
 /**
  * @typedef {object} Server
@@ -47,6 +61,7 @@
  * @property {Entry[]} entries The entries after the snapshot.
  * @property {number} lastIndex
  * @property {string} [configuration]
+ * @property {[label: string, text: string][]} [details] The state that the lesson supplies.
  * @property {Record<string, number>} timers The simulated time at which each armed timer expires.
  */
 

@@ -4,7 +4,7 @@ class Words {
   constructor(run) { this.run = run; }
 
   /** Describes a playground command for the button that executes it. Unknown commands are returned unchanged. */
-  static command(text) {
+  static command(text, presentation) {
     const [verb, target, ...rest] = text.trim().split(/ +/);
     const value = rest.join(" ");
     const message = value ? `${target}’s message to ${value}` : `message ${target}`;
@@ -27,17 +27,10 @@ class Words {
       case "connect": return `${target} is reconnected`;
       case "partition": return "the network is partitioned";
       case "heal": return "the network heals";
-      case "propose": return `the command “${value}” is proposed to ${target}`;
-      case "compact": return `${target} takes a snapshot`;
-      case "add": case "remove": return `the leader is asked to ${verb} ${target}`;
-      case "lead": return `the leader is asked to transfer leadership to ${target}`;
-      case "put": return `the client writes “${value}”`;
-      case "get": return "the client reads";
-      case "takeover": return `${target} takes over`;
-      case "write": return `${target} writes “${value}”`;
-      case "roll": return `${target} finalizes its segment and starts the next`;
-      case "read": return `${target} reads the journal`;
-      default: return text;
+      default: {
+        const sentence = presentation?.commands.get(verb);
+        return sentence ? Presentation.filled(sentence, { target, value }) : text;
+      }
     }
   }
 
@@ -87,12 +80,11 @@ class Words {
 
   change(line) {
     const parts = [];
-    const { names } = this.run;
-    if (names) return line.term ? `is in ${names.term} ${line.term}` : null;
-    if (line.role) parts.push(`is ${line.role === "leader" ? "the" : "a"} ${line.role}`);
-    if (line.term) parts.push(`is in term ${line.term}`);
+    const { serverName, termName, captions } = this.run.presentation;
+    if (line.role && !serverName) parts.push(`is ${line.role === "leader" ? "the" : "a"} ${line.role}`);
+    if (line.term) parts.push(`is in ${termName} ${line.term}`);
     if (line.vote) parts.push(`votes for ${line.vote}`);
-    if (line.commit) parts.push(`has commit index ${line.commit}`);
+    if (line.commit) parts.push(`has ${captions.commitIndex} index ${line.commit}`);
     return parts.length ? parts.join(", ") : null;
   }
 }

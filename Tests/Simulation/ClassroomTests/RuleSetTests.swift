@@ -64,6 +64,17 @@ struct RuleSetTests {
     #expect(throws: Violation.self) { try run(&single) }
   }
 
+  @Test("the helpers treat each group with Raft's rules separately")
+  func helpers() throws {
+    var cluster = sharded()
+    try cluster.startAll()
+    for group in Self.groups {
+      let position = try cluster.accept([1], by: try cluster.awaitLeader(of: group))
+      try cluster.awaitApplied(position, by: group)
+      #expect(cluster.committed(in: group).last?.content == .command([1]))
+    }
+  }
+
   @Test("each group's rules still detect a violation within that group")
   func violationInGroup() throws {
     var cluster = sharded()

@@ -1,5 +1,6 @@
 import Checkers
 import Course
+import CourseTestSupport
 import LogReplication
 import Simulator
 import Synchronization
@@ -38,6 +39,45 @@ struct RunPageTests {
   private func play(_ steps: String, _ content: ViewerPage.Content, link: String = "") throws {
     let outcome = try #require(Browser.installed).play(steps, content, link: link)
     #expect(outcome == "passed")
+  }
+
+  @Test("each Raft group has its own links and logs, and a lesson's texts stay text")
+  func presentation() throws {
+    let lines = Mutex<[UInt8]>([])
+    let trace = Trace(Recording(servers: 5) { line in lines.withLock { $0 += line } }, servers: 5)
+    var (wording, presentation) = (Wording(), Presentation())
+    presentation.legend = [(.entries, "<b>orders</b>")]
+    presentation.entryLabel = { $0.content == .noop ? nil : "sale" }
+    wording.presentation = presentation
+    let groups = [RaftGroup([1, 2, 3], name: "<i>East"), RaftGroup([4, 5], name: "West")]
+    var cluster = CheckedCluster<ReplicatingServer>(groups: groups, wording: wording, seed: 1, trace: trace)
+    cluster.simulation.details = { [Presentation.Field("stock", "\($0.status.commitIndex) <sold>")] }
+    try cluster.startAll()
+    try cluster.commit([0], by: [4, 5])
+    try cluster.run(for: .milliseconds(400))
+    let steps = """
+      const texts = selector => [...document.querySelectorAll(selector)].map(node => node.firstChild.textContent).join();
+      await finished();
+      expect(texts(".raft-group-name") + " " + texts(".logs caption"), "<i>East,West <i>East ,West ", "the groups");
+      expect(`${count(".cluster .link")} ${count(".server.leader")}`, "4 2", "links and leaders");
+      expect(logs(), "1* / 1* / 1* / 2* 2* / 2* 2*", "the logs");
+      expect(text(".logs:last-of-type .entry:nth-of-type(2) small"), "sale", "an entry's label");
+      expect(text(".log-table .details:last-child"), "S5 stock 2 <sold>", "a server's details");
+      expect(text(".legend"), "<b>orders</b>", "the legend");
+      """
+    try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+  }
+
+  @Test("a recording of another protocol that has no presentation still opens, without Raft's words")
+  func withoutPresentation() throws {
+    let recording = try Checkout.own.text(of: "Tests/Visualization/ViewerTests/Fixtures/quorum-journal-3.jsonl")
+    let steps = """
+      await finished();
+      expect(document.querySelector("[data-server]").getAttribute("aria-label"), "S1 epoch 2 journal node", "a node");
+      expect(logs(), "1 / 1 1 / 1 1 1", "the logs");
+      expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's words");
+      """
+    try play(steps, recording)
   }
 
   @Test("the cluster view starts by itself, and the sequence diagram shows the same event")

@@ -56,7 +56,8 @@ package struct ServersModule {
       "\($0.name)=\(own.contains($0) ? $0.labFolder : $0.sourceFolder)"
     }
     let entries = lessons.map { ",\(Self.playgrounds)/Lesson\($0.number).swift,-DLESSON_\($0.number)" }
-    let servers = "Servers=\(Self.playgrounds)/WebAssembly/Exports.swift\(entries.joined())"
+    let shared = "\(Self.playgrounds)/WebAssembly/Exports.swift,\(Self.playgrounds)/LessonPlayground.swift"
+    let servers = "Servers=\(shared)\(entries.joined())"
     return (Self.surroundings + needed.flatMap(\.modules)).map { "\($0)=\(Layout.folder(of: $0))" } + stack + [servers]
   }
 }

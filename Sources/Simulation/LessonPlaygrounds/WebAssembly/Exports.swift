@@ -2,7 +2,7 @@ import Playground
 import Simulator
 import Vocabulary
 
-// The functions that the web page calls. The build defines `LESSON_N` for each lesson that the module contains.
+// The functions that the web page calls.
 
 nonisolated(unsafe) private var executeCommand: ((_ command: String, _ times: Int) -> Int)?
 /// The buffer into which the page writes a command.
@@ -16,44 +16,19 @@ private let maxCommandBytes = 256
 @_cdecl("begin")
 public func begin(seed: UInt64, servers: Int32, lesson: Int32) -> Bool {
   guard ServerID.allowedNumbers.contains(Int(servers)) else { return false }
-  func start<Server>(_ make: (Int, UInt64, Trace) -> Playground<Server>) {
+  return Starter(servers: Int(servers), seed: seed).visit(lesson: Int(lesson)) != nil
+}
+
+private struct Starter: LessonVisitor {
+  let servers: Int
+  let seed: UInt64
+
+  func visit<Server>(_ lesson: LessonPlayground<Server>) {
     output = []
-    let trace = Trace(Recording(servers: Int(servers)) { output += $0 }, servers: Int(servers))
-    var playground = make(Int(servers), seed, trace)
+    var playground = lesson.make(servers, seed, Trace(Recording(servers: servers) { output += $0 }, servers: servers))
     playground.ignoreConventions()
     executeCommand = { command, times in playground.execute(command, times: times) }
   }
-  switch lesson {
-  #if LESSON_1
-    case 1: start(Playground<Lesson1Server>.ofLesson)
-  #endif
-  #if LESSON_2
-    case 2: start(Playground<Lesson2Server>.ofLesson)
-  #endif
-  #if LESSON_3
-    case 3: start(Playground<Lesson3Server>.ofLesson)
-  #endif
-  #if LESSON_4
-    case 4: start(Playground<Lesson4Server>.ofLesson)
-  #endif
-  #if LESSON_5
-    case 5: start(Playground<Lesson5Server>.ofLesson)
-  #endif
-  #if LESSON_6
-    case 6: start(Playground<Lesson6Server>.ofLesson)
-  #endif
-  #if LESSON_7
-    case 7: start(Playground<Lesson7Server>.ofLesson)
-  #endif
-  #if LESSON_8
-    case 8: start(Playground<Lesson8Server>.ofLesson)
-  #endif
-  #if LESSON_9
-    case 9: start(Playground<Lesson9Server>.ofLesson)
-  #endif
-  default: return false
-  }
-  return true
 }
 
 /// Returns the command buffer, which has room for 256 bytes.

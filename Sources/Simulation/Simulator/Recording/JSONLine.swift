@@ -56,6 +56,19 @@ struct JSONLine {
     return self
   }
 
+  consuming func with(_ name: StaticString, _ value: Bool) -> JSONLine {
+    key(name)
+    bytes += (value ? "true" : "false").utf8
+    return self
+  }
+
+  /// Adds a member whose value is an array of arrays of strings.
+  consuming func with(_ name: StaticString, _ rows: [[String]]) -> JSONLine {
+    with(name) { line in
+      for row in rows { line.list { for text in row { $0.string(text) } } }
+    }
+  }
+
   /// Adds a member whose value is a server's name, or null.
   consuming func with(_ name: StaticString, _ server: ServerID?) -> JSONLine {
     key(name)

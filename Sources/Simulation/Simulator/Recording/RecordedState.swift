@@ -4,11 +4,12 @@ import Vocabulary
 struct RecordedState: Hashable, Sendable {
   let view: ServerView
   let entries: [Entry]
+  let details: [Presentation.Field]
 
   private var firstIndex: Int { min(view.base.index.place, .max / 2) + 1 }
 
   /// Returns a line with the changes since `earlier`, or nil if there are none.
-  func line(for id: ServerID, since earlier: RecordedState?) -> JSONLine? {
+  func line(for id: ServerID, since earlier: RecordedState?, _ presentation: Presentation?) -> JSONLine? {
     guard self != earlier else { return nil }
     let before = earlier?.view
     var line = JSONLine("state", by: id)
@@ -36,7 +37,11 @@ struct RecordedState: Hashable, Sendable {
         $0.number(view.base.term.number)
       }
     }
-    return entries == earlier?.entries && view.base == before?.base ? line : self.line(line, withLogSince: earlier)
+    if details != earlier?.details ?? [] {
+      line = line.with("details", details.map { [$0.label, $0.text] })
+    }
+    if entries == earlier?.entries, view.base == before?.base { return line }
+    return self.line(line, withLogSince: earlier, presentation)
   }
 
   private static func line(_ line: consuming JSONLine, with role: Role) -> JSONLine {
@@ -48,14 +53,17 @@ struct RecordedState: Hashable, Sendable {
     }
   }
 
-  /// Adds the last index of the unchanged log prefix, and the term and content of each entry after it.
-  private func line(_ line: consuming JSONLine, withLogSince earlier: RecordedState?) -> JSONLine {
+  /// Adds the last index of the unchanged log prefix, and the term, content and label of each entry after it.
+  private func line(_ line: consuming JSONLine, withLogSince earlier: RecordedState?, _ presentation: Presentation?)
+    -> JSONLine
+  {
     let kept = lastCommonIndex(with: earlier)
     return line.with("kept", kept).with("added") { line in
       for entry in entries[(kept + 1 - firstIndex)...] {
         line.list {
           $0.number(entry.term.number)
           $0.string(entry.content.description)
+          if let label = presentation?.entryLabel(entry) { $0.string(label) }
         }
       }
     }

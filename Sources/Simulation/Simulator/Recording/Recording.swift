@@ -7,7 +7,7 @@ import Vocabulary
 /// fields that changed. `Notes/reference/pages.md` documents the format.
 public struct Recording: Sendable {
   /// Called with each line as it is written. An event's line is written before the event is handled.
-  private let write: @Sendable ([UInt8]) -> Void
+  let write: @Sendable ([UInt8]) -> Void
   /// The number of the message being delivered. Nil for a message that a test constructed.
   var arriving: Int?
   private var moment: Instant?
@@ -33,11 +33,6 @@ public struct Recording: Sendable {
   /// Records the verbs of the additional playground commands that these servers support.
   public func add(orders: [String]) {
     write(JSONLine("orders").with("verbs") { line in for verb in orders { line.string(verb) } }.finished())
-  }
-
-  /// Records what to call the servers and their terms, if they are not Raft servers.
-  func add(names: (server: String, term: String)) {
-    write(JSONLine("names").with("server", names.server).with("term", names.term).finished())
   }
 
   /// Records a rule violation.
@@ -77,9 +72,8 @@ public struct Recording: Sendable {
   }
 
   /// Records the changes to a server's state.
-  mutating func add(_ view: ServerView, entries: [Entry], of id: ServerID) {
-    let state = RecordedState(view: view, entries: entries)
-    guard let line = state.line(for: id, since: states[id.position]) else { return }
+  mutating func add(_ state: RecordedState, of id: ServerID, _ presentation: Presentation?) {
+    guard let line = state.line(for: id, since: states[id.position], presentation) else { return }
     states[id.position] = state
     add(line)
   }

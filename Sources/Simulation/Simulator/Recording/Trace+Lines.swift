@@ -36,7 +36,13 @@ extension Trace.Happening {
     case .clientMessageSent(let envelope):
       switch envelope.content {
       case .request(let request):
-        let line = JSONLine("send", by: envelope.client).with("to", envelope.server).with("n", envelope.number)
+        var line = JSONLine("send", by: envelope.client).with("to", envelope.server).with("n", envelope.number)
+        if let (term, label) = wording.presentation?.entriesInRequest(request) {
+          line = line.with("entries") {
+            $0.number(term.number)
+            $0.string(label)
+          }
+        }
         return (line, wording.request(request))
       case .response(let response):
         let line = JSONLine("send", by: envelope.server).with("to", envelope.client).with("n", envelope.number)

@@ -96,10 +96,12 @@ export class Inspector {
     const remark = live ? [] : ["This is a replay, so you cannot change it."];
     const server = state.servers.get(name);
     if (server) {
-      const vote = server.vote ? `voted for ${server.vote}` : "has not voted";
-      const term = run.names ? `In ${run.names.term} ${server.term}` : `Term ${server.term}, ${vote}`;
-      const details = [`${term}. The log ends at index ${server.lastIndex}.`, ...remark];
-      const role = run.names && server.isUp ? run.names.server : server.role;
+      const { serverName, termName } = run.presentation;
+      const vote = serverName ? "" : server.vote ? `, voted for ${server.vote}` : ", has not voted";
+      const term = `${termName.charAt(0).toUpperCase()}${termName.slice(1)} ${server.term}${vote}`;
+      const fields = server.details?.map(([label, text]) => `${label}: ${text}`) ?? [];
+      const details = [`${term}. The log ends at index ${server.lastIndex}.`, ...fields, ...remark];
+      const role = server.isUp ? serverName ?? server.role : server.role;
       return { title: `${name}: ${role}`, details, actions: live?.forServer(name, state) ?? [] };
     }
     /** @type {Message} */

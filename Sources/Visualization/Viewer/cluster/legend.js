@@ -5,40 +5,62 @@ import { crossShape, lookOf, messageSymbol } from "./symbols.js";
 
 /** @import { Message } from "../types.js" */
 
+const sample = (/** @type {string} */ classes) =>
+  svg("rect", { class: `sample ${classes}`, x: -8, y: -8, width: 16, height: 16, rx: 3 });
+
+/** @type {Map<string, () => SVGElement>} The symbols, by the names that a recording's legend uses. */
+const legendSymbols = new Map([
+  ["timer", () => svg("path", { class: "timer", d: "M0 -8A8 8 0 1 1 -8 0" })],
+  ["vote", () => messageSymbol({ kind: "vote" })],
+  ["heartbeat", () => messageSymbol({ kind: "heartbeat" })],
+  ["entries", () => messageSymbol({ kind: "entries" })],
+  ["message", () => messageSymbol({ kind: "other" })],
+  ["reply", () => messageSymbol({ kind: "other", isReply: true })],
+  ["refusal", () => messageSymbol({ kind: "other", isReply: true, isRefusal: true })],
+  ["voteReply", () => messageSymbol({ kind: "vote", isReply: true })],
+  ["voteRefusal", () => messageSymbol({ kind: "vote", isReply: true, isRefusal: true })],
+  ["uncommitted", () => sample("")],
+  ["committed", () => sample("committed")],
+  ["lostMessage", () => svg("path", { class: "cross", d: crossShape })],
+  ["cutLink", () => svg("path", { class: "broken link", d: "M-11 0H11" })],
+]);
+
 /**
  * @param {Run} run
- * @param {boolean} isSimple Whether to list only the symbols that the run has used so far.
+ * @param {boolean} isSimple Whether Raft's legend lists only the symbols that the run has used so far.
  * @returns {HTMLElement[]}
  */
 export function legendItems(run, isSimple) {
+  const { legend } = run.presentation;
+  return (legend.length ? legend : raftLegend(run, isSimple)).map(([symbol, text]) => {
+    const shape = legendSymbols.get(symbol)?.() ?? svg("g");
+    return html("li", {}, svg("svg", { viewBox: "-11 -11 22 22", "aria-hidden": "true" }, shape), text);
+  });
+}
+
+/**
+ * @param {Run} run
+ * @param {boolean} isSimple
+ * @returns {string[][]} Each symbol's name and text.
+ */
+function raftLegend(run, isSimple) {
   /** @type {Message[]} */
   const messages = isSimple ? [...run.messages.values()] : [];
   const looks = messages.map(message => lookOf(message, run, true));
   const has = (/** @type {string} */ kind) => looks.some(look => look.kind === kind);
-  const entry = (/** @type {string} */ classes) =>
-    svg("rect", { class: `sample ${classes}`, x: -8, y: -8, width: 16, height: 16, rx: 3 });
-  /** @type {[symbol: SVGElement, text: string, isUsed: boolean][]} */
-  const items = run.names ? [
-    [messageSymbol({ kind: "other" }), "request", true],
-    [messageSymbol({ kind: "entries" }), `edits, colored by ${run.names.term}`, true],
-    [messageSymbol({ kind: "other", isReply: true }), "reply (hollow)", true],
-    [messageSymbol({ kind: "other", isReply: true, isRefusal: true }), "refusal", true],
-    [entry(""), "not finalized", true],
-    [entry("committed"), "finalized", true],
-    [svg("path", { class: "cross", d: crossShape }), "lost message", true],
-  ] : [
-    [svg("path", { class: "timer", d: "M0 -8A8 8 0 1 1 -8 0" }), "election timer", has("vote")],
-    [messageSymbol({ kind: "vote" }), "vote request", has("vote")],
-    [messageSymbol({ kind: "vote", isReply: true }), "reply (hollow)", looks.some(look => look.isReply)],
-    [messageSymbol({ kind: "heartbeat" }), "heartbeat", has("heartbeat")],
-    [messageSymbol({ kind: "entries" }), "entry, colored by term", has("entries")],
-    [entry(""), "not committed", has("entries")],
-    [entry("committed"), "committed", has("entries")],
-    [svg("path", { class: "cross", d: crossShape }), "lost message", messages.some(message => message.lostIn)],
-    [messageSymbol({ kind: "vote", isReply: true, isRefusal: true }), "refusal", looks.some(look => look.isRefusal)],
-    [svg("path", { class: "broken link", d: "M-11 0H11" }), "cut link", (run.latest?.cut.length ?? 0) > 0],
-    [messageSymbol({ kind: "other" }), "other message", has("other")],
+  /** @type {[symbol: string, text: string, isUsed: boolean][]} */
+  const items = [
+    ["timer", "election timer", has("vote")],
+    ["vote", "vote request", has("vote")],
+    ["voteReply", "reply (hollow)", looks.some(look => look.isReply)],
+    ["heartbeat", "heartbeat", has("heartbeat")],
+    ["entries", "entry, colored by term", has("entries")],
+    ["uncommitted", run.presentation.captions.uncommitted, has("entries")],
+    ["committed", run.presentation.captions.committed, has("entries")],
+    ["lostMessage", "lost message", messages.some(message => message.lostIn)],
+    ["voteRefusal", "refusal", looks.some(look => look.isRefusal)],
+    ["cutLink", "cut link", (run.latest?.cut.length ?? 0) > 0],
+    ["message", "other message", has("other")],
   ];
-  return items.filter(([, , isUsed]) => isUsed || !isSimple).map(([symbol, text]) =>
-    html("li", {}, svg("svg", { viewBox: "-11 -11 22 22", "aria-hidden": "true" }, symbol), text));
+  return items.filter(([, , isUsed]) => isUsed || !isSimple).map(([symbol, text]) => [symbol, text]);
 }

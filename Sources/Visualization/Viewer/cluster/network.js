@@ -1,4 +1,4 @@
-// The links between the servers, and the groups that a partition separates.
+// The links between the servers, the Raft groups, and the sides of a partition.
 
 import { svg } from "../dom.js";
 
@@ -9,9 +9,11 @@ import { svg } from "../dom.js";
  * Returns the shapes behind the servers. A link counts as cut if either of its directions is.
  * @param {ClusterState} state
  * @param {Ring} ring
+ * @param {Presentation} presentation
  * @returns {SVGElement[]}
  */
-export function networkShapes({ servers, cut }, ring) {
+export function networkShapes({ servers, cut }, ring, presentation) {
+  if (!presentation.hasPeerLinks) return [];
   const names = [...servers.keys()];
   const cutLinks = new Set(cut.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]));
   const isCut = (/** @type {string} */ one, /** @type {string} */ other) => cutLinks.has(`${one} ${other}`);
@@ -20,9 +22,15 @@ export function networkShapes({ servers, cut }, ring) {
   const groups = connectedGroups(names, isCut);
   const outlines = groups.length < 2 ? [] : groups.map(group =>
     svg("path", { class: "group", d: `${path(group)}z`, "stroke-width": 96 * ring.scale }));
-  const links = names.flatMap((one, place) => names.slice(place + 1).map(other =>
-    svg("path", { class: isCut(one, other) ? "broken link" : "link", d: path([one, other]) })));
-  return [...outlines, ...links];
+  const links = names.flatMap((one, place) =>
+    presentation.peers(one, names).filter(other => names.indexOf(other) > place).map(other =>
+      svg("path", { class: isCut(one, other) ? "broken link" : "link", d: path([one, other]) })));
+  const width = 84 * ring.scale;
+  const raftGroups = presentation.groups.flatMap(({ name, servers: members }) => [
+    svg("path", { class: "raft-group", d: path([...members, ...members.slice(-1)]), "stroke-width": width }),
+    svg("text", { class: "raft-group-name", ...ring.inside(members) }, name),
+  ]);
+  return [...outlines, ...raftGroups, ...links];
 }
 
 /**

@@ -72,8 +72,8 @@ export class ClusterPicture {
    */
   show(event, state) {
     [this.event, this.state] = [event, state];
-    // Journal nodes never contact each other.
-    this.network.replaceChildren(...(this.timeline.run.names ? [] : networkShapes(state, this.ring)));
+    const { presentation } = this.timeline.run;
+    this.network.replaceChildren(...networkShapes(state, this.ring, presentation));
     // Roles and terms mean nothing to a beginner who sees a single server.
     const isPlain = this.isSimple && state.servers.size === 1;
     for (const server of state.servers.values()) {
@@ -81,7 +81,7 @@ export class ClusterPicture {
       if (!node) continue;
       const role = isPlain && server.isUp ? "server" : this.roleOf(server);
       node.element.setAttribute("class", `server ${isPlain && server.isUp ? "follower" : server.role}`);
-      const term = `${this.timeline.run.names?.term ?? "term"} ${server.term}`;
+      const term = `${presentation.termName} ${server.term}`;
       node.term.textContent = isPlain || (this.isSimple && server.term === 0) ? "" : term;
       node.role.textContent = role;
       if (!this.isSimple) node.element.setAttribute("aria-label", `${server.name} ${term} ${role}`);
@@ -98,8 +98,10 @@ export class ClusterPicture {
     const hasStarted = this.timeline.run.turns.get(name)?.[0].event <= this.event;
     if (role === "down") return hasStarted ? "crashed" : "not started";
     if (this.isSimple && term === 0) return "";
-    if (this.timeline.run.names) return this.timeline.run.names.server;
-    const configuration = latestConfiguration(this.state);
+    const { presentation, servers } = this.timeline.run;
+    if (presentation.serverName) return presentation.serverName;
+    const peers = presentation.peers(name, servers).flatMap(peer => this.state.servers.get(peer) ?? []);
+    const configuration = latestConfiguration(peers);
     if (role === "leader" || !configuration) return role;
     const [voters, learners] = configuration.split("learners").map(group => group.split(/\W+/));
     return voters.includes(name) ? role : learners?.includes(name) ? "learner" : "not a member";

@@ -3,7 +3,7 @@
 import { find, prefersReducedMotion } from "../dom.js";
 import { Inspector } from "./inspector.js";
 import { legendItems } from "./legend.js";
-import { logTable } from "./logs.js";
+import { logTables } from "./logs.js";
 import { ClusterPicture } from "./picture.js";
 import { Playback } from "./playback.js";
 
@@ -106,7 +106,7 @@ export class Stage {
   show(picture, run, number) {
     const state = run.worldAfter(number);
     picture.show(number, state);
-    find(this.element, ".log-table").replaceChildren(...logTable(state, this.isSimple, Boolean(run.names)));
+    find(this.element, ".log-table").replaceChildren(...logTables(state, this.isSimple, run.presentation));
     /** @type {RunEvent | undefined} */
     const event = run.events[number];
     const replies = event?.lines.filter(line => line.is === "effect").map(line => line.text) ?? [];

@@ -17,13 +17,13 @@ const messageShapes = {
 export const crossShape = "M-6 -6l12 12m0 -12l-12 12";
 
 /**
- * Returns the command in an entry, if it is short enough to display.
+ * Returns the label that the lesson gave an entry, or else its command if that is short enough to display.
  * @param {Entry | undefined} entry
  * @returns {string | undefined}
  */
 export function commandIn(entry) {
   // The entries of a prepared log contain their own position, such as "1.3".
-  return entry?.[1].match(/^"(?!\d+\.\d+")(.{1,8})"$/)?.[1];
+  return entry?.[2] ?? entry?.[1].match(/^"(?!\d+\.\d+")(.{1,8})"$/)?.[1];
 }
 
 /**
@@ -33,7 +33,8 @@ export function commandIn(entry) {
  * @returns {Look}
  */
 export function lookOf(message, run, isSimple) {
-  const { text, by, to, sentIn, term } = message;
+  const { text, by, to, sentIn, term, entries } = message;
+  if (entries) return { kind: "entries", term: entries[0], label: entries[1] };
   const isRefusal = /refused|conflict|redirect/.test(text);
   if (/^(RequestVote|PreVote for)/.test(text)) return { kind: "vote" };
   if (/^(vote|PreVote) /.test(text)) return { kind: "vote", isReply: true, isRefusal };
@@ -45,8 +46,6 @@ export function lookOf(message, run, isSimple) {
     if (isSimple && entry?.[1] === "no-op") return { kind: "heartbeat" };
     return { kind: "entries", label: commandIn(entry), term: entry?.[0] };
   }
-  const [, edits, epoch] = text.match(/^#\d+ (?:Append|Accept) \[(.*)\].*, epoch (\d+)$/) ?? [];
-  if (edits) return { kind: "entries", label: edits.length <= 8 ? edits : undefined, term: Number(epoch) };
   /** @type {Message | undefined} The message that the sender was handling. */
   const request = run.messages.get(run.events[sentIn].lines[0].n);
   if (text.startsWith("AppendEntries ")) {

@@ -3,12 +3,6 @@
 /** @import { Action } from "../cluster/inspector.js" */
 /** @import { ClusterState, Message, RunEvent } from "../types.js" */
 
-/** The labels of the lesson-specific commands. The others are for experts. */
-const commonVerbs = new Map([["propose", "Send a command"], ["put", "Client writes"], ["get", "Client reads"]]);
-const expertVerbs = new Map([
-  ["compact", "Take a snapshot"], ["add", "Add to cluster"], ["remove", "Remove"], ["lead", "Make leader"],
-]);
-
 /**
  * @param {string} name
  * @param {ClusterState} state
@@ -22,42 +16,26 @@ export function serverActions(name, { servers, cut }, run) {
   const events = run.events;
   // Every command gets a value of its own, so that the user can follow it through the logs.
   const value = `x${1 + events.filter(({ lines: [{ is }] }) => is === "event" || is === "call").length}`;
-  /** @type {string[]} */
-  const verbs = run.verbs ?? [];
-  const verbActions = (/** @type {Map<string, string>} */ labels, isExpert = false) =>
-    [...labels].filter(([verb]) => verbs.includes(verb))
-      .map(([verb, label]) => ({ label, command: `${verb} ${name} ${value}`, isPossible: isUp, isExpert }));
-  const otherTimers = Object.keys(timers).filter(timer => timer !== "election").sort();
-  const crashes = [
-    { label: "Crash", command: `crash ${name}`, isPossible: isUp },
-    { label: "Restart", command: `start ${name}`, isPossible: !isUp },
-  ];
-  if (verbs.includes("takeover")) return [...crashes, ...journalActions(value)];
-  return [
-    ...crashes,
+  const { actions, hasPeerLinks, hasTimers } = run.presentation;
+  const links = [
     { label: "Isolate", command: `isolate ${name}`, isPossible: cutLinks < 2 * (servers.size - 1) },
     { label: "Reconnect", command: `connect ${name}`, isPossible: cutLinks > 0 },
-    { label: "Time out", command: `fire ${name} election`, isPossible: "election" in timers },
-    ...verbActions(commonVerbs),
-    ...verbActions(expertVerbs, true),
+  ];
+  const timeout = { label: "Time out", command: `fire ${name} election`, isPossible: "election" in timers };
+  const otherTimers = Object.keys(timers).filter(timer => timer !== "election").sort();
+  return [
+    { label: "Crash", command: `crash ${name}`, isPossible: isUp },
+    { label: "Restart", command: `start ${name}`, isPossible: !isUp },
+    ...(hasPeerLinks ? links : []),
+    ...(hasTimers ? [timeout] : []),
+    ...actions.map(({ label, command, isExpert }) => ({
+      label, isExpert,
+      command: Presentation.filled(command, { server: name, value }),
+      isPossible: isUp || !command.includes("{server}"),
+    })),
     ...otherTimers.map(timer =>
       ({ label: `Fire ${timer}`, command: `fire ${name} ${timer}`, isPossible: true, isExpert: true })),
   ];
-}
-
-/**
- * The commands for the clients of a quorum journal. C1 and C2 can compete to be the writer, and C3 reads.
- * @param {string} value
- * @returns {Action[]}
- */
-function journalActions(value) {
-  const writers = ["C1", "C2"];
-  return [
-    ...writers.map(client => ({ label: `${client} takes over`, command: `takeover ${client}` })),
-    ...writers.map(client => ({ label: `${client} writes`, command: `write ${client} ${value}` })),
-    ...writers.map(client => ({ label: `${client} rolls`, command: `roll ${client}` })),
-    { label: "C3 reads", command: "read C3" },
-  ].map(action => ({ ...action, isPossible: true }));
 }
 
 /**

@@ -82,8 +82,8 @@ export class Playground {
     const actions = {
       forServer: (name, state) => serverActions(name, state, viewer.run),
       forMessage: messageActions,
-      // Journal nodes have no timers, so playback stops by itself whenever the clients are idle.
-      perform: (command, wasPlaying) => this.perform(command, wasPlaying || Boolean(viewer.run.names)),
+      // Without timers, playback stops by itself whenever the clients are idle.
+      perform: (command, wasPlaying) => this.perform(command, wasPlaying || !viewer.run.presentation.hasTimers),
     };
     viewer.stage.inspector.actions = () => this.isLive && !viewer.quizNow ? actions : null;
     setInterval(() => { if (this.playback.isPlaying) this.updateAddress(); }, 1000);
@@ -129,7 +129,8 @@ export class Playground {
     const failed = commands.find(command => !play.give(command));
     this.show(play, scenario, place, true);
     if (failed && !play.run.violation) {
-      this.report(`These servers depart from the scenario. This is not possible now: ${Words.command(failed)}.`);
+      const command = Words.command(failed, play.run.presentation);
+      this.report(`These servers depart from the scenario. This is not possible now: ${command}.`);
     }
     this.playback.present(first, { maxDuration: maxStepDuration, elapsed: flightTime });
   }
@@ -148,9 +149,7 @@ export class Playground {
     play.run.isScripted = isScripted;
     this.playback.supply = isScripted || !this.isLive ? null : () => this.computeEvent();
     viewer.element.classList.toggle("live", this.isLive);
-    find(document, ".invitation").textContent = play.run.names
-      ? "Click a node to crash it or to give the clients a command, or click a message and drop it."
-      : "Click the leader and crash it, or click a message and drop it.";
+    find(document, ".invitation").textContent = play.run.presentation.captions.invitation;
     narration.open(scenario?.steps ?? []);
     if (scenario) narration.show(step, isScripted ? "" : "You have taken over. Replay returns to the scenario.");
     if (scenario && this.presentation === "story") {
@@ -225,7 +224,7 @@ export class Playground {
       const isDone = play.give(command) > 0;
       this.report(isDone ? "" : play.run.violation
         ? "The run has ended with a violation. Go back to an earlier event to try something else."
-        : `That is not possible now: ${Words.command(command)}.`);
+        : `That is not possible now: ${Words.command(command, play.run.presentation)}.`);
       this.show(play, this.scenario, this.step, false);
       if (isDone) this.commanded = { first, last: play.run.events.length - 1 };
       playback.present(first, { isBounded: !keepsPlaying, elapsed: Math.min(elapsed, flightTime) });

@@ -1,0 +1,32 @@
+import Vocabulary
+
+/// The `presentation` records. Each adds its fields to those of the earlier ones.
+extension Recording {
+  /// Records how to describe and display the servers, as far as it differs from a single Raft group.
+  func add(_ wording: Wording, groups: [RaftGroup]) {
+    if let names = wording.names {
+      write(JSONLine("names").with("server", names.server).with("term", names.term).finished())
+    }
+    if let presentation = wording.presentation {
+      let line = JSONLine("presentation")
+        .with("legend", presentation.legend.map { [$0.symbol.rawValue, $0.text] })
+        .with("captions", presentation.captions.map { [$0.caption.rawValue, $0.text] })
+        .with("hasPeerLinks", presentation.hasPeerLinks).with("hasTimers", presentation.hasTimers)
+        .with("persistsCommitIndex", presentation.persistsCommitIndex)
+      write(line.finished())
+    }
+    guard groups.count > 1 else { return }
+    let rows = groups.map { [$0.name] + $0.servers.map { $0.description } }
+    write(JSONLine("presentation").with("groups", rows).finished())
+  }
+
+  /// Records the buttons for a playground's commands, and the sentence that describes each command.
+  package func add(actions: [Presentation.Action], commands: [(verb: String, sentence: String)]) {
+    guard !actions.isEmpty || !commands.isEmpty else { return }
+    let line = JSONLine("presentation")
+      .with("actions", actions.filter { !$0.isExpert }.map { [$0.label, $0.command] })
+      .with("expertActions", actions.filter { $0.isExpert }.map { [$0.label, $0.command] })
+      .with("commands", commands.map { [$0.verb, $0.sentence] })
+    write(line.finished())
+  }
+}

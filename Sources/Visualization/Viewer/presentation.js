@@ -1,0 +1,73 @@
+// How to display a run. A recording supplies whatever differs from a single group of Raft servers.
+
+/* exported Presentation */
+class Presentation {
+  constructor() {
+    /** @type {string | null} What to call the servers if they have no Raft roles. */
+    this.serverName = null;
+    this.termName = "term";
+    /** @type {{ name: string, servers: string[] }[]} The Raft groups, if there are several. */
+    this.groups = [];
+    /** @type {string[][]} Each symbol's name and text, if the legend is not Raft's. */
+    this.legend = [];
+    this.captions = {
+      logs: "Each entry shows its term. A no-op is the empty entry with which a leader begins.",
+      invitation: "Click the leader and crash it, or click a message and drop it.",
+      uncommitted: "not committed",
+      committed: "committed",
+      commitIndex: "commit",
+    };
+    this.hasPeerLinks = true;
+    this.hasTimers = true;
+    this.persistsCommitIndex = false;
+    /** @type {{ label: string, command: string, isExpert: boolean }[]} */
+    this.actions = [];
+    /** @type {Map<string, string>} The sentence for each of the lesson's commands, by its verb. */
+    this.commands = new Map();
+  }
+
+  /**
+   * Applies a `names` record. Older recordings have nothing else, so this also replaces Raft's words with neutral ones.
+   * @param {{ server: string, term: string }} record
+   */
+  rename({ server, term }) {
+    [this.serverName, this.termName] = [server, term];
+    this.captions.logs = `Each entry shows its ${term}.`;
+    this.legend = [
+      ["message", "message"], ["reply", "reply (hollow)"], ["refusal", "refusal"], ["uncommitted", "not committed"],
+      ["committed", "committed"], ["lostMessage", "lost message"],
+    ];
+  }
+
+  /**
+   * Applies a `presentation` record.
+   * @param {import("./types.js").PresentationRecord} record
+   */
+  add({ groups, legend, captions = [], actions = [], expertActions = [], commands = [], ...traits }) {
+    if (groups) this.groups = groups.map(([name, ...servers]) => ({ name, servers }));
+    if (legend?.length) this.legend = legend;
+    Object.assign(this.captions, Object.fromEntries(captions));
+    this.hasPeerLinks = traits.hasPeerLinks ?? this.hasPeerLinks;
+    this.hasTimers = traits.hasTimers ?? this.hasTimers;
+    this.persistsCommitIndex = traits.persistsCommitIndex ?? this.persistsCommitIndex;
+    for (const [label, command] of actions) this.actions.push({ label, command, isExpert: false });
+    for (const [label, command] of expertActions) this.actions.push({ label, command, isExpert: true });
+    for (const [verb, sentence] of commands) this.commands.set(verb, sentence);
+  }
+
+  /**
+   * Returns the servers that share a log with one of them.
+   * @param {string} name
+   * @param {string[]} all
+   * @returns {string[]}
+   */
+  peers(name, all) { return this.groups.find(group => group.servers.includes(name))?.servers ?? all; }
+
+  /**
+   * Replaces placeholders such as `{value}`.
+   * @param {string} template
+   * @param {Record<string, string>} values
+   * @returns {string}
+   */
+  static filled(template, values) { return template.replace(/\{(\w+)\}/g, (whole, name) => values[name] ?? whole); }
+}
