@@ -37,7 +37,7 @@ struct Lesson {
 let course = [
   Lesson(number: 1, name: "LeaderElection", hasSearch: true),
   Lesson(number: 2, name: "LogReplication", dependencies: ["LeaderElection"], hasSearch: true),
-  Lesson(number: 3, name: "Persistence", dependencies: ["LogReplication", "Bytes"], hasSearch: true),
+  Lesson(number: 3, name: "Persistence", dependencies: ["LogReplication", "Bytes", "Format1"], hasSearch: true),
   Lesson(
     number: 4, name: "Snapshots", dependencies: ["LeaderElection", "LogReplication", "Persistence"], hasSearch: true),
   Lesson(
@@ -45,7 +45,7 @@ let course = [
     hasSearch: true),
   Lesson(
     number: 6, name: "KeyValue",
-    dependencies: ["LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership", "Bytes"],
+    dependencies: ["LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership", "Bytes", "Format1"],
     checkers: ["StoreHistory", "Linearizability"]),
   Lesson(
     number: 7, name: "Availability",
@@ -120,6 +120,7 @@ let folders: [String: [Target]] = [
     library("Holes", [], settings: Build.optimized),
     library("Wire", ["Vocabulary", "Bytes"], settings: Build.optimized),
     library("JournalProtocol", ["Vocabulary", "Bytes"], settings: Build.optimized),
+    library("Format1", ["Vocabulary", "Bytes"]),
     library("Console", []),
     library("Digest", []),
     library("SuiteProtocol", []),
@@ -274,7 +275,8 @@ let folders: [String: [Target]] = [
       "\(name)Lab", lesson.checkedModules + simulation + ["LabSuite"], path: "Tests/\(folder)",
       exclude: ["points.txt", isOpen ? "Parts" : "Parts/points.txt"] + hiddenPoints),
     program(
-      "submission-\(number)", lesson.modules + ["ServerHost"], path: "Sources/Grading/submissions/\(number)", embed: []),
+      "submission-\(number)", lesson.modules + ["ServerHost"], path: "Sources/Grading/submissions/\(number)",
+      embed: []),
   ]
 }
 

@@ -30,6 +30,18 @@ def without_internal(node: dict[str, Any]) -> dict[str, Any]:
     return node
 
 
+def renamed_types(package: Path) -> dict[str, str]:
+    """Returns the new name of each public type that has a deprecated alias, by its former name."""
+    alias = re.compile(r"@available\(.*deprecated.*\)\s+public typealias (\w+) = (\w+)$", re.MULTILINE)
+    return dict(pair for source in package.glob("Sources/**/*.swift") for pair in alias.findall(source.read_text()))
+
+
+def rename_types(package: Path, names: dict[str, str]) -> None:
+    """Renames types in a package. The digester does not follow aliases, and would report every use of one."""
+    for source in package.glob("Sources/**/*.swift"):
+        source.write_text(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), source.read_text()))
+
+
 def dump_api(package: Path, work: Path) -> dict[str, Path]:
     """Returns a dump of the public API of each library module that has one."""
     work.mkdir(parents=True)
@@ -56,6 +68,10 @@ def changes(old: Path, new: Path) -> list[str]:
 
 
 def main(old_package: Path, new_package: Path, work: Path) -> int:
+    known = renamed_types(old_package)
+    names = {old: new for old, new in renamed_types(new_package).items() if old not in known}
+    old_package = shutil.copytree(old_package, work / "package", ignore=shutil.ignore_patterns(".*"))
+    rename_types(old_package, names)
     with ThreadPoolExecutor() as pool:
         old, new = pool.map(dump_api, [old_package, new_package], [work / "old", work / "new"])
     problems = [f"{name}: the module has no public API any more" for name in old if name not in new]

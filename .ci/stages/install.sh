@@ -7,7 +7,7 @@ install_lab
 swift build --product raft
 swift build --product history
 install "$(swift build --show-bin-path)"/{raft,history} "$CI_WORK/bin"
-git tag 1.0.0
+git checkout --quiet -B main
 url=file://$PWD
 swift package archive-source --output "$CI_WORK/RaftLabs.zip"
 cp -R Tests/Support/Dependent "$CI_WORK/dependent"

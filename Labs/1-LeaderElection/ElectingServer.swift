@@ -19,7 +19,7 @@ public struct ElectingServer: RaftServer {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ElectingServer, [Effect]) {
     var server = ElectingServer(
-      elector: Elector(id, recovering: disk.kept, settings: settings.election), configuration: configuration)
+      elector: Elector(id, recovering: disk.savedState, settings: settings.election), configuration: configuration)
     var effects = Effects()
     server.elector.start(in: configuration, last: .origin, into: &effects)
     server.updateLeadership(into: &effects)

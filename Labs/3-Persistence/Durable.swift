@@ -36,7 +36,7 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
       throw BootFailure(error.description)
     }
     let (server, effects) = try Server.boot(
-      id, in: configuration, settings: settings, from: DiskImage(kept: recovery.state))
+      id, in: configuration, settings: settings, from: DiskImage(savedState: recovery.state))
     var durable = Durable(server: server, journal: recovery.journal, saved: SavedState(recovery.state))
     let repair = upgrade + repairing(recovery.repair)
     let allEffects = repair + durable.saving(before: effects)

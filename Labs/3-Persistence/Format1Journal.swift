@@ -1,12 +1,8 @@
 import Bytes
+import Format1
 import Vocabulary
 
-// This file keeps old journals readable. It has no holes, and you don't need to read it to complete the lab.
-
-/// A journal in format 1, as written by the first release of the course.
-///
-/// Format 1 has the same frames and records as the current format, except that configurations have no learners.
-/// `Notes/reference/journal-format.md` describes both formats and the upgrade.
+/// Upgrades a journal from the first release of the course. It has no holes, and is not part of the lesson.
 struct Format1Journal {
   private static let signature = Array("RaftLab1".utf8)
 
@@ -59,7 +55,7 @@ struct Format1Journal {
   ) throws(CorruptJournal) -> [UInt8] {
     let converted: [UInt8]
     do throws(Undecodable) {
-      converted = try addingLearners(to: record)
+      converted = try Format1Record.converting(record)
     } catch {
       throw CorruptJournal(at: offset, error.description)
     }
@@ -69,53 +65,5 @@ struct Format1Journal {
     frame += converted
     frame.append(number: Journal.checksum(of: converted[...], at: newOffset))
     return frame
-  }
-
-  // MARK: Records
-
-  /// The record and entry kinds needed to locate configurations during conversion.
-  private enum Kind {
-    static let append: UInt8 = 2, snapshot: UInt8 = 4
-    static let command: UInt8 = 1, configuration: UInt8 = 2
-  }
-
-  /// Converts a record to the current format. `Record(decoding:)` validates the result.
-  private static func addingLearners(to record: ArraySlice<UInt8>) throws(Undecodable) -> [UInt8] {
-    var reader = ByteReader(record)
-    let kind = try reader.byte()
-    var converted = [kind]
-    switch kind {
-    case Kind.append:
-      converted += try reader.slice(8)
-      while !reader.isAtEnd { converted += try entry(from: &reader) }
-    case Kind.snapshot:
-      converted += try reader.slice(16)
-      converted += try configuration(from: &reader)
-    default: break
-    }
-    return converted + reader.remainder()
-  }
-
-  private static func entry(from reader: inout ByteReader) throws(Undecodable) -> [UInt8] {
-    var converted = try reader.bytes(8)
-    let kind = try reader.byte()
-    converted.append(kind)
-    switch kind {
-    case Kind.command:
-      let length: UInt32 = try reader.number()
-      converted.append(number: length)
-      converted += try reader.slice(Int(clamping: length))
-    case Kind.configuration: converted += try configuration(from: &reader)
-    default: break
-    }
-    return converted
-  }
-
-  private static func configuration(from reader: inout ByteReader) throws(Undecodable) -> [UInt8] {
-    let groupCount = try reader.byte()
-    var converted = [groupCount]
-    converted += try reader.slice(8 * Int(groupCount))
-    converted.append(number: ServerSet().bits)
-    return converted
   }
 }

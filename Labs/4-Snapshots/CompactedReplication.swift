@@ -117,7 +117,7 @@ public struct CompactedReplication: Hashable, Sendable {
   /// reply. `compactionDelay` is the number of heartbeats that remain.
   ///
   /// The delay is bounded in two ways. It expires if the follower stops replying, and a log whose entries total at
-  /// least `settings.largestLog` bytes is always compacted.
+  /// least `settings.maxLogSize` bytes is always compacted.
   public func delaysCompaction(of log: Log) -> Bool {
     return hole("4.13", false)
   }

@@ -26,7 +26,7 @@ public struct CompactingServer: CompactedLog {
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (CompactingServer, [Effect]) {
-    let kept = disk.kept
+    let kept = disk.savedState
     var server = CompactingServer(
       elector: Elector(id, recovering: kept, settings: settings.election), log: Log(kept.entries, after: kept.base),
       snapshots: SnapshotStore(kept.snapshot),

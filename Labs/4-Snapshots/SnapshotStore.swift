@@ -20,7 +20,7 @@ public struct SnapshotStore: Hashable, Sendable {
   /// configuration as of that entry. The snapshot becomes `latest`, and the result is `.done` with the new base.
   ///
   /// The snapshot is rejected, and nothing changes, if `index` is not after the base, if `index` is not committed, or
-  /// if `data` exceeds `Compaction.largestSnapshot` bytes. If several of these apply, the result reports the first
+  /// if `data` exceeds `Compaction.maxSnapshotSize` bytes. If several of these apply, the result reports the first
   /// reason.
   public mutating func compact(
     _ log: inout Log, through index: Index, _ data: [UInt8], configuration: Configuration

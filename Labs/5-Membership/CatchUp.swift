@@ -25,7 +25,7 @@ public struct CatchUp: Hashable, Sendable {
     let id: ServerID
     var matchIndex = Index.zero
     var snapshotBytes = 0
-    /// Whether the server has made progress in the current window of `patience` heartbeats.
+    /// Whether the server has made progress in the current window of `timeoutHeartbeats` heartbeats.
     var isActive = false
   }
 
@@ -83,7 +83,7 @@ public struct CatchUp: Hashable, Sendable {
 
   /// Counts one heartbeat toward the current round and the current progress window.
   ///
-  /// Heartbeats are grouped into consecutive windows of `settings.patience` heartbeats. If the verdict is still
+  /// Heartbeats are grouped into consecutive windows of `settings.timeoutHeartbeats` heartbeats. If the verdict is still
   /// undecided at the end of a window and some servers are not marked active, it becomes `.failed` for those servers.
   /// `note` marks a server active only if its reply shows that it has advanced or has reached the goal. Each window
   /// starts with no server marked active.

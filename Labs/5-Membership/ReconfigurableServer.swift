@@ -31,7 +31,7 @@ public struct ReconfigurableServer: Reconfigurable {
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReconfigurableServer, [Effect]) {
-    let kept = disk.kept
+    let kept = disk.savedState
     let log = Log(kept.entries, after: kept.base)
     var server = ReconfigurableServer(
       elector: Elector(id, recovering: kept, settings: settings.election), log: log,

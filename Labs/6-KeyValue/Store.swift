@@ -33,7 +33,7 @@ public struct Store: StateMachine {
 
   /// Executes a command and returns its result, as documented by `StoreCommand` and `StoreResult`.
   ///
-  /// A command that would store a value longer than `StoreCommand.longestValue` changes nothing and returns `.tooLong`.
+  /// A command that would store a value longer than `StoreCommand.maxValueLength` changes nothing and returns `.tooLong`.
   /// A compare-and-swap compares first, so a mismatch returns `.swapped(false)` whatever the length of the new value.
   /// Deleting a key that has no value succeeds.
   public mutating func execute(_ command: StoreCommand) -> StoreResult {
@@ -42,7 +42,7 @@ public struct Store: StateMachine {
 
   /// Stores a value unless it is too long, and returns whether it was stored.
   private mutating func put(_ value: [UInt8], under key: [UInt8]) -> Bool {
-    guard value.count <= StoreCommand.longestValue else { return false }
+    guard value.count <= StoreCommand.maxValueLength else { return false }
     values[key] = value
     return true
   }
@@ -52,12 +52,12 @@ public struct Store: StateMachine {
     do throws(Undecodable) {
       let command = try StoreCommand(command)
       let keySize = command.key.utf8.count
-      guard keySize <= StoreCommand.longestKey else {
-        return "the key has \(keySize) bytes; the maximum is \(StoreCommand.longestKey)"
+      guard keySize <= StoreCommand.maxKeyLength else {
+        return "the key has \(keySize) bytes; the maximum is \(StoreCommand.maxKeyLength)"
       }
       let valueSize = command.value?.count ?? 0
-      guard valueSize <= StoreCommand.longestValue else {
-        return "the value has \(valueSize) bytes; the maximum is \(StoreCommand.longestValue)"
+      guard valueSize <= StoreCommand.maxValueLength else {
+        return "the value has \(valueSize) bytes; the maximum is \(StoreCommand.maxValueLength)"
       }
       return nil
     } catch {

@@ -18,7 +18,7 @@ public struct AvailableServer: LeadershipTransferring {
   private var stickiness: LeaderStickiness
   private var preCandidacy = PreCandidacy()
   /// The leader's state, or nil if this server is not the leader.
-  private var tenure: Tenure?
+  private var tenure: LeaderState?
   private let settings: Settings
 
   // MARK: Start
@@ -28,7 +28,7 @@ public struct AvailableServer: LeadershipTransferring {
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (AvailableServer, [Effect]) {
-    let kept = disk.kept
+    let kept = disk.savedState
     let log = Log(kept.entries, after: kept.base)
     var server = AvailableServer(
       elector: Elector(id, recovering: kept, settings: settings.election), log: log,
@@ -136,7 +136,7 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Appends a command to the log and starts replicating it. Only the leader accepts commands, and it may postpone them
-  /// (`Tenure.postponement`).
+  /// (`LeaderState.postponement`).
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     guard elector.isLeader else { return (.refused(leader: elector.election.role.followed), []) }
     let entry = Entry(term: elector.term, .command(command))
@@ -157,7 +157,7 @@ public struct AvailableServer: LeadershipTransferring {
     return (answer, [])
   }
 
-  /// Handles an administrator's request to change the membership. Besides the reasons in `Tenure.refusal`, the leader
+  /// Handles an administrator's request to change the membership. Besides the reasons in `LeaderState.refusal`, the leader
   /// refuses a change that would leave too few active voters for a quorum.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     guard elector.isLeader else { return (.refused(.notLeader(elector.election.role.followed)), []) }
@@ -176,8 +176,8 @@ public struct AvailableServer: LeadershipTransferring {
   /// Handles an administrator's request to transfer leadership.
   ///
   /// A server that is not the leader refuses with `.notLeader` and names the leader it follows, if any. If `target` is
-  /// nil, the leader picks one (`Tenure.successor`), and refuses with `.noCandidate` if it finds none. It then checks
-  /// `Tenure.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election timeout,
+  /// nil, the leader picks one (`LeaderState.successor`), and refuses with `.noCandidate` if it finds none. It then checks
+  /// `LeaderState.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election timeout,
   /// and sends TimeoutNow at once if the target is already up-to-date.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     return hole("7.20", (.refused(.notLeader(nil)), []))
@@ -268,7 +268,7 @@ public struct AvailableServer: LeadershipTransferring {
       return
     }
     guard case nil = tenure else { return }
-    tenure = Tenure(Leadership(by: elector.id, in: elector.term, history, log, settings: settings), log)
+    tenure = LeaderState(Leadership(by: elector.id, in: elector.term, history, log, settings: settings), log)
     effects.arm(.quorumCheck, settings.election.timeout.upperBound)
     if configurationIndex == .zero {
       return append(configuration, into: &effects)

@@ -6,7 +6,7 @@ import Vocabulary
 
 /// The state that a server keeps only while it is the leader. It combines lesson 5's `Leadership` with the state for
 /// CheckQuorum, leadership transfer and the limit on uncommitted bytes.
-public struct Tenure: Hashable, Sendable {
+public struct LeaderState: Hashable, Sendable {
   /// Log replication and any membership change in progress.
   public var leadership: Leadership
   /// Tracks which followers have replied recently.
@@ -91,3 +91,7 @@ extension Configuration {
     return hole("7.15", self)
   }
 }
+
+/// The former name of `LeaderState`. This file and the tests keep it, so that labs from earlier releases still compile.
+@available(swift, deprecated: 7, renamed: "LeaderState")
+public typealias Tenure = LeaderState

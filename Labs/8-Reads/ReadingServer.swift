@@ -99,7 +99,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     let requested = service.timerFired(timer)
     var effects = Effects()
-    if timer == .heartbeat, settings.reads.way == .lease { beginLease(with: requested, into: &effects) }
+    if timer == .heartbeat, settings.reads.mode == .lease { beginLease(with: requested, into: &effects) }
     for effect in requested { effects.append(effect) }
     switch timer {
     case .heartbeat: leading?.rounds.ask(service.configuration, into: &effects)
@@ -154,7 +154,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// Returns whether this server should handle a command as a read that bypasses the log.
   ///
   /// The command must be read-only. If the request specifies a consistency, any server handles it as a read. If not,
-  /// only the leader does, and only if `settings.reads.way` is not `.log`.
+  /// only the leader does, and only if `settings.reads.mode` is not `.log`.
   private func isRead(_ command: [UInt8], _ consistency: ReadConsistency?) -> Bool {
     return hole("8.14", false)
   }

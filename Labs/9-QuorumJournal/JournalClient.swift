@@ -4,7 +4,7 @@ import Vocabulary
 /// A client of the journal. Any client can read, and a client becomes the writer when its user tells it to take over.
 ///
 /// The client executes one command at a time. It sends each request once, and gives up on the command if no majority
-/// has executed the request within `ServiceSettings.longestRetry`.
+/// has executed the request within `ServiceSettings.maxRetryTimeout`.
 public struct JournalClient: ServiceClient {
   private let nodes: Configuration
   private let timeout: Duration
@@ -22,7 +22,7 @@ public struct JournalClient: ServiceClient {
   /// Creates a client for the journal that consists of these nodes.
   public init(of nodes: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
     self.nodes = Configuration(voters: nodes)
-    timeout = settings.longestRetry
+    timeout = settings.maxRetryTimeout
   }
 
   /// Submits an encoded `JournalCommand`. If another command is in progress, this one is queued.

@@ -21,7 +21,7 @@ public struct ReplicatingServer: ReplicatedLog {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReplicatingServer, [Effect]) {
     var server = ReplicatingServer(
-      elector: Elector(id, recovering: disk.kept, settings: settings.election), log: Log(disk.kept.entries),
+      elector: Elector(id, recovering: disk.savedState, settings: settings.election), log: Log(disk.savedState.entries),
       configuration: configuration, settings: settings.replication)
     var effects = Effects()
     server.elector.start(in: configuration, last: server.log.last, into: &effects)

@@ -142,10 +142,10 @@ public struct CompactedReplication: Hashable, Sendable {
   /// reply. `compactionDelay` is the number of heartbeats that remain.
   ///
   /// The delay is bounded in two ways. It expires if the follower stops replying, and a log whose entries total at
-  /// least `settings.largestLog` bytes is always compacted.
+  /// least `settings.maxLogSize` bytes is always compacted.
   public func delaysCompaction(of log: Log) -> Bool {
     // hole 4.13: return false
-    compactionDelay > 0 && log.entries.reduce(0) { $0 + $1.size } < settings.largestLog
+    compactionDelay > 0 && log.entries.reduce(0) { $0 + $1.size } < settings.maxLogSize
     // end of hole 4.13
   }
 }

@@ -19,7 +19,7 @@ public struct SnapshotStore: Hashable, Sendable {
   /// configuration as of that entry. The snapshot becomes `latest`, and the result is `.done` with the new base.
   ///
   /// The snapshot is rejected, and nothing changes, if `index` is not after the base, if `index` is not committed, or
-  /// if `data` exceeds `Compaction.largestSnapshot` bytes. If several of these apply, the result reports the first
+  /// if `data` exceeds `Compaction.maxSnapshotSize` bytes. If several of these apply, the result reports the first
   /// reason.
   public mutating func compact(
     _ log: inout Log, through index: Index, _ data: [UInt8], configuration: Configuration
@@ -27,7 +27,7 @@ public struct SnapshotStore: Hashable, Sendable {
     // hole 4.5: return .outdated(by: log.base)
     guard index > log.base.index else { return .outdated(by: log.base) }
     guard index <= log.commitIndex else { return .beyondCommitted(log.commitIndex) }
-    guard data.count <= Compaction.largestSnapshot else { return .tooLarge }
+    guard data.count <= Compaction.maxSnapshotSize else { return .tooLarge }
     log.compact(through: index)
     latest = Snapshot(SnapshotMetadata(last: log.base, configuration: configuration), data: data)
     return .done(through: log.base)

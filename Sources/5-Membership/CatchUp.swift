@@ -24,7 +24,7 @@ public struct CatchUp: Hashable, Sendable {
     let id: ServerID
     var matchIndex = Index.zero
     var snapshotBytes = 0
-    /// Whether the server has made progress in the current window of `patience` heartbeats.
+    /// Whether the server has made progress in the current window of `timeoutHeartbeats` heartbeats.
     var isActive = false
   }
 
@@ -93,15 +93,15 @@ public struct CatchUp: Hashable, Sendable {
 
   /// Counts one heartbeat toward the current round and the current progress window.
   ///
-  /// Heartbeats are grouped into consecutive windows of `settings.patience` heartbeats. If the verdict is still
-  /// undecided at the end of a window and some servers are not marked active, it becomes `.failed` for those servers.
-  /// `note` marks a server active only if its reply shows that it has advanced or has reached the goal. Each window
-  /// starts with no server marked active.
+  /// Heartbeats are grouped into consecutive windows of `settings.timeoutHeartbeats` heartbeats. If the verdict is
+  /// still undecided at the end of a window and some servers are not marked active, it becomes `.failed` for those
+  /// servers. `note` marks a server active only if its reply shows that it has advanced or has reached the goal. Each
+  /// window starts with no server marked active.
   public mutating func heartbeatPassed() {
     // hole 5.7
     age += 1
     stretch += 1
-    guard verdict == .undecided, stretch >= settings.patience else { return }
+    guard verdict == .undecided, stretch >= settings.timeoutHeartbeats else { return }
     var failed = ServerSet()
     for learner in all where !learner.isActive { failed.insert(learner.id) }
     if !failed.isEmpty { verdict = .failed(failed) }

@@ -26,7 +26,7 @@ public struct Leadership: Hashable, Sendable {
     self.leader = leader
     self.term = term
     self.settings = settings
-    removalPatience = settings.membership.patience
+    removalPatience = settings.membership.timeoutHeartbeats
     replication = CompactedReplication(
       Replication(by: leader, in: term, to: [], after: log.last, settings: settings.replication),
       settings: settings.snapshots)
@@ -126,7 +126,7 @@ public struct Leadership: Hashable, Sendable {
   /// Records that the leader appended a configuration. This ends the catch-up phase and resets `removalPatience`.
   public mutating func appendedConfiguration() {
     catchUp = nil
-    removalPatience = settings.membership.patience
+    removalPatience = settings.membership.timeoutHeartbeats
   }
 
   /// Records that the outcome was announced, which ends the change.

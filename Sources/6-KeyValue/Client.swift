@@ -75,12 +75,12 @@ public struct Client: ServiceClient {
   /// Handles the expiry of the retry timer by resending the request with exponential backoff.
   ///
   /// If the last server contacted has not responded to the latest attempt, the client records a timeout in the route
-  /// table. Both bounds of `timeout` double: the upper bound is capped at `settings.longestRetry`, and the lower bound
-  /// at half of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
+  /// table. Both bounds of `timeout` double: the upper bound is capped at `settings.maxRetryTimeout`, and the lower
+  /// bound at half of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
   public mutating func retryTimerFired() -> [ClientEffect] {
     // hole 6.15: return []
     if let asked, !hasResponded { routes.timedOut(asked) }
-    let longest = settings.longestRetry
+    let longest = settings.maxRetryTimeout
     timeout = min(timeout.lowerBound * 2, longest / 2)...min(timeout.upperBound * 2, longest)
     var effects: [ClientEffect] = []
     send(into: &effects)

@@ -16,9 +16,9 @@ public enum StoreCommand: Hashable, Sendable {
   case compareAndSwap(String, [UInt8]?, [UInt8])
 
   /// The maximum size of a key, in UTF-8 bytes.
-  public static let longestKey = 1 << 10
+  public static let maxKeyLength = 1 << 10
   /// The maximum size of a value, in bytes.
-  public static let longestValue = 1 << 20
+  public static let maxValueLength = 1 << 20
 
   /// The key that the command operates on.
   public var key: String {
@@ -108,4 +108,16 @@ extension [UInt8] {
     append(number: UInt32(string.count))
     self += string
   }
+}
+
+// The tests and the real cluster use the former names, because they also compile with labs from earlier releases.
+
+extension StoreCommand {
+  /// The former name of `maxKeyLength`.
+  @available(swift, deprecated: 7, renamed: "maxKeyLength")
+  public static let longestKey = maxKeyLength
+
+  /// The former name of `maxValueLength`.
+  @available(swift, deprecated: 7, renamed: "maxValueLength")
+  public static let longestValue = maxValueLength
 }

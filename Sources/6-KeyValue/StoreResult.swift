@@ -8,7 +8,7 @@ public enum StoreResult: Hashable, Sendable {
   case done
   /// The result of a compare-and-swap: true if the key had the expected value and was updated.
   case swapped(Bool)
-  /// The command had no effect because the value would be larger than `StoreCommand.longestValue`.
+  /// The command had no effect because the value would be larger than `StoreCommand.maxValueLength`.
   case tooLong
   /// The command had no effect because it could not be decoded.
   case notUnderstood

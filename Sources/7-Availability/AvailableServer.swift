@@ -17,7 +17,7 @@ public struct AvailableServer: LeadershipTransferring {
   private var stickiness: LeaderStickiness
   private var preCandidacy = PreCandidacy()
   /// The leader's state, or nil if this server is not the leader.
-  private var tenure: Tenure?
+  private var tenure: LeaderState?
   private let settings: Settings
 
   // MARK: Start
@@ -27,7 +27,7 @@ public struct AvailableServer: LeadershipTransferring {
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (AvailableServer, [Effect]) {
-    let kept = disk.kept
+    let kept = disk.savedState
     let log = Log(kept.entries, after: kept.base)
     var server = AvailableServer(
       elector: Elector(id, recovering: kept, settings: settings.election), log: log,
@@ -142,7 +142,7 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Appends a command to the log and starts replicating it. Only the leader accepts commands, and it may postpone them
-  /// (`Tenure.postponement`).
+  /// (`LeaderState.postponement`).
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     guard elector.isLeader else { return (.refused(leader: elector.election.role.followed), []) }
     let entry = Entry(term: elector.term, .command(command))
@@ -163,8 +163,8 @@ public struct AvailableServer: LeadershipTransferring {
     return (answer, [])
   }
 
-  /// Handles an administrator's request to change the membership. Besides the reasons in `Tenure.refusal`, the leader
-  /// refuses a change that would leave too few active voters for a quorum.
+  /// Handles an administrator's request to change the membership. Besides the reasons in `LeaderState.refusal`, the
+  /// leader refuses a change that would leave too few active voters for a quorum.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     guard elector.isLeader else { return (.refused(.notLeader(elector.election.role.followed)), []) }
     if let refusal = tenure?.refusal(of: change, history, log) { return (.refused(refusal), []) }
@@ -182,9 +182,9 @@ public struct AvailableServer: LeadershipTransferring {
   /// Handles an administrator's request to transfer leadership.
   ///
   /// A server that is not the leader refuses with `.notLeader` and names the leader it follows, if any. If `target` is
-  /// nil, the leader picks one (`Tenure.successor`), and refuses with `.noCandidate` if it finds none. It then checks
-  /// `Tenure.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election timeout,
-  /// and sends TimeoutNow at once if the target is already up-to-date.
+  /// nil, the leader picks one (`LeaderState.successor`), and refuses with `.noCandidate` if it finds none. It then
+  /// checks `LeaderState.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election
+  /// timeout, and sends TimeoutNow at once if the target is already up-to-date.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     // hole 7.20: return (.refused(.notLeader(nil)), [])
     guard let tenure else { return (.refused(.notLeader(elector.election.role.followed)), []) }
@@ -300,7 +300,7 @@ public struct AvailableServer: LeadershipTransferring {
       return
     }
     guard case nil = tenure else { return }
-    tenure = Tenure(Leadership(by: elector.id, in: elector.term, history, log, settings: settings), log)
+    tenure = LeaderState(Leadership(by: elector.id, in: elector.term, history, log, settings: settings), log)
     effects.arm(.quorumCheck, settings.election.timeout.upperBound)
     if configurationIndex == .zero {
       return append(configuration, into: &effects)

@@ -44,7 +44,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     var server = ReadingServer(service: service, id: id, settings: settings)
     var effects = Effects(requested)
     // hole 8.13
-    if disk.kept.term > .zero {
+    if disk.savedState.term > .zero {
       server.mayHavePromised = true
       effects.arm(.stickiness, settings.election.minimumTimeout)
     }
@@ -103,7 +103,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     let requested = service.timerFired(timer)
     var effects = Effects()
-    if timer == .heartbeat, settings.reads.way == .lease { beginLease(with: requested, into: &effects) }
+    if timer == .heartbeat, settings.reads.mode == .lease { beginLease(with: requested, into: &effects) }
     for effect in requested { effects.append(effect) }
     switch timer {
     case .heartbeat: leading?.rounds.ask(service.configuration, into: &effects)
@@ -158,10 +158,10 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// Returns whether this server should handle a command as a read that bypasses the log.
   ///
   /// The command must be read-only. If the request specifies a consistency, any server handles it as a read. If not,
-  /// only the leader does, and only if `settings.reads.way` is not `.log`.
+  /// only the leader does, and only if `settings.reads.mode` is not `.log`.
   private func isRead(_ command: [UInt8], _ consistency: ReadConsistency?) -> Bool {
     // hole 8.14: return false
-    guard consistency != nil || (leading != nil && settings.reads.way != .log) else { return false }
+    guard consistency != nil || (leading != nil && settings.reads.mode != .log) else { return false }
     return service.machine.read(command) != nil
     // end of hole 8.14
   }

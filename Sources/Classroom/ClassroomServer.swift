@@ -48,7 +48,7 @@ public struct ClassroomServer: ReplicatedLog {
   ) -> (ClassroomServer, [Effect]) {
     let server = ClassroomServer(
       id: id, peers: configuration.voters.subtracting([id]), settings: settings.election,
-      currentTerm: disk.kept.term, votedFor: disk.kept.vote, log: disk.kept.entries)
+      currentTerm: disk.savedState.term, votedFor: disk.savedState.vote, log: disk.savedState.entries)
     return (server, [.arm(.election, settings.election.timeout)])
   }
 
@@ -124,7 +124,7 @@ public struct ClassroomServer: ReplicatedLog {
     effects.arm(.election, settings.timeout)
 
     // 2. Reject the entries unless the one before them matches. By induction, all earlier ones then match too (§5.3).
-    let prevLogIndex = request.previous.index.place
+    let prevLogIndex = request.previous.index.intValue
     guard prevLogIndex <= log.count, position(at: prevLogIndex) == request.previous else {
       return .conflict(at: request.previous, hint: position(at: max(0, min(prevLogIndex - 1, log.count))))
     }
@@ -138,7 +138,7 @@ public struct ClassroomServer: ReplicatedLog {
     }
 
     // 5. Commit no further than the request reaches. Later entries may differ from the leader's.
-    commitIndex = max(commitIndex, min(request.commitIndex.place, request.lastIndex.place))
+    commitIndex = max(commitIndex, min(request.commitIndex.intValue, request.lastIndex.intValue))
     return .matched(through: request.lastIndex)
   }
 
@@ -218,11 +218,11 @@ public struct ClassroomServer: ReplicatedLog {
   ) {
     guard let next = nextIndex[peer], let match = matchIndex[peer] else { return }
     switch outcome {
-    case .matched(let index) where index.place > match:
-      matchIndex[peer] = index.place
-      nextIndex[peer] = index.place + 1
+    case .matched(let index) where index.intValue > match:
+      matchIndex[peer] = index.intValue
+      nextIndex[peer] = index.intValue + 1
       advanceCommitIndex()
-    case .conflict(let rejected, _) where rejected.index.place == next - 1 && next - 1 > match:
+    case .conflict(let rejected, _) where rejected.index.intValue == next - 1 && next - 1 > match:
       nextIndex[peer] = next - 1
       sendAppendEntries(to: peer, &effects)
     // Any other reply is late or a duplicate, and tells the leader nothing new.

@@ -74,7 +74,7 @@ struct FirstLeader {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
       try expectHeartbeatsAtOnce(&cluster)
       // A higher term deposes S1, which then wins another election.
-      try cluster.hand(cluster.vote(false, of: 5), from: 2, to: 1)
+      try cluster.inject(cluster.vote(false, of: 5), from: 2, to: 1)
       cluster.dropAll()
       try expectHeartbeatsAtOnce(&cluster)
     }

@@ -44,7 +44,7 @@ struct NewerTerms {
   func leader(kind: Message.Kind) {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
-      let step = try cluster.hand(message(kind, of: 5), from: 3, to: 1)
+      let step = try cluster.inject(message(kind, of: 5), from: 3, to: 1)
       try require(
         !cluster.leads(1) && cluster.term(1) == 5, .progress(.termRule),
         """
@@ -65,7 +65,7 @@ struct NewerTerms {
       cluster in
       try cluster.campaign(1)
       for (id, term): (ServerID, Term) in [(1, 5), (2, 6)] {
-        let step = try cluster.hand(message(kind, of: term), from: 3, to: id)
+        let step = try cluster.inject(message(kind, of: term), from: 3, to: id)
         try expectReply(in: step, to: kind)
         let received = "\(id) received \(kind.withArticle) from term \(term)"
         try require(
@@ -102,7 +102,7 @@ struct NewerTerms {
   func formerLeader() {
     lab.enforcing(.staleTerm, .currentTerm).examine(servers: 3, absent: [2, 3]) { cluster in
       for _ in 1...3 { try cluster.campaign(1) }
-      let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
+      let step = try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
       try require(
         cluster.role(1) == .candidate(votes: [1]), .convention(.staleTerm),
         "Expected S1 to remain a candidate in term 3 after a heartbeat from term 2, but \(cluster.summary(of: [1])).")
@@ -141,11 +141,11 @@ struct NewerTerms {
     .graded("§5.1"))
   func laterLessons() {
     lab.enforcing(.roles).examine(servers: 3, absent: [2, 3]) { cluster in
-      try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
+      try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
       let metadata = SnapshotMetadata(last: .origin, configuration: cluster.simulation.configuration)
       for term: Term in [1, 2, 4] {
         let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
-        let step = try cluster.hand(.installSnapshot(chunk), from: 2, to: 1)
+        let step = try cluster.inject(.installSnapshot(chunk), from: 2, to: 1)
         try require(
           step.sent.isEmpty, .convention(.roles),
           """
@@ -179,7 +179,7 @@ struct NewerTerms {
   func echoesNumber() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
-        let step = try cluster.hand(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
+        let step = try cluster.inject(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
         guard step.answer != nil || term == 2 else { continue }
         try require(
           step.answer != nil, .progress(.roles),
@@ -205,8 +205,8 @@ struct NewerTerms {
       // The new leader's messages are still blocked, so the old leader can learn the new term only from a reply.
       let third = others.subtracting([new])
       cluster.world { world in
-        world.mend(from: [old], to: others)
-        world.mend(from: third, to: [old])
+        world.reconnect(from: [old], to: others)
+        world.reconnect(from: third, to: [old])
       }
       try cluster.run(for: .milliseconds(65))
       try require(

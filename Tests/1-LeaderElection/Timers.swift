@@ -10,7 +10,7 @@ struct Timers {
   @Test("Granting a vote restarts the election timer, but refusing one does not", .graded("§5.2, Figure 2"))
   func votes() {
     lab.examine(servers: 5, absent: [2, 3, 4, 5], covering: .refusedVote) { cluster in
-      let granted = try cluster.hand(cluster.request(of: 1), from: 2, to: 1)
+      let granted = try cluster.inject(cluster.request(of: 1), from: 2, to: 1)
       try cluster.expectVote(
         true, in: granted,
         "Expected S1 to vote for S2, since it has not voted in term 1, but it \(granted.verdict).")
@@ -18,7 +18,7 @@ struct Timers {
         granted.arms(.election), .convention(.electionTimer),
         "Expected S1 to restart its election timer when it voted for S2, but it did not.")
       for (candidate, term): (ServerID, Term) in [(3, 1), (4, 1), (5, 0)] {
-        let refused = try cluster.hand(cluster.request(of: term), from: candidate, to: 1)
+        let refused = try cluster.inject(cluster.request(of: term), from: candidate, to: 1)
         try require(
           !refused.arms(.election), .convention(.electionTimer),
           """
@@ -32,10 +32,10 @@ struct Timers {
   @Test("Repeated requests from a refused candidate do not delay an election", .graded("§5.2"))
   func refusedCandidate() {
     lab.examine(servers: 3, seeds: 5, absent: [2, 3]) { cluster in
-      try cluster.hand(cluster.heartbeat(of: 9), from: 2, to: 1)
+      try cluster.inject(cluster.heartbeat(of: 9), from: 2, to: 1)
       for _ in 1...8 where cluster.term(1) == 9 {
         try cluster.run(for: .milliseconds(75))
-        try cluster.hand(cluster.request(of: 4), from: 3, to: 1)
+        try cluster.inject(cluster.request(of: 4), from: 3, to: 1)
       }
       try require(
         cluster.term(1) > 9 || cluster.coverage[.preVote] > 0, .progress(.liveness),
@@ -47,12 +47,12 @@ struct Timers {
   func heartbeats() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for number in 1...2 {
-        let step = try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
+        let step = try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
         try require(
           step.arms(.election), .convention(.electionTimer),
           "Expected S1 to restart its election timer on heartbeat \(number) from the current leader, but it did not.")
       }
-      let old = try cluster.hand(cluster.heartbeat(of: 1), from: 3, to: 1)
+      let old = try cluster.inject(cluster.heartbeat(of: 1), from: 3, to: 1)
       try require(
         !old.arms(.election), .convention(.electionTimer),
         """
@@ -71,18 +71,18 @@ struct Timers {
   @Test("Replies do not restart a follower's election timer", .graded("§5.2, Figure 2"))
   func replies() {
     lab.enforcing(.termRule).examine(servers: 3, absent: [2, 3]) { cluster in
-      try cluster.hand(cluster.heartbeat(of: 2), from: 2, to: 1)
+      try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
       let late: [Message] = [
         cluster.vote(false, of: 2), cluster.vote(false, of: 1),
         .appendEntriesReply(AppendEntries.Reply(term: 2, outcome: .matched(through: 0))),
       ]
       for message in late {
-        let step = try cluster.hand(message, from: 3, to: 1)
+        let step = try cluster.inject(message, from: 3, to: 1)
         try require(
           !step.arms(.election), .convention(.electionTimer),
           "Expected a delayed \(message.kind) to leave S1's election timer unchanged, but the timer restarted.")
       }
-      let newer = try cluster.hand(cluster.vote(false, of: 3), from: 3, to: 1)
+      let newer = try cluster.inject(cluster.vote(false, of: 3), from: 3, to: 1)
       try require(
         !newer.arms(.election), .convention(.electionTimer),
         """
@@ -100,12 +100,12 @@ struct Timers {
     lab.enforcing(.electionTimer).examine(
       servers: 3, absent: [2, 3], settings: settings, covering: .electedLeader, .restart
     ) { cluster in
-      try cluster.hand(cluster.heartbeat(of: 1), from: 2, to: 1)
+      try cluster.inject(cluster.heartbeat(of: 1), from: 2, to: 1)
       try cluster.campaign(1)
       try cluster.campaign(1)
-      try cluster.hand(cluster.vote(true, of: 3), from: 2, to: 1)
-      try cluster.hand(cluster.vote(false, of: 4), from: 3, to: 1)
-      try cluster.hand(cluster.request(of: 20), from: 3, to: 1)
+      try cluster.inject(cluster.vote(true, of: 3), from: 2, to: 1)
+      try cluster.inject(cluster.vote(false, of: 4), from: 3, to: 1)
+      try cluster.inject(cluster.request(of: 20), from: 3, to: 1)
       try cluster.restart(1)
     }
   }
@@ -149,7 +149,7 @@ struct Timers {
       let steps = [
         try cluster.exchange(.requestVote, from: 1, to: 3), try cluster.deliver(.requestVote, from: 2, to: 1),
         try cluster.exchange(.requestVote, from: 1, to: 2),
-        try cluster.hand(cluster.vote(false, of: 9), from: 4, to: 1),
+        try cluster.inject(cluster.vote(false, of: 9), from: 4, to: 1),
       ]
       for step in steps {
         try require(
@@ -187,7 +187,7 @@ struct Timers {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
       cluster.dropAll()
-      let step = try cluster.hand(cluster.heartbeat(of: 7), from: 2, to: 1)
+      let step = try cluster.inject(cluster.heartbeat(of: 7), from: 2, to: 1)
       try cluster.conventions.require(
         step.arms(.election), .convention(.electionTimer),
         "Expected S1 to arm its election timer when it was deposed, but it did not.")

@@ -149,22 +149,22 @@ struct Votes {
   @Test("A stale candidate is refused, and the reply carries the newer term", .graded("§5.1"))
   func outdated() {
     lab.examine(servers: 3, absent: [2, 3], covering: .refusedVote) { cluster in
-      try cluster.hand(cluster.heartbeat(of: 5), from: 2, to: 1)
-      let reply = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
+      try cluster.inject(cluster.heartbeat(of: 5), from: 2, to: 1)
+      let reply = try cluster.inject(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
         reply?.granted == false, .convention(.staleTerm),
         "Expected S1, which is in term 5, to refuse a candidate from term 3, but it sent no refusal.")
       try require(
         reply?.term == 5, .convention(.currentTerm),
         "Expected S1's refusal to carry its own term, 5, but got term \(reply?.term ?? 0).")
-      let next = try cluster.hand(cluster.request(of: 6), from: 3, to: 1).vote
+      let next = try cluster.inject(cluster.request(of: 6), from: 3, to: 1).vote
       try require(
         next?.granted == true, .progress(.voteRule),
         "Expected S1 to vote for S3, the only candidate in term 6, but it did not.")
       try require(
         next?.term == 6, .progress(.currentTerm),
         "Expected S1's vote to carry term 6, but got term \(next?.term ?? 0).")
-      let late = try cluster.hand(cluster.request(of: 3), from: 3, to: 1).vote
+      let late = try cluster.inject(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
         late?.granted == false, .convention(.staleTerm),
         "S1 voted for S3 in term 6. Expected it to refuse S3's stale request from term 3, but it sent no refusal.")

@@ -24,7 +24,7 @@ struct Agreement {
     guard servers == 1 else { return }
     lab.enforcing(.replication).examine(servers: 2, voters: [1], absent: [2]) { cluster in
       try cluster.awaitLeader()
-      try cluster.hand(cluster.reply(.refused, of: 9), from: 2, to: 1)
+      try cluster.inject(cluster.reply(.refused, of: 9), from: 2, to: 1)
       try cluster.fire(.election, of: 1)
       try require(
         cluster.terms(1) == [1, 10], .convention(.replication),
@@ -120,7 +120,7 @@ struct Agreement {
       try cluster.awaitLeader()
       try cluster.ensureEntryInTerm()
       try cluster.accept(command("a"), by: 1)
-      try cluster.hand(cluster.reply(.refused, of: 9), from: 2, to: 1)
+      try cluster.inject(cluster.reply(.refused, of: 9), from: 2, to: 1)
       try require(
         !cluster.leads(1), .progress(.termRule),
         "Expected S1, the leader of term 1, to step down on a reply from term 9, but it is still the leader.")

@@ -82,8 +82,8 @@ struct Elections {
       try cluster.commit(command("kept"), by: others)
       let new = try cluster.awaitLeader(of: others)
       cluster.isolate(new)
-      cluster.world { $0.mend(from: [old], to: others.subtracting([new])) }
-      cluster.world { $0.mend(from: others.subtracting([new]), to: [old]) }
+      cluster.world { $0.reconnect(from: [old], to: others.subtracting([new])) }
+      cluster.world { $0.reconnect(from: others.subtracting([new]), to: [old]) }
       let rest = cluster.servers.subtracting([new])
       if rest.count > servers / 2 { try cluster.commit(command("later"), by: rest) }
       try cluster.recover()

@@ -116,7 +116,7 @@ struct LateReplies {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
-      let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
+      let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
         cluster.role(1) == .follower(of: nil) && cluster.term(1) == 9, .progress(.termRule),
         "Expected S1 to become a follower in term 9 after a refusal from that term, but \(cluster.summary(of: [1])).")
@@ -131,7 +131,7 @@ struct LateReplies {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       let before = cluster.progress(of: 2, at: 1)
-      let step = try cluster.hand(cluster.reply(.refused, of: 1), from: 2, to: 1)
+      let step = try cluster.inject(cluster.reply(.refused, of: 1), from: 2, to: 1)
       try require(
         cluster.progress(of: 2, at: 1) == before, .convention(.followerProgress),
         """
@@ -158,7 +158,7 @@ struct LateReplies {
       try cluster.replicate(from: 1, to: [2])
       cluster.dropAll()
       // A higher term deposes S1, which then wins another election.
-      try cluster.hand(cluster.reply(.refused, of: 5), from: 3, to: 1)
+      try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 1)
       try cluster.startTerm(of: 1, with: [2])
       let known = cluster.progress(of: 2, at: 1)
       try require(
@@ -182,7 +182,7 @@ struct LateReplies {
       // S2 acknowledges three entries from term 1, and copies of its replies are delayed.
       let late = try record(.appendEntriesReply, ["a", "b"], in: &cluster)
       cluster.dropAll()
-      try cluster.hand(cluster.reply(.refused, of: 4), from: 5, to: 1)
+      try cluster.inject(cluster.reply(.refused, of: 4), from: 5, to: 1)
       try cluster.startTerm(of: 1, with: [2, 3])
       for reply in late { try cluster.deliver(reply) }
       try require(

@@ -31,7 +31,7 @@ struct Receiver {
   func gap() {
     for previous in [at(1, 3), at(2, 2), at(1, 9), at(2, 1)] {
       examine([1, 1]) { cluster in
-        let step = try cluster.hand(
+        let step = try cluster.inject(
           cluster.append(entries([2], after: previous.index), after: previous, of: 2), from: 1, to: 2)
         guard case .conflict(at: previous, _)? = step.answer?.outcome else {
           throw Violation(
@@ -53,7 +53,7 @@ struct Receiver {
         (at(4, 9), at(3, 6)), (at(2, 9), at(2, 4)), (at(2, 6), at(2, 4)), (at(1, 5), at(1, 2)),
       ]
       for (previous, expected) in cases {
-        let step = try cluster.hand(cluster.append([], after: previous, of: 4), from: 1, to: 2)
+        let step = try cluster.inject(cluster.append([], after: previous, of: 4), from: 1, to: 2)
         guard case .conflict(_, let hint)? = step.answer?.outcome else {
           throw Violation(
             .convention(.logMatching),
@@ -73,9 +73,9 @@ struct Receiver {
   @Test("A conflicting entry is removed along with all later entries", .graded("§5.3, Figure 2"))
   func conflict() {
     examine([1, 1, 1, 1]) { cluster in
-      try cluster.hand(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 1, to: 2)
       try expect([1, 1, 2], cluster, "S2 received an entry from term 2 after position 1.2")
-      try cluster.hand(cluster.append(entries([1, 3], after: 1), after: at(1, 1), of: 3), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 3], after: 1), after: at(1, 1), of: 3), from: 1, to: 2)
       try expect([1, 1, 3], cluster, "S2 received a matching entry followed by a conflicting one")
     }
   }
@@ -85,9 +85,9 @@ struct Receiver {
     examine([1]) { cluster in
       let first = cluster.append(entries([2], after: 1), after: at(1, 1), of: 2)
       let both = cluster.append(entries([2, 2], after: 1), after: at(1, 1), of: 2)
-      try cluster.hand(both, from: 1, to: 2)
+      try cluster.inject(both, from: 1, to: 2)
       for old in [first, both, cluster.append([], after: at(1, 1), of: 2), cluster.append([], after: .origin, of: 2)] {
-        try cluster.hand(old, from: 1, to: 2)
+        try cluster.inject(old, from: 1, to: 2)
         try expect([1, 2, 2], cluster, "S2 received the delayed request \"\(old)\"")
       }
     }
@@ -96,7 +96,7 @@ struct Receiver {
   @Test("A follower refuses a stale leader and does not store its entries", .graded("§5.1, Figure 2"))
   func deposed() {
     examine([1, 1], term: 3, in: lab.enforcing(.staleTerm)) { cluster in
-      let step = try cluster.hand(
+      let step = try cluster.inject(
         cluster.append(entries([2], after: 2), after: at(1, 2), of: 2, committed: 2), from: 1, to: 2)
       try cluster.conventions.require(
         step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .convention(.staleTerm),
@@ -132,7 +132,7 @@ struct Receiver {
         (cluster.append(entries([2], after: 2), after: at(1, 2), of: 2, committed: 9), 3),
       ]
       for (message, committed) in stages {
-        try cluster.hand(message, from: 1, to: 2)
+        try cluster.inject(message, from: 1, to: 2)
         try require(
           cluster.commitIndex(2) == committed,
 
@@ -152,7 +152,7 @@ struct Receiver {
       for (number, (previous, term)) in zip(RequestNumber(5).number..., requests) {
         let request = AppendEntries(
           term: term, number: RequestNumber(number), previous: previous, entries: [], commitIndex: 0)
-        let reply = try cluster.hand(.appendEntries(request), from: 1, to: 2).answer
+        let reply = try cluster.inject(.appendEntries(request), from: 1, to: 2).answer
         guard reply != nil || term == 2 else { continue }
         try require(
           reply != nil, .progress(.roles), "Expected S2 to reply to an AppendEntries request, but it sent no reply.",
@@ -180,7 +180,7 @@ struct Receiver {
         cluster.reply(.refused, of: 1),
         .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: false)),
       ] {
-        try cluster.hand(message, from: 1, to: 2)
+        try cluster.inject(message, from: 1, to: 2)
         try expect([1, 1], cluster, "S2 received \"\(message)\"")
       }
       var server = try #require(cluster.simulation.server(2))

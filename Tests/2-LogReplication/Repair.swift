@@ -87,7 +87,7 @@ struct Repair {
       cluster.world { $0.cut(from: [other], to: [leader]) }
       for number in 1...20 { try cluster.accept(command(number), by: leader) }
       try cluster.run(for: .milliseconds(60))
-      cluster.world { $0.mend(from: [other], to: [leader]) }
+      cluster.world { $0.reconnect(from: [other], to: [leader]) }
       try cluster.run(for: .milliseconds(200))
       try cluster.awaitSameLogs(of: cluster.servers)
     }

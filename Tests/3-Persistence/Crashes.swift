@@ -23,7 +23,7 @@ struct Crashes {
       try cluster.run(for: .milliseconds(400))
       if let successor = cluster.leader { try cluster.propose(command("kept"), to: successor) }
       try cluster.run(for: .milliseconds(60))
-      cluster.world { $0.mend(from: $0.servers, to: $0.servers) }
+      cluster.world { $0.reconnect(from: $0.servers, to: $0.servers) }
     }
     try cluster.run(for: .milliseconds(150))
   }

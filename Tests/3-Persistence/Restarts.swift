@@ -81,14 +81,14 @@ struct Restarts {
   func vote(knowsTerm: Bool) {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // If the server already knows the term, the vote is the only state that changes.
-      if knowsTerm { try cluster.hand(cluster.reply(.refused, of: 1), from: 3, to: 2) }
-      try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      if knowsTerm { try cluster.inject(cluster.reply(.refused, of: 1), from: 3, to: 2) }
+      try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)
-      let step = try cluster.hand(cluster.request(of: 1, last: .origin), from: 3, to: 2)
+      let step = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
       try cluster.expectVote(
         false, in: step, by: .oneVote,
         "S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
-      let again = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      let again = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.expectVote(
         true, in: again, by: .oneVote,
         "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(again.verdict).")
@@ -98,13 +98,13 @@ struct Restarts {
   @Test("A term survives a crash even if the server neither voted nor stored an entry in it", .graded("Figure 2"))
   func term() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
-      try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
-      try cluster.hand(cluster.reply(.refused, of: 5), from: 3, to: 2)
+      try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
+      try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
       try cluster.restart(2)
       try require(
         cluster.term(2) == 5, .convention(.monotonicTerms),
         "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
-      let step = try cluster.hand(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
+      let step = try cluster.inject(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
       let check: Check =
         if case .matched? = step.answer?.outcome { .safety(.staleTerm) } else { .convention(.staleTerm) }
       try cluster.conventions.require(
@@ -116,8 +116,8 @@ struct Restarts {
   @Test("Acknowledged entries survive a crash, and overwritten entries do not reappear", .graded("Figure 2, §5.3"))
   func truncation() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
-      try cluster.hand(cluster.append(entries([1, 1, 1, 1]), after: .origin, of: 1), from: 1, to: 2)
-      try cluster.hand(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 3, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1, 1, 1]), after: .origin, of: 1), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 3, to: 2)
       for _ in 1...2 {
         try cluster.restart(2)
         try require(
@@ -126,7 +126,7 @@ struct Restarts {
         )
       }
       // The candidate's log is longer, but its last term is older.
-      let step = try cluster.hand(cluster.request(of: 3, last: at(1, 5)), from: 1, to: 2)
+      let step = try cluster.inject(cluster.request(of: 3, last: at(1, 5)), from: 1, to: 2)
       try cluster.expectVote(
         false, in: step,
         """

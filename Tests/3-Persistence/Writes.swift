@@ -44,13 +44,13 @@ struct Writes {
   @Test("A vote is synced before the reply", .graded("Figure 2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
-      let first = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      let first = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try expectWrittenFirst(first, "S2 grants a vote", records: true)
-      let again = try cluster.hand(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      let again = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try expectWrittenFirst(again, "S2 grants the same vote again", records: false)
-      let refused = try cluster.hand(cluster.request(of: 1, last: .origin), from: 3, to: 2)
+      let refused = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
       try expectWrittenFirst(refused, "S2 refuses a vote", records: false)
-      let newer = try cluster.hand(cluster.reply(.refused, of: 5), from: 3, to: 2)
+      let newer = try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
       try expectWrittenFirst(newer, "S2 learns of a higher term", records: true)
     }
   }
@@ -68,18 +68,19 @@ struct Writes {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let two = cluster.append(entries([1, 1]), after: .origin, of: 1)
       try expectWrittenFirst(
-        try cluster.hand(two, from: 1, to: 2), "S2 receives two entries from a new term", records: true)
+        try cluster.inject(two, from: 1, to: 2), "S2 receives two entries from a new term", records: true)
       try expectWrittenFirst(
-        try cluster.hand(two, from: 1, to: 2), "S2 receives the same two entries again", records: false)
+        try cluster.inject(two, from: 1, to: 2), "S2 receives the same two entries again", records: false)
       let heartbeat = cluster.append([], after: at(1, 2), of: 1, committed: 2)
       try expectWrittenFirst(
-        try cluster.hand(heartbeat, from: 1, to: 2), "S2 receives a heartbeat that commits its entries", records: false)
+        try cluster.inject(heartbeat, from: 1, to: 2), "S2 receives a heartbeat that commits its entries",
+        records: false)
       let gap = cluster.append(entries([1], after: 8), after: at(1, 8), of: 1)
       try expectWrittenFirst(
-        try cluster.hand(gap, from: 1, to: 2), "S2 receives an entry that would leave a gap", records: false)
+        try cluster.inject(gap, from: 1, to: 2), "S2 receives an entry that would leave a gap", records: false)
       let other = cluster.append(entries([2], after: 2), after: at(1, 2), of: 2)
       try expectWrittenFirst(
-        try cluster.hand(other, from: 3, to: 2), "S2 receives an entry from a new leader", records: true)
+        try cluster.inject(other, from: 3, to: 2), "S2 receives an entry from a new leader", records: true)
     }
   }
 
@@ -108,7 +109,7 @@ struct Writes {
       // This event changes both the term and the log.
       let request = cluster.append(Array(cluster.log(1).prefix(1)), after: .origin, of: 1)
       try expectWrittenFirst(
-        try cluster.hand(request, from: 1, to: 3), "S3 receives an entry from a new term", records: true, .all)
+        try cluster.inject(request, from: 1, to: 3), "S3 receives an entry from a new term", records: true, .all)
     }
   }
 

@@ -44,10 +44,10 @@ struct Compacting {
         (4, .done(through: at(1, 4)), 4),
       ]
       for (index, expected, base) in cases {
-        let (answer, _) = server.compact(through: index, [UInt8(index.place)])
+        let (answer, _) = server.compact(through: index, [UInt8(index.intValue)])
         let saved = server.persistent.snapshot
         try require(
-          saved.map { $0.data == [UInt8(clamping: $0.last.index.place)] } ?? true, .safety(.compaction),
+          saved.map { $0.data == [UInt8(clamping: $0.last.index.intValue)] } ?? true, .safety(.compaction),
           "S1 was given a snapshot through index \(index), but saved it as one through \(saved?.last ?? .origin).")
         try require(
           answer == expected && server.base.index == base,
@@ -153,7 +153,7 @@ struct Compacting {
     lab.examine(servers: 1, absent: [1]) { _ in
       let kept = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
       var server = try lab.start(
-        2, in: Configuration(voters: [1, 2, 3]), settings: often, from: DiskImage(kept: kept)
+        2, in: Configuration(voters: [1, 2, 3]), settings: often, from: DiskImage(savedState: kept)
       ).server
       let heartbeat = AppendEntries(term: 1, previous: at(1, 8), commitIndex: 8)
       let effects = server.receive(.appendEntries(heartbeat), from: 1)
@@ -227,10 +227,10 @@ struct Compacting {
   private func follow(_ story: @escaping (inout Cluster) throws -> Void) {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
-      try cluster.hand(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
       let rest = entries([1, 1, 1], after: 3)
-      try cluster.hand(cluster.append(rest, after: at(1, 3), of: 1, committed: 5), from: 1, to: 2)
+      try cluster.inject(cluster.append(rest, after: at(1, 3), of: 1, committed: 5), from: 1, to: 2)
       try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 compacted its log through index 3")
       try story(&cluster)
     }
@@ -241,11 +241,11 @@ struct Compacting {
   func late() {
     follow { cluster in
       for previous in Index(0)...6 {
-        for number in 0...(6 - previous.place) {
+        for number in 0...(6 - previous.intValue) {
           let some = entries([Term](repeating: 1, count: number), after: previous)
           let position = previous == .zero ? .origin : at(1, previous)
           let request = cluster.append(some, after: position, of: 1, committed: 5, number: 7)
-          let step = try cluster.hand(request, from: 1, to: 2)
+          let step = try cluster.inject(request, from: 1, to: 2)
           // Committed entries always match, so the reply may also report the base or the commit index.
           let end = previous.advanced(by: number)
           let expected = AppendEntries.Reply.Outcome.matched(through: end)
@@ -274,12 +274,12 @@ struct Compacting {
   func lateCommit() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
-      try cluster.hand(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
       // These two entries are uncommitted, so a later leader may replace them.
-      try cluster.hand(cluster.append(entries([1, 1], after: 3), after: at(1, 3), of: 1), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1], after: 3), after: at(1, 3), of: 1), from: 1, to: 2)
       let request = cluster.append(entries([1], after: 1), after: at(1, 1), of: 2, committed: 5)
-      try cluster.hand(request, from: 3, to: 2)
+      try cluster.inject(request, from: 3, to: 2)
       try require(
         cluster.commitIndex(2) <= 3, .safety(.stateMachineSafety),
         """
@@ -309,7 +309,7 @@ struct Compacting {
     }
     follow { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
-      try cluster.hand(request, from: 1, to: 2)
+      try cluster.inject(request, from: 1, to: 2)
       try require(
         cluster.held(2) == [1, 1, 2], .convention(.compaction),
         """
@@ -322,7 +322,7 @@ struct Compacting {
         S2 received entries 2 to 6 with commit index 6. Expected its commit index to be 6, but it is \
         \(cluster.commitIndex(2)).
         """)
-      try cluster.hand(cluster.append([], after: at(2, 9), of: 2), from: 1, to: 2)
+      try cluster.inject(cluster.append([], after: at(2, 9), of: 2), from: 1, to: 2)
       try cluster.expect(
         2, base: at(1, 3), holding: [1, 1, 2],
         after: "S2 received a heartbeat with previous position 2.9, which is not in its log")
@@ -333,12 +333,12 @@ struct Compacting {
   func votes() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
-      try cluster.hand(cluster.append(entries([1, 1, 2]), after: .origin, of: 2, committed: 3), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1, 2]), after: .origin, of: 2, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
       try cluster.endStickiness()
       for (last, isGranted) in [(at(1, 9), false), (at(2, 2), false), (at(2, 3), true)] {
         let term = cluster.term(2).next
-        let step = try cluster.hand(cluster.request(of: term, last: last), from: 3, to: 2)
+        let step = try cluster.inject(cluster.request(of: term, last: last), from: 3, to: 2)
         try cluster.expectVote(
           isGranted, in: step,
           """

@@ -16,23 +16,23 @@ struct Installing {
   ) {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(3)
-      try cluster.hand(
+      try cluster.inject(
         cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5), from: 1, to: 3)
       try cluster.compact(3)
       try cluster.start(2)
       let request = cluster.append(entries(terms), after: .origin, of: terms.last ?? 1, committed: committed)
-      if !terms.isEmpty { try cluster.hand(request, from: 1, to: 2) }
+      if !terms.isEmpty { try cluster.inject(request, from: 1, to: 2) }
       try story(&cluster, try cluster.chunks(of: 3, in: max(1, terms.last ?? 1)))
     }
   }
 
   /// Delivers a chunk to S2 and checks its reply. The checkers detect a reply that claims too much.
   @discardableResult
-  private func hand(
+  private func inject(
     _ chunk: Message, from leader: ServerID = 1, to cluster: inout Cluster, _ outcome: InstallSnapshot.Reply.Outcome,
     _ story: String
   ) throws -> Step {
-    let step = try cluster.hand(chunk, from: leader, to: 2)
+    let step = try cluster.inject(chunk, from: leader, to: 2)
     try cluster.conventions.require(
       step.installation == outcome, .convention(outcome == .refused ? .staleTerm : .installation),
       "\(story). Expected S2 to reply \"\(outcome)\", but got \"\(step.installation?.description ?? "no reply")\".")
@@ -42,10 +42,10 @@ struct Installing {
   @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
   func whole() {
     examine(in: lab.enforcing(.installation)) { cluster, chunks in
-      try hand(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
+      try inject(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
       try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
-      try hand(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
-      try hand(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
+      try inject(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
+      try inject(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
       try require(
         cluster.applied(2) == 5, .progress(.installation),
@@ -60,7 +60,7 @@ struct Installing {
       try require(
         server.persistent.snapshot == cluster.state(2)?.snapshot, .safety(.compaction),
         "S2 installed a snapshot through 1.5. Expected it to keep that snapshot, but one through index 3 replaced it.")
-      try cluster.hand(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
       try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
     }
   }
@@ -71,12 +71,12 @@ struct Installing {
       let orders = [[1, 0, 0, 2, 1, 0, 1, 2], [2, 2, 1, 0, 1, 1, 2], [0, 2, 1, 0, 2]]
       for order in orders {
         var copy = cluster
-        for place in order { try copy.hand(chunks[place], from: 1, to: 2) }
+        for place in order { try copy.inject(chunks[place], from: 1, to: 2) }
         // A duplicate of the first chunk may restart the transfer (Figure 13, step 2). The leader resends the rest.
-        for chunk in chunks where copy.base(2) == .origin { try copy.hand(chunk, from: 1, to: 2) }
+        for chunk in chunks where copy.base(2) == .origin { try copy.inject(chunk, from: 1, to: 2) }
         try copy.expect(
           2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order), and then in sequence")
-        try hand(
+        try inject(
           chunks[2], to: &copy, .installed(through: 5), "The last chunk arrived again after the snapshot was installed")
       }
     }
@@ -85,9 +85,9 @@ struct Installing {
   @Test("Chunks from a stale term are refused and do not restart the election timer", .graded("§5.1, Figure 13"))
   func oldTerm() {
     examine(in: lab.enforcing(.staleTerm)) { cluster, chunks in
-      try cluster.hand(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
+      try cluster.inject(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
       for chunk in chunks {
-        let step = try hand(chunk, to: &cluster, .refused, "S2 is in term 2 and received a chunk from term 1")
+        let step = try inject(chunk, to: &cluster, .refused, "S2 is in term 2 and received a chunk from term 1")
         try require(
           !step.arms(.election), .convention(.electionTimer),
           """
@@ -102,7 +102,7 @@ struct Installing {
   @Test("A follower adopts a higher term from a snapshot chunk", .graded("§5.1"))
   func newTerm() {
     examine { cluster, _ in
-      try cluster.hand(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
+      try cluster.inject(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
       try require(
         cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .progress(.termRule),
         """
@@ -119,7 +119,7 @@ struct Installing {
     }
     examine { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
-        let step = try cluster.hand(chunk, from: 1, to: 2)
+        let step = try cluster.inject(chunk, from: 1, to: 2)
         try require(
           step.arms(.election), .convention(.electionTimer),
           "Expected S2 to restart its election timer on a chunk from its leader, but it did not.")
@@ -130,17 +130,17 @@ struct Installing {
   @Test("A follower that has the snapshot's last entry keeps the entries after it", .graded("§7, Figure 13 (6)"))
   func suffix() {
     examine([1, 1, 1, 1, 1, 1, 1], committed: 2) { cluster, chunks in
-      try hand(
+      try inject(
         chunks[0], to: &cluster, .installed(through: 5),
         "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
-      for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
+      for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
       try require(
         cluster.terms(2) == [1, 1, 1, 1, 1, 1, 1], .safety(.durability),
         """
         S2 acknowledged 7 entries and then received a snapshot through 1.5. Expected it to keep all 7, but it has \
         \(cluster.terms(2).count).
         """)
-      try cluster.hand(cluster.append([], after: at(1, 5), of: 1, committed: 5), from: 1, to: 2)
+      try cluster.inject(cluster.append([], after: at(1, 5), of: 1, committed: 5), from: 1, to: 2)
       try require(
         cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .progress(.replication),
         """
@@ -154,7 +154,7 @@ struct Installing {
   func back(committed: Int) {
     examine([1, 1, 1, 1, 1, 1, 1], committed: Index(UInt64(committed))) { cluster, chunks in
       for chunk in chunks {
-        try hand(
+        try inject(
           chunk, to: &cluster, .installed(through: 5),
           "S2's commit index is \(committed), and it received a chunk of a snapshot through 1.5")
       }
@@ -166,9 +166,9 @@ struct Installing {
         but they are \(cluster.commitIndex(2)) and \(cluster.applied(2)).
         """)
       try cluster.compact(2)
-      for chunk in chunks { try cluster.hand(chunk, from: 1, to: 2) }
+      for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
       try require(
-        cluster.base(2).index.place == committed, .progress(.compaction),
+        cluster.base(2).index.intValue == committed, .progress(.compaction),
         """
         S2 received a snapshot through 1.5. Expected the base of its log to stay at index \(committed), but it is \
         \(cluster.base(2)).
@@ -180,13 +180,13 @@ struct Installing {
   func conflict() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
       try cluster.start(2)
-      try cluster.hand(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 1), from: 1, to: 2)
-      try cluster.hand(cluster.append(entries([2, 2, 2, 2, 2], after: 1), after: at(1, 1), of: 2), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 1), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([2, 2, 2, 2, 2], after: 1), after: at(1, 1), of: 2), from: 1, to: 2)
       try cluster.start(3)
       let others = cluster.append(entries([1, 3, 3, 3]), after: .origin, of: 3, committed: 4)
-      try cluster.hand(others, from: 1, to: 3)
+      try cluster.inject(others, from: 1, to: 3)
       try cluster.compact(3)
-      for chunk in try cluster.chunks(of: 3, in: 3) { try cluster.hand(chunk, from: 1, to: 2) }
+      for chunk in try cluster.chunks(of: 3, in: 3) { try cluster.inject(chunk, from: 1, to: 2) }
       try cluster.expect(
         2, base: at(3, 4), holding: [], after: "S2 had entries from term 2 and installed a snapshot through 3.4")
     }
@@ -195,10 +195,10 @@ struct Installing {
   @Test("Chunks from different leaders are never combined", .graded("Figure 13"))
   func half() {
     examine { cluster, chunks in
-      try cluster.hand(chunks[0], from: 1, to: 2)
-      try cluster.hand(chunks[1], from: 1, to: 2)
+      try cluster.inject(chunks[0], from: 1, to: 2)
+      try cluster.inject(chunks[1], from: 1, to: 2)
       let others = try cluster.chunks(of: 3, in: 2)
-      try hand(
+      try inject(
         others[2], from: 3, to: &cluster, .received(last: at(1, 5), bytes: 0),
         "Two chunks arrived from S1, and then the third chunk arrived from S3, the leader of the next term")
       try require(
@@ -208,28 +208,29 @@ struct Installing {
         servers may encode the same state differently.
         """)
       for (chunk, bytes) in zip(others.dropLast(), [16, 32]) {
-        try hand(
+        try inject(
           chunk, from: 3, to: &cluster, .received(last: at(1, 5), bytes: bytes),
           "S3 sent its snapshot from the beginning")
       }
-      try hand(others[2], from: 3, to: &cluster, .installed(through: 5), "All chunks from S3 arrived")
+      try inject(others[2], from: 3, to: &cluster, .installed(through: 5), "All chunks from S3 arrived")
     }
   }
 
   @Test("Chunks of different snapshots are never combined", .graded("Figure 13"))
   func two() {
     examine(in: lab.enforcing(.installation)) { cluster, old in
-      try cluster.hand(cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
+      try cluster.inject(
+        cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
       try cluster.compact(3)
       let new = try cluster.chunks(of: 3, in: 1)
-      try cluster.hand(old[0], from: 1, to: 2)
-      try hand(
+      try cluster.inject(old[0], from: 1, to: 2)
+      try inject(
         new[1], to: &cluster, .received(last: at(1, 7), bytes: 0),
         "The first chunk of a snapshot through 1.5 arrived, followed by the second chunk of a snapshot through 1.7")
-      try cluster.hand(new[0], from: 1, to: 2)
-      try cluster.hand(new[1], from: 1, to: 2)
-      try hand(new[2], to: &cluster, .installed(through: 7), "All chunks of the newer snapshot arrived")
-      try hand(
+      try cluster.inject(new[0], from: 1, to: 2)
+      try cluster.inject(new[1], from: 1, to: 2)
+      try inject(new[2], to: &cluster, .installed(through: 7), "All chunks of the newer snapshot arrived")
+      try inject(
         old[2], to: &cluster, .installed(through: 5),
         "The last chunk of the older snapshot arrived late")
       try cluster.expect(2, base: at(1, 7), holding: [], after: "The newer snapshot was installed")
@@ -240,11 +241,11 @@ struct Installing {
   func slow() {
     examine { cluster, _ in
       cluster.world { $0.setApplyTime(.milliseconds(30) ... .milliseconds(30), of: 2) }
-      try cluster.hand(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
-      for chunk in try cluster.chunks(of: 3, in: 1) { try cluster.hand(chunk, from: 1, to: 2) }
+      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
+      for chunk in try cluster.chunks(of: 3, in: 1) { try cluster.inject(chunk, from: 1, to: 2) }
       for _ in 1...5 {
         try cluster.run(for: .milliseconds(30))
-        try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 2)
+        try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 2)
       }
       try require(
         cluster.applied(2) == 5, .progress(.installation),

@@ -38,7 +38,7 @@ struct Restarts {
       for voters: ServerSet in [[1], [1, 2, 3]] {
         let configuration = Configuration(voters: voters)
         let kept = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
-        let disk = DiskImage(kept: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
+        let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
         var (server, effects) = try lab.start(1, in: configuration, settings: onRequest, from: disk)
         try require(
           effects.first == .restore(kept) && server.base == at(1, 5),
@@ -101,9 +101,9 @@ struct Restarts {
   func vote() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .restart) { cluster in
       try cluster.start(2)
-      try cluster.hand(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
+      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
       try cluster.endStickiness()
-      let first = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
+      let first = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
       try cluster.expectVote(
         true, in: first, "Expected S2 to vote for S1, the only candidate, but it \(first.verdict).")
       try cluster.compact(2)
@@ -120,7 +120,7 @@ struct Restarts {
         \(cluster.status(2)?.vote.map { "a vote for \($0)" } ?? "no vote").
         """,
         advice: "Check that the rewritten journal includes the term and the vote.")
-      let step = try cluster.hand(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
       try cluster.expectVote(
         false, in: step, by: .oneVote,
         "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it did not.")
@@ -203,7 +203,7 @@ struct Restarts {
   private func chunksForS2(_ cluster: inout DurableCluster) throws -> [Message] {
     try cluster.start(3)
     let all = cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5)
-    try cluster.hand(all, from: 1, to: 3)
+    try cluster.inject(all, from: 1, to: 3)
     try cluster.compact(3)
     try cluster.start(2)
     return try cluster.chunks(of: 3, in: 1)
@@ -217,9 +217,9 @@ struct Restarts {
       let chunks = try chunksForS2(&cluster)
       for effects in 0...10 {
         var copy = cluster
-        for chunk in chunks.dropLast() { try copy.hand(chunk, from: 1, to: 2) }
+        for chunk in chunks.dropLast() { try copy.inject(chunk, from: 1, to: 2) }
         copy.world { $0.crash(2, afterEffects: effects) }
-        let step = try copy.hand(chunks[chunks.count - 1], from: 1, to: 2)
+        let step = try copy.inject(chunks[chunks.count - 1], from: 1, to: 2)
         try copy.crash(2)
         try copy.start(2)
         try require(

@@ -127,7 +127,7 @@ struct Sending {
 
   @Test("The leader postpones compaction after a transfer, unless its log is too large", .graded("§7"))
   func compactionWaits() {
-    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 200))
+    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 200))
     begin(settings: settings) { cluster in
       try finishTransfer(&cluster)
       for _ in 1...2 {
@@ -140,7 +140,7 @@ struct Sending {
       try expectCompaction(through: at(1, 5), &cluster, "eight heartbeats after S3 acknowledged its snapshot")
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
-      try expectCompaction(through: at(1, 16), &cluster, "a log that exceeds `largestLog` (200 bytes)")
+      try expectCompaction(through: at(1, 16), &cluster, "a log that exceeds `maxLogSize` (200 bytes)")
     }
   }
 
@@ -151,7 +151,7 @@ struct Sending {
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
-      let step = try cluster.hand(cluster.reply(.refused, of: 9), from: 3, to: 1)
+      let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
         !step.sent.contains { $0.message.kind == .installSnapshot }, .convention(.roles),
         """
@@ -289,8 +289,8 @@ struct Sending {
 
   @Test("A transfer completes even if the leader takes newer snapshots", .graded("§7"))
   func newerSnapshots() {
-    // With `largestLog: 0`, compaction never waits for the follower.
-    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, largestLog: 0))
+    // With `maxLogSize: 0`, compaction never waits for the follower.
+    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
     lab.examine(servers: 3, seeds: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
       let last = ServerID(leader.number % 3 + 1)
@@ -336,7 +336,7 @@ struct Sending {
         cluster.world { world in
           world.network.changeAll { link in
             (link.loss, link.duplication, link.delay) = (0.15, 0.3, 0.15)
-            link.longestDelay = .milliseconds(300)
+            link.maxDelay = .milliseconds(300)
           }
         }
         try cluster.start(away)

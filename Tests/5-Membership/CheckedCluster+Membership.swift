@@ -103,7 +103,7 @@ extension CheckedCluster where Server: Reconfigurable {
     let isReady = try runWithClient(
       until: { cluster in
         guard let leader = cluster.leader, let status = cluster.status(leader) else { return false }
-        return cluster.log(leader).prefix(status.commitIndex.place).last?.term == status.term
+        return cluster.log(leader).prefix(status.commitIndex.intValue).last?.term == status.term
       }, within: limit)
     guard isReady, let leader else {
       throw Violation(

@@ -72,7 +72,7 @@ struct Interruptions {
       let both = joint([1, 2, 3], [2, 3])
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
       for id: ServerID in [2, 3] {
-        try cluster.hand(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
+        try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
       }
       // Wait until S2 and S3 are no longer sticky.
       try cluster.run(for: .milliseconds(150))
@@ -103,7 +103,7 @@ struct Interruptions {
       let both = joint([1, 2, 3], [2, 3])
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
       for id: ServerID in [2, 3] {
-        try cluster.hand(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
+        try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
       }
       try cluster.run(for: .milliseconds(150))
       cluster.dropAll()
@@ -150,7 +150,7 @@ struct Interruptions {
     replaced(by: "an entry") { cluster in cluster.append(entries([2]), after: .origin, of: 2) }
     replaced(by: "a snapshot") { cluster in
       try cluster.start(3)
-      try cluster.hand(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
+      try cluster.inject(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
       try cluster.compact(3)
       guard let snapshot = cluster.state(3)?.snapshot else {
         throw Violation(.progress(.compaction), "Expected S3 to have a snapshot, but it has none.")
@@ -164,9 +164,9 @@ struct Interruptions {
   private func replaced(by what: String, _ message: @escaping (inout Cluster) throws -> Message) {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let change = [joint([1, 2, 3], [2, 3]), voters([2, 3])].map { Entry(term: 1, .configuration($0)) }
-      try cluster.hand(cluster.append(change, after: .origin, of: 1), from: 1, to: 2)
+      try cluster.inject(cluster.append(change, after: .origin, of: 1), from: 1, to: 2)
       try cluster.expect(2, inForce: voters([2, 3]), "S2 received C_old,new and C_new")
-      try cluster.hand(try message(&cluster), from: 3, to: 2)
+      try cluster.inject(try message(&cluster), from: 3, to: 2)
       try cluster.expect(2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(what)")
     }
   }

@@ -137,7 +137,7 @@ struct NewServers {
           heartbeat < 45, .convention(.changesComplete),
           """
           S4 has only \(count(cluster.log(4).count, "entry", "entries")) after 45 heartbeats. \
-          Expected S1 to abort the change, because `patience` is 20 heartbeats, but it did not.
+          Expected S1 to abort the change, because `timeoutHeartbeats` is 20 heartbeats, but it did not.
           """)
       }
       try cluster.expectOutcome(.notCaughtUp([4]))
@@ -261,7 +261,7 @@ struct NewServers {
   @Test("A change is not aborted while a new server receives a large snapshot", .graded("Thesis §4.2.1"))
   func largeSnapshot() {
     let settings = Settings(
-      snapshots: SnapshotSettings(interval: nil, chunkSize: 16), membership: MembershipSettings(patience: 5))
+      snapshots: SnapshotSettings(interval: nil, chunkSize: 16), membership: MembershipSettings(timeoutHeartbeats: 5))
     lab.examine(
       servers: 4, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .installedSnapshot,
       .committedConfiguration
@@ -270,14 +270,14 @@ struct NewServers {
       cluster.world { $0.setSnapshotSize(800, of: leader) }
       for number in 1...3 { try cluster.commit(command(number), by: [1, 2, 3]) }
       try cluster.compact(leader)
-      // The 50 chunks take two seconds, while `patience` corresponds to a quarter of a second.
+      // The 50 chunks take two seconds, while `timeoutHeartbeats` corresponds to a quarter of a second.
       cluster.world { $0.network[leader, 4].latency = .milliseconds(38) ... .milliseconds(38) }
       try cluster.begin(.add(4), at: leader)
       let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(10))
       try require(
         isMade, .progress(.changesComplete),
         """
-        S4 needs a snapshot of 50 chunks, which takes more than `patience` heartbeats to send. Expected S4 to be \
+        S4 needs a snapshot of 50 chunks, which takes longer than `timeoutHeartbeats` to send. Expected S4 to be \
         added, but it was not. The last announced outcome is \
         "\(cluster.simulation.world.outcomes.last?.description ?? "none")".
         """,

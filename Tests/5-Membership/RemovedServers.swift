@@ -45,7 +45,7 @@ struct RemovedServers {
       \(index). Expected it to have stored and committed that entry, but its configuration is \
       \(cluster.configuration(victim)) and its commit index is \(committed).
       """,
-      advice: "Keep replicating to a removed server for `patience` heartbeats after its removal is committed.")
+      advice: "Keep replicating to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed.")
   }
 
   @Test("A removed server learns of its removal and starts no elections", .graded("§6"), arguments: [1, 2])
@@ -92,7 +92,7 @@ struct RemovedServers {
         let rest = old.subtracting([victim])
         try cluster.begin(.remove(victim), at: leader)
         if isHeard { _ = try cluster.run(until: { $0.configuration(leader) == voters(rest) }, within: .seconds(1)) }
-        // The voters' replies are dropped for 40 heartbeats, which is twice `patience`.
+        // The voters' replies are dropped for 40 heartbeats, which is twice `timeoutHeartbeats`.
         cluster.world { $0.cut(from: isHeard ? rest : old, to: [leader]) }
         try cluster.run(for: .seconds(2))
         guard try cluster.reached(cluster.leads(leader), "\(leader) to remain the leader") else { return }
@@ -121,7 +121,7 @@ struct RemovedServers {
         Expected no messages to \(victim) three seconds after its removal, but \(leader) sent it \(after - before) in \
         one second.
         """,
-        advice: "Stop replicating to a removed server `patience` heartbeats after its removal is committed.")
+        advice: "Stop replicating to a removed server `timeoutHeartbeats` heartbeats after its removal is committed.")
     }
   }
 

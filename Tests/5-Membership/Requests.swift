@@ -17,7 +17,7 @@ struct Requests {
   /// Starts a server whose persisted log contains `configuration`.
   private func server(_ id: ServerID, _ configuration: Configuration) throws -> Submitted<ReconfigurableServer> {
     let state = PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))])
-    return try lab.start(id, in: .none, from: DiskImage(kept: state)).server
+    return try lab.start(id, in: .none, from: DiskImage(savedState: state)).server
   }
 
   @Test(
@@ -124,7 +124,7 @@ struct Requests {
       try cluster.begin(.add(4), at: leader)
       try cluster.run(for: .milliseconds(600))
       try cluster.awaitLeader(of: others)
-      cluster.world { $0.mend(from: $0.servers, to: $0.servers) }
+      cluster.world { $0.reconnect(from: $0.servers, to: $0.servers) }
       try cluster.run(for: .seconds(1))
       try cluster.expectOutcome(.undecided)
       try cluster.expectCluster([1, 2, 3])

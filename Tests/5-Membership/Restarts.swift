@@ -187,7 +187,7 @@ struct Restarts {
         ),
       ]
       for (state, expected, story) in cases {
-        let server = try lab.start(2, in: given, from: DiskImage(kept: state)).server
+        let server = try lab.start(2, in: given, from: DiskImage(savedState: state)).server
         try require(
           server.configuration == expected,
           server.configuration == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
@@ -203,7 +203,8 @@ struct Restarts {
   func declared() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 4, .configuration(voters([1, 2, 3]))), Entry(term: 4, .command([1]))]
-      let started = try lab.start(1, in: .none, from: DiskImage(kept: PersistentState(term: 4, entries: log))).server
+      let started = try lab.start(1, in: .none, from: DiskImage(savedState: PersistentState(term: 4, entries: log)))
+        .server
       var server = started
       let (refusal, _) = server.resetPeers(to: [2, 3])
       try require(

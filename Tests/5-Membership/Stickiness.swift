@@ -15,7 +15,7 @@ struct Stickiness {
     lab.enforcing(.stickiness).examine(
       servers: 3, voters: [1, 3], absent: [1, 3], link: inOrder, covering: .ignoredCandidate
     ) { cluster in
-      let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.effects.isEmpty && cluster.term(2) == 0, .convention(.stickiness),
         """
@@ -23,7 +23,7 @@ struct Stickiness {
         but it is in term \(cluster.term(2)) and returned the effects \(step.effects).
         """,
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
-      let heartbeat = try cluster.hand(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
+      let heartbeat = try cluster.inject(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
       try require(
         !heartbeat.sent.isEmpty && cluster.term(2) == 4, .progress(.roles),
         """
@@ -33,14 +33,14 @@ struct Stickiness {
         advice: "A server with no configuration ignores only RequestVote. It must handle messages from a leader.")
       // A term and a leader do not bring back a lost log. The simulator's rules check that S2 still ignores candidates.
       try cluster.run(for: .milliseconds(200))
-      try cluster.hand(cluster.request(of: 5, last: at(3, 9)), from: 1, to: 2)
+      try cluster.inject(cluster.request(of: 5, last: at(3, 9)), from: 1, to: 2)
     }
   }
 
   @Test("A voter that has not heard from a leader grants its vote", .graded("§5.2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
-      let step = try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
       try cluster.expectVote(
         true, in: step,
         "Expected S2, which has not heard from a leader, to grant its vote to S3, but it did not.",
@@ -57,15 +57,15 @@ struct Stickiness {
       let metadata = SnapshotMetadata(last: at(1, 9), configuration: voters([1, 2, 3]))
       let chunk = InstallSnapshot(term: 1, snapshot: metadata, offset: 8, data: [], isLast: false)
       let isSnapshot = message == "InstallSnapshot"
-      try cluster.hand(
+      try cluster.inject(
         isSnapshot ? .installSnapshot(chunk) : cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
       let before = cluster.status(2)
-      for term: Term in [1, 2, 9] { try cluster.hand(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2) }
+      for term: Term in [1, 2, 9] { try cluster.inject(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2) }
       try require(
         cluster.status(2) == before, .convention(.stickiness),
         "Expected S2 to ignore RequestVote right after receiving \(message) from its leader, but its state changed.")
       try cluster.run(for: .milliseconds(149))
-      try cluster.hand(cluster.request(of: 9, last: at(9, 9)), from: 3, to: 2)
+      try cluster.inject(cluster.request(of: 9, last: at(9, 9)), from: 3, to: 2)
       try require(
         cluster.term(2) == 1, .convention(.stickiness),
         """
@@ -74,7 +74,7 @@ struct Stickiness {
         """)
       try cluster.run(for: .milliseconds(1))
       let term = max(cluster.term(2).next, 9)
-      let step = try cluster.hand(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .convention(.stickiness),
         """
@@ -87,9 +87,9 @@ struct Stickiness {
   @Test("A message from a deposed leader does not make a server sticky", .graded("§6: a current leader"))
   func formerLeader() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
-      try cluster.hand(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
-      try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
-      let step = try cluster.hand(cluster.request(of: 5, last: at(3, 9)), from: 3, to: 2)
+      try cluster.inject(cluster.request(of: 4, last: at(3, 9)), from: 3, to: 2)
+      try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
+      let step = try cluster.inject(cluster.request(of: 5, last: at(3, 9)), from: 3, to: 2)
       try require(
         step.vote?.granted == true, .convention(.stickiness),
         """
@@ -106,14 +106,14 @@ struct Stickiness {
     }
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.startTerm(of: 1, with: [2])
-      try cluster.hand(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
+      try cluster.inject(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
       try require(
         cluster.leads(1) && cluster.term(1) == 1, .convention(.stickiness),
         """
         Expected S1 to ignore a RequestVote for term 7 and remain the leader of term 1, but the state is: \
         \(cluster.summary(of: [1])).
         """)
-      try cluster.hand(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
+      try cluster.inject(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
         cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .progress(.termRule),
         """

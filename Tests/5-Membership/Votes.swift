@@ -91,7 +91,8 @@ struct Votes {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
       for (id, may) in [(1, true), (2, true), (3, true), (4, false)] as [(ServerID, Bool)] {
-        var server = try lab.start(id, in: .none, from: DiskImage(kept: PersistentState(term: 1, entries: log))).server
+        var server = try lab.start(id, in: .none, from: DiskImage(savedState: PersistentState(term: 1, entries: log)))
+          .server
         let before = server.status.term
         let asks = server.timerFired(.election).contains { if case .send(.preVote, _) = $0 { true } else { false } }
         try require(
@@ -102,7 +103,8 @@ struct Votes {
           \(server.status.role) in term \(server.status.term).
           """)
       }
-      let alone = DiskImage(kept: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(voters([1])))]))
+      let alone = DiskImage(
+        savedState: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(voters([1])))]))
       var server = try lab.startSoleVoter(in: .none, from: alone)
       let heartbeat = server.timerFired(.heartbeat)
       try require(
@@ -127,7 +129,7 @@ struct Votes {
   func outside() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
-      try cluster.hand(cluster.append(change, after: .origin, of: 1, committed: 1), from: 1, to: 2)
+      try cluster.inject(cluster.append(change, after: .origin, of: 1, committed: 1), from: 1, to: 2)
       try require(
         cluster.configuration(2) == voters([1, 3]), .safety(.latestConfiguration),
         """
@@ -135,7 +137,7 @@ struct Votes {
         \(cluster.configuration(2)).
         """)
       try cluster.run(for: .milliseconds(150))
-      let step = try cluster.hand(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
+      let step = try cluster.inject(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
       try cluster.expectVote(
         true, in: step,
         """
@@ -150,10 +152,10 @@ struct Votes {
   func foreignCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: inOrder) { cluster in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]
-      try cluster.hand(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: 2)
+      try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: 2)
       try cluster.run(for: .milliseconds(150))
       for (last, isGranted) in [(at(1, 1), false), (at(1, 3), true)] {
-        let step = try cluster.hand(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)
+        let step = try cluster.inject(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)
         try cluster.expectVote(
           isGranted, in: step,
           """

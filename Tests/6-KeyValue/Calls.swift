@@ -212,7 +212,7 @@ struct Calls {
   func backoff() {
     lab.inspect {
       let settings = ServiceSettings(
-        retry: .milliseconds(100) ... .milliseconds(200), longestRetry: .milliseconds(700))
+        retry: .milliseconds(100) ... .milliseconds(200), maxRetryTimeout: .milliseconds(700))
       var (client, first) = try openCall(settings)
       var ranges: [ClosedRange<Duration>] = []
       for _ in 1...5 { ranges += timeout(in: client.retryTimerFired()).map { [$0] } ?? [] }

@@ -28,7 +28,7 @@ struct ClientStories {
   func many() {
     lab.examine(servers: 5, seeds: 2, covering: .completedCall) { cluster in
       cluster.addClients(8)
-      cluster.setPlan { client, count, _ in
+      cluster.setWorkload { client, count, _ in
         guard count < 12 else { return nil }
         return count % 2 == 1
           ? StoreCommand.get("a").bytes : StoreCommand.append("a", bytes("\(client.number).\(count) ")).bytes
@@ -62,7 +62,7 @@ struct ClientStories {
       cluster.addClients(1)
       _ = try cluster.result(of: .put("a", []))
       let before = cluster.calls.count
-      cluster.setPlan { _, count, _ in StoreCommand.append("a", [UInt8(count % 256)]).bytes }
+      cluster.setWorkload { _, count, _ in StoreCommand.append("a", [UInt8(count % 256)]).bytes }
       try cluster.run(for: .seconds(1))
       // A call takes four messages: the request, a round trip between servers, and the response.
       let rate = cluster.calls.count - before
@@ -77,7 +77,7 @@ struct ClientStories {
   func throughput() {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(20)
-      cluster.setPlan(anything(keys: 20))
+      cluster.setWorkload(anything(keys: 20))
       try cluster.run(for: .milliseconds(500))
       let before = cluster.simulation.clients.ended
       try cluster.run(for: .milliseconds(500))
@@ -97,7 +97,7 @@ struct ClientStories {
     lab.examine(servers: servers, seeds: 3, covering: .completedCall) { cluster in
       cluster.addClients(6)
       let leader = try cluster.awaitLeader()
-      cluster.setPlan { _, count, _ in count < 1 ? StoreCommand.get("a").bytes : nil }
+      cluster.setWorkload { _, count, _ in count < 1 ? StoreCommand.get("a").bytes : nil }
       try cluster.run(for: .milliseconds(200))
       let late = cluster.calls.filter { $0.outcome == nil }.map { $0.client }
       try require(

@@ -15,7 +15,7 @@ struct ClusterChanges {
       covering: .completedCall, .committedConfiguration, .redirect
     ) { cluster in
       cluster.addClients(2, knowing: [1, 2, 3])
-      cluster.setPlan(anything(keys: 2))
+      cluster.setWorkload(anything(keys: 2))
       try cluster.run(for: .milliseconds(400))
       for target in [[3, 4, 5], [4, 5, 6]] as [ServerSet] {
         try cluster.replace(with: target)
@@ -23,7 +23,7 @@ struct ClusterChanges {
       }
       for id in [1, 2, 3] as [ServerID] { try cluster.crash(id) }
       try cluster.run(for: .milliseconds(400))
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expect(.done, of: .put("end", [1]), .routes)
       try cluster.expectKnownMembers()
@@ -35,14 +35,14 @@ struct ClusterChanges {
   func removedLeaders() {
     durableLab.examine(servers: 5, seeds: 2, covering: .completedCall, .committedConfiguration) { cluster in
       cluster.addClients(2)
-      cluster.setPlan(anything(keys: 2))
+      cluster.setWorkload(anything(keys: 2))
       try cluster.run(for: .milliseconds(400))
       for _ in 1...3 {
         let leader = try cluster.awaitLeader(of: cluster.members.intersection(cluster.running))
         try cluster.replace(with: cluster.members.subtracting([leader]))
         try cluster.run(for: .milliseconds(300))
       }
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectKnownMembers()
       try cluster.expectLinearizable()

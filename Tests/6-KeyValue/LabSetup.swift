@@ -100,7 +100,7 @@ extension CheckedCluster where Server: Service {
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 
 /// Returns a workload of random commands on `keys` different keys. Every value that it writes is unique.
-func anything(keys: Int) -> CallPlan {
+func anything(keys: Int) -> Workload {
   { client, count, random in
     let key = "k\(random.below(UInt64(keys)))"
     let value = bytes("\(client.number).\(count) ")

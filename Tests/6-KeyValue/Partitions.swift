@@ -103,14 +103,14 @@ struct Partitions {
   func churn() {
     lab.examine(servers: 5, seeds: 3, covering: .completedCall, .partition, .retry, .redirect) { cluster in
       cluster.addClients(3)
-      cluster.setPlan(anything(keys: 2))
+      cluster.setWorkload(anything(keys: 2))
       for _ in 1...5 {
         try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 100...300)))
         if let leader = cluster.leader { cluster.isolate(leader) }
         try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 100...500)))
         cluster.reconnect()
       }
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.heal()
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
@@ -130,9 +130,9 @@ struct Partitions {
           link.delay = 0.2
         }
       }
-      cluster.setPlan(anything(keys: 3))
+      cluster.setWorkload(anything(keys: 3))
       try cluster.run(for: .seconds(2))
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.heal()
       try cluster.awaitEnd()
       let ended = cluster.simulation.clients.ended

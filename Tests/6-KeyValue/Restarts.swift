@@ -17,14 +17,14 @@ struct Restarts {
       servers: servers, seeds: 3, settings: compacting, covering: .completedCall, .crash, .restart, .compaction
     ) { cluster in
       cluster.addClients(3)
-      cluster.setPlan(anything(keys: 3))
+      cluster.setWorkload(anything(keys: 3))
       for _ in 1...3 {
         try cluster.run(for: .milliseconds(500))
         for id in cluster.running { try cluster.crash(id) }
         try cluster.run(for: .milliseconds(100))
         try cluster.startAll()
       }
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
     }
@@ -126,7 +126,7 @@ struct Restarts {
       cluster.world { $0.setClockRate(0.6, of: 1) }
       cluster.world { $0.setClockRate(1.7, of: 2) }
       cluster.addClients(3)
-      cluster.setPlan { client, count, random in
+      cluster.setWorkload { client, count, random in
         client == 1 ? nil : anything(keys: 2)(client, count, &random)
       }
       for _ in 1...3 {
@@ -136,7 +136,7 @@ struct Restarts {
         try cluster.run(for: .milliseconds(500))
         try cluster.awaitEnd(of: [place])
       }
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
     }
@@ -152,12 +152,12 @@ struct Restarts {
       cluster.addClients(6)
       // A client whose session is evicted gets an unknown outcome. Limit the number of calls, because many unknown
       // outcomes make the linearizability check expensive.
-      cluster.setPlan { client, count, random in count < 12 ? anything(keys: 12)(client, count, &random) : nil }
+      cluster.setWorkload { client, count, random in count < 12 ? anything(keys: 12)(client, count, &random) : nil }
       for number in 1...8 {
         try cluster.run(for: .milliseconds(400))
         try cluster.restart(ServerID(number % 3 + 1))
       }
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
     }
@@ -167,10 +167,10 @@ struct Restarts {
   func bounded() {
     // Limit how far a leader's log can grow while the leader is sending a snapshot.
     var settings = compacting
-    settings.snapshots.largestLog = 3000
+    settings.snapshots.maxLogSize = 3000
     durableLab.examine(servers: 3, seeds: 3, settings: settings, covering: .completedCall, .compaction) { cluster in
       cluster.addClients(4)
-      cluster.setPlan { client, count, random in
+      cluster.setWorkload { client, count, random in
         StoreCommand.put("k\(random.below(4))", bytes("\(client.number).\(count)")).bytes
       }
       for _ in 1...6 {
@@ -195,7 +195,7 @@ struct Restarts {
             advice: "Look for serialized state that grows with every call. A session needs to cache only one result.")
         }
       }
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
     }
@@ -206,7 +206,7 @@ struct Restarts {
     lab.inspect {
       let snapshot = Snapshot(
         SnapshotMetadata(last: LogPosition(term: 1, index: 4), configuration: Configuration(voters: [1])), data: [1, 2])
-      let disk = DiskImage(kept: PersistentState(term: 1, snapshot: snapshot))
+      let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: snapshot))
       do throws(BootFailure) {
         _ = try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk)
       } catch {
@@ -228,7 +228,7 @@ struct Restarts {
       servers: 3, seeds: 3, settings: compacting, covering: .completedCall, .installedSnapshot
     ) { cluster in
       cluster.addClients(5)
-      cluster.setPlan(anything(keys: 4))
+      cluster.setWorkload(anything(keys: 4))
       try cluster.run(for: .milliseconds(400))
       let leader = try cluster.awaitLeader()
       let away = ServerID(leader.number % 3 + 1)
@@ -238,7 +238,7 @@ struct Restarts {
       try cluster.run(for: .milliseconds(300))
       try cluster.crash(leader)
       try cluster.run(for: .milliseconds(600))
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectLinearizable()
     }

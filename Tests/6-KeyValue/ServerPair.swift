@@ -20,7 +20,7 @@ struct ServerPair {
 
   /// Starts or restarts a server with its own settings.
   private mutating func start(_ id: ServerID) throws {
-    let disk = DiskImage(kept: servers[id]?.persistent ?? PersistentState())
+    let disk = DiskImage(savedState: servers[id]?.persistent ?? PersistentState())
     let configuration = Configuration(voters: [1, 2])
     servers[id] = try lab.start(id, in: configuration, settings: settings[id] ?? Settings(), from: disk).server
   }

@@ -20,7 +20,7 @@ struct EarlierLessons {
         """,
         advice: "The first leader appends its configuration instead of a no-op. A sole voter commits without waiting.")
       let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
-      let disk = DiskImage(kept: PersistentState(term: 1, entries: log))
+      let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
       var server = try lab.start(3, in: .none, from: disk).server
       let heartbeat = AppendEntries(term: 1, previous: at(1, 2), commitIndex: .zero)
       _ = server.receive(.appendEntries(heartbeat), from: 2)
@@ -44,7 +44,7 @@ struct EarlierLessons {
         it ignored \(asks ? "the TimeoutNow" : "the timeout").
         """)
       let joining = [voters([1, 2, 3]), voters([1, 2, 3], learners: [4])].map { Entry(term: 1, .configuration($0)) }
-      var learner = try lab.start(4, in: .none, from: DiskImage(kept: PersistentState(term: 1, entries: joining)))
+      var learner = try lab.start(4, in: .none, from: DiskImage(savedState: PersistentState(term: 1, entries: joining)))
         .server
       let sends = learner.timerFired(.election).contains { if case .send = $0 { true } else { false } }
       try require(
@@ -98,7 +98,7 @@ struct EarlierLessons {
       // Deliver a delayed request for entries that have since been compacted.
       let early = AppendEntries(
         term: cluster.term(leader), previous: .origin, entries: Array(cluster.committed.prefix(3)), commitIndex: 1)
-      try cluster.hand(.appendEntries(early), from: leader, to: other)
+      try cluster.inject(.appendEntries(early), from: leader, to: other)
       try cluster.restart(follower)
       let isSent = try cluster.run(
         until: { cluster in !cluster.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
@@ -128,7 +128,7 @@ struct EarlierLessons {
   /// Checks that a follower requests a snapshot once enough of its log is committed.
   private func expectSnapshotRequest(_ settings: Settings) throws {
     let entries = [Entry](repeating: Entry(term: 1, .command(command("12345678"))), count: 10)
-    let disk = DiskImage(kept: PersistentState(term: 1, entries: entries))
+    let disk = DiskImage(savedState: PersistentState(term: 1, entries: entries))
     var server = try lab.start(1, in: voters([1, 2, 3]), settings: settings, from: disk).server
     let heartbeat = AppendEntries(term: 1, previous: at(1, 10), commitIndex: 8)
     let isDue = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))

@@ -82,7 +82,7 @@ struct ForcedResets {
     ]
     for (vote, configuration) in cases {
       let log = [Entry(term: 1, .configuration(configuration))]
-      let disk = DiskImage(kept: PersistentState(term: 4, vote: vote, entries: log))
+      let disk = DiskImage(savedState: PersistentState(term: 4, vote: vote, entries: log))
       var server = try lab.start(4, in: .none, from: disk).server
       // S4 last heard from its leader too long ago to be sticky.
       _ = server.receive(.appendEntries(AppendEntries(term: 4, previous: at(1, 1), commitIndex: .zero)), from: 1)

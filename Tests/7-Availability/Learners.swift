@@ -17,7 +17,7 @@ struct Learners {
       try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
       try expectRefusals(at: leader, &cluster)
       try cluster.commit(command("for all"), by: [1, 2, 3, 4, 5])
-      try cluster.hand(.timeoutNow(TimeoutNow(term: cluster.term(leader))), from: leader, to: 4)
+      try cluster.inject(.timeoutNow(TimeoutNow(term: cluster.term(leader))), from: leader, to: 4)
       cluster.partition([leader, 4, 5], from: ServerSet([1, 2, 3]).subtracting([leader]))
       let position = try cluster.accept(command("for none"), by: leader)
       try cluster.run(for: .milliseconds(50))

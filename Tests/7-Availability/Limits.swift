@@ -44,7 +44,7 @@ struct Limits {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
     lab.examine(servers: 3, absent: [1], settings: settings, link: inOrder) { cluster in
       let entries = (1...8).map { Entry(term: 1, .command(command("1234567\($0)"))) }
-      cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 1, entries: entries)), of: 1) }
+      cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 1, entries: entries)), of: 1) }
       try cluster.start(1)
       try cluster.elect(1, with: [2])
       let answer = try cluster.propose(command("12345678"), to: 1)

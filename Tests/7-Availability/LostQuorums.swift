@@ -137,7 +137,7 @@ struct LostQuorums {
       try cluster.expectStays(
         1, in: 1, .convention(.quorumCheck),
         "In the last CheckQuorum period, S1 received only S3's reply to a snapshot chunk")
-      try cluster.hand(cluster.reply(.matched(through: 1), of: 0), from: 2, to: 1)
+      try cluster.inject(cluster.reply(.matched(through: 1), of: 0), from: 2, to: 1)
       try cluster.fire(Timer("quorum check"), of: 1)
       try require(
         !cluster.leads(1), .convention(.quorumCheck),

@@ -120,7 +120,7 @@ struct PreVotes {
         reply and stay in term 1, but it is in term \(cluster.term(3)).
         """,
         advice: "Count a PreVote reply only if it is from the latest round and the term, vote and role are unchanged.")
-      try cluster.hand(cluster.append([], after: .origin, of: 2), from: 2, to: 3)
+      try cluster.inject(cluster.append([], after: .origin, of: 2), from: 2, to: 3)
       try cluster.fireIfArmed(Timer("stickiness"), of: 3)
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
@@ -142,21 +142,21 @@ struct PreVotes {
       let request = RequestVote(term: 2, last: .origin)
       // S3 follows S1, and S4 has no configuration and an empty log. The simulator's rules check that they ignore these
       // messages.
-      try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
+      try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
       // A request that conflicts with the log also renews stickiness, because its reply counts toward a lease.
-      try cluster.hand(cluster.append([], after: at(1, 1), of: 1), from: 1, to: 3)
-      for message in [question, .requestVote(request)] { try cluster.hand(message, from: 2, to: 3) }
-      for message in [question, .requestVoteInTransfer(request)] { try cluster.hand(message, from: 2, to: 4) }
-      let step = try cluster.hand(.requestVoteInTransfer(request), from: 2, to: 3)
+      try cluster.inject(cluster.append([], after: at(1, 1), of: 1), from: 1, to: 3)
+      for message in [question, .requestVote(request)] { try cluster.inject(message, from: 2, to: 3) }
+      for message in [question, .requestVoteInTransfer(request)] { try cluster.inject(message, from: 2, to: 4) }
+      let step = try cluster.inject(.requestVoteInTransfer(request), from: 2, to: 3)
       try require(
         step.vote?.granted == true, .convention(.leadershipTransfer),
         "Expected S3, a follower of S1, to grant its vote to S2 in a transfer election, but it did not.",
         advice: "Leader stickiness does not apply to `.requestVoteInTransfer`.")
       // S4 learns a term but receives no entries, so it must keep ignoring all candidates.
-      try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 4)
+      try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 4)
       try cluster.fireIfArmed(Timer("stickiness"), of: 4)
       for message in [question, .requestVote(request), .requestVoteInTransfer(request)] {
-        try cluster.hand(message, from: 2, to: 4)
+        try cluster.inject(message, from: 2, to: 4)
       }
     }
   }
@@ -166,7 +166,8 @@ struct PreVotes {
   func refusedLeader() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .noop)]
-      var server = try lab.start(3, in: .none, from: DiskImage(kept: PersistentState(term: 1, entries: log))).server
+      var server = try lab.start(3, in: .none, from: DiskImage(savedState: PersistentState(term: 1, entries: log)))
+        .server
       // S3 refuses S2, which lacks the last entry, but S2 wins with S1's vote. A duplicate of the request arrives after
       // S3's stickiness has ended.
       let request = Message.requestVote(RequestVote(term: 2, last: at(1, 1)))
@@ -215,12 +216,12 @@ struct PreVotes {
   @Test("A PreVote is granted only if the sender's log is up-to-date", .graded("§5.4.1, thesis §9.6"))
   func rule() {
     lab.enforcing(.preVote).examine(servers: 3, absent: [1, 2, 3]) { cluster in
-      cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2, entries: entries([1, 2]))), of: 3) }
+      cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 2, entries: entries([1, 2]))), of: 3) }
       try cluster.start(3)
       // A server may already be sticky after a restart, as it is in lesson 8.
       if cluster.status(3)?.isSticky == true { try cluster.run(for: ElectionSettings().minimumTimeout) }
       for (last, expected) in [(at(1, 9), false), (at(2, 1), false), (at(2, 2), true), (at(3, 1), true)] {
-        let step = try cluster.hand(.preVote(PreVote(term: 3, number: 1, last: last)), from: 1, to: 3)
+        let step = try cluster.inject(.preVote(PreVote(term: 3, number: 1, last: last)), from: 1, to: 3)
         let replies = step.sent.compactMap { message, _ in
           if case .preVoteReply(let reply) = message { reply.granted } else { nil }
         }
@@ -248,7 +249,8 @@ struct PreVotes {
       voters([2, 3, 4]), voters([2, 3, 4], learners: [1]), voters([1, 2, 4], learners: [3]), voters([1, 2, 4]),
     ]
     for configuration in configurations {
-      let disk = DiskImage(kept: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))]))
+      let disk = DiskImage(
+        savedState: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))]))
       for request in requests {
         var server = try lab.start(3, in: .none, from: disk).server
         if server.membership?.isSticky == true { _ = server.timerFired(Timer("stickiness")) }
@@ -273,7 +275,7 @@ struct PreVotes {
   func quorum() {
     lab.examine(servers: 5, absent: [1, 2, 3, 4, 5]) { cluster in
       let joint = Entry(term: 1, .configuration(Configuration(groups: [[1, 2, 3], [3, 4, 5]])))
-      cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 1, entries: [joint])), of: 3) }
+      cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 1, entries: [joint])), of: 3) }
       try cluster.start(3)
       try cluster.fire(.election, of: 3)
       for (voter, answer) in [(1, true), (2, true), (4, false), (5, true)] as [(ServerID, Bool)] {
@@ -283,7 +285,7 @@ struct PreVotes {
             .convention(.preVote),
             "Expected S3 to send \(voter) a PreVote when its election timer expired, but it did not.")
         }
-        try cluster.hand(.preVoteReply(question.reply(granted: answer, in: 1)), from: voter, to: 3)
+        try cluster.inject(.preVoteReply(question.reply(granted: answer, in: 1)), from: voter, to: 3)
         try require(
           cluster.term(3) == (voter == 5 ? 2 : 1), .convention(.preVote),
           """
@@ -345,8 +347,8 @@ struct PreVotes {
   func oldTerm() {
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .preVote) { cluster in
       // Only S1 can be elected, because its log is longer, but S2 is four terms ahead.
-      try cluster.hand(cluster.append(entries([1]), after: .origin, of: 1), from: 3, to: 1)
-      try cluster.hand(cluster.request(of: 5, last: .origin), from: 3, to: 2)
+      try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 3, to: 1)
+      try cluster.inject(cluster.request(of: 5, last: .origin), from: 3, to: 2)
       let isElected = try cluster.run(until: { $0.leads(1) }, within: .seconds(2))
       try require(
         isElected, .progress(.preVote),

@@ -70,7 +70,7 @@ struct Stalls {
       guard try cluster.stalls() else { return }
       // One more link is enough.
       let pair = ServerSet(others.prefix(2))
-      cluster.world { $0.mend(from: pair, to: pair) }
+      cluster.world { $0.reconnect(from: pair, to: pair) }
       try cluster.commit(command("x"), by: pair.union([hub]))
     }
   }

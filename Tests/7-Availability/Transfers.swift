@@ -221,10 +221,10 @@ struct Transfers {
       try cluster.deliver(request)
       try cluster.run(for: .milliseconds(100))
       for (sender, receiver) in [(1, 2), (1, 3), (3, 1)] as [(ServerID, ServerID)] {
-        try cluster.hand(request.message, from: sender, to: receiver)
+        try cluster.inject(request.message, from: sender, to: receiver)
         // No correct server sends this, so only the reference solution has to ignore it.
         if cluster.conventions == .all {
-          try cluster.hand(.timeoutNow(TimeoutNow(term: 2)), from: sender, to: receiver)
+          try cluster.inject(.timeoutNow(TimeoutNow(term: 2)), from: sender, to: receiver)
         }
         try cluster.run(for: .milliseconds(50))
         try cluster.expectStays(
@@ -246,7 +246,7 @@ struct Transfers {
         _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
         try cluster.awaitReadiness()
       }
-      try cluster.hand(.timeoutNow(TimeoutNow(term: 1)), from: 1, to: 2)
+      try cluster.inject(.timeoutNow(TimeoutNow(term: 1)), from: 1, to: 2)
       try cluster.expectStays(
         1, in: 3, .convention(.leadershipTransfer), "S2 received a duplicate of S1's TimeoutNow from term 1")
       try cluster.run(for: .milliseconds(100))
@@ -279,7 +279,7 @@ struct Transfers {
           advice: "Check which reasons for refusing a transfer apply in this state, and which one takes precedence.")
       }
       // S4 has no configuration, so it must not vote. The simulator's rules check this when the request arrives.
-      try cluster.hand(.requestVoteInTransfer(RequestVote(term: 1, last: at(1, 1))), from: 1, to: 4)
+      try cluster.inject(.requestVoteInTransfer(RequestVote(term: 1, last: at(1, 1))), from: 1, to: 4)
       try expect(2, at: 1, .refused(.notLeader(nil)))
       try cluster.elect(1, with: [2])
       cluster.dropAll()

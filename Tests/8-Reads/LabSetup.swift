@@ -28,13 +28,13 @@ typealias SubmittedClient = Submitted<StoreServer>.Client
 
 /// Client settings with short retry timeouts, so that a client tries another server before an isolated leader steps
 /// down.
-let impatient = ServiceSettings(retry: .milliseconds(5) ... .milliseconds(10), longestRetry: .milliseconds(20))
+let impatient = ServiceSettings(retry: .milliseconds(5) ... .milliseconds(10), maxRetryTimeout: .milliseconds(20))
 
 /// Settings that enable leases. The heartbeat interval is long enough that a lease expires before its timer is reused
 /// two heartbeats later.
 let withLeases = Settings(
   election: ElectionSettings(heartbeatInterval: .milliseconds(100)), service: impatient,
-  reads: ReadSettings(way: .lease))
+  reads: ReadSettings(mode: .lease))
 
 /// Returns the UTF-8 bytes of a string.
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
@@ -188,7 +188,7 @@ func words(_ answer: Response.Answer?) -> String {
 }
 
 /// Returns a workload that consists mostly of reads. Every value that it writes is unique.
-func mostlyReads(keys: Int) -> CallPlan {
+func mostlyReads(keys: Int) -> Workload {
   { client, count, random in
     let key = "k\(random.below(UInt64(keys)))"
     let value = bytes("\(client.number).\(count) ")

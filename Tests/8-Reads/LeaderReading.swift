@@ -151,9 +151,9 @@ struct LeaderReading {
 
   @Test(
     "Neither learners nor a majority of C_new alone can confirm leadership", .graded("§6, thesis §6.4"),
-    arguments: [ReadSettings.Way.readIndex, .lease], [false, true])
-  func otherQuorums(way: ReadSettings.Way, areLearners: Bool) {
-    let settings = Settings(service: impatient, reads: ReadSettings(way: way))
+    arguments: [ReadSettings.Mode.readIndex, .lease], [false, true])
+  func otherQuorums(mode: ReadSettings.Mode, areLearners: Bool) {
+    let settings = Settings(service: impatient, reads: ReadSettings(mode: mode))
     lab.examine(
       servers: 5, voters: [1, 2, 3], seeds: 5, settings: settings, link: inOrder, covering: .partition
     ) { cluster in
@@ -176,7 +176,7 @@ struct LeaderReading {
       try cluster.read(as: 1, at: leader)
       try cluster.run(for: .milliseconds(20))
       try cluster.expectNothingOld(
-        as: 1, at: leader, way == .lease ? .lease : .readIndex,
+        as: 1, at: leader, mode == .lease ? .lease : .readIndex,
         """
         \(leader) can reach only S4 and S5, which \(areLearners ? "are learners" : "are voters in C_new"). \(others), \
         a majority of the original voters, elected another leader and stored \"new\"
@@ -251,11 +251,11 @@ struct LeaderReading {
       cluster.drop(.appendEntries)
       let question = ReadIndex(term: cluster.term(next), read: ReadID(client: reader, number: 2))
       var copy = cluster
-      var step: Step? = try copy.hand(.readIndex(question), from: ServerID(6 - leader.number - next.number), to: next)
+      var step: Step? = try copy.inject(.readIndex(question), from: ServerID(6 - leader.number - next.number), to: next)
       while let current = step {
         for case (.readIndexReply(let reply), _) in current.sent {
           try require(
-            reply.index.place >= cluster.committed.count, .safety(.readIndex),
+            reply.index.intValue >= cluster.committed.count, .safety(.readIndex),
             """
             \(leader) committed index \(cluster.committed.count) and crashed. Expected its successor, \(next), to \
             send a read index that covers that entry, but it sent \(reply.index).
@@ -273,7 +273,7 @@ struct LeaderReading {
   @Test("Lost ConfirmLeadership requests are resent with the next heartbeat", .graded("Thesis §6.4"))
   func lostQuestions() {
     // With this much drift, a lease expires before it can be acknowledged.
-    for reads in [ReadSettings(way: .readIndex), ReadSettings(way: .lease, clockDrift: 99)] {
+    for reads in [ReadSettings(mode: .readIndex), ReadSettings(mode: .lease, clockDrift: 99)] {
       lab.enforcing(.readIndex).examine(servers: 3, seeds: 3, settings: Settings(reads: reads)) { cluster in
         let leader = try cluster.begin()
         try cluster.run(for: .milliseconds(100))
@@ -322,7 +322,7 @@ struct LeaderReading {
 
   @Test("Reads can be configured to go through the log", .graded("§8"))
   func throughLog() {
-    lab.examine(servers: 3, settings: Settings(reads: ReadSettings(way: .log))) { cluster in
+    lab.examine(servers: 3, settings: Settings(reads: ReadSettings(mode: .log))) { cluster in
       let leader = try cluster.begin()
       let last = cluster.status(leader)?.last.index ?? .zero
       let place = cluster.call(StoreCommand.get("a").bytes, by: 1)
@@ -332,7 +332,7 @@ struct LeaderReading {
         cluster.status(leader)?.last.index == last.next, .convention(.readIndex),
         """
         Expected the log to end at \(last.next), but it ends at \(cluster.status(leader)?.last.index ?? .zero). When \
-        `settings.reads.way` is `.log`, a read goes through the log unless it specifies a consistency level. The test \
+        `settings.reads.mode` is `.log`, a read goes through the log unless it specifies a consistency level. The test \
         sent one read with a consistency level and one without.
         """,
         advice: kinds)

@@ -85,9 +85,9 @@ struct Leases {
     cluster.drop(.appendEntries)
     for case .confirmLeadership(let question) in cluster.inFlight(.confirmLeadership).map(\.message) {
       // A design in which the request does make its receiver sticky may renew the lease.
-      let step = try cluster.hand(.confirmLeadership(question), from: leader, to: follower)
+      let step = try cluster.inject(.confirmLeadership(question), from: leader, to: follower)
       for case .arm(Timer("stickiness"), _) in step.effects where cluster.conventions != .all { return }
-      try cluster.hand(.confirmLeadershipReply(question.reply(in: question.term)), from: follower, to: leader)
+      try cluster.inject(.confirmLeadershipReply(question.reply(in: question.term)), from: follower, to: leader)
     }
     try cluster.expectNoLeaseForFollowers(
       at: leader, "The lease of \(leader) has expired, and \(follower) has answered only a ConfirmLeadership since")
@@ -190,7 +190,7 @@ struct Leases {
       try cluster.deliverAll(.appendEntriesReply)
       if let index = cluster.immediateReadIndex(at: next) {
         try require(
-          index.place >= cluster.committed.count, .safety(.lease),
+          index.intValue >= cluster.committed.count, .safety(.lease),
           """
           Index \(cluster.committed.count) is committed. Expected the new leader, \(next), to send a read index that \
           covers that entry, but it sent \(index).
@@ -221,7 +221,7 @@ struct Leases {
         isRefusal
         ? cluster.reply(.refused, of: cluster.term(leader), number: 1000)
         : cluster.reply(.matched(through: .zero), of: .zero, number: 1000)
-      try cluster.hand(reply, from: follower, to: leader)
+      try cluster.inject(reply, from: follower, to: leader)
       let step = try cluster.read(as: 1, at: leader)
       let what = isRefusal ? "a rejection of a request" : "a reply"
       try require(
@@ -240,20 +240,20 @@ struct Leases {
       servers: 4, voters: [1, 2, 3], absent: [1, 2, 3, 4], settings: withLeases
     ) { cluster in
       let fresh = cluster
-      cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2)), of: 3) }
+      cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 2)), of: 3) }
       // S4 joined later, so only its log shows that it is a voter.
       let log = [Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3, 4])))]
-      cluster.world { $0.setDisk(DiskImage(kept: PersistentState(term: 2, entries: log)), of: 4) }
+      cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 2, entries: log)), of: 4) }
       try cluster.startAll(except: [1])
       // Neither a request from a former leader nor a PreVote changes anything.
-      try cluster.hand(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
-      try cluster.hand(.preVote(PreVote(term: 9, number: 1, last: at(1, 1))), from: 1, to: 3)
+      try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
+      try cluster.inject(.preVote(PreVote(term: 9, number: 1, last: at(1, 1))), from: 1, to: 3)
       let cases: [(ServerID, Int, Bool)] = [
         (2, 0, true), (3, 0, false), (4, 0, false), (3, 149, false), (3, 150, true),
       ]
       for (server, moment, expected) in cases {
         try cluster.run(for: .milliseconds(moment) - cluster.now.duration(since: .start))
-        let step = try cluster.hand(cluster.request(of: 9, last: at(1, 1)), from: 1, to: server)
+        let step = try cluster.inject(cluster.request(of: 9, last: at(1, 1)), from: 1, to: server)
         // Without leases, a restarted server has no promise to keep.
         if step.vote?.granted == true, !expected, try !fresh.usesLeases() { return }
         try cluster.conventions.require(
@@ -367,7 +367,7 @@ extension Leases {
   /// `rate` times as long as a second on the other clocks.
   private func play(_ cluster: inout Cluster, rate: Double) throws {
     cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
-    cluster.setPlan(mostlyReads(keys: 1))
+    cluster.setWorkload(mostlyReads(keys: 1))
     for _ in 1...4 {
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setClockRate(id == leader ? rate : 1, of: id) } }
@@ -377,9 +377,9 @@ extension Leases {
       for client in [2, 3] as [ClientID] { cluster.world { $0.cutOff(client, from: [leader]) } }
       try cluster.run(for: .milliseconds(400))
       cluster.reconnect()
-      for client in [2, 3] as [ClientID] { cluster.world { $0.mend(client, to: [leader]) } }
+      for client in [2, 3] as [ClientID] { cluster.world { $0.reconnect(client, to: [leader]) } }
     }
-    cluster.setPlan(nil)
+    cluster.setWorkload(nil)
     try cluster.heal()
     try cluster.awaitEnd()
   }
@@ -389,7 +389,7 @@ extension Leases {
     // Make the race as close as possible: early elections, a fast network, and a client that retries quickly.
     var settings = withLeases
     settings.election.timeout = .milliseconds(150) ... .milliseconds(160)
-    settings.service = ServiceSettings(retry: .milliseconds(1) ... .milliseconds(2), longestRetry: .milliseconds(2))
+    settings.service = ServiceSettings(retry: .milliseconds(1) ... .milliseconds(2), maxRetryTimeout: .milliseconds(2))
     let fast = Link(latency: .microseconds(100) ... .microseconds(500))
     lab.examine(servers: 3, seeds: 50, settings: settings, link: fast, covering: .partition, .restart) { cluster in
       // Any two clocks either agree or differ by the maximum drift that the settings allow.
@@ -428,7 +428,7 @@ extension Leases {
 
   @Test("Lease reads can be stale when clock drift exceeds the configured bound", .graded("Thesis §6.4.1"))
   func wrongClocks() {
-    let careless = Settings(reads: ReadSettings(way: .lease, clockDrift: 0))
+    let careless = Settings(reads: ReadSettings(mode: .lease, clockDrift: 0))
     lab.examine(servers: 3, seeds: 20, settings: careless, covering: .staleRead) { cluster in
       try play(&cluster, rate: 4)
       // Only the reference solution has to show a stale read. A more cautious design may avoid it.

@@ -69,7 +69,7 @@ struct Stalls {
       let follower = ServerID(leader.number % 3 + 1)
       for number in 1...20 as ClosedRange<UInt64> {
         let question = ReadIndex(term: cluster.term(leader), read: ReadID(client: reader, number: number))
-        try cluster.hand(.readIndex(question), from: follower, to: leader)
+        try cluster.inject(.readIndex(question), from: follower, to: leader)
       }
       var replies = 0
       let end = cluster.now + .milliseconds(100)

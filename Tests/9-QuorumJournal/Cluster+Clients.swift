@@ -30,7 +30,7 @@ extension Cluster {
 
   /// Lets a client reach exactly these nodes.
   mutating func connect(_ client: ClientID, to nodes: ServerSet) {
-    world { $0.mend(client, to: nodes) }
+    world { $0.reconnect(client, to: nodes) }
     let others = servers.subtracting(nodes)
     if !others.isEmpty { world { $0.cutOff(client, from: others) } }
   }

@@ -16,7 +16,7 @@ struct LongRuns {
     mix.duplication = Double(cluster.number(in: 0...20)) / 100
     mix.delay = Double(cluster.number(in: 0...4)) / 100
     cluster.world { $0.setLinks(mix) }
-    cluster.world { $0.network.changeAll { $0.longestDelay = .milliseconds(100) } }
+    cluster.world { $0.network.changeAll { $0.maxDelay = .milliseconds(100) } }
     for node in cluster.servers {
       var faults = MemoryDisk.Faults()
       faults.tearsWrites = true
@@ -64,7 +64,7 @@ struct LongRuns {
     "No acknowledged edit is lost under random takeovers, crashes and network faults", .graded("HDFS-3077"),
     arguments: [3, 5])
   func faults(servers: Int) {
-    let settings = Settings(service: ServiceSettings(longestRetry: .milliseconds(20)))
+    let settings = Settings(service: ServiceSettings(maxRetryTimeout: .milliseconds(20)))
     lab.examine(
       servers: servers, seeds: 30, settings: settings, covering: .crash, .restart, .lostMessage, .duplicateMessage
     ) { cluster in

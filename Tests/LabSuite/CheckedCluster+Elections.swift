@@ -26,7 +26,7 @@ extension CheckedCluster {
     for case (.preVote(let request), let voter) in step.sent where conventions != .all && self.term(candidate) == term {
       drop(.preVote)
       let grant = PreVote.Reply(term: term, number: request.number, granted: true)
-      step = try hand(.preVoteReply(grant), from: voter, to: candidate)
+      step = try inject(.preVoteReply(grant), from: voter, to: candidate)
     }
     try require(
       status(candidate)?.term == term.next, .progress(.roles),
@@ -40,7 +40,7 @@ extension CheckedCluster {
   /// Fires all stickiness timers, in case a design ignores candidates after hearing from a leader (§6). Leases depend
   /// on those timers, and the reference solution never needs this.
   public mutating func endStickiness() throws {
-    guard conventions != .all, simulation.settings.reads.way != .lease else { return }
+    guard conventions != .all, simulation.settings.reads.mode != .lease else { return }
     let timer = Timer("stickiness")
     for id in running where isResponsive(id) && simulation.world.deadline(of: timer, at: id) != nil {
       try fire(timer, of: id)
@@ -62,7 +62,7 @@ extension CheckedCluster {
 
   /// Restores all cut links between servers.
   public mutating func reconnect() {
-    world { $0.mend(from: $0.servers, to: $0.servers) }
+    world { $0.reconnect(from: $0.servers, to: $0.servers) }
   }
 
   /// Returns whether the server is the leader.

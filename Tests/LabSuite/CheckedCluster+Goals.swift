@@ -64,7 +64,7 @@ extension CheckedCluster {
   /// Replicates until the follower stores the leader's entry at `index`. Its acknowledgment is left in flight.
   public mutating func store(_ index: Index, from leader: ServerID, at follower: ServerID) throws {
     try replicate(from: leader, to: [follower], expecting: "\(follower) to store index \(index)") {
-      $0.log(follower).starts(with: $0.log(leader).prefix(index.place))
+      $0.log(follower).starts(with: $0.log(leader).prefix(index.intValue))
     }
   }
 

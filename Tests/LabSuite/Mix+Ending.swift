@@ -8,7 +8,7 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Heals all faults. Requires that every change and transfer gets an outcome, that all members agree on a leader and
   /// a log, and that the cluster can still change its membership.
   package mutating func settle() throws {
-    simulation.setPlan(nil)
+    simulation.setWorkload(nil)
     try heal()
     try awaitStability()
     // Catching up can take more rounds than the settings allow, so retry. "Undecided" is a valid outcome: without

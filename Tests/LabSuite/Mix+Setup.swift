@@ -21,19 +21,21 @@ struct MixSetup {
     var settings = Settings()
     settings.replication = ReplicationSettings(batch: .init(entries: pick(1, 3, 512)), window: pick(1, 2, 4))
     settings.snapshots = SnapshotSettings(
-      interval: pick(150, 600, 1 << 20) * scale, chunkSize: pick(16, 64) * scale, largestLog: pick(500 * scale, 1 << 28)
+      interval: pick(150, 600, 1 << 20) * scale, chunkSize: pick(16, 64) * scale, maxLogSize: pick(500 * scale, 1 << 28)
     )
     settings.membership = MembershipSettings(
-      method: pick(.jointConsensus, .jointConsensus, .singleServer), rounds: pick(2, 10), patience: pick(5, 20))
+      method: pick(.jointConsensus, .jointConsensus, .singleServer), rounds: pick(2, 10), timeoutHeartbeats: pick(5, 20)
+    )
     settings.service = ServiceSettings(
       sessions: pick(
         SessionLimits(), SessionLimits(resultSize: 8), SessionLimits(lifetime: .milliseconds(400)),
         SessionLimits(count: 3)),
       pendingRequests: pick(1, 2, 1000),
-      retry: pick(.milliseconds(20) ... .milliseconds(40), ServiceSettings().retry), longestRetry: .milliseconds(400),
+      retry: pick(.milliseconds(20) ... .milliseconds(40), ServiceSettings().retry),
+      maxRetryTimeout: .milliseconds(400),
       attempts: pick(nil, nil, nil, 6))
     settings.availability.uncommittedBytes = pick(60 * scale, 200 * scale, 1 << 26)
-    if scope.contains(.reads) { settings.reads.way = pick(.log, .readIndex, .lease, .lease) }
+    if scope.contains(.reads) { settings.reads.mode = pick(.log, .readIndex, .lease, .lease) }
     self.settings = settings
   }
 }

@@ -28,7 +28,7 @@ extension CheckedCluster where Server: Reconfigurable {
     (faults.loss, faults.delay) = (faults.loss / 2, faults.delay / 2)
     // Leases require the clock drift to stay within the 10 % that the settings allow. A paused leader may correctly use
     // its lease for a read that arrived during the pause, but the audit cannot tell when that was.
-    if simulation.settings.reads.way == .lease { faults.disturbances.removeAll { $0 == .wrongClock || $0 == .pause } }
+    if simulation.settings.reads.mode == .lease { faults.disturbances.removeAll { $0 == .wrongClock || $0 == .pause } }
     for id in servers { drawMachine(of: id) }
     world { $0.setLinks(faults) }
     let all = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
@@ -190,10 +190,10 @@ extension Action where Server: LeadershipTransferring {
 }
 
 extension Action where Server: Service {
-  /// Makes every idle client call the service a few times in a row, with commands from `plan`.
-  package static func calls(_ plan: @escaping CallPlan) -> Action {
+  /// Makes every idle client call the service a few times in a row, with commands from `workload`.
+  package static func calls(_ workload: @escaping Workload) -> Action {
     Action(weight: 6) { cluster, _ in
-      cluster.setPlan { client, count, random in random.chance(0.6) ? plan(client, count, &random) : nil }
+      cluster.setWorkload { client, count, random in random.chance(0.6) ? workload(client, count, &random) : nil }
     }
   }
 }

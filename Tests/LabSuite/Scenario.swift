@@ -74,8 +74,8 @@ struct Scenario<Server: RaftServer> {
     trace.recording = file.flatMap { Recording(of: run, to: $0) }
     let atStart = ExecutionCounts()
     let atLastEvent = Mutex(atStart)
-    trace.observer = { happening in
-      if happening?.isEvent == true { atLastEvent.withLock { $0 = ExecutionCounts() } }
+    trace.observer = { activity in
+      if activity?.isEvent == true { atLastEvent.withLock { $0 = ExecutionCounts() } }
       return Printout.takeLines()
     }
     let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)

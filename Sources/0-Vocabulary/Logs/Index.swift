@@ -20,15 +20,15 @@ public struct Index: Hashable, Comparable, Sendable {
 
 extension Index: Strideable {
   /// Returns the number of entries from this index to `other`.
-  public func distance(to other: Index) -> Int { other.place - place }
+  public func distance(to other: Index) -> Int { other.intValue - intValue }
 
-  /// Returns the index that is `places` entries after this one.
-  public func advanced(by places: Int) -> Index { Index(UInt64(place + places)) }
+  /// Returns the index that is `distance` entries after this one.
+  public func advanced(by distance: Int) -> Index { Index(UInt64(intValue + distance)) }
 }
 
 extension Index {
   /// The index as an `Int`, clamped to `Int.max` because an index from untrusted input may be larger.
-  public var place: Int { number > UInt64(Int.max) ? .max : Int(number) }
+  public var intValue: Int { number > UInt64(Int.max) ? .max : Int(number) }
 }
 
 extension Index: ExpressibleByIntegerLiteral {

@@ -14,12 +14,12 @@ public struct MembershipSettings: Hashable, Sendable {
   public var rounds: Int
   /// A timeout, in heartbeats. The leader aborts a change if a new server makes no progress for this long. After a
   /// change commits, the leader also keeps replicating to the removed servers for this long.
-  public var patience: Int
+  public var timeoutHeartbeats: Int
 
   /// Creates membership settings.
-  public init(method: Method = .jointConsensus, rounds: Int = 10, patience: Int = 20) {
+  public init(method: Method = .jointConsensus, rounds: Int = 10, timeoutHeartbeats: Int = 20) {
     self.method = method
     self.rounds = rounds
-    self.patience = patience
+    self.timeoutHeartbeats = timeoutHeartbeats
   }
 }

@@ -1,7 +1,7 @@
 /// Settings for read-only commands (lesson 8).
 public struct ReadSettings: Hashable, Sendable {
   /// A method by which a leader ensures that a read is not stale.
-  public enum Way: Hashable, Sendable, CaseIterable {
+  public enum Mode: Hashable, Sendable, CaseIterable {
     /// The read goes through the log like any other command (§8).
     case log
     /// A quorum confirms that the server is still the leader (thesis §6.4).
@@ -12,7 +12,7 @@ public struct ReadSettings: Hashable, Sendable {
   }
 
   /// The method that this server uses when it is the leader.
-  public var way: Way
+  public var mode: Mode
   /// The maximum difference in clock rate between two servers, in percent (0 to 99). Leases are shortened by this
   /// percentage. *If clocks drift by more, a lease read can return a stale value.*
   public var clockDrift: Int
@@ -20,9 +20,9 @@ public struct ReadSettings: Hashable, Sendable {
   /// Creates read settings. The default method is `readIndex`.
   ///
   /// - Precondition: `clockDrift` is in the range 0 to 99.
-  public init(way: Way = .readIndex, clockDrift: Int = 10) {
+  public init(mode: Mode = .readIndex, clockDrift: Int = 10) {
     precondition((0...99).contains(clockDrift), "clock drift must be 0 to 99 percent, not \(clockDrift)")
-    self.way = way
+    self.mode = mode
     self.clockDrift = clockDrift
   }
 }

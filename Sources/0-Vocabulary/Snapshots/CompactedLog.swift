@@ -28,11 +28,11 @@ public enum Compaction: Hashable, Sendable {
   /// The log is unchanged, because the snapshot extends beyond this commit index. A state machine cannot have applied
   /// uncommitted entries.
   case beyondCommitted(Index)
-  /// The log is unchanged, because the snapshot exceeds `Compaction.largestSnapshot` bytes.
+  /// The log is unchanged, because the snapshot exceeds `Compaction.maxSnapshotSize` bytes.
   case tooLarge
 
   /// The maximum size of a snapshot in bytes. The limit comes from the 32-bit length field of a journal record.
-  public static let largestSnapshot = Int(clamping: UInt32.max - 4096)
+  public static let maxSnapshotSize = Int(clamping: UInt32.max - 4096)
 }
 
 extension Compaction: CustomStringConvertible {
@@ -43,7 +43,7 @@ extension Compaction: CustomStringConvertible {
     case .postponed: "postponed, a follower is receiving a snapshot"
     case .outdated(let position): "outdated, the server has a snapshot through \(position)"
     case .beyondCommitted(let index): "refused, only entries up to \(index) are known to be committed"
-    case .tooLarge: "refused, the snapshot is larger than \(Self.largestSnapshot) bytes"
+    case .tooLarge: "refused, the snapshot is larger than \(Self.maxSnapshotSize) bytes"
     }
   }
 }

@@ -8,12 +8,12 @@ public struct SnapshotSettings: Hashable, Sendable {
   public var chunkSize: Int
   /// A limit on the log size, in bytes. A leader postpones compaction while a follower is receiving a snapshot, but
   /// once the log reaches this size it compacts anyway, and the follower may need another snapshot.
-  public var largestLog: Int
+  public var maxLogSize: Int
 
   /// Creates snapshot settings. The defaults are a snapshot every 4 MiB, 64 KiB chunks, and a log limit of 256 MiB.
-  public init(interval: Int? = 1 << 22, chunkSize: Int = 1 << 16, largestLog: Int = 1 << 28) {
+  public init(interval: Int? = 1 << 22, chunkSize: Int = 1 << 16, maxLogSize: Int = 1 << 28) {
     self.interval = interval
     self.chunkSize = chunkSize
-    self.largestLog = largestLog
+    self.maxLogSize = maxLogSize
   }
 }

@@ -1,13 +1,13 @@
 /// The contents of a server's disk at startup: everything that survived the last crash.
 public struct DiskImage: Hashable, Sendable {
   /// The state saved by the host, if the server does not write to disk itself (lessons 1 and 2).
-  public var kept: PersistentState
+  public var savedState: PersistentState
   /// The files that the server wrote, keyed by name (lesson 3 and later).
   public var files: [String: [UInt8]]
 
   /// Creates a disk image. The default is the empty disk of a new server.
-  public init(kept: PersistentState = PersistentState(), files: [String: [UInt8]] = [:]) {
-    self.kept = kept
+  public init(savedState: PersistentState = PersistentState(), files: [String: [UInt8]] = [:]) {
+    self.savedState = savedState
     self.files = files
   }
 }

@@ -9,7 +9,7 @@ extension Benchmark {
 
   /// A short history that is checked as one partition, to show the cost of a model without partitions.
   static let historyAsWhole = history(
-    named: "history as one whole, 10 keys", of: 350, clients: 10, keys: 10, by: KeyValueModel(inParts: false))
+    named: "history as one whole, 10 keys", of: 350, clients: 10, keys: 10, by: KeyValueModel(partitionsByKey: false))
 
   private static func history(
     named name: String, of operations: Int, clients: Int, keys: UInt64, by model: KeyValueModel

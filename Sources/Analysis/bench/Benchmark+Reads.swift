@@ -6,10 +6,10 @@ import Vocabulary
 
 extension Benchmark {
   /// Measures the gets that a three-server key-value service answers for 64 clients, all of which contact the leader.
-  static func reads(by way: ReadSettings.Way) -> Benchmark {
+  static func reads(by mode: ReadSettings.Mode) -> Benchmark {
     let count = 100_000
-    return Benchmark(name: "reads \(way.words), 64 clients", unit: "answers") {
-      Trio.reading(by: way)
+    return Benchmark(name: "reads \(mode.words), 64 clients", unit: "answers") {
+      Trio.reading(by: mode)
     } work: { trio in
       trio.serve(count) { client, number in .get("k\((client + number) % 1000)") }
       return count
@@ -18,19 +18,19 @@ extension Benchmark {
 }
 
 /// Describes the cost of a read in messages between servers and in log entries.
-func costOfReads(by way: ReadSettings.Way) -> String {
-  var trio = Trio.reading(by: way)
+func costOfReads(by mode: ReadSettings.Mode) -> String {
+  var trio = Trio.reading(by: mode)
   let (count, messages, last) = (10_000, trio.messages, trio.servers[0].status.last.index)
   trio.serve(count) { client, _ in .get("k\(client)") }
   let entries = last.distance(to: trio.servers[0].status.last.index)
   let perRead = { (number: Int) in Double(number * 100 / count) / 100 }
-  return "Cost per read \(way.words): \(perRead(trio.messages - messages)) messages, \(perRead(entries)) log entries."
+  return "Cost per read \(mode.words): \(perRead(trio.messages - messages)) messages, \(perRead(entries)) log entries."
 }
 
 extension Trio where Server == Durable<ReadingServer<Store, AvailableServer>> {
   /// Creates servers that use this read strategy, and 64 clients with one session each.
-  fileprivate static func reading(by way: ReadSettings.Way) -> Trio {
-    var trio = Trio(Server.self, settings: Settings(reads: ReadSettings(way: way)))
+  fileprivate static func reading(by mode: ReadSettings.Mode) -> Trio {
+    var trio = Trio(Server.self, settings: Settings(reads: ReadSettings(mode: mode)))
     trio.openSessions(64)
     // The heartbeats establish a lease, which never expires because no time passes.
     trio.sendHeartbeats()
@@ -38,7 +38,7 @@ extension Trio where Server == Durable<ReadingServer<Store, AvailableServer>> {
   }
 }
 
-extension ReadSettings.Way {
+extension ReadSettings.Mode {
   fileprivate var words: String {
     switch self {
     case .log: "through the log"

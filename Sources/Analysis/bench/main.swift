@@ -25,7 +25,7 @@ Program(name: "lab", help: help).run { words, terminal in
     try terminal.say(Table(measurements).text)
     guard name == nil else { break }
     try terminal.say("")
-    for way in ReadSettings.Way.allCases { try terminal.say(costOfReads(by: way)) }
+    for mode in ReadSettings.Mode.allCases { try terminal.say(costOfReads(by: mode)) }
     try terminal.say("Memory per log entry with a 16-byte command: \(bytesPerEntry) bytes.")
     let sizes = Benchmark.memoryOfLongRun(millions: 4).map { "\($0 >> 20)" }.joined(separator: ", ")
     try terminal.say("Memory of three servers with log compaction, after 1 to 5 million entries: \(sizes) MiB.")

@@ -37,7 +37,7 @@ struct Judgement {
       if history.isCollection, !workload.isKeyed { retryFromZero(workload, options) }
       noteAssumptions(workload, options)
     case .keyValue(let history):
-      self.init(history, KeyValueModel(inParts: !options.whole), options)
+      self.init(history, KeyValueModel(partitionsByKey: !options.whole), options)
       if options.semantics.initial != nil || options.semantics.ignoresNilReads {
         notes.append("--initial and --ignore-nil-reads apply only to registers, and had no effect")
       }

@@ -105,7 +105,8 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes",
         "LongRuns",
-      ], shared: ["Durable+Forwarding.swift"], requires: [2], tools: [.demo, .quiz, .cluster, .search]),
+      ], shared: ["Durable+Forwarding.swift"], requires: [2], tools: [.demo, .quiz, .cluster, .search],
+      libraries: ["Format1"]),
     Lesson(
       number: 4, name: "Snapshots", title: "Snapshots",
       teaches: "Compacting the log so that it does not grow forever (§7)",

@@ -42,7 +42,7 @@ struct LiveStatus {
 
 extension LocalServer {
   fileprivate var line: String {
-    let status = try? Administrator(at: redisAddress, password: password?.secret, patience: LiveStatus.patience)
+    let status = try? Administrator(at: redisAddress, password: password?.secret, timeout: LiveStatus.patience)
       .status()
     return LiveStatus.line(of: number, status, disk: bytesOnDisk)
   }

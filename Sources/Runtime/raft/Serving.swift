@@ -16,7 +16,7 @@ struct Serving {
   /// The last lesson that `run` has a server for, and the default for `--lesson`.
   static let lastLesson = 8
 
-  private let plan: NodePlan
+  private let plan: NodeConfiguration
   /// Whether the process exits when its parent does.
   private let endsWithParent: Bool
 
@@ -43,7 +43,7 @@ struct Serving {
     do throws(ClusterFailure) {
       var redis: Address?
       if let text = arguments.text("--redis") { redis = try Address(text) }
-      var plan = try NodePlan(
+      var plan = try NodeConfiguration(
         ServerID(number), of: arguments.text("--cluster") ?? "raft", at: try Address.list(list), redis: redis,
         folder: folder)
       plan.isJoining = arguments.has("--join")
@@ -73,13 +73,13 @@ struct Serving {
     case 4: try serve(WithStore<WithoutTransfers<WithoutChanges<CompactingServer>>>.self, terminal)
     case 5, 6: try serve(WithStore<WithoutTransfers<ReconfigurableServer>>.self, terminal)
     case 7: try serve(WithStore<AvailableServer>.self, terminal)
-    case 8: try serve(Durable<ReadingServer<Batched<CountingStore>, AvailableServer>>.self, terminal)
+    case 8: try serve(Durable<ReadingServer<Batched<RedisStore>, AvailableServer>>.self, terminal)
     default: throw CommandError.environment("this program was built without the servers of lesson \(plan.lesson)")
     }
   }
 
   /// Adds lesson 6's service and lesson 3's persistence to a server of lessons 1 to 7.
-  private typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<CountingStore>, Server>>
+  private typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<RedisStore>, Server>>
 
   private func serve<Server: ProcessServer>(_ type: Server.Type, _ terminal: Terminal) throws {
     let node = try Node<Server>(plan) { terminal.note($0) }

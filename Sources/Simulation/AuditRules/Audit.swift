@@ -108,8 +108,8 @@ package struct Audit: Auditor {
     guard case .proposal(let command) = step.event, case .proposal(let answer) = reply, let leader = step.before,
       leader.isLeader
     else { return }
-    let log = logs.logs[id.number - 1].prefix(leader.last.index.place)
-    let bytes = log.dropFirst(leader.commitIndex.place).reduce(0) { $0 + $1.size }
+    let log = logs.logs[id.number - 1].prefix(leader.last.index.intValue)
+    let bytes = log.dropFirst(leader.commitIndex.intValue).reduce(0) { $0 + $1.size }
     let (size, limit) = (Entry(term: leader.term, .command(command)).size, settings.availability.uncommittedBytes)
     let isFull = bytes > 0 && bytes + size > limit
     let reasons =
@@ -163,7 +163,7 @@ extension CheckedCluster {
 extension LogRules {
   /// Returns whether a server has committed an entry from its current term.
   func hasCommittedInTerm(_ server: ServerView) -> Bool {
-    let count = server.commitIndex.place
+    let count = server.commitIndex.intValue
     return count > 0 && count <= committed.count && committed[count - 1].term == server.term
   }
 }

@@ -132,7 +132,7 @@ struct ClientRules: Sendable {
     }
     guard case .done = response.answer, record.consistency != .stale else { return record }
     try require(
-      after.commitIndex.place >= record.committed,
+      after.commitIndex.intValue >= record.committed,
       record.consistency == nil
         ? .safety(.linearizability) : after.isLeader ? .safety(.readIndex) : .safety(.followerReads),
       """
@@ -147,7 +147,7 @@ struct ClientRules: Sendable {
   ) throws(Violation) {
     records[reply.read]?.hasIndex = true
     try require(
-      reply.index.place >= record.committed, .safety(.readIndex),
+      reply.index.intValue >= record.committed, .safety(.readIndex),
       """
       Index \(record.committed) was committed before the read \(reply.read) reached any server. Expected the read \
       index to include that entry, but \(leader) sent \(receiver) the read index \(reply.index).

@@ -28,7 +28,7 @@ struct ReadRules: Sendable {
       \(id) served the read \(read) in the configuration \(current), although only \(confirming) \
       had confirmed its leadership since the read arrived.
       """
-    try require(settings.reads.way == .lease, .safety(.readIndex), "\(story) Expected it to wait for a quorum.")
+    try require(settings.reads.mode == .lease, .safety(.readIndex), "\(story) Expected it to wait for a quorum.")
     try conventions.require(
       !contacts.hasTransferred, contacts.hasSentTimeoutNow ? .safety(.lease) : .convention(.lease),
       "\(story) Expected it to have no lease, because it has accepted a leadership transfer in this term.")

@@ -26,8 +26,8 @@ extension CheckedCluster where Server: Service {
   }
 
   /// Sets the workload that generates commands for idle clients. Nil stops it.
-  public mutating func setPlan(_ plan: CallPlan?) {
-    simulation.setPlan(plan)
+  public mutating func setWorkload(_ workload: Workload?) {
+    simulation.setWorkload(workload)
   }
 
   /// Runs until the given calls (by default, all calls) have completed.

@@ -63,7 +63,7 @@ extension CheckedCluster {
     let end = now + duration
     simulation.world.setLinks(faults)
     while now < end {
-      try run(for: min(simulation.world.quiet(in: faults), end.duration(since: now)))
+      try run(for: min(simulation.world.drawInterval(in: faults), end.duration(since: now)))
       switch simulation.world.disturb(faults) {
       case .crash(let id): try crash(id)
       case .start(let id): try start(id)

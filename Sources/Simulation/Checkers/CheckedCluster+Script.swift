@@ -86,9 +86,10 @@ extension CheckedCluster {
 
   /// Delivers a message that the test constructed.
   @discardableResult
-  public mutating func hand(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) -> Step
+  public mutating func inject(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation)
+    -> Step
   {
-    guard let step = simulation.hand(message, from: sender, to: receiver) else {
+    guard let step = simulation.inject(message, from: sender, to: receiver) else {
       throw Violation(.progress(.coverage), "\(receiver) cannot receive the \(message.kind), because it is down.")
     }
     return try check(step)

@@ -69,8 +69,8 @@ extension LogRules {
 
   /// Replaces the copy of a server's log with the committed entries through `index`, unless it already contains them.
   private mutating func install(_ index: Index, at place: Int) {
-    guard index.place <= committed.count else { return }
-    let log = Array(committed[..<index.place])
+    guard index.intValue <= committed.count else { return }
+    let log = Array(committed[..<index.intValue])
     if !logs[place].holds(log.lastPosition) { logs[place] = log }
   }
 

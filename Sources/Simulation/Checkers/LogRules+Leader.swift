@@ -36,7 +36,7 @@ extension LogRules {
     }
     for case .send(.appendEntries(let request), let receiver) in step.effects {
       let log = logs[step.server.number - 1]
-      let start = request.previous.index.place
+      let start = request.previous.index.intValue
       try require(
         log.holds(request.previous), .safety(.logMatching),
         """

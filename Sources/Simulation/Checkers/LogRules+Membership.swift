@@ -7,7 +7,7 @@ extension LogRules {
   /// Returns the configuration that a server should be using, and its index in the log.
   private func configuration(of id: ServerID, base: LogPosition) -> (configuration: Configuration, index: Index) {
     let log = logs[id.number - 1]
-    for place in log.indices.reversed() where place >= base.index.place {
+    for place in log.indices.reversed() where place >= base.index.intValue {
       if case .configuration(let configuration) = log[place].content {
         return (configuration, Index(UInt64(place + 1)))
       }
@@ -58,7 +58,7 @@ extension LogRules {
         \(step.server) appended configuration \(configuration) at index \(index) while the configuration at index \
         \(previousIndex) was still uncommitted.
         """)
-      let decided = after.commitIndex.place
+      let decided = after.commitIndex.intValue
       try conventions.require(
         decided > 0 && logs[step.server.number - 1][decided - 1].term == entry.term,
         isSingleStep ? .safety(.oneChange) : .convention(.oneChange),
@@ -90,7 +90,7 @@ extension LogRules {
     let id = step.server
     if after.term > before.term, after.vote == id {
       var open = [configuration(of: id, at: after.commitIndex, base: after.base)]
-      for entry in logs[id.number - 1].dropFirst(after.commitIndex.place) {
+      for entry in logs[id.number - 1].dropFirst(after.commitIndex.intValue) {
         if case .configuration(let configuration) = entry.content { open.append(configuration) }
       }
       try conventions.require(
@@ -132,7 +132,7 @@ extension LogRules {
   }
 
   private func configuration(of id: ServerID, at index: Index, base: LogPosition) -> Configuration {
-    for entry in logs[id.number - 1].prefix(index.place).reversed() {
+    for entry in logs[id.number - 1].prefix(index.intValue).reversed() {
       if case .configuration(let configuration) = entry.content { return configuration }
     }
     return base != .origin || configuration.voters.contains(id) && !wipedServers.contains(id) ? configuration : .none

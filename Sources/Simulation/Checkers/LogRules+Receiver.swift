@@ -22,7 +22,7 @@ extension LogRules {
         """
       }
       // An entry that conflicts with the leader's previous position is uncommitted, so removing it early is safe.
-      let removesConflict = isCurrent && change.added.isEmpty && change.kept + 1 >= request.previous.index.place
+      let removesConflict = isCurrent && change.added.isEmpty && change.kept + 1 >= request.previous.index.intValue
       try require(change.isEmpty || removesConflict, .safety(isCurrent ? .logMatching : .staleTerm), explanation)
       try conventions.requireIfStrict(change.isEmpty, .logMatching, explanation)
     }
@@ -41,7 +41,7 @@ extension LogRules {
     // Only the sender creates entries in its term, and committed entries match every leader's log.
     if after.last.term == request.term { return after.last.index }
     guard isStored else { return before.commitIndex }
-    let start = request.previous.index.place
+    let start = request.previous.index.intValue
     let matching = zip(logs[step.server.number - 1][start...], request.entries).prefix { $0.term == $1.term }.count
     return max(before.commitIndex, Index(UInt64(start + matching + change.added.count)))
   }

@@ -118,9 +118,9 @@ extension LogRules {
     if let complaint {
       throw Violation(.safety(.installation), "\(id)'s state machine cannot restore a snapshot: \(complaint).")
     }
-    guard machine.applied.place < digests.count else { return }
+    guard machine.applied.intValue < digests.count else { return }
     try require(
-      digests[machine.applied.place] == machine.digest, .safety(.stateMachineSafety),
+      digests[machine.applied.intValue] == machine.digest, .safety(.stateMachineSafety),
       """
       \(id)'s state machine has applied index \(machine.applied), but its state differs from the result of applying \
       the committed entries.

@@ -130,7 +130,7 @@ package struct LogRules: Sendable {
   /// Computes the difference between the server's previous log and the log in `state`.
   private func change(to state: PersistentState, in step: Step) -> LogChange {
     let before = logs[step.server.number - 1]
-    let base = state.base.index.place
+    let base = state.base.index.intValue
     guard before.holds(state.base) else {
       return LogChange(from: before, to: committed[..<base] + state.entries, comparing: 0)
     }
@@ -141,7 +141,7 @@ package struct LogRules: Sendable {
   private func comparedPlaces(of step: Step) -> Int {
     switch step.event {
     case .boot: 0
-    case .message(.appendEntries(let request), _): request.previous.index.place
+    case .message(.appendEntries(let request), _): request.previous.index.intValue
     default: max(0, logs[step.server.number - 1].count - 1)
     }
   }
@@ -341,7 +341,7 @@ extension [Entry] {
   /// Returns whether the log contains an entry at this position. Every log contains the origin.
   func holds(_ position: LogPosition) -> Bool {
     guard position != .origin else { return true }
-    let place = position.index.place - 1
+    let place = position.index.intValue - 1
     return indices.contains(place) && self[place].term == position.term
   }
 }

@@ -10,8 +10,8 @@ enum Precedent: Hashable {
   /// The entry at an index was committed.
   case commit(Index)
 
-  fileprivate func isEstablished(by happening: Trace.Happening) -> Bool {
-    switch (self, happening) {
+  fileprivate func isEstablished(by activity: Trace.Activity) -> Bool {
+    switch (self, activity) {
     case (.vote(let voter, let term), .became(let view, let id)): id == voter && view.term == term && view.vote != nil
     case (.election(let term), .became(let view, _)): view.leads(in: term)
     case (.commit(let index), .applied(_, let applied, _)): applied == index
@@ -37,9 +37,9 @@ extension Violation {
   /// They are the earlier event that it contradicts, and the event that sent the message it handles. If the offending
   /// event is a restart, they include the crash and the server's last event before the crash.
   package func causes(in trace: Trace, of offending: Int) -> [Int] {
-    let earlier = trace.records[..<offending].map { $0.happening }
+    let earlier = trace.records[..<offending].map { $0.activity }
     var causes = [precedent.flatMap { precedent in earlier.firstIndex { precedent.isEstablished(by: $0) } }]
-    switch trace.records[offending].happening {
+    switch trace.records[offending].activity {
     case .met(.message(let message, let sender), let id):
       causes.append(
         earlier.lastIndex {

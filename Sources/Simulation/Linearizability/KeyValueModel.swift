@@ -38,11 +38,12 @@ public struct KeyValueModel: SequentialModel {
     String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))
   }
 
-  private let inParts: Bool
+  private let partitionsByKey: Bool
 
-  /// Creates a model. If `inParts` is true, each key is a partition. Otherwise the whole store is one partition.
-  public init(inParts: Bool = true) {
-    self.inParts = inParts
+  /// Creates a model. If `partitionsByKey` is true, each key is a partition. Otherwise the whole store is one
+  /// partition.
+  public init(partitionsByKey: Bool = true) {
+    self.partitionsByKey = partitionsByKey
   }
 
   /// An empty store.
@@ -78,7 +79,7 @@ public struct KeyValueModel: SequentialModel {
   }
 
   /// Returns the operation's key, or an empty string if the whole store is one partition.
-  public func partition(of input: Input) -> String { inParts ? input.key : "" }
+  public func partition(of input: Input) -> String { partitionsByKey ? input.key : "" }
 
   /// Returns the approximate memory usage of a store, in bytes.
   public func size(of state: State) -> Int { state.size }
@@ -163,4 +164,11 @@ extension Unicode.Scalar {
     default: false
     }
   }
+}
+
+extension KeyValueModel {
+  /// The former name of `init(partitionsByKey:)`.
+  @available(*, deprecated, renamed: "init(partitionsByKey:)")
+  @_disfavoredOverload
+  public init(inParts: Bool = true) { self.init(partitionsByKey: inParts) }
 }

@@ -36,7 +36,7 @@ extension CheckedCluster {
     case .pause(let id): simulation.world.pause(id, for: simulation.settings.election.timeout.upperBound * 2)
     case .startAll: for id in servers.subtracting(running) { try start(id) }
     case .start(let id, let terms):
-      if !terms.isEmpty { simulation.world.setDisk(DiskImage(kept: PersistentState(holding: terms)), of: id) }
+      if !terms.isEmpty { simulation.world.setDisk(DiskImage(savedState: PersistentState(holding: terms)), of: id) }
       try start(id)
     case .isolate(let id): isolate(id)
     case .connect(let id): simulation.world.reconnect(id)

@@ -14,8 +14,8 @@ extension CheckedCluster {
       }
     var log = view.commitIndex == .zero ? "|" : " "
     for (place, entry) in self.log(id).enumerated() {
-      log += place < view.base.index.place || entry.term == .zero ? "·" : "\(entry.term)"
-      log += place + 1 == view.commitIndex.place ? "|" : " "
+      log += place < view.base.index.intValue || entry.term == .zero ? "·" : "\(entry.term)"
+      log += place + 1 == view.commitIndex.intValue ? "|" : " "
     }
     while log.utf8.last == UInt8(ascii: " ") { log.removeLast() }
     return "  \(id) \(wording.names.map { $0.server + " " } ?? role) \(wording.termName) \(view.term)  \(log)"

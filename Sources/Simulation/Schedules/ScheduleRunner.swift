@@ -112,7 +112,7 @@ package struct ScheduleRunner<Server: RaftServer> {
 
   // MARK: Leases
 
-  private var usesLeases: Bool { cluster.simulation.settings.reads.way == .lease }
+  private var usesLeases: Bool { cluster.simulation.settings.reads.mode == .lease }
 
   /// Returns whether a timer may expire before its deadline although a lease depends on the servers' clocks.
   private func mayExpireEarly(_ timer: Timer, at id: ServerID) -> Bool {

@@ -32,11 +32,11 @@ struct Chart: Sendable {
   }
 
   /// Returns the description of an event or effect.
-  func words(for happening: Trace.Happening) -> String { drawing(of: happening).words }
+  func words(for activity: Trace.Activity) -> String { drawing(of: activity).words }
 
   /// Returns the chart line for a record.
   func line(for record: Trace.Record) -> String {
-    let (lanes, words) = drawing(of: record.happening)
+    let (lanes, words) = drawing(of: record.activity)
     return record.time.description.leftPadded(to: timeWidth) + "  " + lanes + " " + words
   }
 
@@ -50,10 +50,10 @@ struct Chart: Sendable {
 
   /// Returns the chart lines for a record, wrapping its description to the given width.
   func lines(for record: Trace.Record, columns: Int) -> [String] {
-    let (lanes, words) = drawing(of: record.happening)
+    let (lanes, words) = drawing(of: record.activity)
     let width = max(Self.fewestLetters, columns - timeWidth - lanes.count - 3)
     var rows: [String] = []
-    for word in (words + record.happening.configurations).split(separator: " ") {
+    for word in (words + record.activity.configurations).split(separator: " ") {
       if let last = rows.last, last.count + 1 + word.count <= width - (rows.count > 1 ? 2 : 0) {
         rows[rows.count - 1] = last + " " + word
       } else {
@@ -67,8 +67,8 @@ struct Chart: Sendable {
     }
   }
 
-  private func drawing(of happening: Trace.Happening) -> (lanes: String, words: String) {
-    switch happening {
+  private func drawing(of activity: Trace.Activity) -> (lanes: String, words: String) {
+    switch activity {
     case .met(let event, let id): drawing(of: event, at: id)
     case .fired(let timer, let id): (lanes(id, "@"), "\(id)'s \(timer) timer expires (forced by the test)")
     case .became(let view, let id): (lanes(id, "*"), "\(id) \(wording.state(view))")
@@ -90,7 +90,7 @@ struct Chart: Sendable {
     case .paused(let id): (lanes(id, "="), "\(id) is paused")
     case .noted(let words): (lanes(at: nil, ""), "— \(words)")
     case .called, .responded, .retried, .reported, .clientMessageSent, .clientMessageLost, .retryStarted, .retryStopped:
-      clientDrawing(of: happening)
+      clientDrawing(of: activity)
     }
   }
 
@@ -115,8 +115,8 @@ struct Chart: Sendable {
   }
 
   /// Draws an event that involves a client.
-  private func clientDrawing(of happening: Trace.Happening) -> (lanes: String, words: String) {
-    switch happening {
+  private func clientDrawing(of activity: Trace.Activity) -> (lanes: String, words: String) {
+    switch activity {
     case .called(let command, let id): (lanes(id, "u"), "\(id)'s user submits \(wording.command(command))")
     case .responded(let response, let server, let id):
       (arrow(column(server), column(id), ">"), "\(wording.response(response)) \(server)→\(id)")

@@ -25,7 +25,7 @@ public struct Clients<Client: ServiceClient>: Sendable {
   /// The number of completed calls.
   public private(set) var ended = 0
   /// The workload that generates commands for idle clients.
-  var plan: CallPlan?
+  var workload: Workload?
   private var slots: [Slot] = []
 
   /// The number of clients, including scripted ones.
@@ -93,16 +93,16 @@ public struct Clients<Client: ServiceClient>: Sendable {
     return true
   }
 
-  /// Returns the client's next command from the plan, or nil if the client is busy or there is no plan.
+  /// Returns the client's next command from the workload, or nil if the client is busy or there is no workload.
   func next(of id: ClientID, _ random: inout Random) -> [UInt8]? {
     let slot = slots[id.position]
     guard slot.client != nil, slot.open.isEmpty else { return nil }
-    return plan?(id, slot.count, &random)
+    return workload?(id, slot.count, &random)
   }
 }
 
 /// A workload. Given a client and the number of calls it has made, it returns the next command, or nil for none.
-public typealias CallPlan = @Sendable (ClientID, Int, inout Random) -> [UInt8]?
+public typealias Workload = @Sendable (ClientID, Int, inout Random) -> [UInt8]?
 
 /// One call, from the perspective of the client's user.
 public struct Call: Sendable {

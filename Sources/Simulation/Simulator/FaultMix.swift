@@ -19,7 +19,7 @@ public struct FaultMix: Hashable, Sendable {
   /// The disturbances that are enabled.
   public var disturbances: [Disturbance] = []
   /// The time between two disturbances.
-  public var quiet: ClosedRange<Duration> = .milliseconds(20) ... .milliseconds(500)
+  public var interval: ClosedRange<Duration> = .milliseconds(20) ... .milliseconds(500)
 
   /// Creates a mix without faults.
   public init() {}
@@ -47,12 +47,12 @@ extension World {
   }
 
   /// Draws the time until the next disturbance.
-  public mutating func quiet(in mix: FaultMix) -> Duration {
-    .nanoseconds(random.nanoseconds(in: mix.quiet))
+  public mutating func drawInterval(in mix: FaultMix) -> Duration {
+    .nanoseconds(random.nanoseconds(in: mix.interval))
   }
 
   /// A disturbance that the caller must perform, because the world does not own the servers.
-  public enum Blow: Hashable, Sendable {
+  public enum ServerFault: Hashable, Sendable {
     /// Crash the server.
     case crash(ServerID)
     /// Restart the server.
@@ -60,7 +60,7 @@ extension World {
   }
 
   /// Injects a random disturbance. A crash or restart is returned for the caller to perform.
-  public mutating func disturb(_ mix: FaultMix) -> Blow? {
+  public mutating func disturb(_ mix: FaultMix) -> ServerFault? {
     guard let disturbance = random.element(of: mix.disturbances) else { return nil }
     switch disturbance {
     case .crash: return anyServer(of: running).map { .crash($0) }
@@ -83,7 +83,7 @@ extension World {
     case .flapping: changeLink(of: victim) { $0.flapping = .milliseconds(100) }
     case .slowLink: changeLink(of: victim) { $0.latency = .milliseconds(20) ... .milliseconds(200) }
     case .wrongClock: setClockRate(Double(random.number(in: 5...20)) / 10, of: victim)
-    case .mending: mend(from: servers, to: servers)
+    case .mending: reconnect(from: servers, to: servers)
     case .crash, .restart: break
     }
   }

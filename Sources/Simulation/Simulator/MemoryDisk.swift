@@ -35,7 +35,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
 
   /// Creates a disk with the given contents.
   public init(_ image: DiskImage = DiskImage()) {
-    kept = image.kept
+    kept = image.savedState
     durable = Files(image.files)
   }
 
@@ -47,7 +47,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   }
 
   /// The contents that a server would find at startup.
-  public var image: DiskImage { DiskImage(kept: kept, files: files()) }
+  public var image: DiskImage { DiskImage(savedState: kept, files: files()) }
 
   /// Applies a change. It is not durable until the next sync.
   public mutating func perform(_ write: DiskWrite) throws(DiskFailure) {

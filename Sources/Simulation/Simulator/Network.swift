@@ -13,10 +13,10 @@ public struct Link: Hashable, Sendable {
   public var loss = 0.0
   /// The probability that a message arrives twice.
   public var duplication = 0.0
-  /// The probability that a message is delayed by up to `longestDelay`, which lets many later messages overtake it.
+  /// The probability that a message is delayed by up to `maxDelay`, which lets many later messages overtake it.
   public var delay = 0.0
   /// The maximum extra latency of a delayed message.
-  public var longestDelay = Duration.seconds(1)
+  public var maxDelay = Duration.seconds(1)
   /// Whether the link drops all messages.
   public var isCut = false
   /// The bandwidth in bytes per second, or nil for unlimited bandwidth. Messages are transmitted one at a time.
@@ -39,7 +39,7 @@ public struct Link: Hashable, Sendable {
   /// Draws the latency of a message, in nanoseconds.
   func travelTime(_ random: inout Random) -> Int64 {
     let usual = random.number(in: nanoseconds)
-    return random.chance(delay) ? usual + random.number(in: 0...longestDelay.nanoseconds) : usual
+    return random.chance(delay) ? usual + random.number(in: 0...maxDelay.nanoseconds) : usual
   }
 }
 
@@ -124,7 +124,7 @@ public struct Network: Hashable, Sendable {
   }
 
   /// Restores the cut links between a client and these servers, in both directions.
-  public mutating func mend(_ client: ClientID, to group: ServerSet) {
+  public mutating func reconnect(_ client: ClientID, to group: ServerSet) {
     setCut(false, between: client, and: group)
   }
 
@@ -136,7 +136,7 @@ public struct Network: Hashable, Sendable {
   }
 
   /// Restores the cut links from `senders` to `receivers`, in that direction only.
-  public mutating func mend(from senders: ServerSet, to receivers: ServerSet) {
+  public mutating func reconnect(from senders: ServerSet, to receivers: ServerSet) {
     for sender in senders {
       for receiver in receivers where receiver != sender { self[sender, receiver].isCut = false }
     }

@@ -19,8 +19,8 @@ extension Simulation {
   }
 
   /// Sets the workload that generates commands for idle clients. Nil stops it.
-  public mutating func setPlan(_ plan: CallPlan?) {
-    clients.plan = plan
+  public mutating func setWorkload(_ workload: Workload?) {
+    clients.workload = workload
     for id in clients.ids { followPlan(of: id) }
   }
 

@@ -235,7 +235,7 @@ extension Simulation {
   }
 
   /// Delivers a message that the caller constructed. Returns nil if the receiver is down.
-  public mutating func hand(_ message: Message, from sender: ServerID, to receiver: ServerID) -> Step? {
+  public mutating func inject(_ message: Message, from sender: ServerID, to receiver: ServerID) -> Step? {
     world.isUp(receiver) ? handle(.message(message, from: sender), by: receiver) : nil
   }
 

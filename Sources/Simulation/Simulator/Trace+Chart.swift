@@ -13,7 +13,7 @@ extension Trace {
   ///   - columns: the maximum width. Longer lines are wrapped.
   public func chart(last count: Int, after known: Int = 0, until end: Instant? = nil, columns: Int = 100) -> String {
     let seen = records.dropFirst(known).filter {
-      $0.happening.isSeenFromOutside && $0.happening.printedLine == nil && $0.time <= end ?? $0.time
+      $0.activity.isSeenFromOutside && $0.activity.printedLine == nil && $0.time <= end ?? $0.time
     }
     let marked = Self.markingIdle(seen)
     let shown = chart.clients == 0 ? Self.folded(marked) : marked.filter { !$0.isIdle }.map { $0.record }
@@ -30,17 +30,17 @@ extension Trace {
   static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
     var matched: [ServerID: Index] = [:]
     var unreached: Set<ServerID> = []
-    func isIdle(_ happening: Happening) -> Bool {
-      switch happening {
-      case .lost(let envelope, _): return happening.isHeartbeat && !unreached.insert(envelope.receiver).inserted
+    func isIdle(_ activity: Activity) -> Bool {
+      switch activity {
+      case .lost(let envelope, _): return activity.isHeartbeat && !unreached.insert(envelope.receiver).inserted
       case .met(.message(.appendEntriesReply(let reply), let sender), _):
         unreached.remove(sender)
         guard case .matched(let index) = reply.outcome else { return false }
         return index == matched.updateValue(index, forKey: sender) ?? .zero
-      default: return happening.isHeartbeat
+      default: return activity.isHeartbeat
       }
     }
-    return records.indices.map { (records[$0], isIdle(records[$0].happening) && $0 < records.count - 1) }
+    return records.indices.map { (records[$0], isIdle(records[$0].activity) && $0 < records.count - 1) }
   }
 
   /// Replaces each long sequence of idle records with a summary.
@@ -61,12 +61,12 @@ extension Trace {
 
   private static func folded(heartbeats: [Record]) -> [Record] {
     guard heartbeats.count >= fewestFolded, let last = heartbeats.last else { return heartbeats }
-    let messages = heartbeats.count { if case .met(.timer, _) = $0.happening { false } else { true } }
-    return [Record(time: last.time, happening: .noted("\(messages) heartbeats and replies"))]
+    let messages = heartbeats.count { if case .met(.timer, _) = $0.activity { false } else { true } }
+    return [Record(time: last.time, activity: .noted("\(messages) heartbeats and replies"))]
   }
 }
 
-extension Trace.Happening {
+extension Trace.Activity {
   /// Whether a chart shows the record. Send events and timer changes appear only in the full trace.
   var isSeenFromOutside: Bool {
     switch self {

@@ -22,28 +22,28 @@ extension Trace {
     // The line of the latest event, and the subject of its latest effect.
     var (current, name): (Int?, String) = (nil, " ")
     for (index, (record, isIdle)) in Self.markingIdle(records).enumerated() where record.time <= end ?? record.time {
-      let happening = record.happening
-      if let event = current, !happening.isEvent { lines[event].records = lines[event].records.lowerBound..<index + 1 }
-      guard happening.isSeenFromOutside else { continue }
-      if let event = current, let line = happening.printedLine {
+      let activity = record.activity
+      if let event = current, !activity.isEvent { lines[event].records = lines[event].records.lowerBound..<index + 1 }
+      guard activity.isSeenFromOutside else { continue }
+      if let event = current, let line = activity.printedLine {
         lines[event].printed.append(line)
-      } else if let event = current, happening.isConsequence {
-        let words = chart.words(for: happening)
+      } else if let event = current, activity.isConsequence {
+        let words = chart.words(for: activity)
         lines[event].text += words.hasPrefix(name) ? ", \(words.dropFirst(name.count))" : "; \(words)"
         lines[event].isIdle = false
         name = words.prefix { $0 != " " } + " "
-      } else if !happening.isDiskOperation {
-        let text = chart.words(for: happening) + happening.configurations
+      } else if !activity.isDiskOperation {
+        let text = chart.words(for: activity) + activity.configurations
         lines.append(
-          Line(time: record.time, text: text, records: index..<index + 1, isEvent: happening.isEvent, isIdle: isIdle))
-        if happening.isEvent { (current, name) = (lines.count - 1, " ") }
+          Line(time: record.time, text: text, records: index..<index + 1, isEvent: activity.isEvent, isIdle: isIdle))
+        if activity.isEvent { (current, name) = (lines.count - 1, " ") }
       }
     }
     return lines
   }
 }
 
-extension Trace.Happening {
+extension Trace.Activity {
   /// Whether a server or client is about to handle an event, or a server crashes.
   package var isEvent: Bool {
     switch self {

@@ -20,20 +20,20 @@ extension Trace {
     var lines: [String] = []
     // The subject of the previous effect. Further effects of the same server omit it.
     var name = " "
-    for record in records.dropFirst(count) where record.happening.isTold(details) {
-      let words = chart.words(for: record.happening)
-      if record.happening.isEffect, let last = lines.popLast() {
+    for record in records.dropFirst(count) where record.activity.isTold(details) {
+      let words = chart.words(for: record.activity)
+      if record.activity.isEffect, let last = lines.popLast() {
         lines.append(words.hasPrefix(name) ? "\(last), \(words.dropFirst(name.count))" : "\(last); \(words)")
       } else {
         lines.append(words)
       }
-      name = record.happening.isEffect ? words.prefix { $0 != " " } + " " : " "
+      name = record.activity.isEffect ? words.prefix { $0 != " " } + " " : " "
     }
     return lines
   }
 }
 
-extension Trace.Happening {
+extension Trace.Activity {
   fileprivate func isTold(_ details: Trace.Details) -> Bool {
     if isHeartbeat { return details.contains(.heartbeats) }
     return switch self {

@@ -17,7 +17,7 @@ public struct Trace: Sendable {
   }
 
   /// An event or effect in a trace.
-  public enum Happening: Hashable, Sendable {
+  public enum Activity: Hashable, Sendable {
     /// A server is about to handle an event.
     case met(Step.Event, ServerID)
     /// A server is about to handle a timer that the test forced to expire.
@@ -77,7 +77,7 @@ public struct Trace: Sendable {
     /// The simulated time.
     public let time: Instant
     /// The event or effect.
-    public let happening: Happening
+    public let activity: Activity
   }
 
   /// All records, oldest first.
@@ -90,7 +90,7 @@ public struct Trace: Sendable {
   public var recording: Recording?
   /// Called before each record is added. It returns the lines that the code under test has printed since the last call,
   /// which the trace adds as notes.
-  package var observer: (@Sendable (Happening?) -> [String])?
+  package var observer: (@Sendable (Activity?) -> [String])?
   var recorder: ScheduleRecorder?
   private let isOnlyRecorded: Bool
   private(set) var chart: Chart
@@ -144,24 +144,24 @@ public struct Trace: Sendable {
     recorder?.arriving = number
   }
 
-  mutating func add(_ happening: Happening, at time: Instant) {
-    addOutput(before: happening)
-    recorder?.add(happening, at: time)
-    append(happening, at: time)
+  mutating func add(_ activity: Activity, at time: Instant) {
+    addOutput(before: activity)
+    recorder?.add(activity, at: time)
+    append(activity, at: time)
   }
 
   /// Adds what the code under test has printed since the last record. `next` is nil at the end of the run.
-  package mutating func addOutput(before next: Happening?) {
+  package mutating func addOutput(before next: Activity?) {
     guard let lines = observer?(next), !lines.isEmpty else { return }
     let arriving = recording?.arriving
     for line in lines { append(.noted(Self.printPrefix + line), at: records.last?.time ?? .start) }
     recording?.arriving = arriving
   }
 
-  private mutating func append(_ happening: Happening, at time: Instant) {
-    recording?.add(happening, at: time, in: chart)
+  private mutating func append(_ activity: Activity, at time: Instant) {
+    recording?.add(activity, at: time, in: chart)
     guard !isOnlyRecorded else { return }
-    let record = Record(time: time, happening: happening)
+    let record = Record(time: time, activity: activity)
     records.append(record)
     let line = chart.line(for: record)
     digest.add(line)
@@ -169,7 +169,7 @@ public struct Trace: Sendable {
   }
 }
 
-extension Trace.Happening {
+extension Trace.Activity {
   /// Whether the record concerns a heartbeat or an AppendEntries reply.
   var isHeartbeat: Bool {
     switch self {

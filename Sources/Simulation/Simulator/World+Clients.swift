@@ -41,8 +41,8 @@ extension World {
   }
 
   /// Restores the cut links between a client and these servers, in both directions.
-  public mutating func mend(_ client: ClientID, to group: ServerSet) {
-    network.mend(client, to: group)
+  public mutating func reconnect(_ client: ClientID, to group: ServerSet) {
+    network.reconnect(client, to: group)
     note("\(client) is reconnected to \(group)")
   }
 

@@ -17,8 +17,8 @@ extension World {
   /// Restores all cut links of a server, in both directions.
   public mutating func reconnect(_ id: ServerID) {
     let others = servers.subtracting([id])
-    network.mend(from: [id], to: others)
-    network.mend(from: others, to: [id])
+    network.reconnect(from: [id], to: others)
+    network.reconnect(from: others, to: [id])
     note("\(id) is reconnected to \(others)")
   }
 
@@ -30,8 +30,8 @@ extension World {
   }
 
   /// Restores the cut links from `senders` to `receivers`, in that direction only.
-  public mutating func mend(from senders: ServerSet, to receivers: ServerSet) {
-    network.mend(from: senders, to: receivers)
+  public mutating func reconnect(from senders: ServerSet, to receivers: ServerSet) {
+    network.reconnect(from: senders, to: receivers)
     note("messages from \(senders) to \(receivers) are delivered again")
   }
 

@@ -71,7 +71,7 @@ extension PersistentState {
     let copies = segments.filter { !$0.edits.isEmpty }
     var entries: [Entry] = []
     for copy in copies where copy.isFinalized || copy.first == copies.last?.first {
-      let gap = max(0, copy.first.place - 1 - entries.count)
+      let gap = max(0, copy.first.intValue - 1 - entries.count)
       entries += Array(repeating: Entry(term: .zero, .noop), count: gap)
       entries += copy.edits.map { Entry(term: copy.epoch, .command($0)) }
     }

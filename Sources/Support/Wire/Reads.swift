@@ -67,7 +67,7 @@ extension ReadConsistency: WireValue {
 
 extension ReadSettings: WireValue {
   package func encode(into bytes: inout [UInt8]) {
-    switch way {
+    switch mode {
     case .log: bytes.append(0)
     case .readIndex: bytes.append(1)
     case .lease: bytes.append(2)
@@ -76,7 +76,7 @@ extension ReadSettings: WireValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let way: Way =
+    let mode: Mode =
       switch try reader.byte() {
       case 0: .log
       case 1: .readIndex
@@ -85,6 +85,6 @@ extension ReadSettings: WireValue {
       }
     let clockDrift = try reader.size()
     guard clockDrift <= 99 else { throw Undecodable("a clock drift of \(clockDrift) percent is out of range") }
-    self.init(way: way, clockDrift: clockDrift)
+    self.init(mode: mode, clockDrift: clockDrift)
   }
 }

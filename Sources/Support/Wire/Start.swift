@@ -6,7 +6,7 @@ import Vocabulary
 /// The files are encoded in order of name.
 extension DiskImage: WireValue {
   package func encode(into bytes: inout [UInt8]) {
-    kept.encode(into: &bytes)
+    savedState.encode(into: &bytes)
     bytes.append(number: UInt32(files.count))
     for (name, contents) in files.sorted(by: { $0.key < $1.key }) {
       bytes.encode(text: name)
@@ -15,7 +15,7 @@ extension DiskImage: WireValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    self.init(kept: try reader.value())
+    self.init(savedState: try reader.value())
     let count: UInt32 = try reader.number()
     var last: String?
     for _ in 0..<count {
@@ -78,11 +78,11 @@ extension SnapshotSettings: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     bytes.encode(limit: interval)
     bytes.encode(size: chunkSize)
-    bytes.encode(size: largestLog)
+    bytes.encode(size: maxLogSize)
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    self.init(interval: try reader.limit(), chunkSize: try reader.size(), largestLog: try reader.size())
+    self.init(interval: try reader.limit(), chunkSize: try reader.size(), maxLogSize: try reader.size())
   }
 }
 
@@ -90,13 +90,13 @@ extension MembershipSettings: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     (method == .singleServer).encode(into: &bytes)
     bytes.encode(size: rounds)
-    bytes.encode(size: patience)
+    bytes.encode(size: timeoutHeartbeats)
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     self.init(
       method: try reader.value() ? .singleServer : .jointConsensus, rounds: try reader.size(),
-      patience: try reader.size())
+      timeoutHeartbeats: try reader.size())
   }
 }
 
@@ -105,14 +105,14 @@ extension ServiceSettings: WireValue {
     sessions.encode(into: &bytes)
     bytes.encode(size: pendingRequests)
     retry.encode(into: &bytes)
-    longestRetry.encode(into: &bytes)
+    maxRetryTimeout.encode(into: &bytes)
     bytes.encode(limit: attempts)
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     self.init(
       sessions: try reader.value(), pendingRequests: try reader.size(), retry: try reader.value(),
-      longestRetry: try reader.value(), attempts: try reader.limit())
+      maxRetryTimeout: try reader.value(), attempts: try reader.limit())
   }
 }
 

@@ -20,11 +20,11 @@ package struct LogStrip {
   /// Renders a log. `commitIndex` is nil for a server that is down.
   package func line(of log: [Entry], base: Index, commitIndex: Index?) -> Line {
     var line = Line()
-    let commit = commitIndex?.place ?? 0
+    let commit = commitIndex?.intValue ?? 0
     for index in first..<(first + cells) {
       if index == first, !log.isEmpty, log.count < first {
         line.add("<", .faint)
-      } else if index <= min(base.place, log.count) {
+      } else if index <= min(base.intValue, log.count) {
         line.add("#", .faint)
       } else if index <= log.count {
         let term = log[index - 1].term.number

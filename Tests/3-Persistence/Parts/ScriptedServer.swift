@@ -7,7 +7,7 @@ struct ScriptedServer: ReplicatedLog {
   static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ScriptedServer, [Effect]) {
-    (ScriptedServer(persistent: disk.kept), [])
+    (ScriptedServer(persistent: disk.savedState), [])
   }
 
   private mutating func advance() -> [Effect] {

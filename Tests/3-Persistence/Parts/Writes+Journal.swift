@@ -17,7 +17,7 @@ extension Writes {
       let torn = try journal(sample + [long]).dropLast(9)
       cluster.world { $0.setDisk(DiskImage(files: [Journal.file: Array(torn)]), of: 2) }
       try cluster.start(2)
-      try cluster.hand(cluster.request(of: 9, last: at(9, 9)), from: 1, to: 2)
+      try cluster.inject(cluster.request(of: 9, last: at(9, 9)), from: 1, to: 2)
       try cluster.restart(2)
       try require(
         cluster.term(2) == 9, .safety(.monotonicTerms),

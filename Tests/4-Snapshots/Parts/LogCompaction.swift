@@ -18,7 +18,7 @@ struct LogCompaction {
         var log = log()
         let terms = (1...5).map { log.term(at: Index($0)) }
         log.compact(through: index)
-        let base = at(terms[index.place - 1] ?? 0, index)
+        let base = at(terms[index.intValue - 1] ?? 0, index)
         try require(
           log.base == base && log.entries.count == kept,
           log.last == at(3, 5) ? .convention(.compaction) : .safety(.compaction),
@@ -27,7 +27,7 @@ struct LogCompaction {
           \(count(kept, "entry", "entries")), but got base \(log.base) and \
           \(count(log.entries.count, "entry", "entries")).
           """)
-        for place in noted(index.place...5) {
+        for place in noted(index.intValue...5) {
           let term = log.term(at: Index(UInt64(place)))
           try require(
             term == terms[place - 1], term == nil ? .progress(.compaction) : .safety(.compaction),

@@ -156,8 +156,8 @@ struct SnapshotStores {
           log.last == at(1, 7) ? .convention(.installation) : .safety(.installation),
           "\(story). Expected it to keep all seven entries, but it has \(log.entries.count) after base \(log.base).")
         try require(
-          log.commitIndex.place == max(5, committed),
-          log.commitIndex.place > max(5, committed) ? .safety(.replication) : .convention(.replication),
+          log.commitIndex.intValue == max(5, committed),
+          log.commitIndex.intValue > max(5, committed) ? .safety(.replication) : .convention(.replication),
           "\(story). Expected commit index \(max(5, committed)), but got \(log.commitIndex).")
         try require(
           effects.list == applied, effects.list.isEmpty ? .progress(.replication) : .convention(.replication),

@@ -62,7 +62,7 @@ struct SnapshotTransfers {
     let log = Log(entries([Term](repeating: 1, count: base.distance(to: 10)), after: base), after: at(1, base))
     let replication = Replication(
       by: 1, in: 3, to: ServerSet(ends.keys), after: at(1, 10), settings: ReplicationSettings(window: 4))
-    let settings = SnapshotSettings(chunkSize: 10, largestLog: 200)
+    let settings = SnapshotSettings(chunkSize: 10, maxLogSize: 200)
     var leader = Leader(leadership: CompactedReplication(replication, settings: settings), log: log)
     if !ends.isEmpty { report(ends, to: &leader) }
     return leader
@@ -285,7 +285,7 @@ struct SnapshotTransfers {
         try require(
           leader.leadership.delaysCompaction(of: log) == isDelayed, .convention(.compaction),
           """
-          S2 is receiving a snapshot, `largestLog` is 200 bytes, and the log has \(size) bytes. Expected \
+          S2 is receiving a snapshot, `maxLogSize` is 200 bytes, and the log has \(size) bytes. Expected \
           `delaysCompaction` to return \(isDelayed), but it returned \(!isDelayed).
           """,
           advice: "At what log size should the leader stop postponing compaction?")

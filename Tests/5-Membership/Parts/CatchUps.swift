@@ -10,7 +10,7 @@ struct CatchUps {
   private let advice = "Check when a round ends, how its duration is measured, and what counts as progress."
 
   /// Starts a catch-up for S4 and S5 with a leader whose log ends at index 10. The default settings apply: a heartbeat
-  /// every 50 ms, a minimum election timeout of 150 ms, at most 10 rounds, and a `patience` of 20 heartbeats.
+  /// every 50 ms, a minimum election timeout of 150 ms, at most 10 rounds, and a `timeoutHeartbeats` of 20 heartbeats.
   private func catchUp() -> CatchUp { CatchUp(of: [4, 5], for: [1, 4, 5], upTo: 10, settings: Settings()) }
 
   private func expect(_ found: CatchUp.Verdict, _ expected: CatchUp.Verdict, _ story: String) throws {
@@ -129,8 +129,9 @@ struct CatchUps {
         verdict(within: 60) { catchUp, heartbeat in
           catchUp.receivedReply(from: 4, matchIndex: Index(UInt64(heartbeat / 10)), snapshotBytes: heartbeat, last: 10)
           if heartbeat < 10 { catchUp.receivedReply(from: 5, matchIndex: 0, snapshotBytes: heartbeat, last: 10) }
-        }, 40, [5], "S4 keeps making progress, S5 stops before heartbeat 10, and `patience` is 20")
-      try expect(verdict(within: 60) { _, _ in }, 20, [4, 5], "Neither S4 nor S5 ever replies, and `patience` is 20")
+        }, 40, [5], "S4 keeps making progress, S5 stops before heartbeat 10, and `timeoutHeartbeats` is 20")
+      try expect(
+        verdict(within: 60) { _, _ in }, 20, [4, 5], "Neither S4 nor S5 ever replies, and `timeoutHeartbeats` is 20")
     }
   }
 
@@ -142,7 +143,7 @@ struct CatchUps {
           catchUp.receivedReply(from: 4, matchIndex: 10, snapshotBytes: 0, last: 10)
           catchUp.receivedReply(from: 5, matchIndex: 3, snapshotBytes: 7, last: 10)
         }, 40, [5],
-        "S4 has reached the goal, S5 keeps reporting index 3 and snapshot offset 7, and `patience` is 20")
+        "S4 has reached the goal, S5 keeps reporting index 3 and snapshot offset 7, and `timeoutHeartbeats` is 20")
     }
   }
 
@@ -162,7 +163,7 @@ struct CatchUps {
         found == nil, .progress(.changesComplete),
         """
         S5 has reached the goal. S4 acknowledges snapshot bytes and then entries, once every 19 heartbeats, \
-        and `patience` is 20. Expected catch-up to continue, but got the verdict \
+        and `timeoutHeartbeats` is 20. Expected catch-up to continue, but got the verdict \
         "\(text(found?.verdict ?? .undecided))" at heartbeat \(found?.heartbeat ?? 0).
         """,
         advice: advice)
@@ -177,7 +178,7 @@ struct CatchUps {
         }
         try expect(
           restarted?.verdict ?? .undecided, .undecided,
-          "S4 had to start over, and has advanced every 15 heartbeats since. `patience` is 20")
+          "S4 had to start over, and has advanced every 15 heartbeats since. `timeoutHeartbeats` is 20")
       }
     }
   }

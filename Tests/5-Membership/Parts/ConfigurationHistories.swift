@@ -78,10 +78,10 @@ struct ConfigurationHistories {
     lab.inspect {
       for (base, first) in noted(zip(Index(1)...6, [old, old, both, both, new, new])) {
         // The second log ends with C_new.
-        for log in noted([log, Log(Array(log.entries.prefix(max(5, base.place))))]) {
+        for log in noted([log, Log(Array(log.entries.prefix(max(5, base.intValue))))]) {
           var history = ConfigurationHistory(old, log)
           let metadata = SnapshotMetadata(last: at(1, base), configuration: first)
-          let shorter = Log(Array(log.entries.dropFirst(base.place)), after: at(1, base))
+          let shorter = Log(Array(log.entries.dropFirst(base.intValue)), after: at(1, base))
           history.begin(after: metadata, shorter)
           let story = "A log that ends at \(log.last) was compacted through index \(base)"
           try expect(history.current, new, story)

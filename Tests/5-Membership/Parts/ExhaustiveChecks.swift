@@ -59,10 +59,10 @@ enum ExhaustiveChecks {
   static func catchUp() throws {
     let settings = Settings(
       election: ElectionSettings(timeout: .milliseconds(100) ... .milliseconds(200)),
-      membership: MembershipSettings(rounds: 2, patience: 3))
+      membership: MembershipSettings(rounds: 2, timeoutHeartbeats: 3))
     let starts = ([[4], [4, 5]] as [ServerSet]).map { servers in
       (
-        "\(servers) must reach index 1. An election timeout is 2 heartbeats, `patience` is 3 and `rounds` is 2",
+        "\(servers) must reach index 1. An election timeout is 2 heartbeats, `timeoutHeartbeats` is 3, `rounds` 2",
         CatchUp(of: servers, for: servers.union([1]), upTo: 1, settings: settings)
       )
     }
@@ -88,7 +88,7 @@ enum ExhaustiveChecks {
       let entries = [Entry(term: 2, .noop), Entry(term: isInherited ? 1 : 2, .configuration(configuration))]
       log = Log(isInherited ? entries.reversed() : entries, commitIndex: committed)
       history = ConfigurationHistory(voters([1, 2, 5]), log)
-      let settings = Settings(membership: MembershipSettings(method: method, patience: 1))
+      let settings = Settings(membership: MembershipSettings(method: method, timeoutHeartbeats: 1))
       leadership = Leadership(by: 1, in: 2, history, log, settings: settings)
     }
   }
@@ -101,7 +101,8 @@ enum ExhaustiveChecks {
       situations.flatMap { situation in
         [MembershipSettings.Method.jointConsensus, .singleServer].map { method in
           (
-            "S1 leads with the method \(method) and a patience of 1. It replaced {S1, S2, S5} with \(configuration), "
+            "S1 leads with the method \(method) and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with "
+              + "\(configuration), "
               + "which \(situation.text)",
             Leader(in: configuration, method, isInherited: situation.isInherited, committed: situation.committed)
           )
@@ -138,7 +139,8 @@ enum ExhaustiveChecks {
     var numbers: [ServerID: RequestNumber] = [:]
 
     init() {
-      let settings = Settings(snapshots: SnapshotSettings(chunkSize: 1), membership: MembershipSettings(patience: 2))
+      let settings = Settings(
+        snapshots: SnapshotSettings(chunkSize: 1), membership: MembershipSettings(timeoutHeartbeats: 2))
       leadership = Leadership(by: 1, in: 2, history, log, settings: settings)
       leadership.begin(.add(3), history, log)
       handle { $0.leadership.sendHeartbeats($0.history, $0.log, into: &$1) }
@@ -154,7 +156,7 @@ enum ExhaustiveChecks {
 
   static func adding() throws {
     let start =
-      "S1 leads {S1, S2} with a compacted log and a patience of 2. It is adding S3, and has sent one heartbeat"
+      "S1 leads {S1, S2} with a compacted log and a timeout of 2 heartbeats. It is adding S3, and has sent one"
     var check = ExhaustiveCheck(depth: 5, from: [(start, Adding())])
     check.query("catchUp?.verdict") { $0.leadership.catchUp?.verdict }
     check.step("sendHeartbeats") { leader, _ in

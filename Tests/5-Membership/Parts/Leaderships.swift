@@ -47,9 +47,10 @@ struct Leaderships {
       heartbeats(50, committed: 1, &leadership)
       try expect(leadership, history, all, "{S3, S4} is still uncommitted after 50 heartbeats")
       heartbeats(19, committed: 3, &leadership)
-      try expect(leadership, history, all, "{S3, S4} was committed 19 heartbeats ago, and `patience` is 20")
+      try expect(leadership, history, all, "{S3, S4} was committed 19 heartbeats ago, and `timeoutHeartbeats` is 20")
       heartbeats(1, committed: 3, &leadership)
-      try expect(leadership, history, [3, 4], "{S3, S4} was committed 20 heartbeats ago, and `patience` is 20")
+      try expect(
+        leadership, history, [3, 4], "{S3, S4} was committed 20 heartbeats ago, and `timeoutHeartbeats` is 20")
       leadership.appendedConfiguration()
       try expect(
         leadership, history, all, "The leader appended another configuration after `removalPatience` reached zero")

@@ -73,7 +73,7 @@ struct LeaseParts {
   func life() {
     lab.inspect {
       for drift in noted([0, 10, 50]) {
-        let settings = Settings(reads: ReadSettings(way: .lease, clockDrift: drift))
+        let settings = Settings(reads: ReadSettings(mode: .lease, clockDrift: drift))
         var lease = LeaderLease(settings)
         try expect(lease, false, "before any lease has begun")
         let timer = try begin(&lease, with: 10, settings)

@@ -61,7 +61,7 @@ public struct SeededRun: Sendable {
       while simulation.step(until: min(nextAction, end)) != nil {}
       guard nextAction <= end else { return }
       act()
-      nextAction = simulation.world.now + simulation.world.quiet(in: faults)
+      nextAction = simulation.world.now + simulation.world.drawInterval(in: faults)
     }
   }
 

@@ -70,7 +70,7 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
     let common = ends.map { held[$0] ?? .zero }.min() ?? .zero
     while commitIndex < common {
       commitIndex = commitIndex.next
-      effects.append(.apply(log[commitIndex.place - 1], at: commitIndex))
+      effects.append(.apply(log[commitIndex.intValue - 1], at: commitIndex))
     }
   }
 

@@ -43,7 +43,7 @@ struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   ) -> (Durable, [Effect]) {
     let kept = replicating[id]?.persistent ?? PersistentState()
     let (server, effects) = ReplicatingServer.boot(
-      id, in: configuration, settings: settings, from: DiskImage(kept: kept))
+      id, in: configuration, settings: settings, from: DiskImage(savedState: kept))
     replicating[id] = server
     return (Durable(id: id), effects)
   }

@@ -99,7 +99,7 @@ struct AccessTests {
   func warning(host: String, isExposed: Bool) throws {
     // Nothing listens or connects here: the plan is only inspected.
     let own = Address(host: "127.0.0.1", port: 1)
-    var plan = try NodePlan(1, of: "test", at: [1: own], redis: Address(host: host, port: 2), folder: "")
+    var plan = try NodeConfiguration(1, of: "test", at: [1: own], redis: Address(host: host, port: 2), folder: "")
     #expect((plan.exposureWarning != nil) == isExposed)
     plan.password = try Password("secret")
     #expect(plan.exposureWarning == nil && !"\(plan)".contains("115, 101"))

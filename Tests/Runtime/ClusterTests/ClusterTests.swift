@@ -62,7 +62,7 @@ struct ClusterTests {
   @Test("every server accepts and returns both maximum-size and empty values")
   func longValues() throws {
     let cluster = try TestCluster(of: 3)
-    let value = String(repeating: "x", count: StoreCommand.longestValue)
+    let value = String(repeating: "x", count: StoreCommand.maxValueLength)
     for (writer, reader) in [(1, 2), (2, 3), (3, 1)] as [(ServerID, ServerID)] {
       let client = try cluster.connect(to: writer)
       #expect(try cluster.reply(to: .array("SET", "a", value), of: client) == "+OK")
@@ -80,7 +80,7 @@ struct ClusterTests {
   func lateReader() throws {
     let cluster = try TestCluster(of: 1)
     let (client, other) = (try cluster.connect(to: 1), try cluster.connect(to: 1))
-    let value = String(repeating: "x", count: StoreCommand.longestValue)
+    let value = String(repeating: "x", count: StoreCommand.maxValueLength)
     #expect(try cluster.reply(to: .array("SET", "a", value), of: other) == "+OK")
     client.sendWithoutReading("GET a", times: 30)
     // By then the system takes no more bytes.
@@ -107,7 +107,7 @@ struct ClusterTests {
   func tooManyResults() throws {
     let cluster = try TestCluster(of: 2)
     let client = try cluster.connect(to: 1)
-    let value = String(repeating: "x", count: StoreCommand.longestValue)
+    let value = String(repeating: "x", count: StoreCommand.maxValueLength)
     #expect(try cluster.reply(to: .array("SET", "a", value), of: client) == "+OK")
     let tooLong = "-ERR reply is too large: the limit is 16777216 bytes"
     // Together they would have twenty gigabytes.
@@ -277,7 +277,7 @@ struct ClusterTests {
     let cluster = try TestCluster(of: 2)
     let plan = try cluster.plan(1)
     func failure(_ id: ServerID, in folder: String) throws -> String {
-      let plan = try NodePlan(id, of: "test", at: plan.addresses, redis: nil, folder: folder)
+      let plan = try NodeConfiguration(id, of: "test", at: plan.addresses, redis: nil, folder: folder)
       return try #require(throws: ClusterFailure.self) { _ = try cluster.makeNode(plan) }.description
     }
     #expect(try failure(1, in: plan.folder).contains("another process is using the folder"))
@@ -297,7 +297,7 @@ private final class TwoCalls: Sendable {
 
   func run(at addresses: [ServerID: Address]) {
     // For the program itself the time between its calls is short.
-    var settings = NodePlan.settings.service
+    var settings = NodeConfiguration.settings.service
     settings.sessions = SessionLimits(lifetime: .milliseconds(1))
     settings.attempts = nil
     guard let store = try? StoreClient(of: addresses, in: "test", settings: settings) else { return }

@@ -164,7 +164,7 @@ struct CopiedFolderTests {
     try cluster.start(9) { plan in
       var addresses = cluster.addresses.filter { $0.key == 1 }
       addresses[9] = cluster.addresses[2]
-      plan = try NodePlan(9, of: plan.cluster, at: addresses, redis: nil, folder: plan.folder)
+      plan = try NodeConfiguration(9, of: plan.cluster, at: addresses, redis: nil, folder: plan.folder)
       (plan.isJoining, plan.listen) = (true, cluster.addresses[9])
     }
     try cluster.run(until: { cluster.nodes[9]?.network.connected.contains(1) == true }, "S9 to connect")

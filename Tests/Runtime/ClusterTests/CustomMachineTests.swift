@@ -32,12 +32,12 @@ private struct Echo: ReadableMachine {
 final class CustomMachineTests {
   private typealias Server<Machine: ReadableMachine> = Durable<ReadingServer<Machine, AvailableServer>>
 
-  private let plan: NodePlan
+  private let plan: NodeConfiguration
 
   init() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let folder = FileManager.default.temporaryDirectory.appending(path: "machine-\(UUID())")
-    plan = try NodePlan(1, of: "echo", at: [1: address], redis: nil, folder: folder.path)
+    plan = try NodeConfiguration(1, of: "echo", at: [1: address], redis: nil, folder: folder.path)
   }
 
   deinit { try? FileManager.default.removeItem(atPath: plan.folder) }
@@ -90,7 +90,7 @@ final class CustomMachineTests {
   @Test("Redis data commands are refused, and admin commands are not", arguments: [false, true])
   func redis(isBatched: Bool) throws {
     let port = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    let plan = try NodePlan(1, of: "echo", at: plan.addresses, redis: port, folder: plan.folder)
+    let plan = try NodeConfiguration(1, of: "echo", at: plan.addresses, redis: port, folder: plan.folder)
     func check(_ node: Node<some ProcessServer>) throws {
       let client = RedisProbe(Connection(try #require(Socket.connecting(to: try port.resolved()))))
       let last = node.server().status.last

@@ -21,7 +21,7 @@ struct DataFolderTests {
 
   /// The reason for which S1 does not start. Its folder must stay as it is.
   private func refusal(
-    _ cluster: TestCluster, naming named: ServerSet? = nil, _ change: (inout NodePlan) -> Void = { _ in }
+    _ cluster: TestCluster, naming named: ServerSet? = nil, _ change: (inout NodeConfiguration) -> Void = { _ in }
   ) throws -> String {
     let before = try TestCluster.contents(of: cluster.folder(of: 1))
     let failure = try #require(throws: ClusterFailure.self) { try cluster.start(1, naming: named, change) }
@@ -142,7 +142,9 @@ struct DataFolderTests {
 
   /// Three stopped servers with two groups, in the folders of a fixture.
   private func cluster(of format: Int) throws -> TestCluster {
-    let cluster = try TestCluster(of: 3, groups: 2, starts: false) { $0.settings.election = NodePlan.settings.election }
+    let cluster = try TestCluster(of: 3, groups: 2, starts: false) {
+      $0.settings.election = NodeConfiguration.settings.election
+    }
     for id in cluster.servers {
       let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(
         path: "Fixtures/format-\(format)/\(id)")

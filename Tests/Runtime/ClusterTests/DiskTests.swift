@@ -28,7 +28,7 @@ struct DiskTests {
     // A leader without other voters commits an entry at once. A learner must not apply it before it is on a disk.
     let configuration = Configuration(groups: [[1]], learners: [2])
     let (server, effects) = try TestCluster.Server.boot(
-      1, in: configuration, settings: NodePlan.settings, from: DiskImage())
+      1, in: configuration, settings: NodeConfiguration.settings, from: DiskImage())
     let hosted = HostedServer(of: 0, server, effects)
     #expect(hosted.takeEffects().early.isEmpty, "Expected no early sends before the term is durable.")
     hosted.synced()

@@ -18,7 +18,7 @@ struct HostedServerTests {
   /// Starts a server. What it wants written counts as written.
   private func start(_ id: ServerID, in configuration: Configuration) throws -> Hosted {
     let (server, effects) = try TestCluster.Server.boot(
-      id, in: configuration, settings: NodePlan.settings, from: DiskImage())
+      id, in: configuration, settings: NodeConfiguration.settings, from: DiskImage())
     var hosted = Hosted(of: 0, server, effects)
     settle(&hosted)
     return hosted

@@ -7,7 +7,7 @@ import Testing
 /// The store's side of Redis commands. `redis_compatibility.py` compares their replies with those of Redis.
 @Suite("Redis commands in the store", .blocking)
 struct KeyCommandTests {
-  private var store = CountingStore()
+  private var store = RedisStore()
 
   private func command(_ line: String) throws -> KeyCommand {
     let words = line.split(separator: " ").map { Array($0.utf8) }
@@ -28,7 +28,7 @@ struct KeyCommandTests {
   private mutating func run(_ line: String) throws -> String { try run(try command(line)) }
 
   private mutating func storeLargeValue() throws {
-    _ = try run(KeyCommand(.set, [Array("big".utf8), [UInt8](repeating: 1, count: StoreCommand.longestValue)]))
+    _ = try run(KeyCommand(.set, [Array("big".utf8), [UInt8](repeating: 1, count: StoreCommand.maxValueLength)]))
   }
 
   @Test(
@@ -43,7 +43,7 @@ struct KeyCommandTests {
   mutating func watches() throws {
     _ = try run("SET a 1")
     #expect(try run(KeyCommand(.watch, [[0x61], [0x62]])) == ":1 ")
-    store = try CountingStore(serialized: store.serialized)
+    store = try RedisStore(serialized: store.serialized)
     func transaction(watching key: UInt8) throws -> KeyCommand {
       KeyCommand(transaction: [KeyCommand(.checkWatch, [[key]], number: 1), try command("INCR n")])
     }
@@ -101,7 +101,7 @@ struct KeyCommandTests {
   @Test("lesson 6's commands return the same results as in lesson 6's store")
   mutating func storeCommands() {
     var reference = Store()
-    let long = [UInt8](repeating: 1, count: StoreCommand.longestValue)
+    let long = [UInt8](repeating: 1, count: StoreCommand.maxValueLength)
     let commands: [StoreCommand] = [
       .get("a"), .compareAndSwap("a", [], [1]), .compareAndSwap("a", nil, [1]), .append("a", [2]), .append("a", long),
       .get("a"), .put("a", long + [1]), .compareAndSwap("a", [1, 2], long + [1]), .delete("a"), .append("a", []),

@@ -15,7 +15,7 @@ import Vocabulary
 /// The servers of earlier lessons, as `lab cluster --lesson` runs them.
 @Suite("Real clusters with servers from earlier lessons", .serialized, .blocking)
 struct LessonTests {
-  typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<CountingStore>, Server>>
+  typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<RedisStore>, Server>>
 
   @Test("lesson 1's servers elect a leader")
   func elections() throws {
@@ -46,7 +46,7 @@ struct LessonTests {
 
 /// Three processes with servers of one kind, and a client of the first.
 private final class LessonCluster<Server: ProcessServer> {
-  private var plans: [NodePlan] = []
+  private var plans: [NodeConfiguration] = []
   private var nodes: [Node<Server>] = []
   private var client: RedisProbe?
   private let folder = FileManager.default.temporaryDirectory.appending(path: "lesson-\(UUID())")
@@ -56,7 +56,7 @@ private final class LessonCluster<Server: ProcessServer> {
     let places = ports.map { Address(host: "127.0.0.1", port: $0) }
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     for id in [1, 2, 3] as ServerSet {
-      var plan = try NodePlan(
+      var plan = try NodeConfiguration(
         id, of: "test", at: [1: places[0], 2: places[1], 3: places[2]], redis: id == 1 ? places[3] : nil,
         folder: folder.appending(path: "\(id)").path)
       plan.lesson = lesson

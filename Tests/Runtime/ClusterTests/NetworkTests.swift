@@ -157,7 +157,7 @@ private final class TestProcess {
   private let clock: TestClock
 
   init(_ id: ServerID, at addresses: [ServerID: Address], _ clock: TestClock) throws {
-    var plan = try NodePlan(id, of: "test", at: addresses, redis: nil, folder: "")
+    var plan = try NodeConfiguration(id, of: "test", at: addresses, redis: nil, folder: "")
     (plan.now, plan.isJoining) = (clock.now, true)
     self.clock = clock
     let registry = PeerRegistry(FolderRecord(for: plan, number: UInt64(id.number)), for: plan, logs: [])

@@ -12,7 +12,7 @@ import Vocabulary
 /// Processes on real disks and sockets as hosts. Their clock is the test's, so that no busy machine can fail a rule.
 private final class Processes<Server: ProcessServer, Tested: RaftServer>: RunningHost {
   private var nodes: [ServerID: Node<Server>] = [:]
-  private let plans: [ServerID: NodePlan]
+  private let plans: [ServerID: NodeConfiguration]
   private let clock = TestClock()
   private let folder = FileManager.default.temporaryDirectory.appending(path: "host-\(UUID())")
   /// The server that is tested, in what a process adds to it.
@@ -23,9 +23,10 @@ private final class Processes<Server: ProcessServer, Tested: RaftServer>: Runnin
     let ports = try TestPorts.take(count)
     let pairs = ports.enumerated().map { (ServerID($0 + 1), Address(host: "127.0.0.1", port: $1)) }
     let addresses = Dictionary(uniqueKeysWithValues: pairs)
-    var plans: [ServerID: NodePlan] = [:]
+    var plans: [ServerID: NodeConfiguration] = [:]
     for (id, _) in pairs {
-      plans[id] = try NodePlan(id, of: "test", at: addresses, redis: nil, folder: folder.appending(path: "\(id)").path)
+      plans[id] = try NodeConfiguration(
+        id, of: "test", at: addresses, redis: nil, folder: folder.appending(path: "\(id)").path)
       plans[id]?.now = clock.now
     }
     self.plans = plans
@@ -55,7 +56,7 @@ private struct RealProcesses: HostUnderTest {
   /// state machine, lesson 6 does.
   func make<Server: RaftServer>(servers count: Int, of type: Server.Type) throws -> any RunningHost<Server> {
     typealias Bare = WithoutTransfers<WithoutChanges<WithoutLog<Server>>>
-    typealias Serving = ServiceServer<Batched<CountingStore>, Bare>
+    typealias Serving = ServiceServer<Batched<RedisStore>, Bare>
     return switch (Server.writesToDisk, Server.holdsStateMachine) {
     case (true, true): try Processes<Bare, Server>(servers: count) { $0.inner.inner.inner }
     case (true, false): try Processes<Serving, Server>(servers: count) { $0.server.inner.inner.inner }
@@ -82,7 +83,7 @@ struct NodeConformanceTests {
     defer { try? FileManager.default.removeItem(at: folder) }
     let ports = try TestPorts.take(2)
     let address = Address(host: "127.0.0.1", port: ports[0])
-    var plan = try NodePlan(
+    var plan = try NodeConfiguration(
       1, of: "test", at: [1: address, 2: Address(host: "127.0.0.1", port: ports[1])], redis: nil, folder: folder.path)
     plan.now = clock.now
     let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<Waits>>>>>(plan) { _ in }

@@ -210,13 +210,13 @@ struct OperationsTests {
     let cluster = try TestCluster(of: 2, linking: 2, starts: false)
     try cluster.start(1) { plan in
       let own = plan.addresses.filter { $0.key == 1 }
-      plan = try NodePlan(1, of: plan.cluster, at: own, redis: plan.redis, folder: plan.folder)
+      plan = try NodeConfiguration(1, of: plan.cluster, at: own, redis: plan.redis, folder: plan.folder)
     }
     let link = try #require(cluster.link)
     var addresses = cluster.addresses
     addresses[2] = Address(host: "127.0.0.1", port: link.port)
     try cluster.start(2) { plan in
-      plan = try NodePlan(2, of: plan.cluster, at: addresses, redis: plan.redis, folder: plan.folder)
+      plan = try NodeConfiguration(2, of: plan.cluster, at: addresses, redis: plan.redis, folder: plan.folder)
       (plan.isJoining, plan.listen) = (true, cluster.addresses[2])
     }
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S1 to reach S2")

@@ -55,7 +55,7 @@ struct PowerLossTests {
   private static let long = String(repeating: "x", count: 500)
 
   /// Counts in both groups, until the system fails, and returns how far the clients have got.
-  private func count(on system: SimulatedSystem, _ plan: NodePlan) throws -> [Int] {
+  private func count(on system: SimulatedSystem, _ plan: NodeConfiguration) throws -> [Int] {
     var counts = [0, 0]
     guard let server = try? SingleServer(on: system, plan) else { return counts }
     do {
@@ -76,7 +76,7 @@ struct PowerLossTests {
   }
 
   /// What the next process finds. It goes on from there, with a smaller snapshot between two commands.
-  private func countAgain(on system: SimulatedSystem, _ plan: NodePlan) throws -> [Int] {
+  private func countAgain(on system: SimulatedSystem, _ plan: NodeConfiguration) throws -> [Int] {
     let server = try SingleServer(on: system, plan)
     let found = try server.replies(to: "GET n").map { Int($0) ?? 0 }
     _ = try server.replies(to: "DEL a")
@@ -116,18 +116,18 @@ private struct SingleServer {
   private var clients: [RedisProbe] = []
   private var administrators: [RedisProbe] = []
 
-  static func plan(of servers: ServerSet, other: UInt16 = 1) throws -> NodePlan {
+  static func plan(of servers: ServerSet, other: UInt16 = 1) throws -> NodeConfiguration {
     let ports = try TestPorts.take(2)
     var addresses: [ServerID: Address] = [:]
     for id in servers { addresses[id] = Address(host: "127.0.0.1", port: id == 1 ? ports[0] : other) }
-    var plan = try NodePlan(
+    var plan = try NodeConfiguration(
       1, of: "test", at: addresses, redis: Address(host: "127.0.0.1", port: ports[1]), folder: "server")
     // However slow the machine is, the server itself stands for no election.
     plan.settings.election.timeout = .seconds(600) ... .seconds(600)
     return plan
   }
 
-  init(on system: SimulatedSystem, _ plan: NodePlan) throws {
+  init(on system: SimulatedSystem, _ plan: NodeConfiguration) throws {
     var plan = plan
     plan.calls = system.calls
     node = try Node(plan) { _ in }
@@ -214,7 +214,7 @@ private final class OtherServer {
   ]
 
   /// Sends the messages to S1, each when the reply to the one before has arrived, until S1 fails.
-  func speak(to plan: NodePlan, on system: SimulatedSystem) throws {
+  func speak(to plan: NodeConfiguration, on system: SimulatedSystem) throws {
     do {
       let server = try SingleServer(on: system, plan)
       let address = try #require(plan.addresses[1])

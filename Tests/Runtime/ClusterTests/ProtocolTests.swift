@@ -44,12 +44,16 @@ struct ProtocolTests {
         #expect(throws: Undecodable.self) { try PeerFrame.first(in: bytes[...]) }
       }
     }
+    var decoded = 0
     for _ in 0..<20_000 {
       let bytes = (0..<random.below(40)).map { _ in UInt8(truncatingIfNeeded: random.next()) }
-      _ = try? PeerFrame.first(in: bytes[...])
+      // Without valid checksums and a known kind, the payload would never reach its decoder.
+      let frame = PeerFrame.framed([UInt8(random.below(11))] + bytes.map { random.chance(0.7) ? $0 % 3 : $0 })
+      if (try? PeerFrame.first(in: frame[...])) != nil { decoded += 1 }
       _ = try? RedisRequest.first(in: bytes[...])
       _ = try? RedisRequest.first(in: (Array("*2\r\n$".utf8) + bytes)[...])
     }
+    #expect(decoded > 0, "no random payload was valid, so the decoder may never have run")
   }
 
   @Test("the frame encoding matches the current protocol version")

@@ -40,10 +40,10 @@ struct SimulatedHostTests {
         of: 3, settings: HostRun.settings(.readIndex), seed: UInt64(seed))
       try cluster.startAll()
       cluster.add((1...3).map { _ in TestCluster.Server.Client(of: cluster.servers, ServiceSettings()) })
-      cluster.setPlan(RedisModel.plan)
+      cluster.setWorkload(RedisModel.plan)
       try cluster.run(for: .seconds(2), under: cluster.simulation.world.drawFaults())
       try cluster.heal()
-      cluster.setPlan(nil)
+      cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try RedisModel.check(cluster.simulation)
     }
@@ -119,8 +119,8 @@ private struct HostRun {
   /// How many events of each server wait for the next sync.
   private var grouped: [ServerID: Int] = [:]
 
-  static func settings(_ way: ReadSettings.Way) -> Settings {
-    Settings(snapshots: SnapshotSettings(interval: 6000, chunkSize: 2048), reads: ReadSettings(way: way))
+  static func settings(_ mode: ReadSettings.Mode) -> Settings {
+    Settings(snapshots: SnapshotSettings(interval: 6000, chunkSize: 2048), reads: ReadSettings(mode: mode))
   }
 
   init(seed: UInt64, _ schedule: @escaping SimulatedHostTests.Schedule) {
@@ -142,9 +142,9 @@ private struct HostRun {
     if usesLeases { faults.disturbances.removeAll { $0 == .wrongClock } }
     simulation.world.setLinks(faults)
     try startAll()
-    simulation.setPlan(RedisModel.plan)
+    simulation.setWorkload(RedisModel.plan)
     while simulation.world.now < .start + .seconds(3) {
-      try run(for: simulation.world.quiet(in: faults) / 2)
+      try run(for: simulation.world.drawInterval(in: faults) / 2)
       switch simulation.world.disturb(faults) {
       case .crash(let id): try check(simulation.crash(id))
       case .start(let id): try start(id)
@@ -154,9 +154,13 @@ private struct HostRun {
     }
     simulation.world.heal()
     try startAll()
-    simulation.setPlan(nil)
+    simulation.setWorkload(nil)
     while simulation.clients.ended < simulation.clients.calls.count, simulation.world.now < .start + .seconds(20) {
       try run(for: .milliseconds(100))
+    }
+    let pending = simulation.clients.calls.count - simulation.clients.ended
+    guard pending == 0, simulation.clients.ended > 0 else {
+      throw HostRules.Broken(rule: "Every call completes", description: "\(pending) calls are pending after the faults")
     }
     try RedisModel.check(simulation)
   }
@@ -214,7 +218,7 @@ private struct HostRun {
 
 /// Redis commands about two keys, and what a single machine would reply to them.
 private enum RedisModel {
-  static let plan: CallPlan = { client, count, random in
+  static let plan: Workload = { client, count, random in
     let (key, value) = (Array("k\(random.below(2))".utf8), Array("\(client.number).\(count) ".utf8))
     let command: KeyCommand =
       switch random.below(8) {

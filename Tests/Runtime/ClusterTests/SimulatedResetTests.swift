@@ -58,7 +58,7 @@ struct SimulatedResetTests {
 
   /// How many of the cluster's committed entries a server has, in its log or its snapshot.
   private func count(of committed: [Entry], at server: AvailableServer) -> Int {
-    let compacted = server.base.index.place
+    let compacted = server.base.index.intValue
     return compacted + zip(server.persistent.entries, committed.dropFirst(compacted)).prefix { $0 == $1 }.count
   }
 
@@ -104,7 +104,7 @@ struct SimulatedResetTests {
     var simulation = start
     let voters = ServerSet(reports.keys).union([id])
     for (peer, report) in reports {
-      _ = simulation.hand(.requestVoteReply(RequestVote.Reply(term: report.term, granted: false)), from: peer, to: id)
+      _ = simulation.inject(.requestVoteReply(RequestVote.Reply(term: report.term, granted: false)), from: peer, to: id)
     }
     #expect(simulation.resetPeers(to: voters, at: id)?.answer == .accepted)
     let end = simulation.world.now + .seconds(3)

@@ -20,7 +20,7 @@ struct StoreTests {
   func patience() {
     for count in [1, 3, 5, 9] {
       let servers = ServerSet((1...count).map { ServerID($0) })
-      let caller = StoreCaller(1, of: 0, at: servers, NodePlan.settings.service)
+      let caller = StoreCaller(1, of: 0, at: servers, NodeConfiguration.settings.service)
       caller.call(StoreCommand.get("a").bytes)
       var (outcomes, waits): ([CallOutcome], [Duration]) = ([], [])
       while outcomes.isEmpty {
@@ -32,7 +32,7 @@ struct StoreTests {
         if let outcome = caller.retryTimerFired() { outcomes.append(outcome) }
       }
       guard case .refused(StoreFailure.noLeader) = outcomes[0] else { return #expect(Bool(false), "\(outcomes)") }
-      #expect(waits.reduce(.zero, +) > NodePlan.settings.election.timeout.upperBound * 2, "\(count) servers")
+      #expect(waits.reduce(.zero, +) > NodeConfiguration.settings.election.timeout.upperBound * 2, "\(count) servers")
       // A session that is opened late must not have the command executed after all.
       let late = Response(to: 1, .opened(7), members: servers, asOf: .zero)
       #expect(caller.receive(late, from: 1) == nil && caller.takeRequest() == nil && caller.isSpent)

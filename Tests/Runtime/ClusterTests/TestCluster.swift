@@ -12,7 +12,7 @@ import Vocabulary
 /// The servers of a cluster, with real disks and sockets, all in one thread: each goes one round after the other. So no
 /// test waits for a moment in time; it waits for a state.
 final class TestCluster {
-  typealias Server = Durable<ReadingServer<Batched<CountingStore>, AvailableServer>>
+  typealias Server = Durable<ReadingServer<Batched<RedisStore>, AvailableServer>>
 
   private(set) var nodes: [ServerID: Node<Server>] = [:]
   private(set) var servers: ServerSet
@@ -32,7 +32,7 @@ final class TestCluster {
 
   private let groups: Int
   /// Changes the options with which a server starts.
-  var options: (inout NodePlan) -> Void
+  var options: (inout NodeConfiguration) -> Void
   /// The name with which a server starts.
   var name = "test"
 
@@ -46,7 +46,7 @@ final class TestCluster {
   init(
     of count: Int, linking linked: ServerID? = nil, groups: Int = 1, on disks: [SystemCalls] = [],
     clock: TestClock? = nil, tick: Duration = .zero, starts: Bool = true,
-    options: @escaping (inout NodePlan) -> Void = { _ in }
+    options: @escaping (inout NodeConfiguration) -> Void = { _ in }
   ) throws {
     self.options = options
     self.groups = groups
@@ -79,10 +79,10 @@ final class TestCluster {
   deinit { try? FileManager.default.removeItem(at: folder) }
 
   /// The options of a server that is told the addresses of all servers, or of some.
-  func plan(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodePlan {
+  func plan(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodeConfiguration {
     var addresses = addresses.filter { named?.contains($0.key) ?? true }
     if let link, let linked, linked != id { addresses[linked] = Address(host: "127.0.0.1", port: link.port) }
-    var plan = try NodePlan(
+    var plan = try NodeConfiguration(
       id, of: name, at: addresses, redis: redisPorts[id].map { Address(host: "127.0.0.1", port: $0) },
       folder: folder.appending(path: "\(id)").path)
     plan.groups = groups
@@ -100,12 +100,12 @@ final class TestCluster {
     return plan
   }
 
-  func makeNode(_ plan: NodePlan) throws -> Node<Server> {
+  func makeNode(_ plan: NodeConfiguration) throws -> Node<Server> {
     try Node(plan) { [weak self] in self?.notes.append($0) }
   }
 
   func start(
-    _ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodePlan) throws -> Void = { _ in }
+    _ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodeConfiguration) throws -> Void = { _ in }
   ) throws {
     for server in (named ?? []).union([id]) where addresses[server] == nil { try findPorts(for: server) }
     var plan = try plan(id, naming: named)
@@ -119,7 +119,8 @@ final class TestCluster {
     try start(place) { plan in
       var known = addresses.filter { named.contains($0.key) }
       known[id] = addresses[place]
-      var stray = try NodePlan(id, of: name, at: known, redis: plan.redis, folder: folder.path, settings: plan.settings)
+      var stray = try NodeConfiguration(
+        id, of: name, at: known, redis: plan.redis, folder: folder.path, settings: plan.settings)
       (stray.now, stray.groups) = (plan.now, plan.groups)
       plan = stray
     }

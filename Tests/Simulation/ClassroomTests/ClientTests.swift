@@ -78,7 +78,7 @@ struct ClientTests {
     #expect(cluster.clients.calls.map { $0.outcome != nil } == [true, true, false])
     let coverage = cluster.world.coverage
     #expect(coverage[.retry] > 50 && coverage[.lostMessage] > 50 && coverage[.duplicateMessage] == 1)
-    cluster.world.mend(3, to: [1])
+    cluster.world.reconnect(3, to: [1])
     run(&cluster, for: .milliseconds(200))
     #expect(cluster.clients.ended == 3)
   }
@@ -101,7 +101,7 @@ struct ClientTests {
   @Test("each client makes the calls in its plan sequentially")
   func plans() throws {
     var cluster = try cluster(clients: 4)
-    cluster.setPlan { client, count, _ in count < 3 ? [UInt8(client.number), UInt8(count)] : nil }
+    cluster.setWorkload { client, count, _ in count < 3 ? [UInt8(client.number), UInt8(count)] : nil }
     run(&cluster, for: .seconds(2))
     #expect(cluster.clients.ended == 12)
     let first = cluster.clients.calls.filter { $0.client == 1 }

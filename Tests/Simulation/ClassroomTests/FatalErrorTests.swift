@@ -142,7 +142,7 @@ struct FatalErrorTests {
     _ = try simulation.boot(1)
     let metadata = SnapshotMetadata(last: LogPosition(term: 1, index: 5), configuration: voters)
     let chunk = InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [1], isLast: true)
-    let step = simulation.hand(.installSnapshot(chunk), from: 2, to: 1)
+    let step = simulation.inject(.installSnapshot(chunk), from: 2, to: 1)
     let reason = "the snapshot through \(metadata.last) cannot be read: the data is truncated"
     #expect(step?.failure?.hasPrefix(reason) == true)
     #expect(simulation.server(1) == nil)

@@ -9,7 +9,7 @@ struct ForgetfulServer: ReplicatedLog {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ForgetfulServer, [Effect]) {
     var disk = disk
-    disk.kept.vote = nil
+    disk.savedState.vote = nil
     let (server, effects) = ReplicatingServer.boot(id, in: configuration, settings: settings, from: disk)
     return (ForgetfulServer(server: server), effects)
   }

@@ -17,7 +17,7 @@ struct GroupCommitTests {
       _ = try simulation.boot(id)
     }
     simulation.add(Array(repeating: Client(of: simulation.world.servers), count: 30))
-    simulation.setPlan { client, number, _ in
+    simulation.setWorkload { client, number, _ in
       StoreCommand.put("k\(client)", [UInt8(truncatingIfNeeded: number)]).bytes
     }
     return simulation
@@ -64,7 +64,7 @@ struct GroupCommitTests {
       _ = simulation.crash(id)
       _ = try simulation.boot(id)
     }
-    simulation.setPlan(nil)
+    simulation.setWorkload(nil)
     while simulation.step(until: .start + .seconds(5)) != nil {}
     let states = simulation.world.servers.map { simulation.server($0)?.stateMachineSnapshot?.data }
     #expect(states[0] != nil && Set(states).count == 1 && simulation.clients.ended > 0)

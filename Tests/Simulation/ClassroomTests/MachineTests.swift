@@ -65,8 +65,8 @@ struct MachineTests {
     var cluster = try cluster()
     _ = cluster.fire(.heartbeat, of: 1)
     _ = events(&cluster, for: .milliseconds(60))
-    _ = cluster.hand(.beat(), from: 2, to: 1)
-    _ = cluster.hand(.beat(), from: 2, to: 1)
+    _ = cluster.inject(.beat(), from: 2, to: 1)
+    _ = cluster.inject(.beat(), from: 2, to: 1)
     let fired = events(&cluster, for: .seconds(1)).filter { $0.event == .timer(.election) }
     #expect(fired.map(\.time) == [.start + .milliseconds(160)])
   }
@@ -130,7 +130,7 @@ struct MachineTests {
   func crashAfter(effects: Int) throws {
     var cluster = try cluster()
     cluster.world.crash(1, afterEffects: effects)
-    let handed = cluster.hand(.beat(), from: 2, to: 1)
+    let handed = cluster.inject(.beat(), from: 2, to: 1)
     let step = try #require(handed)
     #expect(step.effects.count == effects)
     #expect(cluster.world.isUp(1) == (effects == 5))
@@ -146,10 +146,10 @@ struct MachineTests {
       var cluster = Cluster(servers: 2, seed: seed)
       _ = try cluster.boot(1)
       cluster.world.crash(1, afterEffects: effects)
-      _ = cluster.hand(.beat(), from: 2, to: 1)
+      _ = cluster.inject(.beat(), from: 2, to: 1)
       _ = try cluster.boot(1)
       let disk = try #require(cluster.server(1)?.disk)
-      #expect(disk.kept.term == 1)
+      #expect(disk.savedState.term == 1)
       found.insert(disk.files["log"] == [1])
     }
     #expect(
@@ -163,7 +163,7 @@ struct MachineTests {
     var faults = MemoryDisk.Faults()
     faults.syncTime = .milliseconds(10) ... .milliseconds(10)
     cluster.world.setDiskFaults(faults, of: 1)
-    let handed = cluster.hand(.beat(), from: 2, to: 1)
+    let handed = cluster.inject(.beat(), from: 2, to: 1)
     let step = try #require(handed)
     #expect(step.effects.count == 2 && step.sent.isEmpty && cluster.world.isWaiting(1))
     var crashed = cluster
@@ -181,7 +181,7 @@ struct MachineTests {
     var faults = MemoryDisk.Faults()
     faults.operationsBeforeFailure = operations
     cluster.world.setDiskFaults(faults, of: 1)
-    let handed = cluster.hand(.beat(), from: 2, to: 1)
+    let handed = cluster.inject(.beat(), from: 2, to: 1)
     let step = try #require(handed)
     #expect(step.effects.count == operations && step.sent.isEmpty)
     #expect(!cluster.world.isUp(1))

@@ -54,7 +54,7 @@ struct NetworkTests {
     #expect(try arrivals { $0.cut(from: [2], to: [1]) }.times.count == 100)
     let mended = try arrivals {
       $0.partition([1], from: [2])
-      $0.mend(from: [1], to: [2])
+      $0.reconnect(from: [1], to: [2])
     }
     #expect(mended.times.count == 100)
     let healed = try arrivals {

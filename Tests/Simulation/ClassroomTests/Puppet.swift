@@ -32,7 +32,8 @@ struct Puppet<Acts: Behaviour>: RaftServer {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (Puppet, [Effect]) {
     var status = Status(
-      term: disk.kept.term, vote: disk.kept.vote, role: .follower(of: nil), last: .origin, commitIndex: .zero)
+      term: disk.savedState.term, vote: disk.savedState.vote, role: .follower(of: nil), last: .origin,
+      commitIndex: .zero)
     let effects = Acts.starts(id, &status)
     return (Puppet(id: id, status: status, disk: disk), effects)
   }

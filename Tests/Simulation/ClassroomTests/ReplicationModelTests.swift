@@ -171,9 +171,9 @@ extension ModelCluster {
     var cluster = try Self(seed: seed)
     for _ in 1..<writers { _ = cluster.add(Model.writer(among: cluster.servers)) }
     for _ in 0..<2 { _ = cluster.add(Model.reader(among: cluster.servers)) }
-    cluster.simulation.world.network.changeAll { ($0.delay, $0.longestDelay) = (0.3, .milliseconds(100)) }
+    cluster.simulation.world.network.changeAll { ($0.delay, $0.maxDelay) = (0.3, .milliseconds(100)) }
     // Each write appends one unique byte.
-    cluster.simulation.setPlan { client, count, _ in
+    cluster.simulation.setWorkload { client, count, _ in
       guard count < callsPerClient else { return nil }
       return client.number <= writers ? [UInt8(client.number * callsPerClient + count)] : []
     }

@@ -194,7 +194,7 @@ struct RuleTests {
 
   @Test("the advice first points to the handler of the event that violated the rule")
   func advice() {
-    let unasked = violation(by: GrantsUnasked.self) { try $0.hand(.beat(1), from: 2, to: 1) }
+    let unasked = violation(by: GrantsUnasked.self) { try $0.inject(.beat(1), from: 2, to: 1) }
     #expect(unasked?.advice.hasPrefix("how S1 handles S2's AppendEntries. ") == true)
   }
 
@@ -203,7 +203,7 @@ struct RuleTests {
     #expect(guilt(of: LeadsAlone.self) { try $0.fire(.election, of: 1) } == .electionSafety)
     let again = guilt(of: LeadsAgain.self) { cluster in
       try cluster.fire(.election, of: 1)
-      try cluster.hand(.vote(true, 1), from: 2, to: 1)
+      try cluster.inject(.vote(true, 1), from: 2, to: 1)
       try cluster.restart(1)
     }
     #expect(again == .electionSafety)
@@ -212,15 +212,15 @@ struct RuleTests {
   @Test("rule 3: a server may not vote twice, vote without a request or forget its vote")
   func votes() {
     let twice = guilt(of: GrantsAll.self) { cluster in
-      try cluster.hand(.request(1), from: 2, to: 1)
-      try cluster.hand(.request(1), from: 2, to: 1)
-      try cluster.hand(.request(1), from: 3, to: 1)
+      try cluster.inject(.request(1), from: 2, to: 1)
+      try cluster.inject(.request(1), from: 2, to: 1)
+      try cluster.inject(.request(1), from: 3, to: 1)
     }
     #expect(twice == .oneVote)
-    #expect(guilt(of: GrantsUnasked.self) { try $0.hand(.beat(1), from: 2, to: 1) } == .voteRule)
+    #expect(guilt(of: GrantsUnasked.self) { try $0.inject(.beat(1), from: 2, to: 1) } == .voteRule)
     let forgotten = guilt(of: ForgetsVote.self) { cluster in
-      try cluster.hand(.request(1), from: 2, to: 1)
-      try cluster.hand(.request(1), from: 2, to: 1)
+      try cluster.inject(.request(1), from: 2, to: 1)
+      try cluster.inject(.request(1), from: 2, to: 1)
     }
     #expect(forgotten == .oneVote)
   }
@@ -232,12 +232,12 @@ struct RuleTests {
       try cluster.fire(.election, of: 1)
     }
     #expect(fallen == .monotonicTerms)
-    #expect(guilt(of: StaysBehind.self) { try $0.hand(.beat(3), from: 2, to: 1) } == .termRule)
+    #expect(guilt(of: StaysBehind.self) { try $0.inject(.beat(3), from: 2, to: 1) } == .termRule)
   }
 
   @Test("rules 5 to 7: a server's messages must match its term, log, vote and role")
   func speech() {
-    #expect(guilt(of: SpeaksOfThePast.self) { try $0.hand(.request(2), from: 2, to: 1) } == .currentTerm)
+    #expect(guilt(of: SpeaksOfThePast.self) { try $0.inject(.request(2), from: 2, to: 1) } == .currentTerm)
     #expect(guilt(of: ClaimsMore.self) { try $0.fire(.election, of: 1) } == .voteRule)
     #expect(guilt(of: ForgetsItself.self) { try $0.fire(.election, of: 1) } == .oneVote)
     #expect(guilt(of: AsksAsFollower.self) { try $0.fire(.election, of: 1) } == .roles)
@@ -248,11 +248,11 @@ struct RuleTests {
   func following() {
     let gaveUp = guilt(of: GivesUp.self) { cluster in
       try cluster.fire(.election, of: 1)
-      try cluster.hand(.vote(true, 1), from: 2, to: 1)
+      try cluster.inject(.vote(true, 1), from: 2, to: 1)
       try cluster.fire(.heartbeat, of: 1)
     }
     #expect(gaveUp == .roles)
-    #expect(guilt(of: FollowsNobody.self) { try $0.hand(.beat(), from: 2, to: 1) } == .roles)
+    #expect(guilt(of: FollowsNobody.self) { try $0.inject(.beat(), from: 2, to: 1) } == .roles)
   }
 
   @Test("missing, fixed, overly short or wrongly restarted timers and message storms are detected")
@@ -260,7 +260,7 @@ struct RuleTests {
     #expect(guilt(of: WaitsAlike.self) { _ in } == .electionTimer)
     #expect(guilt(of: WaitsForNothing.self) { _ in } == .liveness)
     #expect(guilt(of: BeatsTooOften.self) { try $0.fire(.election, of: 1) } == .stability)
-    #expect(guilt(of: CalmsDown.self) { try $0.hand(.vote(false, 0), from: 2, to: 1) } == .electionTimer)
+    #expect(guilt(of: CalmsDown.self) { try $0.inject(.vote(false, 0), from: 2, to: 1) } == .electionTimer)
     #expect(guilt(of: Spins.self) { try $0.run(for: .seconds(1)) } == .cost)
   }
 

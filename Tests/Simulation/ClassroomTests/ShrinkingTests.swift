@@ -25,7 +25,7 @@ struct ShrinkingTests {
     try cluster.expectLinearizable(history, KeyValueModel())
   }
 
-  private static let readsAndWrites: CallPlan = { client, count, random in
+  private static let readsAndWrites: Workload = { client, count, random in
     let key = "k\(random.below(3))"
     return (random.chance(0.6) ? StoreCommand.get(key) : .put(key, Array("\(client).\(count)".utf8))).bytes
   }
@@ -97,7 +97,7 @@ struct ShrinkingTests {
 
   @Test("a lease expires on time even if the schedule omits the timers", arguments: [(10, 1), (200, 0)])
   func expiresLeases(milliseconds: Int, answers: Int) throws {
-    let settings = Settings(reads: ReadSettings(way: .lease))
+    let settings = Settings(reads: ReadSettings(mode: .lease))
     var blank = CheckedCluster<StoreServer>(of: 3, settings: settings, seed: 1)
     var original = blank.tracing(Trace(schedulingServers: 3))
     try original.startAll()
@@ -164,7 +164,7 @@ struct ShrinkingTests {
       test: "Tests/stale", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
     ) { cluster in
       cluster.add((1...3).map { _ in StoreServer.Client(of: cluster.servers, ServiceSettings(), consistency: .stale) })
-      cluster.setPlan(Self.readsAndWrites)
+      cluster.setWorkload(Self.readsAndWrites)
       try cluster.run(for: .seconds(1))
       try Self.checkHistory(cluster)
     }

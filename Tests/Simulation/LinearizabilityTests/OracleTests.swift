@@ -108,10 +108,10 @@ struct OracleTests {
     for number in 0..<400 {
       let events = maker.script(operations: operations)
       let moment = oracle.firstMoment(in: events)
-      for (isSplitting, inParts) in [(true, true), (false, true), (true, false)] {
-        for checker in checkers(of: KeyValueModel(inParts: inParts), isSplitting: isSplitting) {
+      for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
+        for checker in checkers(of: KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting) {
           let found = checker.counterexample(in: History(events))
-          #expect(found?.moment == moment, "\(number), \(isSplitting), \(inParts): \(events)")
+          #expect(found?.moment == moment, "\(number), \(isSplitting), \(partitionsByKey): \(events)")
         }
       }
       bad += moment == nil ? 0 : 1

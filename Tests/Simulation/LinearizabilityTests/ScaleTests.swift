@@ -57,8 +57,9 @@ struct ScaleTests {
     let places = right.operations.indices.filter { right.operations[$0].output != nil }
     for place in places.prefix(20) {
       let wrong = right.answering(.value("1"), at: place)
-      let moments = [(true, true), (false, true), (true, false)].map { isSplitting, inParts in
-        LinearizabilityChecker(KeyValueModel(inParts: inParts), isSplitting: isSplitting).counterexample(in: wrong)?
+      let moments = [(true, true), (false, true), (true, false)].map { isSplitting, partitionsByKey in
+        LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
+          .counterexample(in: wrong)?
           .moment
       }
       #expect(Set(moments).count == 1, "\(place)")

@@ -194,9 +194,9 @@ struct SmallHistoryTests {
   @Test("store histories get the expected verdicts, with or without partitioning")
   func stores() {
     for (name, events, isLinearizable) in Self.store {
-      for (isSplitting, inParts) in [(true, true), (false, true), (true, false)] {
-        let checker = LinearizabilityChecker(KeyValueModel(inParts: inParts), isSplitting: isSplitting)
-        #expect(checker.isLinearizable(History(events)) == isLinearizable, "\(name) \(isSplitting) \(inParts)")
+      for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
+        let checker = LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
+        #expect(checker.isLinearizable(History(events)) == isLinearizable, "\(name) \(isSplitting) \(partitionsByKey)")
       }
     }
   }

@@ -16,7 +16,7 @@ func raftLabs(_ product: String) -> Target.Dependency {
 let package = Package(
   name: "Counter",
   platforms: [.macOS(.v15)],
-  dependencies: [source.hasPrefix("/") ? .package(path: source) : .package(url: source, from: "1.0.0")],
+  dependencies: [source.hasPrefix("/") ? .package(path: source) : .package(url: source, branch: "main")],
   targets: [
     .target(name: "CounterService", dependencies: [raftLabs("RaftLessons")]),
     .executableTarget(name: "counter", dependencies: ["CounterService", raftLabs("RaftCluster")]),

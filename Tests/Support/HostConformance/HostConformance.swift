@@ -63,7 +63,8 @@ extension HostConformance {
         let disk = running.server(2).flatMap { probe in probe.events.first }
         guard case .boot(let image)? = disk else { throw Failure(description: "Expected boot to be the first event.") }
         try expect(
-          image.kept == before, "Expected S2 to restart with \(before ?? PersistentState()), but it has \(image.kept).")
+          image.savedState == before,
+          "Expected S2 to restart with \(before ?? PersistentState()), but it has \(image.savedState).")
       },
     ]
   }
@@ -92,7 +93,7 @@ private enum Disarms: ProbeScript {
 
 private enum ArmsInItsFirstLife: ProbeScript {
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
-    guard case .boot(let disk) = event, disk.kept.term == .zero else { return [] }
+    guard case .boot(let disk) = event, disk.savedState.term == .zero else { return [] }
     return [.arm(first, .milliseconds(60) ... .milliseconds(60))]
   }
 }
@@ -217,7 +218,8 @@ extension HostConformance {
           disk.files == ["old": Array("az".utf8)],
           "Expected only the file \"old\", containing \"az\", but found \(disk.files).")
         try expect(
-          disk.kept == PersistentState(), "Expected the host to keep no state for a server that writes to disk itself.")
+          disk.savedState == PersistentState(),
+          "Expected the host to keep no state for a server that writes to disk itself.")
       }
     ]
   }

@@ -42,7 +42,7 @@ package struct Probe<Script: ProbeScript>: RaftServer {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Probe, [Effect]) {
     if let failure = Script.failure(of: id, on: disk) { throw failure }
-    let probe = Probe(id: id, earlier: disk.kept.term.number, events: [.boot(disk)])
+    let probe = Probe(id: id, earlier: disk.savedState.term.number, events: [.boot(disk)])
     return (probe, Script.effects(of: .boot(disk), at: id))
   }
 

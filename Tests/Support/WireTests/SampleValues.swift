@@ -54,9 +54,9 @@ enum SampleValues {
     Settings(
       election: ElectionSettings(timeout: .seconds(1) ... .seconds(2), heartbeatInterval: .microseconds(7)),
       snapshots: SnapshotSettings(interval: nil, chunkSize: 16),
-      membership: MembershipSettings(method: .singleServer, rounds: 3, patience: 4),
+      membership: MembershipSettings(method: .singleServer, rounds: 3, timeoutHeartbeats: 4),
       service: ServiceSettings(sessions: SessionLimits(lifetime: .zero, count: 1, resultSize: 0), attempts: 5),
-      reads: ReadSettings(way: .lease, clockDrift: 99)),
+      reads: ReadSettings(mode: .lease, clockDrift: 99)),
   ]
 
   static let statuses = [

@@ -18,7 +18,7 @@ struct WireTests {
     try expectRoundTrip(SampleValues.settings)
     try expectRoundTrip(SampleValues.statuses)
     try expectRoundTrip([nil, .zero] as [Index?])
-    try expectRoundTrip([DiskImage(kept: SampleValues.states[1], files: ["a": [1], "b": [], "journal": [2, 3]])])
+    try expectRoundTrip([DiskImage(savedState: SampleValues.states[1], files: ["a": [1], "b": [], "journal": [2, 3]])])
     try expectRoundTrip([Request(number: 1, .open), Request(number: .max, .command([5], in: 4))])
     try expectRoundTrip([MembershipStatus(configuration: SampleValues.joint, index: 3, isSticky: true)])
     try expectRoundTrip([

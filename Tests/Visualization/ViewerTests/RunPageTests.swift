@@ -56,7 +56,7 @@ struct RunPageTests {
     try cluster.commit([0], by: [4, 5])
     try cluster.run(for: .milliseconds(400))
     let steps = """
-      const texts = selector => [...document.querySelectorAll(selector)].map(node => node.firstChild.textContent).join();
+      const texts = query => [...document.querySelectorAll(query)].map(node => node.firstChild.textContent).join();
       await finished();
       expect(texts(".raft-group-name") + " " + texts(".logs caption"), "<i>East,West <i>East ,West ", "the groups");
       expect(`${count(".cluster .link")} ${count(".server.leader")}`, "4 2", "links and leaders");

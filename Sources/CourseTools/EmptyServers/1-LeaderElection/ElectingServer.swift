@@ -20,7 +20,7 @@ import Vocabulary
 ///
 /// There is no log yet. Every log ends at `.origin`, and nothing is ever committed.
 public struct ElectingServer: RaftServer {
-  /// Starts or restarts a server. After a crash, `disk.kept` contains the last value of `persistent`.
+  /// Starts or restarts a server. After a crash, `disk.savedState` contains the last value of `persistent`.
   ///
   /// A server starts as a follower and arms its election timer. If its own vote is a quorum, it may become leader
   /// immediately instead.

@@ -36,7 +36,7 @@ import Vocabulary
 /// Leader election works as in lesson 1. If you designed your own lesson 1 server, copy the code you need
 /// from it.
 public struct ReplicatingServer: ReplicatedLog {
-  /// Starts or restarts a server. After a crash, `disk.kept` contains the last value of `persistent`.
+  /// Starts or restarts a server. After a crash, `disk.savedState` contains the last value of `persistent`.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ReplicatingServer, [Effect]) {

@@ -31,7 +31,8 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   /// The wrapped server.
   public private(set) var server: Server
 
-  /// Recovers the persistent state from the server's files, and passes it to the inner server in `DiskImage.kept`.
+  /// Recovers the persistent state from the server's files, and passes it to the inner server in
+  /// `DiskImage.savedState`.
   ///
   /// Discard a write that a crash left incomplete, because no other server can depend on it. Detect all other damage,
   /// even a single flipped bit, and refuse to start.

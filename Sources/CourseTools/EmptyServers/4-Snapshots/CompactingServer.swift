@@ -34,7 +34,7 @@ import Vocabulary
 /// Election and replication work as in lesson 2. If you designed that server yourself, copy what you need from it.
 /// Lesson 3's `Durable` saves the state that `persistent` returns, including the snapshot.
 public struct CompactingServer: CompactedLog {
-  /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.
+  /// Starts or restarts a server. `disk.savedState` is the value that `persistent` had before the crash.
   ///
   /// If there is a snapshot, the first effect must be `.restore`, which loads it into the state machine.
   public static func boot(
@@ -79,7 +79,7 @@ public struct CompactingServer: CompactedLog {
   /// snapshot, whichever is larger. The host may also call this method without a request.
   ///
   /// A leader postpones compaction for ten heartbeats after every InstallSnapshot reply, including the last reply of a
-  /// transfer, unless its log has reached `settings.snapshots.largestLog` bytes.
+  /// transfer, unless its log has reached `settings.snapshots.maxLogSize` bytes.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     (.outdated(by: base), [])
   }

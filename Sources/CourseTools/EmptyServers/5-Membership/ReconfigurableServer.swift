@@ -19,7 +19,7 @@ import Vocabulary
 //   [Changes/steps, Requests/deposed, Requests/again, RemovedLeaders/stepsDown: 6 points]
 // - Support single-server changes (thesis §4.1).
 //   [Changes/singleStep: 2 points]
-// - Replicate to a removed server for `patience` heartbeats after its removal is committed, and no longer.
+// - Replicate to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed, and no longer.
 //   [RemovedServers/told, RemovedServers/toldLate, RemovedServers/leak, RemovedServers/compacted: 4 points]
 // - Implement the stickiness of §6 as described at `membership`. A sticky server does not even reply.
 //   [Stickiness/sticky, Stickiness/leader, RemovedServers/removed: 3 points]
@@ -44,8 +44,8 @@ import Vocabulary
 /// A server always uses the latest configuration in its log: a configuration takes effect when its entry is appended,
 /// and is rolled back if the entry is truncated.
 public struct ReconfigurableServer: Reconfigurable {
-  /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash. If it contains a
-  /// configuration, the latest one takes precedence over `configuration`.
+  /// Starts or restarts a server. `disk.savedState` is the value that `persistent` had before the crash. If it contains
+  /// a configuration, the latest one takes precedence over `configuration`.
   ///
   /// A server that has not been added to a cluster yet is started with `Configuration.none`. It must not start
   /// elections, and it ignores RequestVote until its log contains an entry.

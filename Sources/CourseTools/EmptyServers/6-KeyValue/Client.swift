@@ -36,8 +36,8 @@ public struct Client: ServiceClient {
   /// Handles the expiry of the retry timer. The timer is armed with `settings.retry` when a request is first sent, and
   /// is canceled when no call is in progress.
   ///
-  /// Each time the timer expires, both bounds of its range double. The upper bound is capped at `longestRetry`, and the
-  /// lower bound at half of that. The client gives up after `settings.attempts` attempts. The outcome is then
+  /// Each time the timer expires, both bounds of its range double. The upper bound is capped at `maxRetryTimeout`, and
+  /// the lower bound at half of that. The client gives up after `settings.attempts` attempts. The outcome is then
   /// `.refused` if the command was never sent, and `.unknown` otherwise. Every send counts as an attempt, and each
   /// request has its own count. If the last attempt gets a redirect or `.busy`, you may give up at once or when the
   /// timer expires.

@@ -47,7 +47,7 @@ import Vocabulary
 ///
 /// Everything else works as in lesson 5. If you designed that server yourself, copy what you need from it.
 public struct AvailableServer: LeadershipTransferring {
-  /// Starts or restarts a server. `disk.kept` is the value that `persistent` had before the crash.
+  /// Starts or restarts a server. `disk.savedState` is the value that `persistent` had before the crash.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (AvailableServer, [Effect]) {

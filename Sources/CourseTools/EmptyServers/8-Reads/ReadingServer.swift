@@ -96,7 +96,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// Handles a client's request.
   ///
   /// If a read-only command specifies `request.consistency`, any server answers it, and does so immediately for
-  /// `.stale`. If it specifies no consistency, the leader uses the method in `settings.reads.way`, and other servers
+  /// `.stale`. If it specifies no consistency, the leader uses the method in `settings.reads.mode`, and other servers
   /// redirect the client.
   ///
   /// If `settings.service.pendingRequests` reads are already waiting, the answer is `.busy`. A server that knows no
@@ -108,7 +108,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// `.busy`. A leader should ignore them once it has that many reads waiting for each member, but that is not graded
   /// either.
   ///
-  /// - A `.linearizable` read bypasses the log and is confirmed by a round even if `settings.reads.way` is `.log`.
+  /// - A `.linearizable` read bypasses the log and is confirmed by a round even if `settings.reads.mode` is `.log`.
   /// - A read that bypasses the log is not validated. It gets the result of `machine.read` even if the command has a
   ///   validation error.
   /// - A server whose service has failed never returns a result, even for a stale read. Instead it redirects the client

@@ -30,7 +30,7 @@ public struct JournalClient: ServiceClient {
   /// Handles a node's reply, which may be late or a duplicate.
   public mutating func receive(_ response: Response, from node: ServerID) -> [ClientEffect] { [] }
 
-  /// Gives up on the command, with the outcome `.unknown`. The timer is armed with `settings.longestRetry` whenever a
-  /// request is sent. You may resend the request a few times first, but the tests wait for every command to end.
+  /// Gives up on the command, with the outcome `.unknown`. The timer is armed with `settings.maxRetryTimeout` whenever
+  /// a request is sent. You may resend the request a few times first, but the tests wait for every command to end.
   public mutating func retryTimerFired() -> [ClientEffect] { [] }
 }

@@ -82,7 +82,8 @@ struct BugsCheck {
     let twins = groups.values.filter { $0.count > 1 }.map { $0.map(\.id) }
     return entries.compactMap { entry in
       guard let others = twins.first(where: { $0.contains(entry.id) })?.filter({ $0 != entry.id }) else { return nil }
-      return Fault(file: entry.path, message: "\(entry.id) makes the same edit as \(listed(others)); keep only one of them")
+      let message = "\(entry.id) makes the same edit as \(listed(others)); keep only one of them"
+      return Fault(file: entry.path, message: message)
     }
   }
 

@@ -4,31 +4,31 @@ public struct Administrator {
   private let address: Address
   private let password: Password?
   /// The timeouts for the server's first reply and for the result of a command.
-  private let patience: (reply: Duration, outcome: Duration)
+  private let timeout: (reply: Duration, outcome: Duration)
 
   /// Longer than the server's own timeout of one minute, after which it replies `UNKNOWN`.
   private static let commandTimeout = Duration.seconds(90)
   /// How long to wait for one server before trying the next, and how long to retry during an election.
   private static let maxSilence = Duration.seconds(3), maxElectionTime = Duration.seconds(10)
 
-  /// Connects to a server's Redis port. `patience` is the timeout for each reply.
+  /// Connects to a server's Redis port. `timeout` is the timeout for each reply.
   ///
   /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
-  public init(at address: Address, patience: Duration = .seconds(90)) throws(ClusterFailure) {
-    try self.init(at: address, password: nil, patience: patience)
+  public init(at address: Address, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
+    try self.init(at: address, password: nil, timeout: timeout)
   }
 
   /// Connects to a server that may require a password. As with any Redis client, the password is sent in plain text.
   ///
   /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
-  public init(at address: Address, password: Password?, patience: Duration = .seconds(90)) throws(ClusterFailure) {
-    try self.init(at: address, password: password, patience: (patience, patience))
+  public init(at address: Address, password: Password?, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
+    try self.init(at: address, password: password, timeout: (timeout, timeout))
   }
 
   private init(
-    at address: Address, password: Password?, patience: (reply: Duration, outcome: Duration)
+    at address: Address, password: Password?, timeout: (reply: Duration, outcome: Duration)
   ) throws(ClusterFailure) {
-    (self.address, self.password, self.patience) = (address, password, patience)
+    (self.address, self.password, self.timeout) = (address, password, timeout)
     guard let socket = Socket.connecting(to: try address.resolved()) else {
       throw ClusterFailure("cannot open a connection to \(address)")
     }
@@ -63,7 +63,7 @@ public struct Administrator {
       var latest: AdminResult?
       for address in addresses {
         let administrator = try? Administrator(
-          at: address, password: password, patience: (maxSilence, commandTimeout))
+          at: address, password: password, timeout: (maxSilence, commandTimeout))
         guard let outcome = try? administrator?.execute(words, in: group) else { continue }
         guard outcome.kind == .tooEarly else { return outcome }
         latest = outcome
@@ -83,12 +83,12 @@ public struct Administrator {
     func request(_ words: [String]) -> RedisReply { .array(words.map(RedisReply.text)) }
     let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
     for preparation in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
-      guard let answer = reply(to: preparation, within: patience.reply) else {
+      guard let answer = reply(to: preparation, within: timeout.reply) else {
         throw ClusterFailure("no response from \(address)")
       }
       guard answer.kind == .done else { return answer }
     }
-    return reply(to: request(["RAFT"] + words), within: patience.outcome)
+    return reply(to: request(["RAFT"] + words), within: timeout.outcome)
       ?? .unknown("the server at \(address) did not report a result; the command may still take effect")
   }
 
@@ -124,8 +124,8 @@ public struct Administrator {
   }
 
   /// Sends a command and waits for the reply. Returns nil on a timeout or a broken connection.
-  private func reply(to command: RedisReply, within patience: Duration) -> AdminResult? {
-    let end = MonotonicInstant.now + patience
+  private func reply(to command: RedisReply, within timeout: Duration) -> AdminResult? {
+    let end = MonotonicInstant.now + timeout
     connection.send { command.encode(version: 2, into: &$0) }
     while MonotonicInstant.now < end, connection.isOpen {
       connection.flush()

@@ -27,7 +27,7 @@ struct NodeStatus: Sendable {
   let settings: [Field]
   let followers: [Follower]
 
-  init(_ hosted: HostedServer<some ProcessServer>, of plan: NodePlan, process: [Field], settings: [Field]) {
+  init(_ hosted: HostedServer<some ProcessServer>, of plan: NodeConfiguration, process: [Field], settings: [Field]) {
     (self.process, self.settings) = (process, settings)
     let (server, quarantine, committed) = (hosted.server, hosted.quarantine, hosted.committedLog.committed)
     let status = server.status
@@ -41,20 +41,20 @@ struct NodeStatus: Sendable {
       .number("term", "Current term", Int(clamping: status.term.number)),
       .text("configuration", "Voters; in a joint configuration, each set needs a majority", configuration),
       .text("learners", "Non-voting members that receive the log", configuration.learners),
-      .number("configuration_index", "Log index of the current configuration", server.configurationIndex.place),
-      .number("snapshot_index", "Index of the last entry in the snapshot", server.base.index.place),
+      .number("configuration_index", "Log index of the current configuration", server.configurationIndex.intValue),
+      .number("snapshot_index", "Index of the last entry in the snapshot", server.base.index.intValue),
       .number("snapshot_term", "Term of the last entry in the snapshot", Int(clamping: server.base.term.number)),
       .text("snapshot_status", "Background snapshot activity: idle, saving or loading", hosted.snapshotStatus),
-      .number("last_index", "Index of the last log entry", status.last.index.place),
+      .number("last_index", "Index of the last log entry", status.last.index.intValue),
       .number("last_term", "Term of the last log entry", Int(clamping: status.last.term.number)),
-      .number("commit_index", "Index of the last committed and applied entry", status.commitIndex.place),
-      .number("known_commit_index", "Highest commit index, even before a restart", committed.index.place),
+      .number("commit_index", "Index of the last committed and applied entry", status.commitIndex.intValue),
+      .number("known_commit_index", "Highest commit index, even before a restart", committed.index.intValue),
       .number("known_commit_term", "Term of the entry at that index", Int(clamping: committed.term.number)),
       .number("quarantined", "Whether a copied folder keeps the server out of elections", quarantine == nil ? 0 : 1),
       .text("quarantine_waits_for", "Servers needed to end the quarantine", quarantine?.awaited ?? []),
       .text("timers", "Armed timers", hosted.timers.keys.map(\.name).sorted().joined(separator: ", ")),
     ]
-    followers = status.followers.map { Follower(id: $0.id, matchIndex: $0.matchIndex.place) }
+    followers = status.followers.map { Follower(id: $0.id, matchIndex: $0.matchIndex.intValue) }
   }
 
   /// The process-wide fields.

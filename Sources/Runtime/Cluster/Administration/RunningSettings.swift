@@ -15,7 +15,7 @@ struct RunningSettings {
   private static let maxSockets = DescriptorBudget.current.redisClients
 
   /// The initial settings of a process.
-  init(_ plan: NodePlan) throws(ClusterFailure) {
+  init(_ plan: NodeConfiguration) throws(ClusterFailure) {
     try set("spare_delay", to: Int(plan.spareDelay.nanoseconds / 1_000_000))
   }
 

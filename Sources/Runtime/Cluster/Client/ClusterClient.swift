@@ -28,7 +28,7 @@ public final class ClusterClient {
   /// - Throws: `ClusterFailure` if `addresses` is empty.
   public init(
     of addresses: [ServerID: Address], in cluster: String, group: Int = 0, password: Password? = nil,
-    settings: ServiceSettings = NodePlan.settings.service
+    settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
     guard !addresses.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
     (self.cluster, self.password, self.settings) = (cluster, password, settings)

@@ -15,7 +15,7 @@ public final class StoreClient {
   /// - Throws: `ClusterFailure` if `addresses` is empty.
   public convenience init(
     of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0,
-    settings: ServiceSettings = NodePlan.settings.service
+    settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
     try self.init(of: addresses, in: cluster, group: group, password: nil, settings: settings)
   }
@@ -26,7 +26,7 @@ public final class StoreClient {
   /// - Throws: `ClusterFailure` if `addresses` is empty.
   public init(
     of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0, password: Password?,
-    settings: ServiceSettings = NodePlan.settings.service
+    settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
     client = try ClusterClient(of: addresses, in: cluster, group: group, password: password, settings: settings)
   }
@@ -55,7 +55,7 @@ public final class StoreClient {
   /// Executes a command on the cluster and returns its result.
   public func execute(_ command: StoreCommand) throws(StoreFailure) -> StoreResult {
     // Validate locally: the server would drop the connection on an oversized frame, leaving the outcome unknown.
-    if let error = CountingStore.validationError(for: command) { throw .refused(error) }
+    if let error = RedisStore.validationError(for: command) { throw .refused(error) }
     let result = try client.execute(command.bytes, isBatched: true)
     return (try? StoreResult(result)) ?? .notUnderstood
   }

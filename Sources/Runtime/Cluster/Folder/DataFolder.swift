@@ -15,7 +15,7 @@ struct DataFolder {
   /// Whether the folder is a copy, which may be older than the original.
   private(set) var isCopy = false
 
-  private let plan: NodePlan
+  private let plan: NodeConfiguration
   /// Whether the folder is only being read as a backup, which changes the advice in error messages.
   private let isBackup: Bool
   /// The files, with the writes of the shared journal applied.
@@ -25,7 +25,7 @@ struct DataFolder {
   private var previousGroups = 0
 
   /// Reads and validates the files of a folder.
-  init(_ found: [String: [UInt8]], for plan: NodePlan, isBackup: Bool = false) throws(DiskFailure) {
+  init(_ found: [String: [UInt8]], for plan: NodeConfiguration, isBackup: Bool = false) throws(DiskFailure) {
     (self.plan, self.isBackup) = (plan, isBackup)
     files = found
     record = FolderRecord(for: plan)

@@ -33,7 +33,7 @@ struct FolderRecord: Equatable {
   var reasonToStop: String?
 
   /// The record of a new folder.
-  init(for plan: NodePlan, number: UInt64 = .random(in: .min ... .max)) {
+  init(for plan: NodeConfiguration, number: UInt64 = .random(in: .min ... .max)) {
     (server, cluster, groups, lesson, isJoining) = (plan.id, plan.cluster, plan.groups, plan.lesson, plan.isJoining)
     identity = ClusterIdentity(founders: plan.isJoining ? [] : plan.servers, folders: [plan.id: number])
   }

@@ -14,7 +14,7 @@ final class PeerRegistry {
   /// Whether the identity has changed since it was last sent to the peers.
   var hasNewIdentity = false
 
-  private let plan: NodePlan
+  private let plan: NodeConfiguration
   /// This server's logs by group, at startup and now.
   private let initialLogs: [LogEnd]
   private var logs: [LogEnd]
@@ -31,7 +31,7 @@ final class PeerRegistry {
   private static let saveInterval = Duration.seconds(1)
 
   /// Creates a registry from a folder's record. Addresses in the startup options override the recorded ones.
-  init(_ record: FolderRecord, for plan: NodePlan, logs: [LogEnd]) {
+  init(_ record: FolderRecord, for plan: NodeConfiguration, logs: [LogEnd]) {
     (self.record, self.plan, self.logs, initialLogs) = (record, plan, logs, logs)
     nextSave = plan.now() + Self.saveInterval
     let planned = Set(plan.addresses.values)

@@ -4,7 +4,7 @@
 // `Node` is the event loop of one process. It receives Raft messages from `NodeNetwork` and client requests from
 // `RedisClients`, and passes them, along with expired timers, to the `HostedServer` of each Raft group. It then
 // performs the resulting effects, such as writing to disk and sending messages. Committed commands are applied to
-// `CountingStore`. At startup, `DataFolder` validates the stored state. `StoreClient` is a Swift client for the store,
+// `RedisStore`. At startup, `DataFolder` validates the stored state. `StoreClient` is a Swift client for the store,
 // and `Administrator` sends admin commands. A `Node` can also run another state machine, whose client is
 // `ClusterClient`.
 //
@@ -24,14 +24,14 @@ import Vocabulary
 
 /// Runs Raft servers in a process, with a real disk, a real clock and TCP connections.
 ///
-/// `Node` is a host as specified in `Notes/reference/host.md`. Create one from a `NodePlan` and call `turn` in a loop,
-/// from a single thread. Each call is one round of the event loop: it waits for input or a timer, reads all input, and
-/// handles expired timers, then messages, then client requests. The effects of many events share one sync.
+/// `Node` is a host as specified in `Notes/reference/host.md`. Create one from a `NodeConfiguration` and call `turn` in
+/// a loop, from a single thread. Each call is one round of the event loop: it waits for input or a timer, reads all
+/// input, and handles expired timers, then messages, then client requests. The effects of many events share one sync.
 ///
 /// A process runs one server per group, like braft's `NodeManager`. The groups share the ports, the thread and the
 /// syncs.
 public final class Node<Server: ProcessServer> {
-  let plan: NodePlan
+  let plan: NodeConfiguration
   let log: (String) -> Void
   /// The servers, indexed by group.
   var servers: [HostedServer<Server>] = []
@@ -65,7 +65,7 @@ public final class Node<Server: ProcessServer> {
   /// these steps have succeeded. `log` is called with each log line.
   ///
   /// - Throws: `ClusterFailure` if the folder or a port cannot be used.
-  public init(_ plan: NodePlan, log: @escaping (String) -> Void) throws(ClusterFailure) {
+  public init(_ plan: NodeConfiguration, log: @escaping (String) -> Void) throws(ClusterFailure) {
     self.plan = plan
     self.log = log
     running = try RunningSettings(plan)
@@ -99,7 +99,9 @@ public final class Node<Server: ProcessServer> {
   /// Waits for the snapshot thread, which must stop using the folder before another process can lock it.
   deinit { snapshots.sync {} }
 
-  private static func boot(from folder: DataFolder, _ plan: NodePlan) throws(DiskFailure) -> [HostedServer<Server>] {
+  private static func boot(from folder: DataFolder, _ plan: NodeConfiguration) throws(DiskFailure) -> [HostedServer<
+    Server
+  >] {
     var servers: [HostedServer<Server>] = []
     for group in 0..<plan.groups {
       do throws(BootFailure) {

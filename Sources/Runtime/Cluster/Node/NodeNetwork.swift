@@ -36,7 +36,7 @@ final class NodeNetwork {
     }
   }
 
-  private let plan: NodePlan
+  private let plan: NodeConfiguration
   private let registry: PeerRegistry
   private let log: (String) -> Void
   /// Whether the state machine's commands are batches.
@@ -64,7 +64,7 @@ final class NodeNetwork {
 
   /// Starts listening on the server port.
   init(
-    _ plan: NodePlan, _ registry: PeerRegistry, takesBatches: Bool = true, log: @escaping (String) -> Void
+    _ plan: NodeConfiguration, _ registry: PeerRegistry, takesBatches: Bool = true, log: @escaping (String) -> Void
   ) throws(ClusterFailure) {
     self.takesBatches = takesBatches
     (self.plan, self.registry, self.log, known) = (plan, registry, log, [plan.id])

@@ -26,7 +26,7 @@ extension ProcessServer {
   }
 }
 
-extension NodePlan {
+extension NodeConfiguration {
   /// A warning if other machines can reach the process and it has no password.
   var exposureWarning: String? {
     let exposed = [listeningAddress, redis, status].compactMap(\.self).filter {

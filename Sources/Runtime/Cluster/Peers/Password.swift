@@ -54,7 +54,7 @@ public struct Password: Sendable {
 }
 
 extension Password: CustomStringConvertible, CustomReflectable {
-  /// A placeholder, so that printing a `NodePlan` does not reveal the secret.
+  /// A placeholder, so that printing a `NodeConfiguration` does not reveal the secret.
   public var description: String { "(hidden)" }
   /// A mirror without children, for the same reason.
   public var customMirror: Mirror { Mirror(self, children: []) }

@@ -31,14 +31,14 @@ package struct Backup {
   /// The options with which the folder's server ran, as far as the folder records them.
   private static func plan(
     for files: [String: [UInt8]], in folder: String, trusting: Bool
-  ) throws(ClusterFailure) -> NodePlan {
+  ) throws(ClusterFailure) -> NodeConfiguration {
     let owner = files[FolderRecord.file] ?? []
     let record = try? FolderRecord(decoding: owner)
     let old = try? FolderRecord.format1(owner: owner, others: files[FolderRecord.format1Others] ?? [])
     let id = record?.server ?? old?.server ?? 1
     let servers = record?.identity.founders ?? ServerSet((old?.folders ?? [:]).keys)
     let addresses = Dictionary(uniqueKeysWithValues: servers.union([id]).map { ($0, Address(host: "", port: 0)) })
-    var plan = try NodePlan(
+    var plan = try NodeConfiguration(
       id, of: record?.cluster ?? old?.cluster ?? "raft", at: addresses, redis: nil, folder: folder)
     let written = Array(files.keys) + ((try? SharedJournal.writes(in: files, of: folder)) ?? []).map(\.file)
     plan.groups = record?.groups ?? (written.compactMap(DataFolder.group(ofJournal:)).max() ?? 0) + 1
@@ -66,7 +66,7 @@ package struct Backup {
   /// The new cluster has its own identity and knows no address of the old one, so neither can affect the other. Every
   /// configuration in the log is replaced, so the IDs of the old cluster can be used again.
   package func restore(to folder: String, as id: ServerID, of cluster: String) throws(ClusterFailure) {
-    var plan = try NodePlan(id, of: cluster, at: [id: Address(host: "", port: 0)], redis: nil, folder: folder)
+    var plan = try NodeConfiguration(id, of: cluster, at: [id: Address(host: "", port: 0)], redis: nil, folder: folder)
     (plan.groups, plan.lesson) = (groups, lesson)
     var record = FolderRecord(for: plan)
     record.identity.isEstablished = true

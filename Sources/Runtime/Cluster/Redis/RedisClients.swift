@@ -41,7 +41,7 @@ final class RedisClients {
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
   /// Starts listening if the plan has a Redis address. Unless the state machine `hasKeys`, data commands are refused.
-  init(_ plan: NodePlan, hasKeys: Bool = true) throws(ClusterFailure) {
+  init(_ plan: NodeConfiguration, hasKeys: Bool = true) throws(ClusterFailure) {
     (password, self.hasKeys) = (plan.password, hasKeys)
     reads = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
     writes = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }

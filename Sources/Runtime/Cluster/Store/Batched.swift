@@ -84,7 +84,7 @@ extension Durable: TakesBatches where Server: TakesBatches {}
 /// The built-in key-value store, or a server that contains it. `Node` accepts Redis data commands only for these.
 protocol HasKeySpace {}
 
-extension Batched: HasKeySpace where Machine == CountingStore {}
+extension Batched: HasKeySpace where Machine == RedisStore {}
 extension ServiceServer: HasKeySpace where Machine: HasKeySpace {}
 extension ReadingServer: HasKeySpace where Machine: HasKeySpace {}
 extension Durable: HasKeySpace where Server: HasKeySpace {}

@@ -45,7 +45,7 @@ struct Endurance {
   }
 
   /// The growth of the log between snapshots, which is not a leak.
-  private static let log = NodePlan.settings.snapshots.interval ?? 0
+  private static let log = NodeConfiguration.settings.snapshots.interval ?? 0
   /// The number of extra files that are open during a snapshot.
   private static let snapshotFiles = 2
 

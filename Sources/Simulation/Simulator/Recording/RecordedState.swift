@@ -6,7 +6,7 @@ struct RecordedState: Hashable, Sendable {
   let entries: [Entry]
   let details: [Presentation.Field]
 
-  private var firstIndex: Int { min(view.base.index.place, .max / 2) + 1 }
+  private var firstIndex: Int { min(view.base.index.intValue, .max / 2) + 1 }
 
   /// Returns a line with the changes since `earlier`, or nil if there are none.
   func line(for id: ServerID, since earlier: RecordedState?, _ presentation: Presentation?) -> JSONLine? {

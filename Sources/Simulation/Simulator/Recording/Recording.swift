@@ -60,12 +60,12 @@ public struct Recording: Sendable {
   }
 
   /// Records an event or effect, using the chart's description. Records that the next state line implies are skipped.
-  mutating func add(_ happening: Trace.Happening, at time: Instant, in chart: Chart) {
-    if case .crashed(let id) = happening { states[id.position] = nil }
-    if let (line, words) = happening.sending(chart.wording) {
+  mutating func add(_ activity: Trace.Activity, at time: Instant, in chart: Chart) {
+    if case .crashed(let id) = activity { states[id.position] = nil }
+    if let (line, words) = activity.sending(chart.wording) {
       add(words == lastWords ? line : line.with("text", words), at: time)
       lastWords = words
-    } else if let line = happening.line(arriving: arriving, in: chart) {
+    } else if let line = activity.line(arriving: arriving, in: chart) {
       add(line, at: time)
     }
     arriving = nil

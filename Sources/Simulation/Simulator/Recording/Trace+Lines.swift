@@ -1,6 +1,6 @@
 import Vocabulary
 
-extension Trace.Happening {
+extension Trace.Activity {
   /// Returns the recording line for this event or effect, or nil if another line covers it. The description is computed
   /// lazily, because most lines do not need it.
   func line(arriving number: Int?, in chart: Chart) -> JSONLine? {

@@ -18,8 +18,8 @@ struct ScheduleRecorder: Sendable {
   /// The origin of each message, by its number.
   private var origins: [Int: ScheduledCommand.Origin] = [:]
 
-  mutating func add(_ happening: Trace.Happening, at time: Instant) {
-    switch happening {
+  mutating func add(_ activity: Trace.Activity, at time: Instant) {
+    switch activity {
     case .met(.resumption, _): break
     case .met(let event, let id): latestOfServer[id] = action(for: event, at: id).map { append($0, at: time) }
     case .fired(let timer, let id): latestOfServer[id] = append(.handle(.timer(timer), id), at: time)

@@ -115,7 +115,7 @@ struct DemoCluster: Sendable {
       link.loss = Double(percent) / 100
       link.duplication = Double(percent) / 100
       link.delay = Double(percent) / 100
-      link.longestDelay = .milliseconds(100)
+      link.maxDelay = .milliseconds(100)
     }
     note(.fault, "links lose \(percent)%, duplicate \(percent)% and delay \(percent)% of messages")
   }

@@ -16,7 +16,7 @@ struct DemoServers: Hashable, Sendable {
   private static let settings = Settings(
     snapshots: SnapshotSettings(interval: 2000, chunkSize: 256),
     service: ServiceSettings(
-      retry: .milliseconds(70) ... .milliseconds(130), longestRetry: .milliseconds(200), attempts: 9))
+      retry: .milliseconds(70) ... .milliseconds(130), maxRetryTimeout: .milliseconds(200), attempts: 9))
 
   let founders: ServerSet
   let newcomers: ServerSet

@@ -75,7 +75,7 @@ struct Reporter: Sendable {
       before.last.index > after.base.index, before.last != after.last
     else { return nil }
     let log = cluster.log(step.server)
-    let place = before.last.index.place
+    let place = before.last.index.intValue
     guard place > log.count || log[place - 1].term != before.last.term else { return nil }
     return "\(step.server) truncates its log: entry \(before.last) conflicts with \(leader)'s log"
   }

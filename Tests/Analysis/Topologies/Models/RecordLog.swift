@@ -30,10 +30,10 @@ struct RecordLog: Hashable, Sendable {
 
   var lastIndex: Index { Index(UInt64(records.count)) }
 
-  subscript(index: Index) -> Record { records[index.place - 1] }
+  subscript(index: Index) -> Record { records[index.intValue - 1] }
 
   /// Returns the concatenated data of the records through `index`.
-  func data(through index: Index) -> [UInt8] { records.prefix(index.place).flatMap(\.data) }
+  func data(through index: Index) -> [UInt8] { records.prefix(index.intValue).flatMap(\.data) }
 
   /// Adds a record unless its index is taken, and returns the indexes by which the log grew.
   mutating func insert(_ record: Record, at index: Index) -> Range<Index> {

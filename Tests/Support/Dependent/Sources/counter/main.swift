@@ -15,7 +15,7 @@ let usage = """
 func log(_ line: String) { FileHandle.standardError.write(Data("\(line)\n".utf8)) }
 
 func serve(_ id: ServerID, in folder: String, of servers: [ServerID: Address]) throws {
-  var plan = try NodePlan(id, of: "counter", at: servers, redis: nil, folder: folder)
+  var plan = try NodeConfiguration(id, of: "counter", at: servers, redis: nil, folder: folder)
   // The default is 64 MiB. This interval lets you see a snapshot after about a hundred increments.
   plan.settings.snapshots.interval = 4096
   let node = try Node<CounterServer>(plan, log: log)

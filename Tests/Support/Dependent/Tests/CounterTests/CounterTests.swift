@@ -16,12 +16,12 @@ func faults(seed: UInt64) throws {
   var faults = FaultMix()
   (faults.loss, faults.duplication, faults.delay) = (0.05, 0.1, 0.05)
   faults.disturbances = [.crash, .restart, .restart, .partition, .mending, .mending]
-  cluster.setPlan { _, _, _ in CounterCommand.increment.bytes }
+  cluster.setWorkload { _, _, _ in CounterCommand.increment.bytes }
   for _ in 1...200 {
     try cluster.run(for: .milliseconds(200), under: faults)
     for id in cluster.running { try cluster.step(&jobs[id.number - 1], on: id) }
   }
-  cluster.setPlan(nil)
+  cluster.setWorkload(nil)
   try cluster.heal()
   try cluster.awaitEnd()
 

@@ -2,7 +2,7 @@ import FileDisk
 import Vocabulary
 
 /// The startup configuration of a `Node`.
-public struct NodePlan: Sendable {
+public struct NodeConfiguration: Sendable {
   /// The ID of this server.
   public let id: ServerID
   /// The name of the cluster. Connections from servers and `StoreClient`s with another name are rejected.
@@ -44,7 +44,7 @@ public struct NodePlan: Sendable {
   /// - Throws: `ClusterFailure` if `addresses` does not contain `id`.
   public init(
     _ id: ServerID, of cluster: String, at addresses: [ServerID: Address], redis: Address?, folder: String,
-    settings: Settings = NodePlan.settings
+    settings: Settings = NodeConfiguration.settings
   ) throws(ClusterFailure) {
     guard addresses[id] != nil else { throw ClusterFailure("the server list has no address for \(id): add one") }
     self.id = id
@@ -72,5 +72,5 @@ public struct NodePlan: Sendable {
     snapshots: SnapshotSettings(interval: 1 << 26),
     service: ServiceSettings(
       sessions: SessionLimits(resultSize: 1 << 18), retry: .milliseconds(100) ... .milliseconds(200),
-      longestRetry: .seconds(1), attempts: 8))
+      maxRetryTimeout: .seconds(1), attempts: 8))
 }

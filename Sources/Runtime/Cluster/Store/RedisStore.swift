@@ -7,7 +7,7 @@ import Vocabulary
 ///
 /// It executes the commands of lesson 6's `Store`, with the same results, and Redis commands (`BatchedRequest`) on the
 /// same keys. Redis keys can be arbitrary bytes.
-public struct CountingStore: ReadableMachine {
+public struct RedisStore: ReadableMachine {
   /// The opcodes of two commands that earlier releases wrote to the log. `StoreCommand` uses only low opcodes.
   private static let oldAddition: UInt8 = 0xFF, oldMeasurement: UInt8 = 0xFE
 

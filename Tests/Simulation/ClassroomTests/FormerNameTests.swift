@@ -1,0 +1,41 @@
+import Availability
+import Checkers
+import KeyValue
+import Simulator
+import Testing
+import Vocabulary
+
+@Suite("Former names of public API")
+struct FormerNameTests {
+  /// CI treats warnings as errors, so this also checks that these names cause none.
+  @Test("the names in students' solutions set and return the same values")
+  func students() {
+    var settings = Settings(
+      snapshots: SnapshotSettings(largestLog: 1), membership: MembershipSettings(patience: 2),
+      service: ServiceSettings(longestRetry: .seconds(3)), reads: ReadSettings(way: ReadSettings.Way.lease))
+    #expect(settings.snapshots.maxLogSize == 1 && settings.membership.timeoutHeartbeats == 2)
+    #expect(settings.service.maxRetryTimeout == .seconds(3) && settings.reads.mode == .lease)
+    settings.snapshots.largestLog = SnapshotSettings().largestLog
+    settings.membership.patience = MembershipSettings().patience
+    settings.service.longestRetry = ServiceSettings().longestRetry
+    settings.reads.way = ReadSettings().way
+    #expect(settings == Settings())
+    #expect(DiskImage(kept: PersistentState(term: 4)).kept.term == 4 && Index(5).place == 5)
+    #expect(StoreCommand.longestKey == 1 << 10 && StoreCommand.longestValue == 1 << 20)
+    #expect(Compaction.largestSnapshot == Compaction.maxSnapshotSize && Tenure.self == LeaderState.self)
+  }
+
+  @Test("the simulator's former methods still act on the cluster")
+  @available(*, deprecated)
+  func simulator() throws {
+    var cluster = CheckedCluster<KeyValueServer>(of: 3, seed: 1)
+    try cluster.startAll()
+    cluster.isolate(1)
+    cluster.world { $0.mend(from: [1], to: [2]) }
+    #expect(!cluster.simulation.world.network[1, 2].isCut && cluster.simulation.world.network[2, 1].isCut)
+    cluster.add([Client(of: [1, 2, 3])])
+    let plan: CallPlan = { _, count, _ in count == 0 ? StoreCommand.get("a").bytes : nil }
+    cluster.setPlan(plan)
+    #expect(cluster.calls.count == 1)
+  }
+}
