@@ -20,4 +20,8 @@ const rules = [
   "prefer-const",
 ];
 
-export default [{ rules: Object.fromEntries(rules.map(name => [name, "error"])) }];
+export default [
+  { rules: Object.fromEntries(rules.map(name => [name, "error"])) },
+  // This file declares a global for the viewer's classic scripts.
+  { files: ["**/Viewer/presentation.js"], languageOptions: { sourceType: "script" } },
+];

@@ -83,10 +83,10 @@ public struct CatchUp: Hashable, Sendable {
 
   /// Counts one heartbeat toward the current round and the current progress window.
   ///
-  /// Heartbeats are grouped into consecutive windows of `settings.timeoutHeartbeats` heartbeats. If the verdict is still
-  /// undecided at the end of a window and some servers are not marked active, it becomes `.failed` for those servers.
-  /// `note` marks a server active only if its reply shows that it has advanced or has reached the goal. Each window
-  /// starts with no server marked active.
+  /// Heartbeats are grouped into consecutive windows of `settings.timeoutHeartbeats` heartbeats. If the verdict is
+  /// still undecided at the end of a window and some servers are not marked active, it becomes `.failed` for those
+  /// servers. `note` marks a server active only if its reply shows that it has advanced or has reached the goal. Each
+  /// window starts with no server marked active.
   public mutating func heartbeatPassed() {
     hole("5.7")
   }

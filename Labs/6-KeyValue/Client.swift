@@ -76,8 +76,8 @@ public struct Client: ServiceClient {
   /// Handles the expiry of the retry timer by resending the request with exponential backoff.
   ///
   /// If the last server contacted has not responded to the latest attempt, the client records a timeout in the route
-  /// table. Both bounds of `timeout` double: the upper bound is capped at `settings.maxRetryTimeout`, and the lower bound
-  /// at half of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
+  /// table. Both bounds of `timeout` double: the upper bound is capped at `settings.maxRetryTimeout`, and the lower
+  /// bound at half of that. The timeout thus remains a range, which keeps clients from all retrying at the same moment.
   public mutating func retryTimerFired() -> [ClientEffect] {
     return hole("6.15", [])
   }

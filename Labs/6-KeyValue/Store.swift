@@ -33,9 +33,9 @@ public struct Store: StateMachine {
 
   /// Executes a command and returns its result, as documented by `StoreCommand` and `StoreResult`.
   ///
-  /// A command that would store a value longer than `StoreCommand.maxValueLength` changes nothing and returns `.tooLong`.
-  /// A compare-and-swap compares first, so a mismatch returns `.swapped(false)` whatever the length of the new value.
-  /// Deleting a key that has no value succeeds.
+  /// A command that would store a value longer than `StoreCommand.maxValueLength` changes nothing and returns
+  /// `.tooLong`. A compare-and-swap compares first, so a mismatch returns `.swapped(false)` whatever the length of the
+  /// new value. Deleting a key that has no value succeeds.
   public mutating func execute(_ command: StoreCommand) -> StoreResult {
     return hole("6.1", .notUnderstood)
   }

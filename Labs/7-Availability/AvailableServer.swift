@@ -157,8 +157,8 @@ public struct AvailableServer: LeadershipTransferring {
     return (answer, [])
   }
 
-  /// Handles an administrator's request to change the membership. Besides the reasons in `LeaderState.refusal`, the leader
-  /// refuses a change that would leave too few active voters for a quorum.
+  /// Handles an administrator's request to change the membership. Besides the reasons in `LeaderState.refusal`, the
+  /// leader refuses a change that would leave too few active voters for a quorum.
   public mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) {
     guard elector.isLeader else { return (.refused(.notLeader(elector.election.role.followed)), []) }
     if let refusal = tenure?.refusal(of: change, history, log) { return (.refused(refusal), []) }
@@ -176,9 +176,9 @@ public struct AvailableServer: LeadershipTransferring {
   /// Handles an administrator's request to transfer leadership.
   ///
   /// A server that is not the leader refuses with `.notLeader` and names the leader it follows, if any. If `target` is
-  /// nil, the leader picks one (`LeaderState.successor`), and refuses with `.noCandidate` if it finds none. It then checks
-  /// `LeaderState.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election timeout,
-  /// and sends TimeoutNow at once if the target is already up-to-date.
+  /// nil, the leader picks one (`LeaderState.successor`), and refuses with `.noCandidate` if it finds none. It then
+  /// checks `LeaderState.refusal`. To accept, it records the transfer, arms the transfer timer for the maximum election
+  /// timeout, and sends TimeoutNow at once if the target is already up-to-date.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     return hole("7.20", (.refused(.notLeader(nil)), []))
   }

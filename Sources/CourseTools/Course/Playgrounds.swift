@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// The content of a page with stories and live servers. `Viewer/playground.js` reads it.
+/// The content of a page with stories and live servers. `Viewer/scenarios/playground.js` reads it.
 package struct Playgrounds: Encodable {
   /// How the page presents its content.
   package enum Presentation: String, Encodable {

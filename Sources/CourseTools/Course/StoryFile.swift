@@ -44,7 +44,7 @@ package struct StoryFile: Encodable {
       .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
       .compactMap { path in
         if let story = try StoryFile(at: path, in: checkout) { return story }
-        skip("Skipping \(path): a story needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
+        skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
         return nil
       }
   }

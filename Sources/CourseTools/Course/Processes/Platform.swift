@@ -1,6 +1,6 @@
 import Foundation
 
-// Process functions that differ between Linux and macOS. The sandboxing code is in Platform+Confinement.swift.
+// Process functions that differ between Linux and macOS.
 
 #if canImport(Darwin)
   typealias SpawnActions = posix_spawn_file_actions_t?
