@@ -89,9 +89,6 @@ extension Lesson {
     }
     return all.filter { numbers.contains($0.number) }
   }
-
-  /// The number, right-aligned for a table of all lessons.
-  package var alignedNumber: String { "\(number)".alignedRight(in: "\(Lesson.all.count)".count) }
 }
 
 extension [Lesson] {

@@ -8,9 +8,3 @@ extension CheckedCluster {
   public mutating func hand(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) -> Step
   { try inject(message, from: sender, to: receiver) }
 }
-
-extension CheckedCluster where Server: Service {
-  /// The former name of `setWorkload(_:)`.
-  @available(*, deprecated, renamed: "setWorkload(_:)")
-  public mutating func setPlan(_ plan: Workload?) { setWorkload(plan) }
-}

@@ -91,7 +91,8 @@ struct ScenarioPageTests {
           click("[name=goOn]");
           expect(text(".notice"), "", value);
         }
-        expect(count(".server.leader, .server.candidate") > 0 || /disruptive|=9-/.test(value), true, value);
+        const hasElections = text(".legend").includes("vote request") && !value.includes("disruptive");
+        expect(count(".server.leader, .server.candidate") > 0 || !hasElections, true, value);
         if (value.includes("joint")) expect(text("[data-server=S4] .label"), "not a member", "the removed server");
         if (document.querySelector(".verdict").checkVisibility()) violations.push(value);
       }

@@ -31,9 +31,10 @@ struct HandoutReport {
   private var lessons: String {
     let width = 1 + (Lesson.all.map(\.title.count).max() ?? 0)
     return Lesson.all.map { lesson in
+      let number = "\(lesson.number)".alignedRight(in: "\(Lesson.all.count)".count)
       let task = handout.withheld.contains(lesson) ? "assigned in \(lesson.labFolder)" : "not included"
       let state = handout.given.contains(lesson) ? "solution provided in \(lesson.sourceFolder)" : task
-      return "  \(lesson.alignedNumber)  \(lesson.title.padded(to: width)) \(state)"
+      return "  \(number)  \(lesson.title.padded(to: width)) \(state)"
     }.joined(separator: "\n")
   }
 

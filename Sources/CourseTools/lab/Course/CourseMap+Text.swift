@@ -1,11 +1,10 @@
 import Console
-import Course
 
 /// The text output of the course map, which fits in 80 columns.
 extension CourseMap {
   func text(on terminal: Terminal) -> String {
     let heading = terminal.paint("Raft, one layer at a time", .bold)
-    let columns = Self.row("", ["holes", "tests", places.contains { $0.standing?.mark != nil } ? "mark" : "points"])
+    let columns = row("", ["holes", "tests", places.contains { $0.standing?.mark != nil } ? "mark" : "points"])
     let table = [terminal.paint(columns, .faint)] + places.map { row(of: $0, on: terminal) } + [totalRow]
     let paragraphs = losses.map { $0.text.wrapped() } + [next.wrapped(after: "Next: ")]
     return ([heading, table.joined(separator: "\n")] + paragraphs).joined(separator: "\n\n")
@@ -14,12 +13,12 @@ extension CourseMap {
   /// Formats a lesson as two lines: the student's progress, and the lesson's topic.
   private func row(of place: Place, on terminal: Terminal) -> String {
     let (lesson, standing) = place
-    let title = "\(lesson.alignedNumber)  \(lesson.title)"
+    let title = "\("\(lesson.number)".alignedRight(in: digits))  \(lesson.title)"
     let state = state(of: place)
     let cells = standing.flatMap { isAssigned(place) ? Self.cells($0) : nil } ?? ["", "", ""]
-    let first = Self.row(title, cells)
-    let painted = terminal.paint(String(first.prefix(Self.titleWidth)), .bold) + first.dropFirst(Self.titleWidth)
-    let rest = terminal.paint("  \(Self.indent)\(lesson.teaches)", .faint)
+    let first = row(title, cells)
+    let painted = terminal.paint(String(first.prefix(titleWidth)), .bold) + first.dropFirst(titleWidth)
+    let rest = terminal.paint("  \(indent)\(lesson.teaches)", .faint)
     return "\(painted)  \(terminal.paint(state.label, state.colour))\n\(rest)"
   }
 
@@ -34,19 +33,20 @@ extension CourseMap {
   private var totalRow: String {
     let totals = totals
     let scores = places.filter(isAssigned).compactMap(\.standing?.score)
-    return Self.row(
-      "\(Self.indent)total",
+    return row(
+      "\(indent)total",
       [
         totals.holes == 0 ? "" : "\(totals.filled) of \(totals.holes)", "\(totals.passed) of \(totals.tests)",
         "\(scores.reduce(0) { $0 + $1.earned }) of \(scores.reduce(0) { $0 + $1.of })",
       ])
   }
 
+  private var digits: Int { "\(places.last?.lesson.number ?? 0)".count }
   /// The room for a lesson's number.
-  private static let indent = "".padded(to: Lesson.all[0].alignedNumber.count + 2)
-  private static let titleWidth = max(24, 2 + indent.count + (Lesson.all.map(\.title.count).max() ?? 0))
+  private var indent: String { "".padded(to: digits + 2) }
+  private var titleWidth: Int { max(24, 2 + indent.count + (places.map(\.lesson.title.count).max() ?? 0)) }
 
-  private static func row(_ title: String, _ cells: [String]) -> String {
+  private func row(_ title: String, _ cells: [String]) -> String {
     "  \(title)".padded(to: titleWidth) + cells.map { $0.alignedRight(in: 12) }.joined()
   }
 }

@@ -10,8 +10,9 @@ struct BugsCheckTests {
   @Test("each lesson is checked once, against a build that includes it")
   func coversAllLessons() {
     let builds = BugsCheck.builds(for: Lesson.all)
-    #expect(builds.map(\.built.number) == [8, 9])
-    #expect(builds.flatMap(\.lessons) == Lesson.all)
+    let leaves = Lesson.all.filter { lesson in !Lesson.all.contains { $0.prerequisites.contains(lesson) } }
+    #expect(Set(builds.map(\.built)) == Set(leaves))
+    #expect(builds.flatMap(\.lessons).map(\.number).sorted() == Lesson.all.map(\.number))
     for (built, lessons) in builds { #expect(lessons.allSatisfy(built.stack.contains)) }
   }
 
