@@ -156,7 +156,7 @@ package struct Lesson: Hashable, Sendable {
       tools: [.demo, .quiz, .cluster]),
     Lesson(
       number: 9, name: "QuorumJournal", title: "Quorum journal",
-      teaches: "Optional: the edit log of HDFS, which has epochs but no elections",
+      teaches: "The edit log of HDFS, which has epochs but no elections",
       text: .hadoop, reading: "the sections Background and Architecture",
       chapters: [
         "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",

@@ -13,7 +13,7 @@ extension CheckedCluster {
       of: count, rules: [RuleGroup(JournalRules(nodes: nodes), for: nodes)], wording: .journal, settings: settings,
       link: link, seed: seed, trace: trace)
     simulation.details = { node in
-      [Presentation.Field("segments", JournalRules.reportedSegments(of: node)?.inWords ?? "unknown")]
+      [Presentation.Field("stores", JournalRules.reportedSegments(of: node)?.inWords ?? "unknown")]
     }
   }
 

@@ -1,6 +1,7 @@
 import Checkers
 import Course
 import CourseTestSupport
+import LessonPlaygrounds
 import LogReplication
 import Simulator
 import Synchronization
@@ -64,6 +65,27 @@ struct RunPageTests {
       expect(text(".logs:last-of-type .entry:nth-of-type(2) small"), "sale", "an entry's label");
       expect(text(".log-table .details:last-child"), "S5 stock 2 <sold>", "a server's details");
       expect(text(".legend"), "<b>orders</b>", "the legend");
+      """
+    try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+  }
+
+  @Test(
+    "a server's menu and the commands' descriptions come from the lesson",
+    arguments: [
+      (5, "Isolate,Reconnect,Time out,Send a command,Take a snapshot,Add to cluster,Remove", "add S4", "to add S4"),
+      (9, "C1 takes over,C2 takes over,C1 writes,C2 writes,C1 rolls,C2 rolls,C3 reads", "write C2 a", "C2 writes “a”"),
+    ])
+  func actions(lesson: Int, labels: String, command: String, sentence: String) throws {
+    let lines = Mutex<[UInt8]>([])
+    let trace = Trace(Recording(servers: 3) { line in lines.withLock { $0 += line } }, servers: 3)
+    var playground = try LessonServers(lesson: lesson).playground(servers: 3, trace: trace)
+    playground.execute("start all")
+    let steps = """
+      const recorded = new Run(text("#run"));
+      const actions = serverActions("S1", recorded.latest, recorded);
+      expect(actions.map(action => action.label).join(), "Crash,Restart,\(labels)", "the menu");
+      expect(actions.some(action => action.command.includes("{")), false, "a placeholder");
+      expect(Words.command("\(command)", recorded.presentation).endsWith("\(sentence)"), true, "the description");
       """
     try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
   }

@@ -18,7 +18,8 @@ extension CourseMap {
     let cells = standing.flatMap { isAssigned(place) ? Self.cells($0) : nil } ?? ["", "", ""]
     let first = row(title, cells)
     let painted = terminal.paint(String(first.prefix(titleWidth)), .bold) + first.dropFirst(titleWidth)
-    let rest = terminal.paint("  \(indent)\(lesson.teaches)", .faint)
+    let remark = lesson.isOptional(among: places.map(\.lesson)) ? " (optional)" : ""
+    let rest = terminal.paint("  \(indent)\(lesson.teaches)\(remark)", .faint)
     return "\(painted)  \(terminal.paint(state.label, state.colour))\n\(rest)"
   }
 

@@ -29,6 +29,11 @@ struct StartCommand: Command {
     try context.requireParts(for: lesson)
     try bringPages(in: context)
     let files = try LessonFiles(of: lesson, in: checkout)
+    guard files.haveCode || checkout.exists(lesson.testFolder) || !checkout.withholds(lesson) else {
+      throw CommandError.environment(
+        "lesson \(lesson.number) has not been handed out; this repository has"
+          + " \(Lesson.all.filter(checkout.holds).inWords)")
+    }
     guard files.haveCode else {
       throw CommandError.environment(
         "cannot find the files for lesson \(lesson.number) in \(lesson.labFolder), \(lesson.sourceFolder) or the"

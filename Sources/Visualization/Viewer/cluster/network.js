@@ -26,11 +26,12 @@ export function networkShapes({ servers, cut }, ring, presentation) {
     presentation.peers(one, names).filter(other => names.indexOf(other) > place).map(other =>
       svg("path", { class: isCut(one, other) ? "broken link" : "link", d: path([one, other]) })));
   const width = 84 * ring.scale;
-  const raftGroups = presentation.groups.flatMap(({ name, servers: members }) => [
-    svg("path", { class: "raft-group", d: path([...members, ...members.slice(-1)]), "stroke-width": width }),
-    svg("text", { class: "raft-group-name", ...ring.inside(members) }, name),
-  ]);
-  return [...outlines, ...raftGroups, ...links];
+  // The last server is repeated, so that a group of one still has a band.
+  const bands = presentation.groups.map(({ servers: members }) =>
+    svg("path", { class: "raft-group", d: path([...members, ...members.slice(-1)]), "stroke-width": width }));
+  const titles = presentation.groups.map(group =>
+    svg("text", { class: "raft-group-name", ...ring.inside(group.servers) }, group.name));
+  return [...outlines, ...bands, ...links, ...titles];
 }
 
 /**
