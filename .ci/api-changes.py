@@ -38,7 +38,7 @@ def renamed_types(package: Path) -> dict[str, str]:
 
 def rename_types(package: Path, names: dict[str, str]) -> None:
     """Renames types in a package. The digester does not follow aliases, and would report every use of one."""
-    for source in package.glob("Sources/**/*.swift"):
+    for source in package.glob("**/*.swift"):
         source.write_text(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), source.read_text()))
 
 
