@@ -51,7 +51,9 @@ struct CourseCopy: Sendable {
 
   /// Makes a folder hold this and nothing else besides what these files are replaced with.
   func lay(_ own: [String: String], in package: Checkout) throws {
-    let labs = Lesson.all.reduce(into: [:]) { $0.merge(untouched($1, beside: own)) { $1 } }
+    let labs = Lesson.all.reduce(into: [:]) { labs, lesson in
+      labs.merge(Self.adapting(untouched(lesson, beside: own), to: own)) { $1 }
+    }
     let others = files.filter { !$0.key.hasPrefix("Labs/") || !$0.key.hasSuffix(".swift") }
     let wanted = others.merging(labs) { $1 }.merging(own) { $1 }
     // By their bytes: two names of files can be equal as texts, where an umlaut is written in two ways.
@@ -62,6 +64,16 @@ struct CourseCopy: Sendable {
       remove(package.url(path).path)
     }
     for (path, text) in wanted { try package.bring(text, to: path) }
+  }
+
+  /// Makes a lab's files use a declaration's former name if the submitted file that declares it predates the new name.
+  /// A submission that has only some of a lab's files then still compiles with the others.
+  private static func adapting(_ lab: [String: String], to own: [String: String]) -> [String: String] {
+    let renames = lab.flatMap { path, text in
+      text.matches(of: /renamed: "(\w+)"\)\s+public (?:static let|typealias) (\w+)/)
+        .filter { own[path]?.contains($0.1) == false }
+    }
+    return lab.mapValues { text in renames.reduce(text) { $0.replacing($1.1, with: $1.2) } }
   }
 }
 

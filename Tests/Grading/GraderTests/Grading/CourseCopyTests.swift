@@ -6,6 +6,18 @@ import Testing
 
 @Suite("The course copy used to build submissions")
 struct CourseCopyTests {
+  @Test("a submission with only some files of an earlier release gets the others with that release's names")
+  func formerNames() throws {
+    let (component, server) = ("Labs/7-Availability/Tenure.swift", "Labs/7-Availability/AvailableServer.swift")
+    let copy = try CourseCopy(of: .own)
+    try withCheckout(of: []) { package in
+      try copy.lay([component: "public struct Tenure {}"], in: package)
+      #expect(try package.text(of: server).contains("var tenure: Tenure?"))
+      try copy.lay([component: try #require(copy.files[component])], in: package)
+      #expect(try package.text(of: server) == copy.files[server])
+    }
+  }
+
   @Test("stray files in Labs/ are not copied")
   func takesNothingElse() throws {
     let files = [
