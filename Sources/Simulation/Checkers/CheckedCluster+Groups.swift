@@ -35,10 +35,12 @@ extension CheckedCluster {
   /// The leader of each Raft group that has one.
   public var leaders: [ServerID] { split(servers).compactMap { leader(in: $0) } }
 
-  /// Divides servers by their Raft groups.
+  /// Divides servers by their Raft groups. If groups overlap, a server belongs to the first one.
   func split(_ servers: ServerSet) -> [ServerSet] {
     guard raft.count > 1 else { return [servers] }
-    return raft.map { $0.group.servers.intersection(servers) }.filter { !$0.isEmpty }
+    return raft.indices.map { index in ServerSet(servers.filter { groupIndex(of: $0) == index }) }.filter {
+      !$0.isEmpty
+    }
   }
 
   /// Throws if a method that concerns one log is given the servers of several groups.

@@ -75,6 +75,17 @@ struct RuleSetTests {
     }
   }
 
+  @Test("servers that two sets of Raft's rules cover are still one group")
+  func overlapping() throws {
+    let all = ServerSet(first: 3)
+    let rules = RuleGroup<ReplicatingServer>(
+      RaftRules(Configuration(voters: all), servers: 3, compactsLog: false), for: all)
+    var cluster = CheckedCluster(of: 3, rules: [rules, rules], seed: 1)
+    try cluster.startAll()
+    try cluster.commit([1])
+    #expect(cluster.committed(in: all).last?.content == .command([1]) && cluster.leaders.count == 1)
+  }
+
   @Test("each group's rules still detect a violation within that group")
   func violationInGroup() throws {
     var cluster = sharded()

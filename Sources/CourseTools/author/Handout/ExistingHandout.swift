@@ -4,7 +4,7 @@ import Foundation
 
 /// A student repository in its state before an update.
 ///
-/// Paths are those of the present layout, also if the repository still has an older one.
+/// Paths are those of the current layout, even if the repository still has an older one.
 struct ExistingHandout {
   let repository: Checkout
   let selection: LabSelection

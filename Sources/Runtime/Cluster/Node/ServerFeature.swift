@@ -1,6 +1,6 @@
-/// Something that the server of a lesson stores and supports. Each feature includes the ones before it.
+/// A feature of a lesson's server. Each feature includes the ones before it.
 ///
-/// Data folders and greetings identify a server type by its lesson's number. Only this type interprets that number.
+/// Data folders and greetings identify a server type by its lesson's number. This type maps it to features.
 package enum ServerFeature: Int, CaseIterable {
   // The raw value is the lesson that introduces the feature.
   case elections = 1
