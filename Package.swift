@@ -136,7 +136,7 @@ let folders: [String: [Target]] = [
     library("StoreHistory", ["KeyValue", "Linearizability"]),
     library("Playground", simulation + ["Holes"]),
     library(
-      "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Console"],
+      "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Holes", "Console"],
       exclude: ["WebAssembly"] + files("Lesson", of: course, except: playgrounds), settings: Build.withPlaygrounds),
   ],
   "Sources/Runtime": [

@@ -114,6 +114,15 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     simulation.world.trace?.use(wording, groups: groups)
   }
 
+  /// Replaces the initial configuration and the settings of a single Raft group. No server may have started yet.
+  package mutating func setUp(_ configuration: Configuration, settings: Settings) {
+    let group = RaftGroup(servers, configuration: configuration)
+    var rules = RaftRules(configuration, servers: servers.count, compactsLog: Server.compactsLog)
+    rules.enforce(conventions)
+    raft = [CheckedGroup(group: group, rules: rules)]
+    simulation.setUp(group, settings: settings)
+  }
+
   /// All servers, running or not.
   public var servers: ServerSet { simulation.world.servers }
 

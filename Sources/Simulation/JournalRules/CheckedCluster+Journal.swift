@@ -15,6 +15,7 @@ extension CheckedCluster {
     simulation.details = { node in
       [Presentation.Field("stores", JournalRules.reportedSegments(of: node)?.inWords ?? "unknown")]
     }
+    simulation.marks = { node, _, _ in JournalRules.reportedSegments(of: node)?.map { $0.mark } ?? [] }
   }
 
   /// Returns a journal node's segments, or nil if the node is down.
@@ -49,10 +50,27 @@ extension Presentation {
     ]
     presentation.captions = [
       (.logs, "Each edit shows the epoch in which its node stored or accepted it."),
-      (.invitation, "Click a node to crash it or to give the clients a command, or click a message and drop it."),
+      (.invitation, "Have C1 take over and write. Then have C2 take over, and let C1 write again."),
+      (.server, "promised epoch {term}"),
       (.uncommitted, "not finalized"), (.committed, "finalized"), (.commitIndex, "final"),
     ]
     (presentation.hasPeerLinks, presentation.hasTimers, presentation.persistsCommitIndex) = (false, false, true)
+    presentation.subjects = []
+    presentation.messageFormats = [
+      MessageFormat("LastPromise", "#{request} LastPromise", label: "LastPromise"),
+      MessageFormat("NewEpoch", "#{request} NewEpoch {epoch}", label: "NewEpoch {epoch}"),
+      MessageFormat("Read", "#{request} Read", label: "Read"),
+      MessageFormat("Start", "#{request} Start segment {segment}, epoch {epoch}", label: "Start"),
+      MessageFormat(
+        "Append", "#{request} Append {edits} at {index} to segment {segment}, epoch {epoch}", label: "Append {edits}"),
+      MessageFormat("Finalize", "#{request} Finalize segment {segment} before {end}, epoch {epoch}", label: "Finalize"),
+      MessageFormat("Prepare", "#{request} Prepare segment {segment}, epoch {epoch}", label: "Prepare"),
+      MessageFormat("Accept", "#{request} Accept {edits} as segment {segment}, epoch {epoch}", label: "Accept {edits}"),
+    ]
+    presentation.clientRole = { outcome in
+      if case .started(_, let epoch)? = JournalResult(outcome) { return ("writer", epoch) }
+      return outcome == .unknown ? ("", .zero) : nil
+    }
     presentation.entryLabel = { entry in
       if case .command(let edit) = entry.content { label(of: [edit]) } else { nil }
     }
@@ -70,5 +88,18 @@ extension Presentation {
   private static func label(of edits: [Edit]) -> String {
     let bytes = Array(edits.joined(separator: [UInt8(ascii: " ")]))
     return bytes.count <= 8 && edits.allSatisfy { $0.shortText != nil } ? String(decoding: bytes, as: UTF8.self) : ""
+  }
+}
+
+extension Segment {
+  /// A bracket below the edits. An empty segment gets one below the place of its first edit.
+  fileprivate var mark: Presentation.Mark {
+    let text =
+      switch state {
+      case .open: "open"
+      case .accepted: "accepted"
+      case .finalized: "finalized"
+      }
+    return .span(label: "segment \(first)", text: text, first...max(first, end.advanced(by: -1)))
   }
 }

@@ -1,3 +1,4 @@
+import Holes
 import KeyValue
 import Playground
 import Simulator
@@ -9,8 +10,13 @@ public typealias Lesson6Server = KeyValueServer
 extension Playground where Server == Lesson6Server {
   /// Creates a playground with the servers and commands of lesson 6.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
-    Playground(
-      servers: count, seed: seed, trace: trace, clients: [Client(of: ServerSet(first: count))],
-      abilities: Ability.store(get: StoreCommand.get("a").bytes) { StoreCommand.put("a", Array($0.utf8)).bytes })
+    let invitation = "Have C1 append a value, and drop the response or crash the leader."
+    var playground = Playground(
+      servers: count, seed: seed, trace: trace, wording: Wording(showing: [], invitation: invitation).forStore,
+      clients: [Client(of: ServerSet(first: count))], abilities: Ability.store)
+    playground.cluster.simulation.marks = { server, _, _ in
+      Holes.ignoring { [server.server.machine.mark] + server.sessionMarks(store: server.server.machine) }
+    }
+    return playground
   }
 }

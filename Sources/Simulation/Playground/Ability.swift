@@ -13,12 +13,16 @@ public struct Ability<Server: RaftServer>: Sendable {
   /// The sentence that describes the command, if it has one.
   private(set) var sentence: String?
   private(set) var buttons: [Presentation.Action] = []
+  /// Whether a command for this server can be executed now.
+  private(set) var isPossible: @Sendable (CheckedCluster<Server>, ServerID) -> Bool = { _, _ in true }
 
   enum Action: Sendable {
     /// Executes the command on a server, and returns the server's reply as text, if there is one.
     case request(@Sendable (inout CheckedCluster<Server>, ServerID, String) throws(Violation) -> String?)
     /// Builds a client's command from the user's arguments. Returns nil if they are invalid.
     case call(@Sendable ([String]) -> [UInt8]?)
+    /// Returns the cluster with a new value for a setting, or nil if the value is invalid.
+    case setting(@Sendable (CheckedCluster<Server>, String) -> CheckedCluster<Server>?)
   }
 
   /// Creates an ability for commands of the form `verb S2 value`.
@@ -29,7 +33,7 @@ public struct Ability<Server: RaftServer>: Sendable {
     }
   }
 
-  private init(
+  init(
     answering verb: String,
     request: @escaping @Sendable (inout CheckedCluster<Server>, ServerID, String) throws(Violation) -> String?
   ) {
@@ -44,6 +48,14 @@ public struct Ability<Server: RaftServer>: Sendable {
     action = .call(command)
   }
 
+  /// Creates an ability for commands of the form `set name value`.
+  package init(
+    setting name: String, apply: @escaping @Sendable (CheckedCluster<Server>, String) -> CheckedCluster<Server>?
+  ) {
+    verb = name
+    action = .setting(apply)
+  }
+
   /// Returns the ability with the buttons that the viewer offers for it.
   ///
   /// - Parameter sentence: describes the command. `{target}` stands for its server or client, and `{value}` for its
@@ -55,72 +67,28 @@ public struct Ability<Server: RaftServer>: Sendable {
   }
 
   /// Returns the ability with one button, which executes it on the selected server.
-  package func presented(as sentence: String, button label: String, isExpert: Bool = false) -> Ability {
-    presented(as: sentence, [Presentation.Action(label, "\(verb) {server} {value}", isExpert: isExpert)])
+  package func presented(
+    as sentence: String, button label: String, for target: Presentation.Action.Target = .running
+  ) -> Ability {
+    var button = Presentation.Action(label, "\(verb) {server} {value}")
+    button.target = target
+    return presented(as: sentence, [button])
+  }
+
+  /// The ability with its buttons in the expert view only, for a lesson that is about something else.
+  package var forExperts: Ability {
+    var ability = self
+    for place in buttons.indices { ability.buttons[place].isExpert = true }
+    return ability
+  }
+
+  /// Returns the ability for a command that is possible only under a condition.
+  func requiring(_ condition: @escaping @Sendable (CheckedCluster<Server>, ServerID) -> Bool) -> Ability {
+    var ability = self
+    ability.isPossible = condition
+    return ability
   }
 
   /// Whether the command is addressed to a server.
   var isForServer: Bool { if case .request = action { true } else { false } }
-}
-
-extension Ability where Server: ReplicatedLog {
-  /// Proposes a command.
-  public static var propose: Ability {
-    Ability(answering: "propose") { cluster, id, value throws(Violation) in
-      try cluster.propose(Array(value.utf8), to: id)?.description
-    }
-    .presented(as: "the command “{value}” is proposed to {target}", button: "Send a command")
-  }
-}
-
-extension Ability where Server: CompactedLog {
-  /// Takes a snapshot of a server's state machine and compacts its log.
-  public static var compact: Ability {
-    Ability("compact") { cluster, id, _ throws(Violation) in _ = try cluster.compact(id) }
-      .presented(as: "{target} takes a snapshot", button: "Take a snapshot", isExpert: true)
-  }
-}
-
-extension Ability where Server: Reconfigurable {
-  /// Asks the leader to remove a server from the cluster.
-  public static var remove: Ability {
-    Ability("remove") { cluster, id, _ throws(Violation) in
-      if let leader = cluster.leader(in: [id]) { _ = try cluster.change(.remove(id), at: leader) }
-    }
-    .presented(as: "the leader is asked to remove {target}", button: "Remove", isExpert: true)
-  }
-
-  /// Asks the leader to add a server to the cluster.
-  public static var add: Ability {
-    Ability("add") { cluster, id, _ throws(Violation) in
-      if let leader = cluster.leader(in: [id]) { _ = try cluster.change(.add(id), at: leader) }
-    }
-    .presented(as: "the leader is asked to add {target}", button: "Add to cluster", isExpert: true)
-  }
-}
-
-extension Ability where Server: LeadershipTransferring {
-  /// Asks the leader to transfer its leadership to a server.
-  public static var lead: Ability {
-    Ability(answering: "lead") { cluster, id, _ throws(Violation) in
-      guard let leader = cluster.leader(in: [id]) else { return nil }
-      return try cluster.transferLeadership(to: id, at: leader)?.description
-    }
-    .presented(as: "the leader is asked to transfer leadership to {target}", button: "Make leader", isExpert: true)
-  }
-}
-
-extension Ability where Server: Service {
-  /// Makes client C1 call the service. `command` builds the service command from the user's argument.
-  public static func call(_ verb: String, _ command: @escaping @Sendable (String) -> [UInt8]) -> Ability {
-    Ability(verb) { cluster, _, value in cluster.simulation.call(command(value), by: 1) }
-  }
-
-  /// The commands `get` and `put` of a key-value store, which client C1 executes.
-  package static func store(get: [UInt8], put: @escaping @Sendable (String) -> [UInt8]) -> [Ability] {
-    [
-      call("get") { _ in get }.presented(as: "the client reads", button: "Client reads"),
-      call("put", put).presented(as: "the client writes “{value}”", button: "Client writes"),
-    ]
-  }
 }

@@ -10,13 +10,17 @@ extension CheckedCluster {
     case .deliver(let messages), .copy(let messages): !arriving(messages).isEmpty
     case .lose(let messages): !onTheirWay(messages).isEmpty
     case .fire(let timer, let id): running.contains(id) && simulation.world.deadline(of: timer, at: id) != nil
-    case .request(let verb, let id, _): servers.contains(id) && abilities.contains { $0.verb == verb && $0.isForServer }
+    case .request(let verb, let id, _):
+      servers.contains(id) && abilities.contains { $0.verb == verb && $0.isForServer && $0.isPossible(self, id) }
+    case .set(let name, let value): coverage.events == 0 && abilities.applying(name, value, to: self) != nil
     case .call(let verb, let id, let values): simulation.client(id) != nil && abilities.command(verb, values) != nil
     case .crash(let id, _), .pause(let id): running.contains(id)
     case .startAll: running != servers
     case .start(let id, _): servers.subtracting(running).contains(id)
     case .isolate(let id), .connect(let id): servers.contains(id)
     case .partition(let side, _): servers.isSuperset(of: side)
+    case .split(let side): servers.isSuperset(of: side) && side != servers
+    case .link(let one, let other, _): one != other && servers.isSuperset(of: [one, other])
     }
   }
 
@@ -41,6 +45,9 @@ extension CheckedCluster {
     case .isolate(let id): isolate(id)
     case .connect(let id): simulation.world.reconnect(id)
     case .partition(let side, let clients): partition(side, with: clients)
+    case .split(let side): simulation.world.split(off: side)
+    case .link(let one, let other, let isCut): simulation.world.setLink(between: one, and: other, isCut: isCut)
+    case .set(let name, let value): self = abilities.applying(name, value, to: self) ?? self
     case .heal: simulation.world.heal()
     case .request(let verb, let id, let value):
       for ability in abilities where ability.verb == verb {
@@ -75,6 +82,14 @@ extension Array {
   fileprivate func command<Server>(_ verb: String, _ values: [String]) -> [UInt8]? where Element == Ability<Server> {
     guard case .call(let command)? = first(where: { $0.verb == verb })?.action else { return nil }
     return command(values)
+  }
+
+  /// Returns the cluster with a setting changed, or nil if no ability accepts that name and value.
+  fileprivate func applying<Server>(_ name: String, _ value: String, to cluster: CheckedCluster<Server>)
+    -> CheckedCluster<Server>? where Element == Ability<Server>
+  {
+    guard case .setting(let apply)? = first(where: { $0.verb == name })?.action else { return nil }
+    return apply(cluster, value)
   }
 }
 

@@ -38,6 +38,17 @@ public struct Playground<Server: RaftServer>: Sendable {
     self.init(on: cluster, clients: clients, abilities: abilities)
   }
 
+  /// Creates a playground whose servers the viewer displays as `wording` says.
+  package init(
+    servers count: Int, seed: UInt64, trace: Trace, wording: Wording, clients: [Server.Client] = [],
+    abilities: [Ability<Server>] = []
+  ) {
+    let group = RaftGroup(ServerSet(first: count))
+    let cluster = CheckedCluster<Server>(
+      groups: [group], wording: wording, settings: .forPlay, seed: seed, trace: trace)
+    self.init(on: cluster, clients: clients, abilities: abilities)
+  }
+
   /// Creates a playground on a new cluster, which may have several groups or other rules than Raft's.
   package init(on cluster: CheckedCluster<Server>, clients: [Server.Client], abilities: [Ability<Server>]) {
     self.init(from: cluster, abilities: abilities)

@@ -28,12 +28,18 @@ package enum PlaygroundCommand: Hashable, Sendable {
   case connect(ServerID)
   /// Partition the network, with these servers and clients on one side. The text form names only servers.
   case partition(ServerSet, with: [ClientID])
+  /// Cut exactly the links between these servers and the others. The clients' links do not change.
+  case split(ServerSet)
+  /// Cut or restore the link between two servers.
+  case link(ServerID, ServerID, isCut: Bool)
   /// Repair all links, clocks and disks.
   case heal
   /// A lesson-specific command (see `Ability`).
   case request(String, ServerID, value: String)
   /// A lesson-specific command for a client (see `Ability`).
   case call(String, ClientID, values: [String])
+  /// A lesson-specific setting, which is possible only before the first event (see `Ability`).
+  case set(String, value: String)
 
   /// A selection of in-flight messages.
   package enum Messages: Hashable, Sendable {
@@ -54,10 +60,16 @@ package enum PlaygroundCommand: Hashable, Sendable {
     case "step" where objects.isEmpty: self = .step
     case "start" where objects.first == "all": self = .startAll
     case "heal" where objects.isEmpty: self = .heal
-    case "partition":
+    case "partition", "split":
       let side = objects.compactMap { ServerID(named: $0) }
       guard !side.isEmpty, side.count == objects.count else { return nil }
-      self = .partition(side.reduce(into: ServerSet()) { $0.insert($1) }, with: [])
+      self = verb == "split" ? .split(ServerSet(side)) : .partition(ServerSet(side), with: [])
+    case "cut", "restore":
+      guard objects.count == 2, let one = ServerID(named: words[1]), let other = ServerID(named: words[2]) else {
+        return nil
+      }
+      self = .link(one, other, isCut: verb == "cut")
+    case "set" where objects.count == 2: self = .set(words[1], value: words[2])
     case "run":
       guard let time = objects.first.flatMap({ Int($0) }), (1...3_600_000).contains(time) else { return nil }
       self = .run(.milliseconds(time))

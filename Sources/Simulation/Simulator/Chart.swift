@@ -72,6 +72,8 @@ struct Chart: Sendable {
     case .met(let event, let id): drawing(of: event, at: id)
     case .fired(let timer, let id): (lanes(id, "@"), "\(id)'s \(timer) timer expires (forced by the test)")
     case .became(let view, let id): (lanes(id, "*"), "\(id) \(wording.state(view))")
+    // The client gets its answer only when the entry is applied.
+    case .answered(.accepted(let position), let id): (lanes(id, "p"), "\(id) appends the command at \(position)")
     case .answered(let answer, let id): (lanes(id, "p"), "\(id) replies to the client: \(answer)")
     case .compacted(let answer, let id): (lanes(id, "c"), "\(id)'s log: \(answer)")
     case .changed(let answer, let id): (lanes(id, "m"), "\(id) replies to the administrator: \(answer)")

@@ -19,6 +19,8 @@ struct Machine: Sendable {
   var durable: Status?
   /// The number of effects to perform before an injected crash, or nil if no crash is scheduled.
   var effectsBeforeCrash: Int?
+  /// Whether the server crashes instead of performing its next sync.
+  var crashesBeforeSync = false
 
   /// Discards all volatile state, as a crash does.
   mutating func crash(keeping kept: PersistentState, _ random: inout Random) {

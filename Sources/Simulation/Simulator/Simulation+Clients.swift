@@ -32,6 +32,16 @@ extension Simulation {
     return world.handlesEvents(server) ? handle(.request(request, from: client), by: server) : nil
   }
 
+  /// Sends a scripted client's read over the network. The read needs no session, and is never retried.
+  package mutating func read(_ command: [UInt8], _ consistency: ReadConsistency, from client: ClientID, at id: ServerID)
+  {
+    clients.make(client)
+    world.makeClients(clients.count)
+    let sent = world.servers.reduce(0) { $0 + world.traffic(ofRequestsFrom: client, to: $1).messages }
+    let request = Request(number: UInt64(sent + 1), .command(command, in: .zero), consistency: consistency)
+    world.send(.request(request), between: client, and: id)
+  }
+
   /// Immediately delivers a copy of a request or response that was sent earlier. Returns nil if the receiver is a
   /// client, or a server that is down or paused.
   public mutating func deliverCopy(of envelope: ClientEnvelope) -> Step? {

@@ -21,11 +21,11 @@ import Vocabulary
 /// type.
 public struct Simulation<Server: RaftServer>: Sendable {
   /// The cluster's initial configuration, or that of the first group.
-  public let configuration: Configuration
+  public private(set) var configuration: Configuration
   /// The Raft groups. Each server belongs to exactly one.
-  public let groups: [RaftGroup]
+  public private(set) var groups: [RaftGroup]
   /// The settings that the servers start with.
-  public let settings: Settings
+  public private(set) var settings: Settings
   /// The servers that lost their disks. They start without a configuration, even if they were initial members.
   public var wipedServers: ServerSet = []
   /// The environment: time, the network, the machines and randomness.
@@ -34,6 +34,8 @@ public struct Simulation<Server: RaftServer>: Sendable {
   public internal(set) var clients = Clients<Server.Client>()
   /// Describes the state that the viewer and the terminal show for a server, beyond its role and its log.
   public var details: (@Sendable (Server) -> [Presentation.Field])?
+  /// Returns what the viewer draws for a running server after each of its events. It is called only while recording.
+  public var marks: (@Sendable (Server, ServerID, World) -> [Presentation.Mark])?
   @usableFromInline
   var servers: [Server?]
   @usableFromInline
@@ -63,6 +65,11 @@ public struct Simulation<Server: RaftServer>: Sendable {
     world = World(machines: count, link: link, seed: seed)
     servers = Array(repeating: nil, count: count)
     views = Array(repeating: nil, count: count)
+  }
+
+  /// Replaces the only group and the settings. No server may have started yet.
+  package mutating func setUp(_ group: RaftGroup, settings: Settings) {
+    (groups, configuration, self.settings) = ([group], group.configuration, settings)
   }
 
   /// Returns a server, or nil if it is down.
@@ -151,6 +158,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
       performed = count
       goDown(id, unperformed: asked.count - count)
     }
+    if world.isRecorded { recordMarks(of: id) }
     if world.groupSchedule != nil { world.recordDurable(servers[id.position]?.status, of: id) }
     let effects = performed == asked.count ? asked : Array(asked.prefix(performed))
     if Server.holdsStateMachine, effects.contains(where: { $0.asksForSnapshot }) { returnSnapshot(to: id) }
@@ -159,6 +167,12 @@ public struct Simulation<Server: RaftServer>: Sendable {
     }
     return Step(
       time: world.now, server: id, event: event, before: before, after: views[id.position], effects: effects)
+  }
+
+  @usableFromInline
+  mutating func recordMarks(of id: ServerID) {
+    guard let server = servers[id.position], let current = marks?(server, id, world) else { return }
+    world.trace?.recording?.add(current, of: id)
   }
 
   /// Stops a server whose state machine has failed, and returns its last step.

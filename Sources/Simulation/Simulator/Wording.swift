@@ -21,6 +21,18 @@ public struct Wording: Sendable {
   /// Creates the default wording.
   public init() {}
 
+  /// Creates the default wording for a playground that draws these subjects.
+  ///
+  /// - Parameters:
+  ///   - invitation: tells the user what to try.
+  ///   - setup: see `Presentation.setup`.
+  package init(showing subjects: [Presentation.Subject], invitation: String, setup: [String] = []) {
+    presentation = Presentation()
+    presentation?.subjects = subjects
+    presentation?.captions = [(.invitation, invitation)]
+    presentation?.setup = setup
+  }
+
   /// What the protocol calls a term.
   package var termName: String { names?.term ?? "term" }
 

@@ -44,7 +44,7 @@ extension World {
     return left <= 0
   }
 
-  /// Performs one effect. Returns false if the disk failed, which stops the server.
+  /// Performs one effect. Returns false if the server stops, as it does when the disk fails.
   private mutating func perform(_ effect: Effect, of id: ServerID) -> Bool {
     switch effect {
     case .send(let message, let receiver): send(message, from: id, to: receiver)
@@ -94,6 +94,7 @@ extension World {
   // MARK: Disk
 
   private mutating func sync(_ id: ServerID) -> Bool {
+    guard !machines[id.position].crashesBeforeSync else { return false }
     trace?.add(.synced(id), at: now)
     guard attempt(id, { disk throws(DiskFailure) in try disk.sync() }) else { return false }
     let time = random.nanoseconds(in: machines[id.position].disk.faults.syncTime)

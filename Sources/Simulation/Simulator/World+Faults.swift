@@ -35,6 +35,30 @@ extension World {
     note("messages from \(senders) to \(receivers) are delivered again")
   }
 
+  /// Cuts exactly the links between `side` and the other servers, and restores all other links between servers.
+  package mutating func split(off side: ServerSet) {
+    network.reconnect(from: servers, to: servers)
+    partition(side, from: servers.subtracting(side))
+  }
+
+  /// Cuts or restores the link between two servers, in both directions.
+  package mutating func setLink(between one: ServerID, and other: ServerID, isCut: Bool) {
+    for (sender, receiver) in [(one, other), (other, one)] {
+      if isCut {
+        network.cut(from: [sender], to: [receiver])
+      } else {
+        network.reconnect(from: [sender], to: [receiver])
+      }
+    }
+    note("the link between \(one) and \(other) is \(isCut ? "cut" : "restored")")
+  }
+
+  /// Makes a server crash between its next write and the sync.
+  package mutating func crashBeforeSync(_ id: ServerID) {
+    machines[id.position].crashesBeforeSync = true
+    note("\(id) will crash before its next sync")
+  }
+
   /// Pauses a server. It handles no events, but its clock keeps running.
   public mutating func pause(_ id: ServerID, for duration: Duration) {
     guard machines[id.position].isUp else { return }
@@ -78,6 +102,7 @@ extension World {
       machines[place].applier.time = .zero ... .zero
       machines[place].disk.faults = MemoryDisk.Faults()
       machines[place].effectsBeforeCrash = nil
+      machines[place].crashesBeforeSync = false
     }
     note("all faults are healed")
   }

@@ -24,6 +24,17 @@ public enum Holes {
     names.sorted { numbers(in: $0).lexicographicallyPrecedes(numbers(in: $1)) }
   }
 
+  /// Runs code that only inspects a server, so that the holes it reaches do not count as reached by the run.
+  package static func ignoring<Value>(_ inspect: () -> Value) -> Value {
+    let before = names
+    let value = inspect()
+    if names != before {
+      forget()
+      for name in before { reach(name) }
+    }
+    return value
+  }
+
   private static func numbers(in name: String) -> [Int] {
     name.split(separator: ".").compactMap { Int($0) }
   }

@@ -19,6 +19,49 @@ public struct Presentation: Sendable {
     case uncommitted, committed
     /// The heading of the commit index's column, of at most six letters.
     case commitIndex
+    /// The label below a running server, instead of its role. `{term}` stands for its term.
+    case server
+  }
+
+  /// An aspect of the servers that the viewer draws only if a lesson asks for it.
+  public enum Subject: String, Sendable {
+    /// The candidate that each server voted for.
+    case votes
+    /// The leader's `matchIndex` and `nextIndex` for each follower.
+    case progress
+    /// What each server has in memory, has written, and has synced.
+    case disks
+    /// Each group of voters, and whether it has a majority.
+    case quorums
+    /// The linearizable reads that each server has received and not answered.
+    case reads
+  }
+
+  /// Something that the viewer draws for a server; see `Simulation.marks`.
+  public enum Mark: Hashable, Sendable {
+    /// A cell in a table that has a row for each server and a column for each label.
+    case field(label: String, text: String)
+    /// A bracket below these indexes of the log.
+    case span(label: String, text: String, ClosedRange<Index>)
+    /// A ring around the server that runs out at a deadline, and a cell with the time that is left.
+    case countdown(label: String, until: Instant)
+  }
+
+  /// How the viewer divides the description of a message into labelled fields.
+  public struct MessageFormat: Hashable, Sendable {
+    /// The name of the message.
+    public let name: String
+    /// The description, with `{label}` in place of each field. Parentheses enclose a part that may be absent.
+    public let pattern: String
+    /// A few characters to display on the message, which may contain the same placeholders. Empty for a plain symbol.
+    public let label: String
+
+    /// Creates a format.
+    public init(_ name: String, _ pattern: String, label: String = "") {
+      self.name = name
+      self.pattern = pattern
+      self.label = label
+    }
   }
 
   /// One labelled value of a server's state; see `Simulation.details`.
@@ -35,14 +78,21 @@ public struct Presentation: Sendable {
     }
   }
 
-  /// A button in the menu of a server.
+  /// A button in the menu of a server, or below the picture if its command names no `{server}`.
   public struct Action: Hashable, Sendable {
+    /// The servers for which a button is enabled.
+    public enum Target: String, Sendable {
+      case running, voter, nonvoter
+    }
+
     /// The button's text.
     public let label: String
     /// The playground command. `{server}` stands for the selected server, and `{value}` for an unused value.
     public let command: String
     /// Whether the button appears only in the expert view.
-    public let isExpert: Bool
+    public var isExpert: Bool
+    /// The servers for which the button is enabled. A voter or a nonvoter may be down.
+    public var target = Target.running
 
     /// Creates an action.
     public init(_ label: String, _ command: String, isExpert: Bool = false) {
@@ -52,6 +102,12 @@ public struct Presentation: Sendable {
     }
   }
 
+  /// What the viewer draws in addition to the roles and the logs.
+  public var subjects: [Subject] = [.progress, .quorums]
+  /// The formats of the clients' requests and of the responses, if they differ from those of a `Service`.
+  public var messageFormats: [MessageFormat] = []
+  /// The playground commands that free play executes before it starts the servers.
+  public var setup: [String] = []
   /// The legend, if it differs from Raft's.
   public var legend: [(symbol: Symbol, text: String)] = []
   /// The texts that differ from Raft's.
@@ -66,6 +122,9 @@ public struct Presentation: Sendable {
   public var entryLabel: @Sendable (Entry) -> String? = { _ in nil }
   /// Returns the term and a label of the entries that a client's request carries, or nil if it carries none.
   public var entriesInRequest: @Sendable (Request) -> (term: Term, label: String)? = { _ in nil }
+  /// Returns the role that a client has after an outcome and the term in which it has it, or nil if its role is
+  /// unchanged. An empty name ends the role. A client is fenced once a majority of the servers is in a later term.
+  public var clientRole: @Sendable (CallOutcome) -> (name: String, term: Term)? = { _ in nil }
 
   /// Creates the presentation of Raft servers.
   public init() {}

@@ -13,6 +13,9 @@ extension Recording {
         .with("captions", presentation.captions.map { [$0.caption.rawValue, $0.text] })
         .with("hasPeerLinks", presentation.hasPeerLinks).with("hasTimers", presentation.hasTimers)
         .with("persistsCommitIndex", presentation.persistsCommitIndex)
+        .with("subjects") { for subject in presentation.subjects { $0.string(subject.rawValue) } }
+        .with("messages", presentation.messageFormats.map { [$0.name, $0.pattern, $0.label] })
+        .with("setup") { for command in presentation.setup { $0.string(command) } }
       write(line.finished())
     }
     guard groups.count > 1 else { return }
@@ -24,9 +27,27 @@ extension Recording {
   package func add(actions: [Presentation.Action], commands: [(verb: String, sentence: String)]) {
     guard !actions.isEmpty || !commands.isEmpty else { return }
     let line = JSONLine("presentation")
-      .with("actions", actions.filter { !$0.isExpert }.map { [$0.label, $0.command] })
-      .with("expertActions", actions.filter { $0.isExpert }.map { [$0.label, $0.command] })
+      .with("actions", actions.filter { !$0.isExpert }.map { [$0.label, $0.command, $0.target.rawValue] })
+      .with("expertActions", actions.filter { $0.isExpert }.map { [$0.label, $0.command, $0.target.rawValue] })
       .with("commands", commands.map { [$0.verb, $0.sentence] })
     write(line.finished())
+  }
+}
+
+extension JSONLine {
+  /// Adds a mark as an array of its kind, its label and its values.
+  mutating func add(_ mark: Presentation.Mark) {
+    list { line in
+      switch mark {
+      case .field(let label, let text):
+        for word in ["field", label, text] { line.string(word) }
+      case .span(let label, let text, let indexes):
+        for word in ["span", label, text] { line.string(word) }
+        for index in [indexes.lowerBound, indexes.upperBound] { line.number(index.number) }
+      case .countdown(let label, let deadline):
+        for word in ["countdown", label] { line.string(word) }
+        line.number(deadline.nanoseconds)
+      }
+    }
   }
 }

@@ -16,6 +16,7 @@ public struct Recording: Sendable {
   /// The description of the last sent message. It is omitted from the next line if it is the same.
   private var lastWords = ""
   private var states: [RecordedState?]
+  private var marks: [[Presentation.Mark]?]
   private var cutLinks: [Connection] = []
 
   private struct Connection: Hashable {
@@ -27,6 +28,7 @@ public struct Recording: Sendable {
   public init(servers count: Int, write: @escaping @Sendable ([UInt8]) -> Void) {
     self.write = write
     states = Array(repeating: nil, count: count)
+    marks = Array(repeating: nil, count: count)
     write(JSONLine("run").with("format", 1).with("servers", count).finished())
   }
 
@@ -61,7 +63,7 @@ public struct Recording: Sendable {
 
   /// Records an event or effect, using the chart's description. Records that the next state line implies are skipped.
   mutating func add(_ activity: Trace.Activity, at time: Instant, in chart: Chart) {
-    if case .crashed(let id) = activity { states[id.position] = nil }
+    if case .crashed(let id) = activity { (states[id.position], marks[id.position]) = (nil, nil) }
     if let (line, words) = activity.sending(chart.wording) {
       add(words == lastWords ? line : line.with("text", words), at: time)
       lastWords = words
@@ -76,6 +78,13 @@ public struct Recording: Sendable {
     guard let line = state.line(for: id, since: states[id.position], presentation) else { return }
     states[id.position] = state
     add(line)
+  }
+
+  /// Records a server's marks, if they have changed.
+  mutating func add(_ current: [Presentation.Mark], of id: ServerID) {
+    guard current != marks[id.position] else { return }
+    marks[id.position] = current
+    add(JSONLine("marks", by: id).with("marks") { for mark in current { $0.add(mark) } })
   }
 
   /// Records the set of cut links between servers, if it has changed.

@@ -60,7 +60,8 @@ extension Trace.Activity {
     case .responded(_, let server, let id):
       JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", server).with("text", words) }
     case .retried(let id): JSONLine("timeout", by: id).with("timer", "retry")
-    case .reported(_, let id): JSONLine("return", by: id).with("text", words)
+    case .reported(let outcome, let id):
+      JSONLine("return", by: id).with("text", words).with(role: chart.wording.presentation?.clientRole(outcome))
     case .clientMessageLost(let envelope, let reason):
       JSONLine("lose").with("n", envelope.number).with("text", reason.words)
     case .retryStarted(let id, let end): JSONLine("arm", by: id).with("timer", "retry").with("until", end)
@@ -89,6 +90,15 @@ extension Step.Event {
 extension JSONLine {
   fileprivate consuming func with(_ name: StaticString, _ moment: Instant) -> JSONLine {
     with(name, moment.nanoseconds)
+  }
+
+  /// Adds a client's new role, if it has one.
+  fileprivate consuming func with(role: (name: String, term: Term)?) -> JSONLine {
+    guard let role else { return self }
+    return with("clientRole") {
+      $0.string(role.name)
+      $0.number(role.term.number)
+    }
   }
 
   /// Adds the message's number. A message that a test constructed has no number, so `describe` adds its details.

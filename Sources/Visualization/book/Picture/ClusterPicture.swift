@@ -99,9 +99,9 @@ extension ClusterPicture {
       <text x="404" y="48" class="key">Logs, with one color per term</text>
       \(names)
       <rect x="404" y="295" width="20" height="14" rx="3" fill="#8b93a0"/>
-      <text x="430" y="307" class="key">committed</text>
+      <text x="430" y="307" class="key">known committed</text>
       <rect x="540" y="295" width="20" height="14" rx="3" fill="none" stroke="#8b93a0" stroke-width="2"/>
-      <text x="566" y="307" class="key">not yet committed</text>
+      <text x="566" y="307" class="key">appended</text>
       <circle class="vote" cx="414" cy="326" r="6"/><text x="430" y="331" class="key">election</text>
       <circle class="append" cx="550" cy="326" r="6"/><text x="566" y="331" class="key">replication</text>
       """
