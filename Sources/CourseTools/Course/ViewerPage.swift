@@ -78,8 +78,21 @@ package struct ViewerPage {
       case .beside: ("<link rel=\"stylesheet\" href=\"viewer.css\">", "<script src=\"viewer.js\"></script>")
       }
     let heading: Markup = "\(title)"
-    let parts = ["title": heading.text, "style": style, "script": script, "banner": banner.text, "data": data]
+    let parts = [
+      "title": heading.text, "style": style, "script": script, "banner": banner.text, "data": data,
+      "loading": try loadingIndicator(in: checkout),
+    ]
     return try checkout.text(of: "\(Self.folder)/page.html").replacing(/\{\{(\w+)\}\}/) { parts[String($0.1)] ?? "" }
+  }
+
+  /// A progress bar, if the page is large enough to take a while to download.
+  private func loadingIndicator(in checkout: Checkout) throws -> String {
+    let size = data.utf8.count
+    guard size > 500_000 else { return "" }
+    let script = try checkout.text(of: "\(Self.folder)/loading.js")
+    return """
+      <label class="loading">Loading …<progress max="\(size)" value="0"></progress></label><script>\(script)</script>
+      """
   }
 
   private var data: String {

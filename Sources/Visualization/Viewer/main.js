@@ -2,7 +2,9 @@
 
 import { linkEvents, readAddress } from "./address.js";
 import "./cluster/stage.js";
+import "./commitment.js";
 import { find, isEmbedded, prefersReducedMotion } from "./dom.js";
+import "./requests.js";
 import { openAddress } from "./scenarios/links.js";
 import { Playground } from "./scenarios/playground.js";
 
@@ -26,7 +28,7 @@ function listenToKeys(viewer, playground) {
     const { key } = event;
     const target = /** @type {Element} */ (event.target);
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (target.closest("input:not([type=range]), select, .site-bar")) return;
+    if (target.closest("input:not([name=time]), select, .site-bar")) return;
     if (key === " " && target.closest("button")) return;
     // These keys scroll the page, unless the sequence diagram is shown.
     if (["ArrowUp", "ArrowDown"].includes(key) && viewer.element.dataset.view !== "sequence") return;
@@ -63,7 +65,10 @@ function showComparison(json) {
   listenToKeys(new Comparison(JSON.parse(json)).viewers[0]);
 }
 
-/** @param {string} json */
+/**
+ * @param {string} json
+ * @returns {Promise<void>} Resolves when the first run is shown.
+ */
 function showPlayground(json) {
   /** @type {Content} */
   const content = JSON.parse(json);
@@ -79,6 +84,7 @@ function showPlayground(json) {
     playground.narration.offer([["Break a cluster yourself", "playground.html"], ["Start lesson 1", "lesson-1.html"]]);
   }
   playground.enqueue(() => openAddress(playground, readAddress()));
+  return playground.queue;
 }
 
 if (isEmbedded) {
@@ -87,6 +93,7 @@ if (isEmbedded) {
   new ResizeObserver(reportHeight).observe(document.body);
 }
 const pageData = find(document, "script[type='application/json']");
-/** @type {Record<string, (text: string) => void>} */
+/** @type {Record<string, (text: string) => void | Promise<void>>} */
 const pageKinds = { run: showRecording, comparison: showComparison, servers: showPlayground };
-pageKinds[pageData.id](pageData.textContent ?? "");
+Promise.resolve(pageKinds[pageData.id](pageData.textContent ?? ""))
+  .then(() => document.querySelector(".loading")?.remove());

@@ -13,14 +13,21 @@ class Presentation {
     this.captions = {
       logs: "Each entry shows its term. A no-op is the empty entry with which a leader begins.",
       invitation: "Click the leader and crash it, or click a message and drop it.",
-      uncommitted: "not committed",
-      committed: "committed",
+      uncommitted: "appended, not known to be committed",
+      committed: "known here to be committed",
       commitIndex: "commit",
+      server: "",
     };
+    /** What to draw in addition to the roles and the logs: see `Presentation.Subject`. */
+    this.subjects = ["progress", "quorums"];
+    /** @type {string[][]} The name, pattern and label of each of the lesson's own messages. */
+    this.messageFormats = [];
+    /** @type {string[]} The commands that free play executes before it starts the servers. */
+    this.setup = [];
     this.hasPeerLinks = true;
     this.hasTimers = true;
     this.persistsCommitIndex = false;
-    /** @type {{ label: string, command: string, isExpert: boolean }[]} */
+    /** @type {{ label: string, command: string, target: string, isExpert: boolean }[]} */
     this.actions = [];
     /** @type {Map<string, string>} The sentence for each of the lesson's commands, by its verb. */
     this.commands = new Map();
@@ -32,7 +39,8 @@ class Presentation {
    */
   rename({ server, term }) {
     [this.serverName, this.termName] = [server, term];
-    this.captions.logs = `Each entry shows its ${term}.`;
+    Object.assign(this.captions,
+      { logs: `Each entry shows its ${term}.`, uncommitted: "not committed", committed: "committed" });
     this.legend = [
       ["message", "message"], ["reply", "reply (hollow)"], ["refusal", "refusal"], ["uncommitted", "not committed"],
       ["committed", "committed"], ["lostMessage", "lost message"],
@@ -50,10 +58,21 @@ class Presentation {
     this.hasPeerLinks = traits.hasPeerLinks ?? this.hasPeerLinks;
     this.hasTimers = traits.hasTimers ?? this.hasTimers;
     this.persistsCommitIndex = traits.persistsCommitIndex ?? this.persistsCommitIndex;
-    for (const [label, command] of actions) this.actions.push({ label, command, isExpert: false });
-    for (const [label, command] of expertActions) this.actions.push({ label, command, isExpert: true });
+    this.subjects = traits.subjects ?? this.subjects;
+    this.messageFormats = traits.messages ?? this.messageFormats;
+    this.setup = traits.setup ?? this.setup;
+    for (const action of [...actions, ...expertActions]) {
+      const [label, command, target = "running"] = action;
+      this.actions.push({ label, command, target, isExpert: expertActions.includes(action) });
+    }
     for (const [verb, sentence] of commands) this.commands.set(verb, sentence);
   }
+
+  /**
+   * @param {"votes" | "progress" | "disks" | "quorums" | "reads"} subject
+   * @returns {boolean}
+   */
+  shows(subject) { return this.subjects.includes(subject); }
 
   /**
    * Returns the servers that share a log with one of them.

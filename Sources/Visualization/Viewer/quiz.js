@@ -18,9 +18,11 @@ class Question {
     const asked = new Map();
     for (const question of questions) {
       const about = Number.isNaN(Number(question.right)) ? question.answers[0] : "an index";
-      const kind = `${about} ${question.answers.indexOf(question.right)}`;
+      const kind = question.isAboutOlderTerm ? "older term" : `${about} ${question.answers.indexOf(question.right)}`;
       question.rank = asked.get(kind) ?? 0;
       asked.set(kind, question.rank + 1);
+      // Few runs have this case, and it is the hardest one, so it is never left out.
+      if (question.isAboutOlderTerm && question.rank === 0) question.rank = -1;
     }
     return questions.sort((one, other) => one.rank - other.rank).slice(0, questionsOfQuiz)
       .sort((one, other) => one.event.number - other.event.number);
@@ -45,7 +47,7 @@ class Question {
       return Question.consistency(event, message, reply, before);
     const isOpen = before.role === "leader" && before.commit < before.lastIndex;
     if (message.text.startsWith("AppendEntries matched") && isOpen)
-      return Question.commitment(event, message, before, after);
+      return Question.commitment(event, message, before, after, run.servers);
     return null;
   }
 
@@ -84,16 +86,23 @@ class Question {
       answers, answers[reply.includes("matched") ? 0 : 1], `${holds} (§5.3).`);
   }
 
-  static commitment(event, { by, text }, before, after) {
+  static commitment(event, { by, text }, before, after, servers) {
+    const stores = (index, name) => name === after.name || after.followers.some(([one, match]) => one === name && match >= index);
+    const older = after.followers.map(([, match]) => match).sort((one, other) => other - one).find(index =>
+      index > after.commit && after.termAt(index) < after.term
+      && parseConfiguration(after.configuration, servers).groups.every(group => isMajority(group, name => stores(index, name))));
     const copies = after.followers.map(([name, matchIndex]) => `${name} = ${matchIndex}`).join(", ");
-    const answers = new Set([before.commit, before.commit + 1, after.commit, before.lastIndex]);
-    return new Question(event,
+    const answers = new Set([before.commit, before.commit + 1, after.commit, before.lastIndex, older ?? after.commit]);
+    const question = new Question(event,
       `${by} replies to ${before.name}, the leader of term ${before.term}, that its log matches through index `
       + `${text.split(" ").at(-1)}. What is ${before.name}’s commit index now?`,
       [...answers].sort((one, other) => one - other).map(String), String(after.commit),
       `${before.name}’s log ends at index ${before.lastIndex}, and its matchIndex values are ${copies}. `
+      + (older ? `A majority stores index ${older}, but that entry is from term ${after.termAt(older)}, so a later leader `
+        + "could still overwrite it. " : "")
       + "A leader commits an entry from its own term once a majority stores it, which also commits all earlier "
       + "entries (§5.3, §5.4.2).");
+    return Object.assign(question, { isAboutOlderTerm: older !== undefined });
   }
 }
 
@@ -103,6 +112,7 @@ class Quiz {
     const { panel, run } = viewer;
     Object.assign(this, { viewer, run, selected: viewer.selected });
     Object.assign(this, { questions: Question.some(run), place: 0, right: 0, answer: null });
+    viewer.element.classList.add("quizzing");
     this.ofPanel = { introduction: panel.introduction };
     Object.assign(panel, { introduction: () => this.words() });
     this.show();
@@ -123,7 +133,7 @@ class Quiz {
       const [title, words] = questions.length
         ? [`${right} of ${questions.length} correct`, "There are no more questions about this run."]
         : this.run.presentation.serverName ? ["No quiz for this run", "The quiz asks only about Raft servers."]
-        : ["Nothing to predict yet", "Run the cluster until a leader is elected, then try again."];
+        : ["Nothing to predict yet", "Go on until a leader has been elected, then try again."];
       const end = Quiz.button("end", "Back to the run");
       return `<section class="story"><h2>${title}</h2><p>${words}</p>${end}</section>`;
     }
@@ -154,6 +164,7 @@ class Quiz {
   end() {
     Object.assign(this.viewer.panel, this.ofPanel);
     this.viewer.quizNow = null;
+    this.viewer.element.classList.remove("quizzing");
     this.viewer.open(this.run);
     this.viewer.select(this.selected);
   }

@@ -13,9 +13,10 @@ const milliseconds = nanoseconds => (nanoseconds / 1e6).toFixed(3);
 
 /** A message that was sent in an event. A page may have a hundred thousand, so they are all of the same shape. */
 class SentMessage {
-  constructor({ n, by, to, term, text, entries }, event) {
+  constructor({ n, by, to, term, text, entries }, event, inReplyTo) {
     [this.n, this.by, this.to, this.term, this.text, this.sentIn] = [n, by, to, term, text, event];
     [this.entries, this.arrivals, this.copies, this.loss, this.lostIn] = [entries, [], 0, null, undefined];
+    this.inReplyTo = inReplyTo;
   }
 }
 
@@ -29,6 +30,8 @@ class Run {
     this.clients = [];
     this.violation = null;
     this.presentation = new Presentation();
+    this.commitment = new Commitment(this);
+    this.requests = new Requests(this);
     // The event that broke a rule, or, beside another run, the first that is not the same.
     this.departure = null;
     this.worlds = [];
@@ -74,6 +77,8 @@ class Run {
     if (event.lines.length > 1 && event.lines[0].is === "lose") event.by = undefined;
     this.connect(line, event);
     this.latest.change(line);
+    this.commitment.note(line, event.number);
+    this.requests.note(line, event);
     if (line.is === "links") this.servers.forEach(name => this.turn(name, event));
     else if (line.role || line.is === "crash") this.turn(line.by, event);
     else if (line.is === "call" || line.is === "return") this.callTurn(line, event);
@@ -97,6 +102,8 @@ class Run {
   belongsToLast(line) {
     const last = this.events.at(-1);
     if (!last || causes.has(line.is) || last.at !== this.now) return false;
+    // A scripted client sends without a cause.
+    if (line.is === "send" && line.by.startsWith("C") && last.lines[0].is === "send") return false;
     if (line.is === "lose") return last.lines[0].is === "lose" || this.messages.get(line.n)?.sentIn === last.number;
     return line.is === "links" || line.by === last.by;
   }
@@ -118,10 +125,11 @@ class Run {
       case "send":
         this.latestWords = line.text ??= this.latestWords;
         if (line.term !== undefined) this.kinds.add(line.text.split(/[ ,]/, 1)[0]);
-        this.messages.set(line.n, new SentMessage(line, event.number));
+        this.messages.set(line.n, new SentMessage(line, event.number, event.lines[0].message?.n));
         break;
       case "receive":
-        this.messages.get(line.n)?.arrivals.push(event.number);
+        line.message = this.messages.get(line.n);
+        line.message?.arrivals.push(event.number);
         event.cause = this.messages.get(line.n)?.sentIn ?? null;
         this.instantSurplus += event.cause === null || this.events[event.cause].at === event.at ? 1 : -1;
         break;
@@ -131,6 +139,8 @@ class Run {
         if (message && message.sentIn !== event.number) event.cause = message.sentIn;
         break;
       }
+      // Older recordings call an appended command accepted.
+      case "effect": line.text = line.text.replace("replies to the client: accepted at", "appends the command at"); break;
       case "arm": this.armed.set(timer, event.number); break;
       case "timeout": event.cause = this.armed.get(timer) ?? null; break;
       case "call": this.calls.set(line.by, event.number); break;

@@ -10,6 +10,11 @@
  * @property {string} [role]
  * @property {string} [timer]
  * @property {number} [until]
+ * @property {number} [index]
+ * @property {number} [term]
+ * @property {number} [commit]
+ * @property {string} [to]
+ * @property {[name: string, term: number]} [clientRole]
  */
 
 /**
@@ -28,10 +33,28 @@
  * @property {number} sentIn The number of the event that sent it.
  * @property {number[]} arrivals The events that received it.
  * @property {number} copies How many of the arrivals were duplicates.
+ * @property {string | null} loss How it was lost, if it was.
  * @property {number} [lostIn] The event in which it was lost.
  */
 
 /** @typedef {[term: number, content: string, label?: string]} Entry */
+
+/**
+ * What a lesson draws for a server: see `Presentation.Mark`.
+ * @typedef {["field", label: string, text: string] | ["countdown", label: string, until: number] | Span} Mark
+ */
+
+/** @typedef {["span", label: string, text: string, first: number, last: number]} Span */
+
+/**
+ * How much of a server's log has been written and synced, and what its last restart did not find.
+ * @typedef {object} Disk
+ * @property {number} written
+ * @property {number} synced
+ * @property {string} ballot The term and the vote that were written last.
+ * @property {string} syncedBallot
+ * @property {Entry[]} lost The entries that followed the end of the recovered log.
+ */
 
 /**
  * @typedef {object} PresentationRecord
@@ -41,6 +64,9 @@
  * @property {string[][]} [actions]
  * @property {string[][]} [expertActions]
  * @property {string[][]} [commands]
+ * @property {string[]} [subjects]
+ * @property {string[][]} [messages]
+ * @property {string[]} [setup]
  * @property {boolean} [hasPeerLinks]
  * @property {boolean} [hasTimers]
  * @property {boolean} [persistsCommitIndex]
@@ -60,12 +86,25 @@
  * @property {[index: number, term: number]} base The last entry in the snapshot.
  * @property {Entry[]} entries The entries after the snapshot.
  * @property {number} lastIndex
+ * @property {(index: number) => Entry | undefined} entry
+ * @property {(index: number) => number | undefined} termAt
+ * @property {[name: string, matchIndex: number, nextIndex: number][]} followers
  * @property {string} [configuration]
+ * @property {string} ballot The term and the vote.
+ * @property {Disk} disk
+ * @property {{ firstMessage: number, supporters: string[] } | null} preVote The round of PreVotes in progress.
+ * @property {[index: number, bytes: number] | null} incoming The snapshot that it is receiving.
+ * @property {Mark[]} marks
  * @property {[label: string, text: string][]} [details] The state that the lesson supplies.
  * @property {Record<string, number>} timers The simulated time at which each armed timer expires.
  */
 
 /** @typedef {{ servers: Map<string, Server>, cut: [from: string, to: string][] }} ClusterState */
+
+/**
+ * A run and its servers after one event.
+ * @typedef {{ run: Run, event: number, state: ClusterState }} Moment
+ */
 
 /** @typedef {{ x: number, y: number }} Point */
 
@@ -78,7 +117,7 @@
  * The content of a page with stories and live servers. See `Playgrounds.swift`.
  * @typedef {object} Content
  * @property {"playground" | "story" | "tour" | "loop"} presentation
- * @property {{ path: string, text: string, recording?: string }[]} stories
+ * @property {{ path: string, text: string, topic: number, recording?: string }[]} stories
  * @property {{ number: number, title: string }[]} lessons
  * @property {string} [module] The WebAssembly module in Base64.
  * @property {number[]} liveLessons

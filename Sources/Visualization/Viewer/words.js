@@ -25,7 +25,9 @@ class Words {
       case "lose": return `${messages} ${are} lost`;
       case "isolate": return `${target} is isolated`;
       case "connect": return `${target} is reconnected`;
-      case "partition": return "the network is partitioned";
+      case "partition": case "split": return "the network is partitioned";
+      case "cut": return `the link between ${target} and ${value} is cut`;
+      case "restore": return `the link between ${target} and ${value} is restored`;
       case "heal": return "the network heals";
       default: {
         const sentence = presentation?.commands.get(verb);
@@ -75,7 +77,7 @@ class Words {
 
   loss(line) {
     const message = this.run.messages.get(line.n);
-    return message ? `${this.message(message)} ${message.by} → ${message.to} ${line.text}` : line.text;
+    return message ? `${message.by}’s message to ${message.to} (${this.message(message)}) ${line.text}` : line.text;
   }
 
   change(line) {

@@ -1,13 +1,15 @@
 // The menu that opens when the user selects a server or a message in the picture.
 
 import { find, html } from "../dom.js";
+import { parseMessage } from "./formats.js";
+import { commandIn } from "./symbols.js";
 
-/** @import { ClusterState, Message } from "../types.js" */
+/** @import { ClusterState, Entry, Message, Server } from "../types.js" */
 /** @import { Playback } from "./playback.js" */
 
 /**
  * Something that the user can do. Unavailable actions keep their place in the menu, so that no button ever moves.
- * @typedef {{ label: string, command: string, isPossible: boolean, isExpert?: boolean }} Action
+ * @typedef {{ label: string, command: string, isPossible: boolean, isExpert?: boolean, isSmall?: boolean }} Action
  */
 
 /**
@@ -17,6 +19,8 @@ import { find, html } from "../dom.js";
  * @property {(message: Message, state: ClusterState, event: number) => Action[]} forMessage
  * @property {(command: string, wasPlaying: boolean) => void} perform
  */
+
+/** @typedef {[label: string, value: string | number]} Field */
 
 export class Inspector {
   /**
@@ -73,12 +77,13 @@ export class Inspector {
     this.target?.classList.remove("inspected");
     this.target = target;
     target.classList.add("inspected");
-    const { title, details, actions } = this.describe(target.dataset);
+    const { title, fields, actions } = this.describe(target.dataset);
     const close = html("button", { class: "close", "aria-label": "Close" }, "×");
     close.addEventListener("click", () => this.dismiss());
     this.element.replaceChildren(html("strong", {}, title),
       html("div", { class: "actions" }, ...actions.map(action => this.button(action))),
-      ...details.map(text => html("p", {}, text)), close);
+      html("dl", {}, ...fields.flatMap(([label, text]) => [html("dt", {}, label), html("dd", {}, String(text))])),
+      ...(this.actions() ? [] : [html("p", {}, "This is a replay, so you cannot change it.")]), close);
     this.element.hidden = false;
     this.position(target);
     this.element.focus({ preventScroll: true });
@@ -86,38 +91,30 @@ export class Inspector {
 
   /**
    * @param {DOMStringMap} target
-   * @returns {{ title: string, details: string[], actions: Action[] }}
+   * @returns {{ title: string, fields: Field[], actions: Action[] }}
    */
   describe({ server: name = "", message: number }) {
     const { event, timeline: { run } } = this.playback;
     /** @type {ClusterState} */
     const state = run.worldAfter(event);
     const live = this.actions();
-    const remark = live ? [] : ["This is a replay, so you cannot change it."];
     const server = state.servers.get(name);
     if (server) {
-      const { serverName, termName } = run.presentation;
-      const vote = serverName ? "" : server.vote ? `, voted for ${server.vote}` : ", has not voted";
-      const term = `${termName.charAt(0).toUpperCase()}${termName.slice(1)} ${server.term}${vote}`;
-      const fields = server.details?.map(([label, text]) => `${label}: ${text}`) ?? [];
-      const details = [`${term}. The log ends at index ${server.lastIndex}.`, ...fields, ...remark];
-      const role = server.isUp ? serverName ?? server.role : server.role;
-      return { title: `${name}: ${role}`, details, actions: live?.forServer(name, state) ?? [] };
+      const title = `${name}: ${server.isUp ? run.presentation.serverName ?? server.role : server.role}`;
+      return { title, fields: serverFields(server, run.presentation), actions: live?.forServer(name, state) ?? [] };
     }
     /** @type {Message} */
     const message = run.messages.get(Number(number));
-    const notation = /\d\.\d/.test(message.text) ? ["A position such as 2.5 means term 2, index 5."] : [];
-    const details = [new Words(run).message(message), ...notation, ...remark];
-    const actions = live?.forMessage(message, state, event) ?? [];
-    return { title: `${message.by} → ${message.to}`, details, actions };
+    const title = `${message.by} → ${message.to}: ${parseMessage(message, run.presentation).name}`;
+    return { title, fields: messageFields(message, run), actions: live?.forMessage(message, state, event) ?? [] };
   }
 
   /**
    * @param {Action} action
    * @returns {HTMLElement}
    */
-  button({ label, command, isPossible, isExpert }) {
-    const button = html("button", { "data-order": command, class: isExpert ? "expert" : "" }, label);
+  button({ label, command, isPossible, isExpert, isSmall }) {
+    const button = html("button", { "data-order": command, class: isExpert ? "expert" : isSmall ? "small" : "" }, label);
     button.disabled = !isPossible;
     button.addEventListener("click", () => {
       const wasPlaying = this.resume !== null && !this.playback.isBounded;
@@ -156,4 +153,36 @@ export class Inspector {
     this.close();
     resume?.();
   }
+}
+
+/**
+ * @param {Server} server
+ * @param {Presentation} presentation
+ * @returns {Field[]}
+ */
+function serverFields({ term, vote, lastIndex, commit, applied, isUp, details = [] }, { serverName, termName }) {
+  if (serverName) return [[termName, term], ["last index", lastIndex], ...details];
+  /** @type {Field[]} */
+  const volatile = isUp ? [["commitIndex", commit], ["lastApplied", applied]] : [];
+  return [["currentTerm", term], ["votedFor", vote ?? "none"], ["last index", lastIndex], ...volatile, ...details];
+}
+
+/**
+ * @param {Message} message
+ * @param {Run} run
+ * @returns {Field[]}
+ */
+export function messageFields(message, run) {
+  const { fields } = parseMessage(message, run.presentation);
+  if (fields.entries && fields.prevLogIndex) {
+    // A recording has only the number of entries. They are in the sender's log.
+    const sender = run.worldAfter(message.sentIn).servers.get(message.by);
+    const count = Number(fields.entries);
+    /** @type {(Entry | undefined)[]} */
+    const entries = Array.from({ length: Math.min(count, 4) }, (_, place) =>
+      sender?.entry(Number(fields.prevLogIndex) + 1 + place));
+    const texts = entries.map(entry => entry ? `${commandIn(entry) ?? entry[1]} (term ${entry[0]})` : "?");
+    fields.entries = texts.join(", ") + (count > texts.length ? `, and ${count - texts.length} more` : "");
+  }
+  return Object.entries(message.term ? { term: message.term, ...fields } : fields);
 }

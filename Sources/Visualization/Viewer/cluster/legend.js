@@ -1,6 +1,7 @@
 // The legend that explains the picture and the logs.
 
 import { html, svg } from "../dom.js";
+import { stageNames } from "./cells.js";
 import { crossShape, lookOf, messageSymbol } from "./symbols.js";
 
 /** @import { Message } from "../types.js" */
@@ -20,7 +21,10 @@ const legendSymbols = new Map([
   ["voteReply", () => messageSymbol({ kind: "vote", isReply: true })],
   ["voteRefusal", () => messageSymbol({ kind: "vote", isReply: true, isRefusal: true })],
   ["uncommitted", () => sample("")],
+  ["elsewhere", () => sample("elsewhere")],
   ["committed", () => sample("committed")],
+  ["applied", () => svg("g", {}, sample("committed"), svg("path", { class: "check", d: "M-4 0l3 3l5 -6" }))],
+  ["countdown", () => svg("path", { class: "timer countdown", d: "M0 -8A8 8 0 1 1 -8 0" })],
   ["lostMessage", () => svg("path", { class: "cross", d: crossShape })],
   ["cutLink", () => svg("path", { class: "broken link", d: "M-11 0H11" })],
 ]);
@@ -48,15 +52,25 @@ function raftLegend(run, isSimple) {
   const messages = isSimple ? [...run.messages.values()] : [];
   const looks = messages.map(message => lookOf(message, run, true));
   const has = (/** @type {string} */ kind) => looks.some(look => look.kind === kind);
+  const { presentation } = run;
   /** @type {[symbol: string, text: string, isUsed: boolean][]} */
+  const logItems = [
+    ["entries", "entry, colored by term", has("entries")],
+    ["uncommitted", isSimple ? "appended" : presentation.captions.uncommitted, has("entries")],
+    ["elsewhere", stageNames.elsewhere, has("entries")],
+    ["committed", presentation.captions.committed, has("entries")],
+    ["applied", stageNames.applied, has("entries")],
+  ];
+  /** @type {typeof logItems} */
+  const leaseItems = [["countdown", "a leader’s lease, if it uses leases", false]];
+  /** @type {typeof logItems} */
   const items = [
+    ...(presentation.shows("votes") ? [] : logItems),
     ["timer", "election timer", has("vote")],
+    ...(presentation.shows("reads") ? leaseItems : []),
     ["vote", "vote request", has("vote")],
     ["voteReply", "reply (hollow)", looks.some(look => look.isReply)],
     ["heartbeat", "heartbeat", has("heartbeat")],
-    ["entries", "entry, colored by term", has("entries")],
-    ["uncommitted", run.presentation.captions.uncommitted, has("entries")],
-    ["committed", run.presentation.captions.committed, has("entries")],
     ["lostMessage", "lost message", messages.some(message => message.lostIn)],
     ["voteRefusal", "refusal", looks.some(look => look.isRefusal)],
     ["cutLink", "cut link", (run.latest?.cut.length ?? 0) > 0],

@@ -1,70 +1,96 @@
 // The table of the servers' logs, with one column per index and one color per term.
 
+import { latestIn } from "../configuration.js";
 import { html } from "../dom.js";
-import { commandIn } from "./symbols.js";
+import { commandCells, entryCells } from "./cells.js";
+import { diskKey, diskRow } from "./disks.js";
+import { quorumTable } from "./quorums.js";
+import { serverTable } from "./summaries.js";
 
-/** @import { ClusterState, Entry, Server } from "../types.js" */
+/** @import { Moment, Server, Span } from "../types.js" */
 
-const [minColumns, maxColumns] = [6, 14];
+/** The limits on the number of columns. Entries have labels only up to `maxWideColumns`. */
+const [minColumns, maxWideColumns, maxColumns] = [6, 8, 14];
 
 /**
- * Returns a table for each Raft group, because indexes and terms mean something only within a group.
- * @param {ClusterState} state
+ * Returns the tables for each Raft group, because indexes and terms mean something only within a group.
+ * @param {Moment} moment
  * @param {boolean} isSimple Whether to show only the clients' commands, without indexes and no-op entries.
- * @param {Presentation} presentation
  * @returns {HTMLElement[]}
  */
-export function logTables(state, isSimple, presentation) {
-  const all = [...state.servers.values()];
+export function logTables(moment, isSimple) {
+  const all = [...moment.state.servers.values()];
+  const { presentation } = moment.run;
   const { groups, captions } = presentation;
+  if (presentation.shows("votes") && all.every(server => server.lastIndex === 0)) return [];
   const blocks = groups.length
     ? groups.map(({ name, servers }) => ({ title: name, servers: all.filter(server => servers.includes(server.name)) }))
     : [{ title: isSimple && all.length === 1 ? "Log" : "Logs", servers: all }];
   if (isSimple) {
     return blocks.map(({ title, servers }) => html("table", { class: "logs" }, html("caption", {}, title),
-      ...servers.map(server => logRow(server, commandCells(server, presentation)))));
+      ...servers.map(server => logRow(server, commandCells(server, moment)))));
   }
   return blocks.flatMap(({ title, servers }, place) => {
-    const configuration = latestConfiguration(servers);
     const caption = html("caption", {}, `${title} `, html("span", {}, place === 0 ? captions.logs : ""));
+    const leader = presentation.shows("progress") ? latestIn("leader", servers) : undefined;
+    const details = servers.flatMap(({ name, details = [], marks }) => marks.length ? [] : details.map(([label, text]) =>
+      html("p", { class: "details" }, html("b", {}, `${name} ${label}`), ` ${text}`)));
     return [
-      logTable(servers, caption, presentation),
-      ...(configuration ? [html("p", {}, `Configuration: ${configuration}`)] : []),
-      ...servers.flatMap(({ name, details = [] }) =>
-        details.map(([label, text]) => html("p", { class: "details" }, html("b", {}, `${name} ${label}`), ` ${text}`))),
+      logTable(servers, leader, caption, moment),
+      ...(leader?.followers.length ? [progressKey(leader)] : []),
+      ...(presentation.shows("disks") ? [diskKey()] : []),
+      ...(presentation.shows("quorums") ? quorumTable(servers) : []),
+      ...serverTable(servers, moment),
+      ...details,
     ];
   });
 }
 
 /**
  * @param {Server[]} servers
+ * @param {Server | undefined} leader The server whose `matchIndex` and `nextIndex` to mark.
  * @param {HTMLElement} caption
- * @param {Presentation} presentation
+ * @param {Moment} moment
  * @returns {HTMLElement}
  */
-function logTable(servers, caption, presentation) {
-  const last = Math.max(minColumns, ...servers.map(server => server.lastIndex));
-  const first = Math.max(1, last - maxColumns + 1);
-  const indexes = Array.from({ length: last - first + 1 }, (_, place) => first + place);
+function logTable(servers, leader, caption, moment) {
+  const { presentation } = moment.run;
+  const showsDisks = presentation.shows("disks");
+  const indexes = visibleIndexes(servers, presentation);
+  const side = (/** @type {"th" | "td"} */ tag, /** @type {string} */ text) => html(tag, { class: "commit" }, text);
   const head = html("tr", {}, html("th", { scope: "row" }, "index"),
     ...indexes.map(index => html("th", { scope: "col" }, String(index))),
-    html("th", { scope: "col", class: "commit" }, presentation.captions.commitIndex));
-  const rows = servers.map(server => logRow(server, [
-    ...indexes.map(index => indexCell(server, index, indexes.length <= 8, presentation)),
-    html("td", { class: "commit" }, server.isUp ? String(server.commit) : "–"),
-  ]));
-  return html("table", { class: last > 99 ? "logs long" : "logs" }, caption, head, ...rows);
+    ...(showsDisks ? [side("th", "term, vote")] : []), side("th", presentation.captions.commitIndex));
+  const rows = servers.flatMap(server => {
+    const isForgotten = showsDisks && !server.isUp;
+    const cells = isForgotten
+      ? [html("td", { class: "forgotten", colspan: indexes.length }, server.disk.ballot ? "memory is lost" : "")]
+      : entryCells(server, indexes, indexes.length <= maxWideColumns, moment);
+    const row = logRow(server, [
+      ...cells, ...(showsDisks ? [side("td", server.isUp ? server.ballot : "–")] : []),
+      side("td", server.isUp ? String(server.commit) : "–"),
+    ]);
+    const progress = leader?.followers.find(([name]) => name === server.name);
+    if (progress) markProgress(row, indexes, progress);
+    return [row, ...(showsDisks ? [diskRow(server, indexes)] : []), ...spanRow(server, indexes)];
+  });
+  const classes = ["logs", indexes[0] > 90 ? "long" : "", ...presentation.subjects.map(name => `with-${name}`)];
+  return html("table", { class: classes.join(" ") }, caption, head, ...rows);
 }
 
 /**
- * Returns the configuration of the running server with the most up-to-date log, if the servers have configurations.
+ * Returns the last indexes of the logs. If a lesson labels its entries, there are few enough to show the labels.
  * @param {Server[]} servers
- * @returns {string | undefined}
+ * @param {Presentation} presentation
+ * @returns {number[]}
  */
-export function latestConfiguration(servers) {
-  const lastTerm = (/** @type {Server} */ { entries, base }) => entries.at(-1)?.[0] ?? base[1];
-  return servers.filter(server => server.isUp && server.configuration)
-    .sort((one, other) => lastTerm(other) - lastTerm(one) || other.lastIndex - one.lastIndex)[0]?.configuration;
+function visibleIndexes(servers, presentation) {
+  const room = presentation.shows("progress") ? 1 : 0;
+  const ends = servers.flatMap(server => [server.lastIndex + room, ...spansOf(server).map(span => span[4])]);
+  const last = Math.max(minColumns, ...ends);
+  const hasLabels = servers.some(server => server.entries.some(entry => entry[2]));
+  const count = Math.min(last, hasLabels ? maxWideColumns : maxColumns);
+  return Array.from({ length: count }, (_, place) => last - count + 1 + place);
 }
 
 /**
@@ -73,52 +99,59 @@ export function latestConfiguration(servers) {
  * @returns {HTMLElement}
  */
 function logRow({ name, isUp }, cells) {
-  return html("tr", { class: isUp ? "" : "down" }, html("th", { scope: "row" }, name), ...cells);
+  return html("tr", { class: isUp ? "log" : "log down" }, html("th", { scope: "row" }, name), ...cells);
+}
+
+/**
+ * Marks two cells of a follower's row. The server's name stands for the indexes before the first column.
+ * @param {HTMLElement} row
+ * @param {number[]} indexes
+ * @param {[name: string, matchIndex: number, nextIndex: number]} progress
+ */
+function markProgress(row, indexes, [, matchIndex, nextIndex]) {
+  const cells = [...row.querySelectorAll("td:not(.commit)")]
+    .flatMap(cell => Array(Number(cell.getAttribute("colspan") ?? 1)).fill(cell));
+  for (const [name, index] of Object.entries({ matchIndex, nextIndex })) {
+    const cell = index < indexes[0] ? row.firstElementChild : cells[index - indexes[0]];
+    cell?.append(html("i", { class: name, role: "img", title: `${name} ${index}` }));
+  }
+}
+
+/**
+ * @param {Server} leader
+ * @returns {HTMLElement}
+ */
+function progressKey({ name }) {
+  return html("p", { class: "key" }, html("i", { class: "matchIndex" }), "matchIndex and ",
+    html("i", { class: "nextIndex" }), `nextIndex, which the leader ${name} keeps for each follower`);
 }
 
 /**
  * @param {Server} server
- * @param {Presentation} presentation
- * @returns {HTMLElement[]}
+ * @returns {Span[]} The lesson's brackets, and one for a snapshot that is arriving.
  */
-function commandCells(server, presentation) {
-  const cells = server.entries.flatMap((entry, place) => {
-    const command = commandIn(entry);
-    return command ? [entryCell(server, server.base[0] + place + 1, entry, presentation, command)] : [];
+function spansOf({ marks, incoming }) {
+  const spans = marks.filter(mark => mark[0] === "span");
+  return incoming ? [["span", "receiving a snapshot", `${incoming[1]} bytes so far`, 1, incoming[0]], ...spans] : spans;
+}
+
+/**
+ * @param {Server} server
+ * @param {number[]} indexes
+ * @returns {HTMLElement[]} A row of brackets below the server's log, if it has any.
+ */
+function spanRow(server, indexes) {
+  const spans = spansOf(server);
+  /** @type {HTMLElement[]} */
+  const cells = [];
+  let [next] = indexes;
+  spans.forEach(([, label, text, first, end], place) => {
+    // An outdated span gives way to the next one.
+    const [start, last] = [Math.max(first, next), Math.min(end, (spans[place + 1]?.[3] ?? Infinity) - 1)];
+    if (last < start) return;
+    if (start > next) cells.push(html("td", { colspan: start - next }));
+    cells.push(html("td", { class: "span", colspan: last - start + 1 }, `${label}, ${text}`));
+    next = last + 1;
   });
-  while (cells.length < 4) cells.push(html("td"));
-  return cells;
-}
-
-/**
- * @param {Server} server
- * @param {number} index
- * @param {boolean} isWide Whether there is room for the entry's content.
- * @param {Presentation} presentation
- * @returns {HTMLElement}
- */
-function indexCell(server, index, isWide, presentation) {
-  if (index <= server.base[0]) return html("td", { class: "snapshot", title: "in the snapshot" }, "·");
-  const entry = server.entries[index - server.base[0] - 1];
-  // A gap in a log is recorded as an entry of term 0.
-  if (!entry?.[0]) return html("td");
-  const content = commandIn(entry) ?? entry[1].match(/^(no-op|config)/)?.[0];
-  const label = isWide && content ? [html("small", {}, content)] : [];
-  return entryCell(server, index, entry, presentation, String(entry[0]), ...label);
-}
-
-/**
- * @param {Server} server
- * @param {number} index
- * @param {Entry} entry
- * @param {Presentation} presentation
- * @param {...(Node | string)} children
- * @returns {HTMLElement}
- */
-function entryCell({ isUp, commit, commitAtCrash, applied }, index, [term, content], presentation, ...children) {
-  const { captions, termName, persistsCommitIndex } = presentation;
-  // A crash resets Raft's commit index, but the entries that the server had applied are still committed.
-  const isCommitted = index <= (isUp ? commit : persistsCommitIndex ? commitAtCrash : applied);
-  const title = `${content}, ${termName} ${term}, ${isCommitted ? captions.committed : captions.uncommitted}`;
-  return html("td", { class: `entry term${term % 6}${isCommitted ? " committed" : ""}`, title }, ...children);
+  return spans.length ? [html("tr", { class: "spans" }, html("td"), ...cells)] : [];
 }

@@ -4,7 +4,8 @@
 // The picture is therefore correct even if the arrival is not known yet.
 
 import { setAttributes, svg } from "../dom.js";
-import { proposer, translation } from "./ring.js";
+import { proposer } from "../requests.js";
+import { translation } from "./ring.js";
 import { crossShape, lookOf, messageSymbol } from "./symbols.js";
 import { clamped, flightTime } from "./timeline.js";
 
@@ -44,6 +45,8 @@ export class MessageLayer {
     this.tokens = new Map();
     /** @type {{ element: SVGElement, to: string } | null} The command that a client is about to propose. */
     this.proposal = null;
+    /** @type {{ element: SVGElement, from: string, event: number }[]} The answers to proposals on their way. */
+    this.answers = [];
     this.event = 0;
   }
 
@@ -73,6 +76,16 @@ export class MessageLayer {
     }
     for (const [key, { element }] of former) if (!this.tokens.has(key)) element.remove();
     this.showProposal(proposalIn(run.events[event + 1]));
+    this.showAnswers(run.requests.answers.filter(answer =>
+      answer.event <= event && times[answer.event] > times[event] - flightTime));
+  }
+
+  /** @param {{ from: string, event: number }[]} answers */
+  showAnswers(answers) {
+    for (const { element } of this.answers) element.remove();
+    this.answers = answers.map(answer =>
+      ({ ...answer, element: messageSymbol({ kind: "other", isReply: true, label: "done" }) }));
+    this.element.append(...this.answers.map(answer => answer.element));
   }
 
   /**
@@ -108,12 +121,15 @@ export class MessageLayer {
    */
   draw(time) {
     for (const token of this.tokens.values()) this.move(token, time);
-    if (!this.proposal) return;
-    const fraction = time === null ? 0 : clamped(1 - (this.timeline.times[this.event + 1] - time) / flightTime);
-    setAttributes(this.proposal.element, {
-      transform: translation(this.ring.along(proposer, this.proposal.to, fraction)),
-      display: fraction > 0 ? "inline" : "none",
-    });
+    const { times } = this.timeline;
+    // These are not recorded as messages, so they appear only while they move.
+    const fly = (/** @type {SVGElement} */ element, /** @type {string[]} */ [from, to], /** @type {number} */ start) => {
+      const fraction = time === null ? 0 : clamped((time - start) / flightTime);
+      const display = fraction > 0 && fraction < 1 ? "inline" : "none";
+      setAttributes(element, { transform: translation(this.ring.along(from, to, fraction)), display });
+    };
+    for (const { element, from, event } of this.answers) fly(element, [from, proposer], times[event]);
+    if (this.proposal) fly(this.proposal.element, [proposer, this.proposal.to], times[this.event + 1] - flightTime);
   }
 
   /**

@@ -1,13 +1,14 @@
 // The cluster view: servers in a ring, their clients, and the messages between them.
 
 import { setAttributes, svg } from "../dom.js";
-import { latestConfiguration } from "./logs.js";
+import { proposer } from "../requests.js";
+import { clientLabel, serverLabel, transferAt } from "./labels.js";
 import { MessageLayer, proposalIn } from "./messages.js";
 import { networkShapes } from "./network.js";
-import { proposer, Ring, translation } from "./ring.js";
+import { Ring, translation } from "./ring.js";
 import { clamped } from "./timeline.js";
 
-/** @import { ClusterState, RunEvent, Server } from "../types.js" */
+/** @import { ClusterState, Moment, RunEvent } from "../types.js" */
 /** @import { Timeline } from "./timeline.js" */
 
 /** @typedef {{ element: SVGElement, timer: SVGElement, term: SVGElement, role: SVGElement }} ServerNode */
@@ -34,11 +35,12 @@ export class ClusterPicture {
     this.messages = new MessageLayer(flights, this.ring, timeline, isSimple);
     /** @type {Map<string, ServerNode>} */
     this.nodes = new Map(run.servers.map((/** @type {string} */ name) => [name, this.makeServer(name)]));
+    this.clients = new Map(clients.map(name => [name, this.makeClient(name)]));
     /** @type {ClusterState} */
     this.state = { servers: new Map(), cut: [] };
     this.event = 0;
     element.setAttribute("role", isSimple ? "img" : "group");
-    element.replaceChildren(this.network, flights, ...clients.map(name => this.makeClient(name)),
+    element.replaceChildren(this.network, flights, ...[...this.clients.values()].map(node => node.element),
       ...[...this.nodes.values()].map(node => node.element));
   }
 
@@ -47,7 +49,7 @@ export class ClusterPicture {
    * @returns {ServerNode}
    */
   makeServer(name) {
-    const timer = svg("circle", { class: "timer", r: 39, pathLength: 1, transform: "rotate(-90)" });
+    const timer = svg("circle", { class: "timer", r: 41, pathLength: 1, transform: "rotate(-90)" });
     const term = svg("text", { class: "term", y: 16 });
     const role = svg("text", { class: "label", y: this.ring.isLabelAbove(name) ? -50 : 60 });
     const element = svg("g", { transform: `${translation(this.ring.point(name))} scale(${this.ring.scale})` },
@@ -58,53 +60,55 @@ export class ClusterPicture {
 
   /**
    * @param {string} name
-   * @returns {SVGElement}
+   * @returns {{ element: SVGElement, role: SVGElement }}
    */
   makeClient(name) {
-    return svg("g", { class: "client-node", transform: translation(this.ring.point(name)) },
-      svg("rect", { x: -27, y: -17, width: 54, height: 34, rx: 6 }), svg("text", { y: 5 }, name));
+    const { x, y } = this.ring.point(name);
+    // Clients are in the corners, so their labels extend inward.
+    const [isLeft, isTop] = [x < 260, y < 240];
+    const role = svg("text",
+      { class: "label", x: isLeft ? -27 : 27, y: isTop ? 36 : -25, "text-anchor": isLeft ? "start" : "end" });
+    const element = svg("g", { "data-client": name, transform: translation({ x, y }) },
+      svg("rect", { x: -27, y: -17, width: 54, height: 34, rx: 6 }), svg("text", { y: 5 }, name), role);
+    return { element, role };
   }
 
-  /**
-   * Shows the state after an event.
-   * @param {number} event
-   * @param {ClusterState} state
-   */
-  show(event, state) {
+  /** @param {Moment} moment */
+  show(moment) {
+    const { run: { presentation }, event, state } = moment;
     [this.event, this.state] = [event, state];
-    const { presentation } = this.timeline.run;
     this.network.replaceChildren(...networkShapes(state, this.ring, presentation));
+    const transfer = transferAt(moment);
+    if (transfer) this.network.append(this.arrow(transfer.from, transfer.to));
     // Roles and terms mean nothing to a beginner who sees a single server.
     const isPlain = this.isSimple && state.servers.size === 1;
     for (const server of state.servers.values()) {
       const node = this.nodes.get(server.name);
       if (!node) continue;
-      const role = isPlain && server.isUp ? "server" : this.roleOf(server);
-      node.element.setAttribute("class", `server ${isPlain && server.isUp ? "follower" : server.role}`);
+      const { text, look } = isPlain && server.isUp ? { text: "server", look: "follower" } : serverLabel(server, moment);
+      const isUnexplained = this.isSimple && server.term === 0;
       const term = `${presentation.termName} ${server.term}`;
-      node.term.textContent = isPlain || (this.isSimple && server.term === 0) ? "" : term;
-      node.role.textContent = role;
-      if (!this.isSimple) node.element.setAttribute("aria-label", `${server.name} ${term} ${role}`);
+      node.element.setAttribute("class", `server ${look}`);
+      node.term.textContent = isPlain || isUnexplained ? "" : term;
+      node.role.textContent = isUnexplained && server.isUp ? "" : text;
+      if (!this.isSimple) node.element.setAttribute("aria-label", `${server.name} ${term} ${text}`);
+    }
+    for (const [name, node] of this.clients) {
+      const { text, look } = clientLabel(name, moment);
+      node.element.setAttribute("class", `client-node ${look}`);
+      node.role.textContent = text;
     }
     this.messages.show(event);
   }
 
   /**
-   * @param {Server} server
-   * @returns {string}
+   * @param {string} from
+   * @param {string} to
+   * @returns {SVGElement}
    */
-  roleOf({ name, role, votes, term }) {
-    if (role === "candidate") return `candidate, ${votes.length} ${votes.length === 1 ? "vote" : "votes"}`;
-    const hasStarted = this.timeline.run.turns.get(name)?.[0].event <= this.event;
-    if (role === "down") return hasStarted ? "crashed" : "not started";
-    if (this.isSimple && term === 0) return "";
-    const { presentation, servers } = this.timeline.run;
-    if (presentation.serverName) return presentation.serverName;
-    const peers = presentation.peers(name, servers).flatMap(peer => this.state.servers.get(peer) ?? []);
-    const configuration = latestConfiguration(peers);
-    if (role === "leader" || !configuration) return role;
-    const [voters, learners] = configuration.split("learners").map(group => group.split(/\W+/));
-    return voters.includes(name) ? role : learners?.includes(name) ? "learner" : "not a member";
+  arrow(from, to) {
+    const [start, end] = [0.08, 0.92].map(fraction => this.ring.along(to, from, 1 - fraction));
+    return svg("path", { class: "transfer", d: `M${start.x} ${start.y}L${end.x} ${end.y}`, "marker-end": "url(#head)" });
   }
 
   /**
@@ -118,12 +122,16 @@ export class ClusterPicture {
     if (!current) return;
     const progress = timeline.progress(event, time);
     const now = current.at + (next.at - current.at) * progress;
-    for (const { name, timers } of this.state.servers.values()) {
+    for (const { name, timers, marks } of this.state.servers.values()) {
       // A script can make a timer expire early. Its ring then empties by the time that it does.
       const isExpiring = next !== current && next.by === name && next.lines[0].timer === "election";
       const remaining = isExpiring ? (timers.election - current.at) * (1 - progress) : timers.election - now;
-      const fraction = clamped(remaining / timeline.longestTimeout) || 0;
-      this.nodes.get(name)?.timer.setAttribute("stroke-dasharray", `${fraction.toFixed(3)} 2`);
+      // A lesson's countdown takes the place of the election timer, on the same scale.
+      const [deadline] = marks.flatMap(mark => mark[0] === "countdown" ? [mark[2]] : []);
+      const fraction = clamped((deadline === undefined ? remaining : deadline - now) / timeline.longestTimeout) || 0;
+      const timer = this.nodes.get(name)?.timer;
+      timer?.classList.toggle("countdown", deadline !== undefined);
+      timer?.setAttribute("stroke-dasharray", `${fraction.toFixed(3)} 2`);
     }
     this.messages.draw(time);
   }

@@ -5,9 +5,6 @@
 const ringCenter = { x: 260, y: 244 };
 const ringRadius = 168;
 
-/** The name under which the picture shows the source of proposals, which a recording does not identify. */
-export const proposer = "client";
-
 export class Ring {
   /**
    * @param {string[]} servers

@@ -6,6 +6,7 @@ import { legendItems } from "./legend.js";
 import { logTables } from "./logs.js";
 import { ClusterPicture } from "./picture.js";
 import { Playback } from "./playback.js";
+import { requestTable } from "./summaries.js";
 
 /** @import { RunEvent } from "../types.js" */
 
@@ -104,13 +105,16 @@ export class Stage {
    * @param {number} number
    */
   show(picture, run, number) {
-    const state = run.worldAfter(number);
-    picture.show(number, state);
-    find(this.element, ".log-table").replaceChildren(...logTables(state, this.isSimple, run.presentation));
+    const moment = { run, event: number, state: run.worldAfter(number) };
+    picture.show(moment);
+    find(this.element, ".log-table").replaceChildren(...logTables(moment, this.isSimple));
+    find(this.element, ".request-table").replaceChildren(...requestTable(moment));
     /** @type {RunEvent | undefined} */
     const event = run.events[number];
-    const replies = event?.lines.filter(line => line.is === "effect").map(line => line.text) ?? [];
-    find(this.element, ".caption").textContent = event ? [new Words(run).event(event), ...replies].join("; ") : "";
+    const kinds = ["effect", "return", ...(run.presentation.shows("disks") ? ["write", "sync"] : [])];
+    const effects = event?.lines.slice(1).filter(line => kinds.includes(line.is)).map(({ is, by, text }) =>
+      is === "sync" ? `${by} syncs` : is === "write" ? `${by} ${text}` : text) ?? [];
+    find(this.element, ".caption").textContent = event ? [new Words(run).event(event), ...effects].join("; ") : "";
     find(this.element, ".clock").textContent =
       !event ? "" : run.showsSteps ? `event ${run.label(event)}` : `${Math.round(event.at / 1e6)} ms`;
     this.shows(number);

@@ -1,6 +1,7 @@
 // The symbols of messages.
 
 import { svg } from "../dom.js";
+import { parseMessage } from "./formats.js";
 
 /** @import { Entry, Message } from "../types.js" */
 
@@ -34,15 +35,15 @@ export function commandIn(entry) {
  */
 export function lookOf(message, run, isSimple) {
   const { text, by, to, sentIn, term, entries } = message;
-  if (entries) return { kind: "entries", term: entries[0], label: entries[1] };
+  const { name, fields, label } = parseMessage(message, run.presentation);
+  if (entries) return { kind: "entries", term: entries[0], label: label || entries[1] };
   const isRefusal = /refused|conflict|redirect/.test(text);
-  if (/^(RequestVote|PreVote for)/.test(text)) return { kind: "vote" };
+  if (/^(RequestVote|PreVote for)/.test(text)) return { kind: "vote", label };
   if (/^(vote|PreVote) /.test(text)) return { kind: "vote", isReply: true, isRefusal };
   if (text.startsWith("heartbeat")) return { kind: "heartbeat" };
   if (text.startsWith("AppendEntries,")) {
-    const previous = Number(text.match(/after \d+\.(\d+)/)?.[1] ?? 0);
     /** @type {Entry | undefined} */
-    const entry = run.worldAfter(sentIn).servers.get(by)?.entry(previous + 1);
+    const entry = run.worldAfter(sentIn).servers.get(by)?.entry(Number(fields.prevLogIndex) + 1);
     if (isSimple && entry?.[1] === "no-op") return { kind: "heartbeat" };
     return { kind: "entries", label: commandIn(entry), term: entry?.[0] };
   }
@@ -52,7 +53,7 @@ export function lookOf(message, run, isSimple) {
     const isHeartbeat = request && request.sentIn < sentIn && lookOf(request, run, isSimple).kind === "heartbeat";
     return { kind: isHeartbeat ? "heartbeat" : "entries", isReply: true, isRefusal, term };
   }
-  return { kind: "other", isReply: to.startsWith("C") || /reply|received|installed|: \d/.test(text), isRefusal };
+  return { kind: "other", isReply: to.startsWith("C") || name.includes("reply"), isRefusal, label };
 }
 
 /**

@@ -1,7 +1,9 @@
 // What the user can do to a live server or message, as playground commands.
 
+import { latestConfiguration } from "../configuration.js";
+
 /** @import { Action } from "../cluster/inspector.js" */
-/** @import { ClusterState, Message, RunEvent } from "../types.js" */
+/** @import { ClusterState, Message } from "../types.js" */
 
 /**
  * @param {string} name
@@ -12,11 +14,11 @@
 export function serverActions(name, { servers, cut }, run) {
   const { isUp = false, timers = {} } = servers.get(name) ?? {};
   const cutLinks = cut.filter(link => link.includes(name)).length;
-  /** @type {RunEvent[]} */
-  const events = run.events;
-  // Every command gets a value of its own, so that the user can follow it through the logs.
-  const value = `x${1 + events.filter(({ lines: [{ is }] }) => is === "event" || is === "call").length}`;
   const { actions, hasPeerLinks, hasTimers } = run.presentation;
+  const peers = run.presentation.peers(name, run.servers);
+  const isVoter = latestConfiguration(peers.flatMap(peer => servers.get(peer) ?? [])).voters.includes(name);
+  /** @type {Record<string, boolean>} */
+  const targets = { running: isUp, voter: isVoter, nonvoter: !isVoter };
   const links = [
     { label: "Isolate", command: `isolate ${name}`, isPossible: cutLinks < 2 * (servers.size - 1) },
     { label: "Reconnect", command: `connect ${name}`, isPossible: cutLinks > 0 },
@@ -28,14 +30,27 @@ export function serverActions(name, { servers, cut }, run) {
     { label: "Restart", command: `start ${name}`, isPossible: !isUp },
     ...(hasPeerLinks ? links : []),
     ...(hasTimers ? [timeout] : []),
-    ...actions.map(({ label, command, isExpert }) => ({
-      label, isExpert,
-      command: Presentation.filled(command, { server: name, value }),
-      isPossible: isUp || !command.includes("{server}"),
-    })),
+    ...actions.filter(({ command }) => command.includes("{server}")).map(({ label, command, target, isExpert }) =>
+      ({ label, isExpert, command: filledCommand(command, run, name), isPossible: targets[target] })),
     ...otherTimers.map(timer =>
       ({ label: `Fire ${timer}`, command: `fire ${name} ${timer}`, isPossible: true, isExpert: true })),
+    ...peers.filter(peer => hasPeerLinks && peer !== name).map(peer => {
+      const [verb, label] = cut.some(link => link.includes(name) && link.includes(peer))
+        ? ["restore", "Restore"] : ["cut", "Cut"];
+      return { label: `${label} link to ${peer}`, command: `${verb} ${name} ${peer}`, isPossible: true, isSmall: true };
+    }),
   ];
+}
+
+/**
+ * Fills in a lesson's command. Each gets a value of its own, so that the user can follow it through the logs.
+ * @param {string} template
+ * @param {Run} run
+ * @param {string} [server]
+ * @returns {string}
+ */
+export function filledCommand(template, run, server = "") {
+  return Presentation.filled(template, { server, value: `x${run.requests.calls.length + 1}` });
 }
 
 /**

@@ -58,11 +58,20 @@ export class Catalog {
     return play;
   }
 
+  /**
+   * Returns the lesson that a story is about if the page has it, and otherwise the one whose servers it runs on.
+   * @param {Story} story
+   * @returns {number}
+   */
+  lessonOf({ topic, settings }) {
+    return this.content.lessons.some(({ number }) => number === topic) ? topic : settings.lesson;
+  }
+
   /** @returns {HTMLElement[]} The groups of the menu. An option's value is the address of what it opens. */
   menu() {
     return this.content.lessons.map(({ number, title }) => html("optgroup", { label: `Lesson ${number}: ${title}` },
       ...(this.isLive(number) ? [new Option(`Free play: lesson ${number}`, `lesson=${number}`)] : []),
-      ...this.stories.filter(story => story.settings.lesson === number)
+      ...this.stories.filter(story => this.lessonOf(story) === number)
         .map(story => new Option(story.title, `scenario=${encodeURIComponent(story.name)}`))));
   }
 }

@@ -42,7 +42,11 @@ async function loadAddress(playground, address) {
     }
   } else {
     const settings = catalog.freePlay(Number(address.get("lesson")) || undefined);
-    playground.show(await catalog.start(settings, [{ order: "start all", times: 1 }]), null, 0, false);
+    const count = address.get("servers") ?? String(settings.count);
+    if (!/^[1-9]\d?$/.test(count)) throw new Error(`This link is damaged: “${count}” is not a number of servers.`);
+    const play = await catalog.start({ ...settings, count: Number(count) }, []);
+    for (const command of [...play.run.presentation.setup, "start all"]) play.give(command);
+    playground.show(play, null, 0, false);
     playground.playback.present(0);
   }
   if (!Number.isNaN(event)) viewer.select(event);
@@ -62,6 +66,10 @@ async function openRun(playground, link, scenario, place) {
     Array(Math.min(times, 1000)).fill(order));
   const story = scenario ? undefined : playground.catalog.stories.find(other =>
     !other.isOnlyRecorded && other.stepOf(settings, commands) >= 0);
+  // A story's own page has only its recording. The playground beside it can run any link.
+  if (!story && playground.presentation === "story" && !playground.catalog.isLive(settings.lesson)) {
+    return location.replace(`playground.html#${new URLSearchParams({ run: link })}`);
+  }
   const play = await playground.catalog.start(settings, orders, story);
   const step = story?.stepOf(settings, commands) ?? place;
   playground.show(play, scenario ?? story ?? null, step, story !== undefined);

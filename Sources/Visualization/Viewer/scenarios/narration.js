@@ -7,7 +7,7 @@ import { find, html } from "../dom.js";
 export class Narration {
   /**
    * @param {HTMLElement} element
-   * @param {(offset: number) => void} move Called with -1 for Back, 0 for Replay and 1 for Next.
+   * @param {(offset: number) => void} move Called with the number of steps to move, which is 0 for Replay.
    */
   constructor(element, move) {
     this.element = element;
@@ -16,6 +16,14 @@ export class Narration {
     for (const [name, offset] of Object.entries({ back: -1, again: 0, goOn: 1 })) {
       find(element, `[name=${name}]`).addEventListener("click", () => move(offset));
     }
+    this.place = 0;
+    /** @type {HTMLInputElement} */
+    this.track = find(element, "[name=step]");
+    /** @type {HTMLSelectElement} */
+    this.chapters = find(element, "[name=chapter]");
+    for (const control of [this.track, this.chapters]) {
+      control.addEventListener("change", () => move(Number(control.value) - this.place));
+    }
   }
 
   /** @param {Step[]} steps Empty to hide the narration. */
@@ -23,6 +31,10 @@ export class Narration {
     if (steps === this.steps) return;
     this.steps = steps;
     this.element.hidden = steps.length === 0;
+    this.track.max = String(steps.length - 1);
+    this.chapters.replaceChildren(...steps.flatMap(({ heading }, place) =>
+      heading === steps[place - 1]?.heading ? [] : [new Option(heading, String(place))]));
+    this.chapters.hidden = this.chapters.length < 2;
     // Invisible copies of all texts reserve room for the longest, so that nothing below moves between steps.
     find(this.element, ".reserved").replaceChildren(...steps.map(step => html("div", {}, ...stepText(step))));
   }
@@ -37,7 +49,9 @@ export class Narration {
     const isLast = place === steps.length - 1;
     find(element, ".text").replaceChildren(...stepText(remark ? { ...step, paragraphs: [remark] } : step));
     find(element, ".count").textContent = `Step ${place + 1} of ${steps.length}`;
-    find(element, ".progress").style.width = `${100 * (place + 1) / steps.length}%`;
+    [this.place, this.track.value] = [place, String(place)];
+    this.track.setAttribute("aria-valuetext", `Step ${place + 1}`);
+    this.chapters.selectedIndex = [...this.chapters.options].filter(({ value }) => Number(value) <= place).length - 1;
     // A button that is only marked as disabled keeps the keyboard focus.
     find(element, "[name=back]").setAttribute("aria-disabled", String(place === 0));
     find(element, "[name=goOn]").setAttribute("aria-disabled", String(isLast));

@@ -8,6 +8,7 @@ import { Catalog } from "./catalog.js";
 import { openAddress } from "./links.js";
 import { Narration } from "./narration.js";
 import { RecordedServers } from "./story.js";
+import { Toolbar } from "./toolbar.js";
 
 /** @import { Actions } from "../cluster/inspector.js" */
 /** @import { Playback } from "../cluster/playback.js" */
@@ -31,6 +32,10 @@ export class Playground {
     this.catalog = new Catalog(content);
     this.presentation = content.presentation;
     this.narration = new Narration(find(document, ".narration"), offset => this.move(offset));
+    this.toolbar = new Toolbar(find(document, ".toolbar"), () => viewer.run, command => {
+      const { isPlaying, isBounded } = this.playback;
+      this.perform(command, (isPlaying && !isBounded) || !viewer.run.presentation.hasTimers);
+    });
     /** @type {Play | null} */
     this.play = null;
     /** @type {Scenario | null} */
@@ -50,16 +55,24 @@ export class Playground {
     this.sceneMenu = find(document, "[name=scene]");
     /** @type {HTMLSelectElement} */
     this.branchMenu = find(document, "[name=branch]");
+    /** @type {HTMLSelectElement} */
+    this.sizeMenu = find(document, "[name=size]");
     this.connect();
   }
 
   connect() {
-    const { viewer, sceneMenu, branchMenu } = this;
+    const { viewer, sceneMenu, branchMenu, sizeMenu } = this;
     sceneMenu.replaceChildren(...this.catalog.menu());
     sceneMenu.hidden = this.presentation !== "playground";
     sceneMenu.addEventListener("change", () => {
       this.branches = [];
       this.visit(new URLSearchParams(sceneMenu.value));
+    });
+    sizeMenu.append(...[1, 2, 3, 4, 5, 6, 7, 8, 9].map(count =>
+      new Option(count === 1 ? "1 server" : `${count} servers`, String(count))));
+    sizeMenu.addEventListener("change", () => {
+      this.branches = [];
+      this.visit(new URLSearchParams({ lesson: String(this.play?.lesson), servers: sizeMenu.value }));
     });
     branchMenu.addEventListener("change", () => {
       const run = branchMenu.value;
@@ -159,7 +172,9 @@ export class Playground {
     this.sceneMenu.value = scenario ? `scenario=${encodeURIComponent(scenario.name)}` : `lesson=${play.lesson}`;
     this.branchMenu.replaceChildren(new Option("current branch", play.link),
       ...this.branches.map((link, place) => new Option(`branch ${place + 1}`, link)));
+    [this.sizeMenu.hidden, this.sizeMenu.value] = [scenario !== null, String(play.run.servers.length)];
     viewer.open(play.run);
+    this.toolbar.update();
   }
 
   updateAddress() {
@@ -172,7 +187,7 @@ export class Playground {
 
   // Moving on
 
-  /** @param {number} offset -1 for the previous step of the scenario, 0 for the same one, and 1 for the next. */
+  /** @param {number} offset The number of steps to move. Zero replays the current step. */
   move(offset) {
     this.enqueue(async () => {
       const { scenario, step } = this;

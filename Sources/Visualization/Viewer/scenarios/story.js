@@ -1,6 +1,6 @@
 // A story from `Notes/stories`, divided into steps. A step is a code block and the prose before it.
 
-/** @import { Settings } from "../types.js" */
+/** @import { Content, Settings } from "../types.js" */
 
 /**
  * @typedef {object} Step
@@ -12,8 +12,9 @@
  */
 
 export class Story {
-  /** @param {{ path: string, text: string, recording?: string }} file */
-  constructor({ path, text, recording }) {
+  /** @param {Content["stories"][0]} file */
+  constructor({ path, text, topic, recording }) {
+    this.topic = topic;
     this.name = path.replace(/^.*\/|\.md$/g, "");
     this.title = text.slice(2, text.indexOf("\n")).trim();
     const [line = "", lesson, count, seed] = text.match(/Lesson (\d+), (\d+) servers?, seed (\d+).*/) ?? [];

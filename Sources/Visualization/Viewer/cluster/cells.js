@@ -1,0 +1,77 @@
+// The cells of one server's log: its snapshot and its entries.
+
+import { html } from "../dom.js";
+import { commandIn } from "./symbols.js";
+
+/** @import { Entry, Moment, Server } from "../types.js" */
+
+/** The words for the stages of an entry that only Raft has. `Presentation.captions` has those for the other two. */
+export const stageNames = { elsewhere: "committed, but not known here", applied: "applied" };
+
+/**
+ * Returns the cells for a beginner, which are those of the clients' commands.
+ * @param {Server} server
+ * @param {Moment} moment
+ * @returns {HTMLElement[]}
+ */
+export function commandCells(server, moment) {
+  const cells = server.entries.flatMap((entry, place) => {
+    const command = commandIn(entry);
+    return command ? [entryCell(server, server.base[0] + place + 1, entry, moment, command)] : [];
+  });
+  while (cells.length < 4) cells.push(html("td"));
+  return cells;
+}
+
+/**
+ * @param {Server} server
+ * @param {number[]} indexes
+ * @param {boolean} isWide Whether there is room for the entries' contents.
+ * @param {Moment} moment
+ * @returns {HTMLElement[]}
+ */
+export function entryCells(server, indexes, isWide, moment) {
+  const [base, term] = server.base;
+  const cells = indexes.filter(index => index > base).map(index => {
+    const entry = server.entry(index);
+    // A gap in a log is recorded as an entry of term 0.
+    if (!entry?.[0]) return html("td");
+    const content = isWide ? commandIn(entry) ?? kindOf(server, index) : undefined;
+    return entryCell(server, index, entry, moment, String(entry[0]), ...(content ? [html("small", {}, content)] : []));
+  });
+  if (cells.length === indexes.length) return cells;
+  const extent = `through index ${base}, term ${term}`;
+  const attributes = { class: "snapshot", colspan: indexes.length - cells.length, title: `snapshot ${extent}` };
+  return [html("td", attributes, "snapshot", html("small", {}, extent)), ...cells];
+}
+
+/**
+ * Names an entry that is not a command. The two configurations of a joint change have the paper's names.
+ * @param {Server} server
+ * @param {number} index
+ * @returns {string | undefined}
+ */
+function kindOf({ entries, base }, index) {
+  const contents = entries.slice(0, index - base[0]).map(entry => entry[1]);
+  if (!contents.at(-1)?.startsWith("configuration")) return contents.at(-1)?.match(/^no-op/)?.[0];
+  const [current, previous = ""] = contents.filter(content => content.startsWith("configuration")).reverse();
+  return current.includes(" and ") ? "old+new" : previous.includes(" and ") ? "new" : "config";
+}
+
+/**
+ * @param {Server} server
+ * @param {number} index
+ * @param {Entry} entry
+ * @param {Moment} moment
+ * @param {...(Node | string)} children
+ * @returns {HTMLElement}
+ */
+function entryCell(server, index, [term, content, label], { run, event }, ...children) {
+  const { captions, termName, persistsCommitIndex } = run.presentation;
+  const isKnown = index <= (!server.isUp && persistsCommitIndex ? server.commitAtCrash : server.commit);
+  const [look, stage] = isKnown && index <= server.applied ? ["committed applied", `committed and ${stageNames.applied}`]
+    : isKnown ? ["committed", captions.committed]
+      : run.commitment.includes(server, index, event) ? ["elsewhere", stageNames.elsewhere] : ["", captions.uncommitted];
+  const title = `${label ?? content}, ${termName} ${term}, ${stage}`;
+  return html("td", { class: `entry term${term % 6} ${look}`, title }, ...children);
+}

@@ -1,0 +1,67 @@
+// The words next to each server and client in the picture.
+
+import { isMajority, latestConfiguration, latestIn } from "../configuration.js";
+import { administrator } from "../requests.js";
+
+/** @import { Moment, Server } from "../types.js" */
+
+/** @typedef {{ text: string, look: string }} Label `look` is a class for the node. */
+
+/**
+ * @param {Server} server
+ * @param {Moment} moment
+ * @returns {Label}
+ */
+export function serverLabel(server, moment) {
+  const { name, role, votes, vote, term, preVote } = server;
+  const { run, event, state } = moment;
+  const { presentation } = run;
+  const label = (/** @type {string} */ text, look = role) => ({ text, look });
+  const tally = (/** @type {string[]} */ { length }) => `${length} ${length === 1 ? "vote" : "votes"}`;
+  if (role === "down") return label(run.turns.get(name)?.[0].event <= event ? "crashed" : "not started");
+  if (presentation.captions.server && term > 0) {
+    return label(Presentation.filled(presentation.captions.server, { term: String(term) }));
+  }
+  if (presentation.serverName) return label(presentation.serverName);
+  if (preVote) return label(`pre-candidate, ${tally(preVote.supporters)}`, "pre-candidate");
+  if (role === "candidate") return label(`candidate, ${tally(votes)}`);
+  if (role === "leader") return label(transferAt(moment)?.from === name ? "leader, transferring" : role);
+  const peers = presentation.peers(name, run.servers).flatMap(peer => state.servers.get(peer) ?? []);
+  const { voters, learners } = latestConfiguration(peers);
+  if (voters.includes(name)) return label(presentation.shows("votes") && vote ? `follower, voted ${vote}` : role);
+  if (learners.includes(name)) return label("learner", "learner");
+  const isJoining = latestIn("leader", peers)?.followers.some(([follower]) => follower === name)
+    && waitingChange(moment)?.text.match(/^(add|replace) /) && waitingChange(moment)?.text.split(/\W/).includes(name);
+  return isJoining ? label("catching up", "learner") : label("not a member", "outsider");
+}
+
+/**
+ * @param {string} name
+ * @param {Moment} moment
+ * @returns {Label}
+ */
+export function clientLabel(name, { run, event, state }) {
+  const roles = run.requests.roles.filter(role => role.by === name && role.event <= event);
+  const [current, term = 0] = [roles.at(-1)?.name, roles.filter(role => role.name).at(-1)?.term];
+  const words = `${run.presentation.termName} ${term}`;
+  if (term && isMajority(run.servers, server => state.servers.get(server)?.term > term)) {
+    return { text: `fenced, ${words}`, look: "fenced" };
+  }
+  return current ? { text: `${current}, ${words}`, look: "current" } : { text: "", look: "" };
+}
+
+/**
+ * Returns the leadership transfer that is in progress, if any.
+ * @param {Moment} moment
+ * @returns {{ from: string, to: string } | undefined}
+ */
+export function transferAt(moment) {
+  const change = waitingChange(moment);
+  const to = change?.text.match(/leadership to (S\d+)/)?.[1];
+  return to && change?.to ? { from: change.to, to } : undefined;
+}
+
+/** @param {Moment} moment */
+function waitingChange({ run, event }) {
+  return run.requests.latest(event, 16).find(call => call.by === administrator && call.status.stage === "waiting");
+}

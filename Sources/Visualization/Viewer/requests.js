@@ -1,0 +1,190 @@
+// What clients and administrators have asked for, and which answers they have had.
+//
+// Before lesson 6, a command is proposed directly to a server, and no client is simulated. The proposer is shown the
+// answer that a host gives: it comes when that server applies the entry, not when it appends it.
+
+/** @import { Line, Message, RunEvent, Server } from "./types.js" */
+
+/** The names for the source of proposals and of membership changes, which a recording does not identify. */
+export const [proposer, administrator] = ["client", "admin"];
+
+/**
+ * @typedef {{ event: number, text: string, stage: "waiting" | "answered" | "failed" }} Status
+ */
+
+/**
+ * @typedef {object} Call
+ * @property {string} by
+ * @property {string} text
+ * @property {string} [to] The server, unless a client chooses one and may retry at others.
+ * @property {Status[]} statuses The oldest first.
+ * @property {[term: number, index: number]} [position] The entry of a proposal.
+ * @property {string} [number] The request number of a scripted client, such as `#3`.
+ */
+
+export class Requests {
+  /** @param {Run} run */
+  constructor(run) {
+    this.run = run;
+    /** @type {Call[]} */
+    this.calls = [];
+    /** @type {Set<Call>} */
+    this.open = new Set();
+    /** @type {{ event: number, from: string }[]} The proposals that were applied. */
+    this.answers = [];
+    /** @type {{ event: number, by: string, name: string, term: number }[]} The changes of the clients' roles. */
+    this.roles = [];
+    /** @type {{ message: Message, since: number, until: number }[]} When each linearizable read was at a server. */
+    this.reads = [];
+  }
+
+  /**
+   * Returns the last calls up to an event, each with its status then.
+   * @param {number} event
+   * @param {number} count
+   * @returns {(Call & { status: Status })[]}
+   */
+  latest(event, count) {
+    return this.calls.filter(call => call.statuses[0].event <= event).slice(-count)
+      .map(call => ({ ...call, status: call.statuses.filter(status => status.event <= event).slice(-1)[0] }));
+  }
+
+  /**
+   * Takes a line into account that has just been applied to the run's latest state.
+   * @param {Line} line
+   * @param {RunEvent} event
+   */
+  note(line, { number: event, lines }) {
+    const { is, by = "", text = "" } = line;
+    if (is === "event") this.beginAtServer(text, event);
+    else if (is === "call") this.begin({ by, text: text.replace(/^\S+ user submits "(.*)"$|^\S+ user submits /, "$1") }, event);
+    else if (is === "return") this.report(line, event);
+    else if (is === "effect" || is === "note") this.answer(text, event);
+    else if (is === "apply") this.apply(by, line.index ?? 0, event);
+    else if (is === "crash") this.crash(by, event);
+    else if (is === "send" || is === "receive") this.transmit(line, event, lines.length === 1);
+  }
+
+  /**
+   * @param {Omit<Call, "statuses">} request
+   * @param {number} event
+   */
+  begin(request, event) {
+    /** @type {Call} */
+    const call = { ...request, statuses: [{ event, text: "no answer yet", stage: "waiting" }] };
+    this.calls.push(call);
+    this.open.add(call);
+  }
+
+  /**
+   * @param {string} text
+   * @param {number} event
+   */
+  beginAtServer(text, event) {
+    const [, command, leader] = text.match(/^a client proposes (.*) to (S\d+)$/) ?? [];
+    if (command) this.begin({ by: proposer, to: leader, text: command.replace(/^"(.*)"$/, "$1") }, event);
+    const [, to, change] = text.match(/^an administrator asks (S\d+) to (.*)/) ?? [];
+    if (change) this.begin({ by: administrator, to, text: change }, event);
+  }
+
+  /**
+   * @param {Call | undefined} call
+   * @param {Status} status
+   */
+  update(call, status) {
+    call?.statuses.push(status);
+    if (call && status.stage !== "waiting") this.open.delete(call);
+  }
+
+  /**
+   * Handles what a server says to a proposer or an administrator.
+   * @param {string} line
+   * @param {number} event
+   */
+  answer(line, event) {
+    const [, server, term, index] = line.match(/^(S\d+) appends the command at (\d+)\.(\d+)$/) ?? [];
+    const last = this.calls.at(-1);
+    if (server && last) {
+      last.position = [Number(term), Number(index)];
+      this.update(last, { event, text: `${server} has appended it; no answer yet`, stage: "waiting" });
+    }
+    const [, from, verb, text] = line.match(/^(S\d+) (replies|reports) to the \w+: (.*)/) ?? [];
+    if (!text) return;
+    const call = verb === "replies" ? last : [...this.open].find(({ by, to }) => by === administrator && to === from);
+    if (text.startsWith("accepted")) this.update(call, { event, text: "in progress", stage: "waiting" });
+    else this.update(call, { event, text, stage: /^(done|the leader has)/.test(text) ? "answered" : "failed" });
+  }
+
+  /**
+   * @param {Line} line A `return`, which ends the client's oldest call.
+   * @param {number} event
+   */
+  report({ by = "", text: line = "", clientRole }, event) {
+    const text = line.replace(/^\S+ reports to its user: /, "");
+    const call = [...this.open].find(other => other.by === by);
+    this.update(call, { event, text, stage: /^(refused|unknown|outcome unknown)/.test(text) ? "failed" : "answered" });
+    if (clientRole) this.roles.push({ event, by, name: clientRole[0], term: clientRole[1] });
+  }
+
+  /**
+   * @param {string} name
+   * @param {number} applied
+   * @param {number} event
+   */
+  apply(name, applied, event) {
+    /** @type {Server | undefined} */
+    const server = this.run.latest?.servers.get(name);
+    for (const call of this.open) {
+      const [term, index = Infinity] = call.position ?? [];
+      if (call.to !== name || index > applied) continue;
+      if (index === applied && server?.termAt(index) === term) {
+        this.update(call, { event, text: `done: ${name} has applied it and answered`, stage: "answered" });
+        this.answers.push({ event, from: name });
+      } else {
+        const text = index === applied ? "not done: another entry replaced it" : "outcome unknown";
+        this.update(call, { event, text, stage: "failed" });
+      }
+    }
+  }
+
+  /**
+   * @param {string} name
+   * @param {number} event
+   */
+  crash(name, event) {
+    for (const call of this.open) {
+      if (call.to === name) this.update(call, { event, text: `no answer: ${name} crashed`, stage: "failed" });
+    }
+    for (const read of this.reads) if (read.message.to === name) read.until = Math.min(read.until, event);
+  }
+
+  /**
+   * Follows the messages between clients and servers.
+   * @param {Line} line
+   * @param {number} event
+   * @param {boolean} beginsEvent
+   */
+  transmit({ is, n }, event, beginsEvent) {
+    /** @type {Message | undefined} */
+    const message = this.run.messages.get(n);
+    if (!message || message.term !== undefined) return;
+    const { by, to } = message;
+    const [, number, text] = message.text.match(/^(#\d+),? (.*)/) ?? [];
+    const waiting = (/** @type {string} */ client, /** @type {string} */ server) => this.reads.find(read =>
+      read.until === Infinity && read.message.by === client && read.message.to === server
+      && read.message.text.split(/[ ,]/, 1)[0] === number);
+    if (!number) return;
+    if (by.startsWith("C") && is === "send") {
+      // Only a scripted client sends without having been called.
+      if (beginsEvent) this.begin({ by, to, number, text: `${text}, at ${to}` }, event);
+    } else if (by.startsWith("C")) {
+      if (text.endsWith(", linearizable") && !waiting(by, to)) this.reads.push({ message, since: event, until: Infinity });
+    } else if (is === "send") {
+      const read = waiting(to, by);
+      if (read) read.until = event;
+    } else {
+      const call = [...this.open].find(other => other.by === to && other.number === number);
+      this.update(call, { event, text, stage: /^(redirect|busy|refused)/.test(text) ? "failed" : "answered" });
+    }
+  }
+}
