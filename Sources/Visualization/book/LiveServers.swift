@@ -19,8 +19,11 @@ extension LiveServers {
     } else if (try? checkout.makeFolder(".build")) == nil {
       reason = "the checkout is read-only."
     } else {
-      terminal.note("Building the playground's servers (--recorded skips this) …")
-      switch try ServersModule(of: lessons, from: .reference, in: checkout).build(on: terminal) {
+      terminal.note("Building the playground's servers, which takes a few minutes (--recorded skips this) …")
+      var servers = try ServersModule(of: lessons, from: .reference, in: checkout)
+      // Every reader downloads this module.
+      servers.isOptimized = true
+      switch try servers.build(on: terminal) {
       case .built(let module):
         self.init(module: module, lessons: lessons)
         return

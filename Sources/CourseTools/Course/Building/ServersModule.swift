@@ -15,6 +15,8 @@ package struct ServersModule {
   private let own: [Lesson]
   private let checkout: Checkout
   private let folder: URL
+  /// Whether to optimize for size. The module shrinks to a quarter, but takes about three times as long to build.
+  package var isOptimized = false
 
   private static let exports = "begin order obey recorded recorded_length"
   /// The modules that do not depend on a lesson, in dependency order.
@@ -56,8 +58,10 @@ package struct ServersModule {
       "\($0.name)=\(own.contains($0) ? $0.labFolder : $0.sourceFolder)"
     }
     let entries = lessons.map { ",\(Self.playgrounds)/Lesson\($0.number).swift,-DLESSON_\($0.number)" }
-    let shared = "\(Self.playgrounds)/WebAssembly/Exports.swift,\(Self.playgrounds)/LessonPlayground.swift"
-    let servers = "Servers=\(shared)\(entries.joined())"
+    let shared = ["WebAssembly/Exports", "LessonPlayground", "StorePresentation"].map {
+      "\(Self.playgrounds)/\($0).swift"
+    }
+    let servers = "Servers=\(shared.joined(separator: ","))\(entries.joined())\(isOptimized ? ",-Osize" : "")"
     return (Self.surroundings + needed.flatMap(\.modules)).map { "\($0)=\(Layout.folder(of: $0))" } + stack + [servers]
   }
 }
