@@ -15,17 +15,21 @@ package struct StoryFile: Encodable {
   /// The path relative to the checkout.
   package let path: String
   package let text: String
+  /// The lesson whose servers the story runs on.
   package let lesson: Int
+  /// The lesson that the story is about. It is a later one if the settings line says that "lesson N solves" its problem.
+  package let topic: Int
   /// Nil if the story has not been recorded, or if its commands or settings have changed since.
   package let recording: String?
 
   /// Reads a story. Returns nil if the file lacks the title or the line with the settings.
   package init?(at path: String, in checkout: Checkout) throws {
     let text = String(try checkout.text(of: path).trimmingPrefix("\u{FEFF}")).replacing("\r", with: "\n")
-    guard text.hasPrefix("# "), let match = text.firstMatch(of: /Lesson (\d+), \d+ servers?, seed \d+/),
+    guard text.hasPrefix("# "), let match = text.firstMatch(of: /Lesson (\d+), \d+ servers?, seed \d+(.*)/),
       let lesson = Int(match.1)
     else { return nil }
     (self.path, self.text, self.lesson) = (path, text, lesson)
+    topic = match.2.firstMatch(of: /lesson (\d+) solves/).flatMap { Int($0.1) } ?? lesson
     let file = Self.recordingPath(of: path)
     let recorded = checkout.exists(file) ? try checkout.text(of: file) : ""
     let blocks = text.lines.split(omittingEmptySubsequences: false) { $0.hasPrefix("```") }

@@ -5,7 +5,10 @@ import Course
 /// which a known bug violates a rule.
 struct RunPages {
   struct StoryPage {
+    /// The lesson on whose page the story appears.
     let lesson: Int
+    /// Whether it runs on an earlier lesson's servers, to show the problem that the lesson solves.
+    let isMotivation: Bool
     let path: String
     let text: String
     let page: SitePage
@@ -24,7 +27,8 @@ struct RunPages {
       var scenario = Playgrounds(.story, stories: [story])
       if story.recording == nil, let servers { scenario.add(servers.module, for: servers.lessons) }
       let html = try page(note.runPage, note.title, scenario.content)
-      return StoryPage(lesson: story.lesson, path: note.path, text: note.text, page: html)
+      let lesson = lessons.contains { $0.number == story.topic } ? story.topic : story.lesson
+      return StoryPage(lesson: lesson, isMotivation: lesson != story.lesson, path: note.path, text: note.text, page: html)
     }
     let broken = try breakages.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
@@ -53,5 +57,9 @@ struct RunPages {
 
   var pages: [SitePage] { stories.map(\.page) + others }
 
-  func stories(of lesson: Lesson) -> [StoryPage] { stories.filter { $0.lesson == lesson.number } }
+  /// Returns a lesson's stories, starting with those that motivate it.
+  func stories(of lesson: Lesson) -> [StoryPage] {
+    let own = stories.filter { $0.lesson == lesson.number }
+    return own.filter(\.isMotivation) + own.filter { !$0.isMotivation }
+  }
 }
