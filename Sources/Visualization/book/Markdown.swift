@@ -3,7 +3,8 @@ import Course
 
 /// Converts the subset of Markdown that the notes and comments use to HTML.
 ///
-/// Code spans that name a type, a file, a note or a test become links to it. Relative links are redirected to the
+/// Code spans that name a type, a file, a note or a test become links to it, except in a table's columns about other
+/// systems. Elsewhere, qualify another system's name, as in `Foundation.Timer`. Relative links are redirected to the
 /// book's pages, and become plain text if the book does not contain their target.
 struct Markdown {
   let references: References
@@ -13,6 +14,8 @@ struct Markdown {
   private var path: String?
   /// Whether the text is the label of a link. HTML does not allow links inside links.
   private var isInLink = false
+  /// Whether the text is about another system, whose names may coincide with ours.
+  private var isForeign = false
   /// The inline elements: code spans, strong and emphasized text, links, images and autolinks.
   private let special = /`([^`]+)`|\*\*(.+?)\*\*|\*([^* ][^*]*)\*|!?\[([^\]]+)\]\(([^)]+)\)|<(https?:[^>]+)>/
 
@@ -80,7 +83,12 @@ struct Markdown {
     let head = table.head.map { cell -> Markup in cell.isEmpty ? "<td></td>" : "<th>\(words(cell))</th>" }
     let body = table.rows.map { row -> Markup in
       let id: Markup = table.id(of: row).map { " id=\"\($0)\"" } ?? ""
-      return "<tr\(id)>\(row.map { "<td>\(words($0))</td>" })</tr>"
+      let cells = row.enumerated().map { column, cell -> Markup in
+        var markdown = self
+        markdown.isForeign = table.isForeign(column: column)
+        return "<td>\(markdown.words(cell))</td>"
+      }
+      return "<tr\(id)>\(cells)</tr>"
     }
     return "<div class=\"wide\" tabindex=\"0\"><table><tr>\(head)</tr>\(body)</table></div>"
   }
@@ -148,7 +156,7 @@ extension Markdown {
   }
 
   private func quoted(_ code: String) -> Markup {
-    "<code>\(link("\(code)", to: references.address(quoting: code, in: lesson)))</code>"
+    "<code>\(link("\(code)", to: isForeign ? nil : references.address(quoting: code, in: lesson)))</code>"
   }
 
   private func link(_ words: Markup, to address: String?) -> Markup {

@@ -45,6 +45,9 @@ struct References {
     for declaration in passage.code.compactMap({ Declaration($0) }) {
       if source.isOfTests, let lesson = source.lesson, declaration.kind == "func" {
         tests[lesson, default: [:]]["\(file.name.prefix { $0 != "." })/\(declaration.name)"] = address
+      } else if source.isOfTests, declaration.kind == "typealias" {
+        // Each lesson's tests define their own aliases, such as `Cluster`.
+        continue
       } else if declaration.isType, declaration.isOutermost, types[declaration.name] == nil {
         types[declaration.name] = address
         if source.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {

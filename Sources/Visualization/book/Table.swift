@@ -15,6 +15,12 @@ struct Table {
     rows = Array(all.dropFirst(2))
   }
 
+  /// Whether a column describes another system, which is so if a different column is about this course.
+  func isForeign(column: Int) -> Bool {
+    let ours = head.indices.filter { head[$0].contains("RaftLabs") || head[$0] == "This course" }
+    return !ours.isEmpty && !ours.contains(column)
+  }
+
   /// The element ID of a row that defines a term, or nil if the table's first column is not "Term".
   func id(of row: [String]) -> String? { head.first == "Term" ? "term-\(row[0].anchor)" : nil }
 }

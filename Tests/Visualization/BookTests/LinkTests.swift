@@ -44,6 +44,13 @@ struct LinkTests {
     #expect(markdown.words("[`host.md`](host.md)").text == "<a href=\"note-host.html\"><code>host.md</code></a>")
   }
 
+  @Test("in a comparison table, only the names in this course's column are linked")
+  func foreignNames() {
+    let table = "| etcd | RaftLabs |\n| --- | --- |\n| `host.md` | `host.md` |"
+    let html = Markdown(references: references).markup(of: table).text
+    #expect(html.contains("<td><code>host.md</code></td>\n<td><code><a href=\"note-host.html\">"))
+  }
+
   @Test("a file name in a code span is linked only if it is unambiguous")
   func ambiguousName() {
     #expect(references.address(quoting: "README.md", in: nil) == nil)
