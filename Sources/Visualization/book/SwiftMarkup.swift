@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// Highlights Swift code and links type names to their declarations.
+/// Highlights Swift code and links the first mention of each type to its declaration.
 struct SwiftMarkup {
   let references: References
 
@@ -15,8 +15,10 @@ struct SwiftMarkup {
   func markup(of code: String) -> Markup {
     var pieces: [Markup] = []
     var end = code.startIndex
+    var seen: Set<Substring> = []
     for token in Tokenizer.tokens(of: code) {
-      pieces += [between(code[end..<token.range.lowerBound]), markup(of: token)]
+      let isNew = seen.insert(token.text).inserted
+      pieces += [between(code[end..<token.range.lowerBound]), markup(of: token, mayLink: isNew)]
       end = token.range.upperBound
     }
     return (pieces + [between(code[end...])]).joined()
@@ -27,12 +29,12 @@ struct SwiftMarkup {
     text.contains("/") ? "<i>\(String(text))</i>" : "\(String(text))"
   }
 
-  private func markup(of token: Token) -> Markup {
+  private func markup(of token: Token, mayLink: Bool) -> Markup {
     let text = String(token.text)
     switch token.kind {
     case .word where Self.keywords.contains(token.text): return "<b>\(text)</b>"
     case .word:
-      guard let address = references.types[text] else { return "\(text)" }
+      guard mayLink, let address = references.types[text] else { return "\(text)" }
       return "<a href=\"\(address)\">\(text)</a>"
     case .text: return "<q>\(text)</q>"
     case .number, .mark, .sign: return "\(text)"
