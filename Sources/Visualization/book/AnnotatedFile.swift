@@ -3,6 +3,12 @@ import Course
 
 /// A Swift file split into passages, each paired with the comment that explains it.
 struct AnnotatedFile {
+  struct Hole: Equatable {
+    let number: String
+    /// The position of the solution in its passage's `code`.
+    let lines: Range<Int>
+  }
+
   struct Passage {
     /// The text of the `// MARK:` that precedes the passage, if any.
     var title: String?
@@ -12,7 +18,7 @@ struct AnnotatedFile {
     /// The line number at which the code begins, starting at 1.
     var line = 0
     /// The holes whose solutions are in the code.
-    var holes: [String] = []
+    var holes: [Hole] = []
 
     /// The lines that the code occupies in the file, including the marks of its holes.
     var lines: Range<Int> { line..<(line + code.count + 2 * holes.count) }
@@ -30,11 +36,12 @@ struct AnnotatedFile {
   init(path: String, text: String) {
     self.path = path
     let marks = HoleMarkers(in: text).marks
-    for (number, line) in text.lines.enumerated() {
+    let lines = text.lines.map { String($0) }
+    for (number, line) in lines.enumerated() {
       if let mark = marks.first(where: { $0.lines.lowerBound == number }) {
-        passages[passages.count - 1].holes.append(mark.hole)
-      } else if !marks.contains(where: { $0.lines.upperBound == number }) {
-        read(String(line), at: number + 1)
+        passages[passages.count - 1].add(lines[mark.lines].dropFirst().dropLast(), asSolutionOf: mark.hole)
+      } else if !marks.contains(where: { $0.lines.contains(number) }) {
+        read(line, at: number + 1)
       }
     }
     passages = passages.map { $0.withoutBlankEdges }.filter { !$0.onlyImports }
@@ -59,6 +66,12 @@ struct AnnotatedFile {
 }
 
 extension AnnotatedFile.Passage {
+  /// Appends a solution. Its comments stay in the code, so that they are folded with it.
+  fileprivate mutating func add(_ solution: ArraySlice<String>, asSolutionOf hole: String) {
+    holes.append(AnnotatedFile.Hole(number: hole, lines: code.count..<(code.count + solution.count)))
+    code += solution
+  }
+
   /// Whether the passage contains nothing but imports.
   fileprivate var onlyImports: Bool { comment.isEmpty && code.allSatisfy { $0.isEmpty || $0.contains("import ") } }
 

@@ -80,10 +80,17 @@ struct Book {
   func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
     let breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
     let runs = try RunPages(in: checkout, lessons: lessons, breakages: breakages, servers: servers)
-    let front = FrontPage(lessons: lessons, notes: notes.filter { $0.lesson == nil }, sources: others).article
-    let chapters = try lessons.indices.flatMap { try chapter(at: $0, breakages: breakages[$0], runs: runs) }
+    let hunts = try zip(lessons, breakages).filter { !$1.isEmpty }.map { lesson, breakages in
+      try HuntPage(lesson: lesson, breakages: breakages, markdown: markdown, in: checkout)
+    }
+    let chapters = lessons.enumerated().flatMap { index, lesson in
+      chapter(at: index, breakages: breakages[index], runs: runs, isLive: servers?.lessons.contains(lesson) == true)
+        + hunts.filter { $0.lesson == lesson }.map(\.article)
+    }
     let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(solutions, breakages))).article
-    var guides = guides(including: rules)
+    let groups = guides(including: rules)
+    let front = FrontPage(lessons: lessons, groups: groups, sources: others, checkout: checkout).article
+    var guides = groups.flatMap(\.articles)
     let opening = guides.firstIndex { $0.name == FrontPage.foundations }.map { [guides.remove(at: $0)] } ?? []
     let rest = opening + chapters + guides + others.map(article)
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
@@ -91,28 +98,33 @@ struct Book {
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
       articles: rest, sources: solutions + others + tests)
-    return try ([front] + rest).map(layout.page) + runs.pages + figures + SitePage.assets(in: checkout)
+    let recordings = try runs.pages + hunts.flatMap { try $0.runPages(under: layout.bar, in: checkout) }
+    return try ([front] + rest).map(layout.page) + recordings + figures + SitePage.assets(in: checkout)
       + [index.script()]
   }
 
-  /// The articles about a lesson, in reading order.
-  private func chapter(at index: Int, breakages: Breakages, runs: RunPages) throws -> [Article] {
+  /// A lesson's page, its handout and its tests.
+  private func chapter(at index: Int, breakages: Breakages, runs: RunPages, isLive: Bool) -> [Article] {
     let (lesson, handout) = (lessons[index], handouts[index])
     let code = SourcePageMarkup(
       source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
     let page = LessonPage(
-      lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, code: code,
-      stories: runs.stories(of: lesson), checkout: checkout)
-    let hunts = breakages.isEmpty ? [] : [try HuntPage(lesson: lesson, markdown: markdown, in: checkout).article]
-    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])] + hunts
+      lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
+      stories: runs.stories(of: lesson), isLive: isLive, checkout: checkout)
+    return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])]
   }
 
-  /// The notes that belong to no lesson, in the order of the documentation's index. Unlisted notes come last.
-  private func guides(including rules: Article) -> [Article] {
-    let listed = MarkdownLink.all(in: (try? checkout.text(of: Self.index)) ?? "", at: Self.index).map(\.path)
-    let guides = notes.filter { $0.lesson == nil }.map { (path: $0.path, article: article(of: $0, named: $0.page)) }
-    func place(_ path: String) -> (Int, String) { (listed.firstIndex(of: path) ?? listed.count, path) }
-    return (guides + [(Self.rulesNote, rules)]).sorted { place($0.path) < place($1.path) }.map(\.article)
+  /// The notes that belong to no lesson, grouped and ordered as in the documentation's index. Unlisted notes come last,
+  /// and a student repository has no index.
+  private func guides(including rules: Article) -> [FrontPage.Group] {
+    var guides = [Self.rulesNote: rules]
+    for note in notes where note.lesson == nil { guides[note.path] = article(of: note, named: note.page) }
+    let listed = Note(path: Self.index, text: (try? checkout.text(of: Self.index)) ?? "").parts.map { part in
+      let paths = MarkdownLink.all(in: part.text, at: Self.index).map(\.path)
+      return FrontPage.Group(title: part.title, articles: paths.compactMap { guides.removeValue(forKey: $0) })
+    }
+    let unlisted = FrontPage.Group(title: nil, articles: guides.sorted { $0.key < $1.key }.map(\.value))
+    return (listed + [unlisted]).filter { !$0.articles.isEmpty }
   }
 
   private func article(of note: Note, named name: String) -> Article {
@@ -120,7 +132,6 @@ struct Book {
   }
 
   private func article(of source: SourcePage) -> Article {
-    let code = SourcePageMarkup(source: source, markdown: markdown, level: 2)
-    return Article(name: source.name, title: source.title, content: "<h1>\(source.title)</h1>\n\(code.markup())")
+    SourcePageMarkup(source: source, markdown: markdown, level: 2).article
   }
 }

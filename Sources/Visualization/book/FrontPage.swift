@@ -3,18 +3,25 @@ import Course
 
 /// The site's front page: a running cluster, the way into the tour, and the table of contents.
 struct FrontPage {
+  /// The notes for one audience.
+  struct Group {
+    let title: String?
+    let articles: [Article]
+  }
+
   /// The page of the chapter that precedes the lessons.
   static let foundations = "note-foundations.html"
 
   let lessons: [Lesson]
-  let notes: [Note]
+  let groups: [Group]
   let sources: [SourcePage]
+  let checkout: Checkout
 
   var article: Article {
     let chapters = lessons.map { lesson -> Markup in
       "<li><a href=\"\(lesson.page)\">\(lesson.title)</a>: \(lesson.teaches)</li>"
     }
-    let hasFoundations = notes.contains { $0.page == Self.foundations }
+    let hasFoundations = groups.flatMap(\.articles).contains { $0.name == Self.foundations }
     let foundations: Markup = hasFoundations ? "\(link(to: Self.foundations, "the foundations")) and " : ""
     let content: Markup = """
       <section class="hero">
@@ -28,22 +35,27 @@ struct FrontPage {
       <div><h2>The course</h2>
       <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
       step through, and has a lab in which you write the code until the tests pass.</p>
-      <p>Start with <a href="tour.html">the tour</a>, then read \(foundations)<a href="\(Lesson.all[0].page)">lesson 1</a>.
-      Each lesson names what to read with it, usually a few sections of
+      <p>Start with <a href="tour.html">the tour</a>, then read \(foundations)\
+      <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson names what to read with it, usually a few sections of
       <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, such as §5.2.</p>
       <ol>\(chapters)</ol>
       </div>
       \(Layers(lessons: lessons).markup)
       </div>
+      <h2 id="start">Get started</h2>
+      \(LabSetup.first(of: lessons, in: checkout).markup)
+      <h2>Notes</h2>
+      <div class="groups">\(groups.map(markup))</div>
       <h2>Supporting code</h2>
       <ul class="columns">\(links(to: sources.map { ($0.name, $0.title) }))</ul>
       <p>Tests by lesson: \(lessons.map { link(to: $0.testPage, "\($0.number)") })</p>
-      <h2>Notes</h2>
-      <ul class="columns">\(links(to: notes.map { ($0.page, $0.title) }))</ul>
-      <p>Run the commands in these pages, such as <code>swift run lab test 1</code>, in the root folder of the
-      repository.</p>
       """
     return Article(name: "index.html", title: "RaftLabs", content: content)
+  }
+
+  private func markup(of group: Group) -> Markup {
+    let heading: Markup = group.title.map { "<h3>\($0)</h3>" } ?? ""
+    return "<div>\(heading)<ul>\(links(to: group.articles.map { ($0.name, $0.title) }))</ul></div>"
   }
 
   private func links(to pages: [(address: String, title: String)]) -> [Markup] {

@@ -1,31 +1,40 @@
 import Console
 import Course
+import Foundation
 import KnownBugs
 
-/// A bug-finding exercise. It shows files of a lesson with one known bug each, and the reader clicks the faulty line.
+/// A bug-finding exercise. It shows excerpts of a lesson with one known bug each, and the reader picks the faulty line.
 struct HuntPage {
   let lesson: Lesson
   let hunts: [Hunt]
   let markdown: Markdown
+  /// The recordings of failing runs, keyed by the bug's identifier.
+  private let recordings: [String: String]
 
   /// The maximum number of bugs on a page.
   static let maxHunts = 10
 
-  /// Selects bugs in distinct functions, taking the smallest change in each function.
-  init(lesson: Lesson, markdown: Markdown, in checkout: Checkout) throws {
+  /// Selects bugs in distinct functions. It prefers bugs that have a recorded run, and then smaller changes.
+  init(lesson: Lesson, breakages: Breakages, markdown: Markdown, in checkout: Checkout) throws {
     self.lesson = lesson
     self.markdown = markdown
-    let all = try Zoo(lesson: lesson, checkout: checkout).hunts()
-    let ofFunctions = Dictionary(grouping: all.filter { $0.function != nil }) { "\($0.file) \($0.function ?? "")" }
-    let easiest = ofFunctions.sorted { $0.key < $1.key }
-      .compactMap { $0.value.min { ($0.lines.count, $0.bug.id) < ($1.lines.count, $1.bug.id) } }
+    let recordings = Dictionary(breakages.runs.map { ($0.bug.id, $0.recording) }) { first, _ in first }
+    self.recordings = recordings
+    func difficulty(_ hunt: Hunt) -> (Int, Int, String) {
+      (recordings[hunt.bug.id] == nil ? 1 : 0, hunt.lines.count, hunt.bug.id)
+    }
+    let all = try Zoo(lesson: lesson, checkout: checkout).hunts().filter { $0.function != nil }
+    var functions: Set<String> = []
+    let easiest = all.sorted { difficulty($0) < difficulty($1) }
+      .filter { functions.insert("\($0.file) \($0.function ?? "")").inserted }
     // Take one bug from each file before taking a second from any.
     var ofFiles: [String: Int] = [:]
     let ranked = easiest.map { hunt in
       ofFiles[hunt.file, default: 0] += 1
       return (rank: ofFiles[hunt.file, default: 0], hunt: hunt)
     }
-    hunts = ranked.sorted { ($0.rank, $0.hunt.file) < ($1.rank, $1.hunt.file) }.prefix(Self.maxHunts).map(\.hunt)
+    hunts = ranked.sorted { (difficulty($0.hunt).0, $0.rank) < (difficulty($1.hunt).0, $1.rank) }
+      .prefix(Self.maxHunts).map(\.hunt)
   }
 
   var article: Article {
@@ -33,33 +42,75 @@ struct HuntPage {
     let script = Markup(stringLiteral: String(decoding: PackageResources.hunt_js, as: UTF8.self))
     let content: Markup = """
       <h1>\(title)</h1>
-      <p class="lead">Each of these files contains one bug that the lesson’s tests catch. Click the faulty line. You
-      have three tries per file. <span id="score"></span></p>
+      <p class="lead">Each of these excerpts contains one bug that the lesson’s tests catch. Click the faulty line, or
+      select it with the arrow keys and press Enter. You have three tries per bug. <span id="score"></span></p>
+      <p class="warning"><strong>Spoilers.</strong> The excerpts are from the reference solution. If you plan to do
+      <a href="\(lesson.page)#lab">the lab</a>, come back when your tests pass.</p>
       \(zip(1..., hunts).map(markup))
       <script>\(script)</script>
       """
     return Article(name: lesson.huntPage, title: title, content: content)
   }
 
+  /// The failing runs. `RunPages` has them too, but under titles that name the bug.
+  func runPages(under bar: SiteBar, in checkout: Checkout) throws -> [SitePage] {
+    try zip(1..., hunts).compactMap { number, hunt in
+      guard let recording = recordings[hunt.bug.id] else { return nil }
+      let title = "Lesson \(lesson.number), bug \(number): a failing run"
+      let page = ViewerPage(title: title, content: .run(recording), banner: bar.markup)
+      return SitePage(name: runPage(number), html: try page.html(in: checkout, viewer: .beside))
+    }
+  }
+
+  private func runPage(_ number: Int) -> String { "hunt-\(lesson.number)-run-\(number).html" }
+
   private func markup(_ number: Int, of hunt: Hunt) -> Markup {
-    let rules = Rule.all.filter { hunt.bug.breaks($0.property.name) }.map { rule -> Markup in
-      "<a href=\"\(rule.address)\">\(rule.property.name)</a>: \(markdown.words(rule.property.meaning))"
-    }
+    let excerpt = HuntExcerpt(of: hunt.text, around: hunt.lines)
     let code = SwiftMarkup(references: References())
-    let lines = hunt.text.lines.map { line -> Markup in
-      HoleMarkers.isMark(line) ? "<li hidden></li>" : "<li>\(code.markup(of: String(line)))</li>"
-    }
+    let lines = excerpt.lines.map { line -> Markup in "<li>\(code.markup(of: line))</li>" }
     let edit = hunt.bug.edits[0]
     let difference = Alignment(edit.replacement.withoutMarks, edit.find.withoutMarks).rows.map(\.marked)
     return """
-      <details class="hunt" data-first="\(hunt.lines.lowerBound)" data-last="\(hunt.lines.upperBound)">
+      <details class="hunt" data-bug="\(hunt.bug.id)" data-first="\(excerpt.faulty.lowerBound)" \
+      data-last="\(excerpt.faulty.upperBound)">
       <summary>\(number). \(hunt.file)</summary>
-      <p>The tests report a violation of this rule. \(rules.joined())</p>
+      \(symptom(of: hunt.bug, number: number))
       <p class="verdict" role="status"></p>
       <ol class="lines">\(lines.joined())</ol>
       <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.why ?? "") Here is the fix:</p>
       \(DifferenceMarkup(lines: difference).markup)</div>
       </details>
       """
+  }
+
+  /// The violated rule and, if the bug has a recorded run, the report of that run.
+  private func symptom(of bug: Bug, number: Int) -> Markup {
+    let violation = recordings[bug.id].flatMap(Violation.init(in:))
+    let rule =
+      Rule.all.first { $0.property.name == violation?.property }
+      ?? Rule.all.first { bug.breaks($0.property.name) }
+    let failure = rule.map { rule -> Markup in
+      """
+      <p>The tests report a violation of <a href="\(rule.address)">\(rule.property.name)</a>:
+      \(markdown.words(rule.property.meaning))</p>
+      """
+    }
+    let run = violation.map { violation -> Markup in
+      "<p class=\"report\">\(violation.text) <a href=\"\(runPage(number))\">View the failing run</a></p>"
+    }
+    return "\(failure ?? "<p>The code traps during the tests.</p>")\(run ?? "")"
+  }
+}
+
+/// The line of a recording that reports a violated rule.
+private struct Violation: Decodable {
+  let property: String
+  let text: String
+
+  init?(in recording: String) {
+    guard let line = recording.lines.first(where: { $0.hasPrefix(#"{"is":"violation""#) }),
+      let violation = try? JSONDecoder().decode(Self.self, from: Data(line.utf8))
+    else { return nil }
+    self = violation
   }
 }

@@ -1,56 +1,47 @@
 import Console
 import Course
 
-/// A lesson's page: its note, its stories, its annotated code, and a diff against the previous lesson.
+/// A lesson's page. The idea, the scenarios, the lab and the common mistakes come first, and the solution comes last.
 struct LessonPage {
   let lesson: Lesson
   /// All lessons of the site.
   let lessons: [Lesson]
+  /// Nil if an instructor has withheld it.
   let note: Note?
+  let handout: Note
   let code: SourcePageMarkup
   let stories: [RunPages.StoryPage]
+  /// Whether the playground has the lesson's servers.
+  let isLive: Bool
   let checkout: Checkout
+
+  private static let (ideaTitle, mistakesTitle) = ("The idea", "Common mistakes")
 
   private var markdown: Markdown { code.markdown }
   private var hasKnownBugs: Bool { code.breakages?.isEmpty == false }
 
   var article: Article {
     let title = "Lesson \(lesson.number): \(lesson.title.lowercased())"
-    let parts = note?.parts ?? []
-    let before = parts.prefix { $0.title != Note.codeTitle }
-    let ofCode = parts.first { $0.title == Note.codeTitle }?.ofFiles
-    let after = parts.drop { $0.title != Note.codeTitle }.dropFirst()
-    let others = ofCode?.parts.filter { part in !code.source.files.contains { part.isAbout($0) } } ?? []
+    let others = (note?.parts ?? []).filter {
+      ![Self.ideaTitle, Self.mistakesTitle, Note.codeTitle].contains($0.title)
+    }
     let content: Markup = """
       \(opening(title))
       \(markdown.markup(of: note?.introduction ?? ""))
-      \(before.map { markdown.markup(of: $0.whole(level: 2)) })
-      <h2 id="watch">Scenarios</h2>
-      \(stories.map(markup))
-      <h2 id="code">The code</h2>
-      \(legend)
-      \(markdown.markup(of: ofCode?.introduction ?? ""))
-      \(code.markup(after: ofCode?.parts ?? []))
-      \(others.map { markdown.markup(of: $0.whole(level: 3)) })
-      \(after.map { markdown.markup(of: $0.whole(level: 2)) })
+      \(section(Self.ideaTitle, of: note ?? handout))
+      \(scenarios)
+      <h2 id="lab">Start the lab</h2>
+      \(LabSetup(lesson: lesson, lessons: lessons, checkout: checkout).markup)
+      \(note.map { section(Self.mistakesTitle, of: $0) } ?? "")
+      \(others.map { markdown.markup(of: $0.whole(level: 2)) })
+      \(solution)
       \(step ?? "")
       """
     return Article(name: lesson.page, title: title, content: content)
   }
 
-  /// Explains how the code is presented, or why it is absent.
-  private var legend: Markup {
-    guard !code.source.files.isEmpty else {
-      return """
-        <p>This repository does not include the lesson’s reference solution. The notes below describe its design, so
-        read them after you have finished <a href="\(lesson.handoutPage)">the lab</a>.</p>
-        """
-    }
-    let bugs = hasKnownBugs ? " Below a passage you can expand its known bugs, all of which the tests catch." : ""
-    return """
-      <p>Comments appear above the code that they explain.\(bugs) Passages labeled “exercise” are the ones that
-      students write in the lab.</p>
-      """
+  private func section(_ title: String, of note: Note) -> Markup {
+    markdown.at(note.path).markup(of: note.parts.first { $0.title == title }?.whole(level: 2) ?? "")
   }
 
   private func opening(_ title: String) -> Markup {
@@ -59,24 +50,73 @@ struct LessonPage {
       <div class="opening">
       <div><h1>\(title)</h1>
       <p class="lead">\(markdown.words(lesson.teaches)).</p>
-      <p>Background reading in \(lesson.text.title): \(markdown.words(lesson.reading)).</p>
-      <p class="ways"><a href="\(lesson.handoutPage)">Write it yourself</a> <a href="\(lesson.testPage)">The tests</a>
-      \(hunt)</p></div>
+      <p class="ways"><a href="#lab">Start the lab</a> <a href="\(lesson.handoutPage)">The handout</a>
+      <a href="\(lesson.testPage)">The tests</a> \(hunt)</p></div>
       \(Layers(lessons: lessons, lit: lesson).markup)
       </div>
       """
   }
 
-  private func markup(of story: RunPages.StoryPage) -> Markup {
-    let title = story.text.lines.first?.title ?? ""
+  // MARK: Scenarios
+
+  /// Only the first scenario is unfolded, because each frame fills a screen.
+  private var scenarios: Markup {
+    let fallback: Markup = """
+       This copy of the site lacks those servers, but <code>swift run lab play \(lesson.number)</code> runs your own.
+      """
     return """
-      <h3 id="scenario-\(title.anchor)">\(markdown.words(title))</h3>
+      <h2 id="watch">Scenarios</h2>
+      \(stories.enumerated().map { markup(of: $1, isOpen: $0 == 0) })
+      <p>Each scenario has a Quiz button, which asks you to predict what happens next. To inject your own faults, open
+      <a href="\(SiteBar.playground.address)#lesson=\(lesson.number)">free play with this lesson’s servers</a>.\
+      \(isLive ? "" : fallback)</p>
+      """
+  }
+
+  private func markup(of story: RunPages.StoryPage, isOpen: Bool) -> Markup {
+    let title = story.text.lines.first?.title ?? ""
+    let content: Markup = """
       <iframe src="\(story.page.name)" title="\(title)" loading="lazy"></iframe>
       <p><a href="\(story.page.name)">Open this scenario in its own page</a></p>
       <details><summary>Annotated transcript</summary>
       <p>Lines that begin with &gt; are commands. The prefix t2 marks a message from term 2, and 2.5 is the entry with
       term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>
       \(markdown.at(story.path).markup(of: story.text.lines.dropFirst().joined(separator: "\n")))</details>
+      """
+    return Fold.section("<h3 id=\"scenario-\(title.anchor)\">\(markdown.words(title))</h3>", content, isOpen: isOpen)
+  }
+
+  // MARK: The solution
+
+  /// The note's account of the code, merged with the files if the checkout has them.
+  private var solution: Markup {
+    let ofCode = note?.parts.first { $0.title == Note.codeTitle }?.ofFiles
+    guard ofCode != nil || !code.source.files.isEmpty else { return "" }
+    let others = ofCode?.parts.filter { !code.source.files.contains(where: $0.isAbout) } ?? []
+    return """
+      <h2 id="code">The code</h2>
+      \(warning)
+      \(markdown.markup(of: ofCode?.introduction ?? ""))
+      \(code.markup(after: ofCode?.parts ?? []))
+      \(others.map { markdown.markup(of: $0.whole(level: 3)) })
+      """
+  }
+
+  private var warning: Markup {
+    guard !code.source.files.isEmpty else {
+      return """
+        <p class="warning"><strong>Spoilers.</strong> This repository does not include the lesson’s reference solution,
+        but the notes below describe it. Read them after you have finished <a href="#lab">the lab</a>.</p>
+        """
+    }
+    let earlier = lesson.prerequisites.isEmpty ? "" : ", and can reveal the solutions to earlier labs"
+    let bugs = hasKnownBugs ? " Many passages also list known bugs, all of which the tests catch." : ""
+    return """
+      <p class="warning"><strong>Spoilers.</strong> The rest of this page is the reference solution. If you plan to do
+      <a href="#lab">the lab</a>, come back when your tests pass. Each hole’s solution is folded, but the text and code
+      around it explain the approach\(earlier).</p>
+      <p>Comments appear above the code that they explain.\(bugs)</p>
+      \(Fold.toggle(".solution", "all solutions"))
       """
   }
 
@@ -93,7 +133,7 @@ struct LessonPage {
       <h2 id="step">What changed in the server</h2>
       <p>The diff from <code>\(names[0])</code> to <code>\(names[1])</code>, ignoring comments: \
       \(counted(step.added, "line")) added, \(step.removed) removed.</p>
-      \(DifferenceMarkup(lines: step.lines).markup)
+      \(Fold.solution("The diff, which includes solutions", DifferenceMarkup(lines: step.lines).markup))
       """
   }
 }

@@ -25,7 +25,7 @@ struct RulePage {
       links.isEmpty
       ? ""
       : """
-      <details><summary>Enforced in \(counted(links.count, "place"))</summary>
+      <details><summary>Enforced in \(counted(links.count, "place")) in the reference solutions</summary>
       <p>\(Markup.listed(links))</p></details>
       """
     let runs = places.compactMap { $0.breakages.run(breaking: rule) }.map { run -> Markup in

@@ -19,7 +19,9 @@ struct SiteLinks {
       page.name.hasSuffix(".js")
         ? []
         : ["href", "src"].flatMap(page.values).compactMap { link in
-          let address = link.hasPrefix("#") ? page.name + link : link
+          // A fragment such as `#lesson=2` is a parameter of the viewer, not an anchor.
+          let target = link.contains("=") ? String(link.prefix { $0 != "#" }) : link
+          let address = target.hasPrefix("#") ? page.name + target : target
           let isHere = names.contains(address) || places.contains(address) || address.hasPrefix("http")
           return isHere ? nil : "\(page.name) links to \(address), which is not in the site"
         }

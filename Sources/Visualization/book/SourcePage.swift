@@ -9,6 +9,8 @@ struct SourcePage {
   /// The lesson that the code belongs to, if any.
   let lesson: Lesson?
   let isOfTests: Bool
+  /// The comment that introduces the module, if it has one.
+  let overview: ModuleOverview?
 
   /// The paths that are shown first, ahead of the alphabetical order.
   private static let first = [
@@ -22,14 +24,16 @@ struct SourcePage {
     self.title = title
     self.lesson = lesson
     self.isOfTests = isOfTests
-    let sources = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
-    files = sources.map { AnnotatedFile(path: $0.path, text: $0.text) }.sorted { one, other in
-      (one.firstHole, Self.place(of: one), one.path) < (other.firstHole, Self.place(of: other), other.path)
+    let all = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
+      .map { AnnotatedFile(path: $0.path, text: $0.text) }
+    overview = lesson == nil ? all.lazy.compactMap(ModuleOverview.init).first : nil
+    let leading = overview?.firstFiles ?? []
+    func place(of file: AnnotatedFile) -> (Int, Int, Int, String) {
+      let suite = isOfTests ? lesson?.place(ofChapter: String(file.name.prefix { $0 != "." })) : nil
+      let group = Self.first.firstIndex { file.path.contains($0) }
+      return (file.firstHole, suite ?? leading.firstIndex(of: file.name) ?? .max, group ?? .max, file.path)
     }
-  }
-
-  private static func place(of file: AnnotatedFile) -> Int {
-    first.firstIndex { file.path.contains($0) } ?? first.count
+    files = all.sorted { place(of: $0) < place(of: $1) }
   }
 
   func address(of file: AnnotatedFile) -> String { "\(name)#\(file.anchor)" }
@@ -42,7 +46,7 @@ struct SourcePage {
 extension AnnotatedFile {
   /// The number of the file's first hole. Files are shown in the order in which students fill their holes.
   fileprivate var firstHole: Int {
-    passages.flatMap(\.holes).compactMap { Int($0.split(separator: ".").last ?? "") }.min() ?? .max
+    passages.flatMap(\.holes).compactMap { Int($0.number.split(separator: ".").last ?? "") }.min() ?? .max
   }
 
   var anchor: String { path.anchor }

@@ -10,36 +10,80 @@ struct SourcePageMarkup {
   let level: Int
   var breakages: Breakages?
 
-  /// Renders all files, each preceded by its section of the lesson's note.
-  func markup(after parts: [Note.Part] = []) -> Markup {
+  /// Renders a module or a test suite: its overview, the files to read first, and a fold for each of the others.
+  var article: Article {
+    let overview = source.overview.map { overview -> Markup in
+      let text = markdown.at(overview.file.path).markup(of: overview.passage.comment[...])
+      return "<div id=\"\(overview.file.anchor(of: overview.passage))\">\(text)</div>"
+    }
+    let order: Markup = source.isOfTests ? "<p>The suites are in the order in which you get them to pass.</p>" : ""
+    let first = source.overview?.firstFiles ?? source.files.prefix(1).map(\.name)
+    let files = source.files.map { file in
+      Fold.section(heading(of: file), passages(of: file), isOpen: first.contains(file.name))
+    }
+    let content: Markup = """
+      <h1>\(source.title)</h1>
+      \(overview ?? order)
+      \(Fold.toggle(".section", "all files"))
+      \(files)
+      """
+    return Article(name: source.name, title: source.title, content: content)
+  }
+
+  /// Renders a lesson's files. A section of its note precedes the first file that it is about. Files with neither a
+  /// section nor a hole are folded.
+  func markup(after parts: [Note.Part]) -> Markup {
     let files = source.files.map { file -> Markup in
-      let words = parts.filter { $0.isAbout(file) }.map { markdown.markup(of: $0.text) }
+      let own = parts.filter { source.files.first(where: $0.isAbout)?.path == file.path }
+      if own.isEmpty, file.passages.allSatisfy(\.holes.isEmpty) {
+        return Fold.section(heading(of: file), passages(of: file), isOpen: false)
+      }
       return """
-        <h\(level) id="\(file.anchor)">\(file.name)</h\(level)>
-        \(words)
-        \(file.passages.map { markup(of: $0, in: file) })
+        \(heading(of: file))
+        \(own.map { markdown.markup(of: $0.text) })
+        \(passages(of: file))
         """
     }
     return "\(files)"
   }
 
+  private func heading(of file: AnnotatedFile) -> Markup {
+    "<h\(level) id=\"\(file.anchor)\">\(file.name)</h\(level)>"
+  }
+
+  private func passages(of file: AnnotatedFile) -> Markup {
+    let passages = file.passages.dropFirst(source.overview?.file.path == file.path ? 1 : 0)
+    return "\(passages.map { markup(of: $0, in: file) })"
+  }
+
   private func markup(of passage: AnnotatedFile.Passage, in file: AnnotatedFile) -> Markup {
     let bugs = breakages?.bugs(in: passage, of: file) ?? []
     let title = passage.title.map { title -> Markup in "<h\(level + 1) class=\"mark\">\(title)</h\(level + 1)>" } ?? ""
-    let code = SwiftMarkup(references: markdown.references).markup(of: passage.code.joined(separator: "\n"))
     let anchor = file.anchor(of: passage)
     return """
       \(title)<section class="passage" id="\(anchor)">
       <div class="comment">\(markdown.at(file.path).markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
-      <div class="listing">
-      <a class="place" href="#\(anchor)" title="\(file.path)">\(holes(in: passage))\(passage.line)</a>\
-      <pre>\(code)</pre>\(breaks(bugs, in: file))</div>
+      <div class="listing"><a class="place" href="#\(anchor)">\(passage.line)</a>\
+      \(listing(of: passage, bugs: breaks(bugs, in: passage, of: file)))</div>
       </section>
       """
   }
 
-  private func holes(in passage: AnnotatedFile.Passage) -> Markup {
-    passage.holes.isEmpty ? "" : "exercise \(passage.holes.joined(separator: ", ")) · "
+  /// The code with its solutions folded. The bugs of a passage describe its solution, so they are in the last fold.
+  private func listing(of passage: AnnotatedFile.Passage, bugs: Markup) -> [Markup] {
+    func code(_ lines: Range<Int>) -> Markup {
+      let text = passage.code[lines].joined(separator: "\n")
+      return text.isEmpty ? "" : "<pre>\(SwiftMarkup(references: markdown.references).markup(of: text))</pre>"
+    }
+    var pieces: [Markup] = []
+    var end = 0
+    for hole in passage.holes {
+      let content: Markup = "\(code(hole.lines))\(hole == passage.holes.last ? bugs : "")"
+      let fold = Fold.solution("Solution to hole \(hole.number)", content, id: "hole-\(hole.number)")
+      pieces += [code(end..<hole.lines.lowerBound), fold]
+      end = hole.lines.upperBound
+    }
+    return pieces + [code(end..<passage.code.count), passage.holes.isEmpty ? bugs : ""]
   }
 
   /// The rules that a passage enforces, which are the rules that its bugs violate.
@@ -53,12 +97,16 @@ struct SourcePageMarkup {
     return "<p class=\"upholds\">Enforces: \(Markup.listed(links))</p>"
   }
 
-  private func breaks(_ bugs: [Bug], in file: AnnotatedFile) -> Markup {
+  private func breaks(_ bugs: [Bug], in passage: AnnotatedFile.Passage, of file: AnnotatedFile) -> Markup {
     guard !bugs.isEmpty, let lesson = source.lesson else { return "" }
-    return """
-      <details><summary>Show \(counted(bugs.count, "known bug"))</summary>
-      \(bugs.map { markup(of: $0, of: lesson, beside: file) })</details>
-      """
+    let label = "Show \(counted(bugs.count, "known bug"))"
+    let content: Markup = "\(bugs.map { markup(of: $0, of: lesson, beside: file) })"
+    // An edit that reaches beyond its passage can quote another passage's solution.
+    let code = passage.code.joined(separator: "\n")
+    guard !passage.holes.isEmpty || bugs.flatMap(\.edits).allSatisfy({ code.containsBytes($0.find.trimmed) }) else {
+      return Fold.solution("\(label), which may quote a solution", content)
+    }
+    return "<details><summary>\(label)</summary>\n\(content)</details>"
   }
 
   private func markup(of bug: Bug, of lesson: Lesson, beside file: AnnotatedFile) -> Markup {

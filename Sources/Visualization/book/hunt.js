@@ -5,11 +5,11 @@ const key = location.pathname;
 const found = new Set(JSON.parse(localStorage.getItem(key) ?? "[]"));
 
 const show = () => {
-  hunts.forEach((hunt, place) => hunt.classList.toggle("found", found.has(place)));
-  document.querySelector("#score").textContent = found.size ? `Found ${found.size} of ${hunts.length}.` : "";
+  const score = hunts.filter(hunt => hunt.classList.toggle("found", found.has(hunt.dataset.bug))).length;
+  document.querySelector("#score").textContent = score ? `Found ${score} of ${hunts.length}.` : "";
 };
 
-hunts.forEach((hunt, place) => {
+hunts.forEach(hunt => {
   const [first, last] = [Number(hunt.dataset.first), Number(hunt.dataset.last)];
   const lines = [...hunt.querySelectorAll(".lines li")];
   const [verdict, answer] = [hunt.querySelector(".verdict"), hunt.querySelector(".answer")];
@@ -30,7 +30,7 @@ hunts.forEach((hunt, place) => {
     left -= 1;
     // Where something is missing, either side of the gap is right.
     if (number + 1 >= first - 1 && number + 1 <= last + 1) {
-      found.add(place);
+      found.add(hunt.dataset.bug);
       localStorage.setItem(key, JSON.stringify([...found]));
       show();
       return end(line, "Correct.");
@@ -41,9 +41,16 @@ hunts.forEach((hunt, place) => {
     tell(line, `The bug is ${side} that line. You have ${left} ${left === 1 ? "try" : "tries"} left.`);
   };
   lines.forEach((line, number) => {
-    line.tabIndex = 0;
+    line.tabIndex = number === 0 ? 0 : -1;
+    line.addEventListener("focus", () => lines.forEach(other => { other.tabIndex = other === line ? 0 : -1; }));
     line.addEventListener("click", () => guess(line, number));
-    line.addEventListener("keydown", event => { if (event.key === "Enter") line.click(); });
+    line.addEventListener("keydown", event => {
+      if (event.key === "Enter") line.click();
+      const next = { ArrowUp: number - 1, ArrowDown: number + 1, Home: 0, End: lines.length - 1 }[event.key];
+      if (!lines[next]) return;
+      event.preventDefault();
+      lines[next].focus();
+    });
   });
 });
 show();

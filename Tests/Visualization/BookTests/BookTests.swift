@@ -109,7 +109,7 @@ struct BookTests {
     #expect(SiteLinks(of: pages).broken == ["a.html links to b.html, which is not in the site"])
   }
 
-  @Test("a lesson's page has its code, rules, known bugs and runs", arguments: Lesson.all)
+  @Test("a lesson's page has its code, rules, known bugs and runs, and the solution comes last", arguments: Lesson.all)
   func lessons(lesson: Lesson) throws {
     let page = try #require(try Self.pages.get().first { $0.name == lesson.page }).html
     for word in [
@@ -119,16 +119,40 @@ struct BookTests {
       #expect(page.contains(word))
     }
     #expect(!page.contains("// hole \(lesson.number)."), "marks are not for readers")
+    let landmarks = [
+      "id=\"the-idea\"", "id=\"watch\"", "playground.html#lesson=\(lesson.number)", "lab start \(lesson.number)",
+      "id=\"common-mistakes\"", "class=\"warning\"", "class=\"passage\"", "class=\"solution\"",
+    ]
+    let places = try landmarks.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
+    #expect(places == places.sorted())
   }
 
   @Test(
-    "each lesson has bugs to find, in several files",
+    "each lesson has bugs to find in several files, and runs whose titles do not name them",
     arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func hunts(lesson: Lesson) throws {
-    let hunts = try HuntPage(lesson: lesson, markdown: Markdown(references: References()), in: .own).hunts
+    let breakages = try Breakages(of: lesson, in: .own)
+    let markdown = Markdown(references: References())
+    let hunts = try HuntPage(lesson: lesson, breakages: breakages, markdown: markdown, in: .own).hunts
     #expect(hunts.count >= 8)
     #expect(Set(hunts.map(\.file)).count > 2)
     #expect(hunts.allSatisfy { $0.text.lines.indices.contains($0.lines.lowerBound - 1) })
+    let run = try html(of: "hunt-\(lesson.number)-run-1.html")
+    #expect(run.contains("<title>Lesson \(lesson.number), bug 1: a failing run"))
+  }
+
+  @Test("a module's page starts with its overview and the files that it names, and the other files are folded")
+  func modulePage() throws {
+    let page = try html(of: "code-Linearizability.html")
+    let files = page.split(separator: "<details class=\"section\"")
+    #expect(files[0].contains("The Linearizability module"))
+    let open = files.compactMap { $0.prefixMatch(of: /\sopen><summary><h2[^>]*>(\w+)/).map { String($0.1) } }
+    #expect(open == ["SequentialModel", "LinearizabilityChecker", "Search"])
+  }
+
+  @Test("the front page groups the notes as the documentation's index does")
+  func frontPage() throws {
+    #expect(try html(of: "index.html").contains("<h3>Instructors</h3><ul><li><a href=\"note-teaching.html\">"))
   }
 
   @Test("the rule page lists every rule")
@@ -167,7 +191,7 @@ struct AnnotatedFileTests {
         /// Whether it counts.
         var counts: Bool {
           // hole 1.1: return false
-          // Once.
+          /// Once.
           true
           // end of hole 1.1
         }
@@ -179,12 +203,12 @@ struct AnnotatedFileTests {
       }
       """)
 
-  @Test("a comment is paired with the code below it, and hole marks are omitted")
+  @Test("a comment is paired with the code below it, unless it is in a hole, and hole marks are omitted")
   func passages() {
     #expect(file.passages.map(\.comment) == [["A vote."], ["Whether it counts."], ["Counts it."]])
     #expect(file.passages.map(\.title) == [nil, nil, "Counting"])
-    #expect(file.passages[1].code == ["  var counts: Bool {", "    // Once.", "    true", "  }"])
-    #expect(file.passages[1].holes == ["1.1"])
+    #expect(file.passages[1].code == ["  var counts: Bool {", "    /// Once.", "    true", "  }"])
+    #expect(file.passages[1].holes == [AnnotatedFile.Hole(number: "1.1", lines: 1..<3)])
     #expect(file.passages[1].lines == 6..<12)
     #expect(file.passages.map(\.declaration) == ["Vote", "counts", "count"])
   }

@@ -31,7 +31,10 @@ struct HandoutSiteTests {
     #expect(names.filter { $0.contains(/^(hunt|bug)-|-3\b/) } == [])
     #expect(Set(names.compactMap { $0.prefixMatch(of: /figure-(\d+)-/)?.1 }) == ["0", "1", "2"])
     #expect(pages.contains { $0.name == "handout-2.html" && $0.html.containsBytes("<img src=\"figure-2-") })
-    #expect(pages.contains { $0.name == "lesson-1.html" && $0.html.containsBytes("exercise 1.1") })
+    #expect(pages.contains { $0.name == "lesson-1.html" && $0.html.containsBytes("Solution to hole 1.1") })
+    let starts = pages.filter { $0.html.containsBytes("<pre>swift run lab start") }
+    #expect(starts.map(\.name) == ["index.html", "lesson-2.html"])
+    #expect(starts.allSatisfy { $0.html.containsBytes("lab start 2") })
     #expect(
       pages.filter { $0.html.containsBytes("StudentsOwn") || $0.html.containsBytes("HiddenExam") }.map(\.name) == [])
     #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })

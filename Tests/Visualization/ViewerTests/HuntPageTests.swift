@@ -7,7 +7,7 @@ import Testing
 struct HuntPageTests {
   private static let page = """
     <!doctype html><title></title><div class="panel"><h2>Find the bug</h2></div><span id="score"></span>
-    <div class="hunt" data-first="4" data-last="4"><p class="verdict"></p>
+    <div class="hunt" data-bug="A1" data-first="4" data-last="4"><p class="verdict"></p>
     <ol class="lines"><li>1</li><li>2</li><li>3</li><li>4</li><li>5</li></ol><div class="answer" hidden></div></div>
     """
 
@@ -15,14 +15,14 @@ struct HuntPageTests {
   func keyboard() throws {
     let steps = """
       const lines = document.querySelectorAll(".lines li");
-      const enter = line => {
-        line.focus();
-        document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
-      };
-      for (const time of [1, 2, 3]) enter(lines[0]);
+      const hit = key => document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+      lines[0].focus();
+      ["ArrowUp", "Enter", "Enter", "Enter"].forEach(hit);
       expect(text(".verdict"), "The bug is below that line. You have 2 tries left.", "after a wrong line");
       expect(text("li:nth-child(1) .feedback"), text(".verdict"), "in the wrong line");
-      enter(lines[3]);
+      ["End", "ArrowUp", "ArrowUp", "ArrowDown", "Enter"].forEach(hit);
+      expect(count("[tabindex='0']"), 1, "the number of tab stops");
+      expect(text("#score"), "Found 1 of 1.", "the score");
       expect(text("li:nth-child(4) .feedback"), "Correct.", "in the right line");
       expect(lines[3].querySelector(".answer")?.hidden, false, "whether the explanation in that line is hidden");
       expect(text(".verdict"), "Correct.", "after the right one");

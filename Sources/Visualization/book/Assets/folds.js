@@ -1,0 +1,36 @@
+// The behavior of the folds that `Fold.swift` renders: a link opens those around its target, and a button opens many.
+{
+  /** Opens the folds around the element that the address names, and scrolls to it if it was folded. */
+  const revealTarget = () => {
+    const target = [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === location.hash);
+    if (!target) return;
+    const folds = [...document.querySelectorAll("details")].filter(fold => !fold.open && fold.contains(target));
+    for (const fold of folds) fold.open = true;
+    if (folds.length > 0) target.scrollIntoView();
+  };
+
+  /** @param {HTMLButtonElement} button */
+  const connect = button => {
+    const folds = [...document.querySelectorAll("details")].filter(fold => fold.matches(button.dataset.folds ?? ""));
+    const verb = /** @type {HTMLElement} */ (button.firstElementChild);
+    const areOpen = () => folds.every(fold => fold.open);
+    for (const fold of folds) {
+      fold.addEventListener("toggle", () => { verb.textContent = areOpen() ? "Fold" : "Unfold"; });
+    }
+    button.addEventListener("click", () => {
+      const open = !areOpen();
+      for (const fold of folds) fold.open = open;
+    });
+    button.hidden = folds.length === 0;
+  };
+
+  addEventListener("DOMContentLoaded", () => {
+    for (const button of document.querySelectorAll("button")) if (button.dataset.folds) connect(button);
+    revealTarget();
+  });
+  addEventListener("hashchange", revealTarget);
+  // A link to the current address causes no hashchange, but the reader may have folded its target since.
+  addEventListener("click", ({ target }) => {
+    if (target instanceof Element && target.closest("a")?.href === location.href) revealTarget();
+  }, { capture: true });
+}

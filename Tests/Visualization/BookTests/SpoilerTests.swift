@@ -1,0 +1,35 @@
+import Console
+import Course
+import Testing
+
+@testable import book
+
+@Suite("What a page gives away")
+struct SpoilerTests {
+  @Test("each hole has a fold with exactly its solution")
+  func foldedSolutions() throws {
+    let lesson = Lesson.all[0]
+    let source = try SourcePage(name: lesson.page, title: "", folder: lesson.sourceFolder, lesson: lesson, in: .own)
+    let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
+    let pieces = code.markup(after: []).text.split(separator: "<details class=\"solution\"").dropFirst()
+    let solutions = source.files.flatMap(\.passages).flatMap { passage in
+      passage.holes.map { "Solution to hole \($0.number)\n" + passage.code[$0.lines].joined(separator: "\n") }
+    }
+    let folds = pieces.map { $0.split(separator: "</details>")[0].drop { $0 != "<" }.plainText }
+    #expect(!folds.isEmpty)
+    #expect(folds == solutions)
+  }
+
+  @Test("a hunt's excerpt has whole declarations, and is the same wherever in it the bug is")
+  func excerpt() {
+    // Nine functions of ten lines each, not counting the marks.
+    let body = ["  // hole 1.1"] + Array(repeating: "  run()", count: 7) + ["  // end of hole 1.1"]
+    let functions = (1...9).map { number -> [String] in ["func f\(number)() {"] + body + ["}", ""] }
+    let text = functions.joined().joined(separator: "\n")
+    let (early, late) = (HuntExcerpt(of: text, around: 39...39), HuntExcerpt(of: text, around: 63...64))
+    #expect(early.lines == late.lines)
+    #expect(early.lines.first == "func f4() {")
+    #expect(early.faulty == 2...2)
+    #expect(late.faulty == 22...23)
+  }
+}
