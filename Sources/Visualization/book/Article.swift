@@ -12,7 +12,15 @@ struct Article {
   /// The name of the file.
   let name: String
   let title: String
-  let content: Markup
+  let prose: Prose
+
+  init(name: String, title: String, content: Markup) {
+    self.name = name
+    self.title = title
+    prose = Prose(of: content.text)
+  }
+
+  var content: Markup { Markup(stringLiteral: prose.html) }
 
   /// The second- and third-level headings that have an ID, in order.
   var headings: [Heading] {
@@ -27,8 +35,12 @@ struct Article {
 
 extension Substring {
   /// The text of a fragment of HTML, without its tags and with the escapes of `Markup` undone.
-  var plainText: String {
-    [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")]
-      .reduce(String(replacing(/<[^>]*>/, with: ""))) { $0.replacing($1.0, with: $1.1) }
+  var plainText: String { replacing(/<[^>]*>/, with: "").unescaped }
+
+  /// The text with the escapes of `Markup` undone.
+  var unescaped: String {
+    guard containsBytes("&") else { return String(self) }
+    return [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")]
+      .reduce(String(self)) { $0.replacing($1.0, with: $1.1) }
   }
 }

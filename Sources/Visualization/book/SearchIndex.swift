@@ -1,54 +1,113 @@
 import Console
 import Foundation
 
-/// What the search box can find. The index is a script, because a page that is opened from disk cannot fetch JSON.
+/// What the search box can find: the site's running text, and the declarations in its code.
+///
+/// The index is plain text, which `Assets/site-search.js` both matches and quotes. It is a script, because a page that
+/// is opened from disk cannot fetch JSON.
 struct SearchIndex {
-  struct Entry {
-    let title: String
-    /// Where the entry is, which tells entries with the same title apart.
-    let context: String
+  struct Page: Codable {
     let address: String
+    let title: String
+    /// The factor by which the scores of the page's results are multiplied.
+    let weight: Double
+    let sections: [Section]
+  }
+
+  /// The text under a heading, a term's definition, or the declarations in a file.
+  struct Section: Codable {
+    let id: String
+    let title: String
+    /// Each paragraph or declaration, as an array of what follows `id` in its anchor, its text, its own title if it has
+    /// one, and a declaration's keyword. Keys would only add to the download.
+    let items: [[String]]
   }
 
   static let file = "search-index.js"
 
-  /// Among equally good matches, the search lists earlier entries first.
-  let entries: [Entry]
+  /// The pages whose purpose is to answer a newcomer's questions, besides the glossary.
+  static let introductions = [FrontPage.foundations, "note-questions.html"]
+  /// The other notes for learners. The rest are for instructors, operators and contributors.
+  static let learnersNotes = ["students", "search", "swift", "reading", "host", "departures", "systems"]
+    .map { "note-\($0).html" }
 
-  /// Indexes the pages, the glossary's terms, the headings (which include the rules), and the types and functions.
-  init(pages: [SiteLink], glossary: Note?, articles: [Article], sources: [SourcePage]) {
-    let titles = pages.map { Entry(title: $0.title, context: "Page", address: $0.address) }
-    let headings = articles.flatMap { article in
-      article.headings.map { Entry(title: $0.text, context: article.title, address: "\(article.name)#\($0.id)") }
-    }
-    entries = titles + (glossary.map(Self.terms) ?? []) + headings + sources.flatMap(Self.declarations)
-  }
+  private static let topWeight = 1.2
 
-  private static func terms(in glossary: Note) -> [Entry] {
-    glossary.text.lines.split { !$0.hasPrefix("|") }.map { Table(lines: $0.map(String.init)) }.flatMap { table in
-      table.rows.compactMap { row in
-        table.id(of: row).map { Entry(title: row[0], context: glossary.title, address: "\(glossary.page)#\($0)") }
+  /// Among equally good matches, the search lists earlier ones first.
+  let pages: [Page]
+
+  init(pages links: [SiteLink], glossary: Note?, articles: [Article], sources: [SourcePage]) {
+    var seen: Set<String> = []
+    pages = links.map { link in
+      let prose = articles.first { $0.name == link.address }?.prose ?? Prose(of: "")
+      let source = sources.first { $0.name == link.address }
+      let text = (prose.sections + prose.definitions).map { section in
+        // A paragraph that several pages repeat is listed once.
+        let paragraphs = section.paragraphs.filter { $0.suffix.isEmpty || seen.insert($0.opening + $0.text).inserted }
+        return Section(id: section.id, title: section.title, items: paragraphs.map(Self.item))
       }
+      let code = source.map(Self.declarations) ?? []
+      // A file's heading needs no section of its own, unless there is text below it.
+      let sections = text.filter { section in !section.items.isEmpty || !code.contains { $0.id == section.id } }
+      let weight = link.address == glossary?.page ? Self.topWeight : Self.weight(of: link.address, showing: source)
+      return Page(address: link.address, title: link.title, weight: weight, sections: sections + code)
     }
   }
 
-  private static func declarations(in source: SourcePage) -> [Entry] {
-    source.files.flatMap { file in
+  private static func weight(of page: String, showing source: SourcePage?) -> Double {
+    if introductions.contains(page) { return topWeight }
+    if source?.isOfTests == true { return 0.4 }
+    // The rules are terse, and best read after a lesson.
+    if page == Rule.page { return 0.85 }
+    let isForLearners = source.map { $0.lesson != nil } ?? (!page.hasPrefix("note-") || learnersNotes.contains(page))
+    return isForLearners ? 1 : 0.7
+  }
+
+  /// A paragraph that begins with a bold sentence has that sentence as its title.
+  private static func item(of paragraph: Prose.Paragraph) -> [String] {
+    let (text, opening) = (paragraph.text, paragraph.opening)
+    guard opening.hasSuffix(".") || opening.hasSuffix("?") else { return [paragraph.suffix, (opening + text).trimmed] }
+    return [paragraph.suffix, text.trimmed, opening.trimmingCharacters(in: ["."])]
+  }
+
+  /// The script that passes the index to `Assets/site-bar.js`.
+  func script() throws -> SitePage {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    let json = String(decoding: try encoder.encode(pages), as: UTF8.self)
+    return SitePage(name: Self.file, html: "dispatchEvent(new CustomEvent(\"search-index\", { detail: \(json) }));\n")
+  }
+}
+
+// MARK: Declarations
+
+extension SearchIndex {
+  private static func declarations(in source: SourcePage) -> [Section] {
+    source.files.map { file in
       // Test helpers would crowd out the code that readers look for.
-      file.passages.filter { !source.isOfTests || $0.isTest }.flatMap { passage in
-        passage.code.compactMap { Declaration($0) }.filter { $0.isType || $0.kind == "func" }.map { declaration in
-          Entry(
-            title: declaration.name, context: "\(declaration.kind) in \(file.name), \(source.title)",
-            address: source.address(of: passage, in: file))
+      let items = file.passages.filter { !source.isOfTests || $0.isTest }.flatMap { passage in
+        let suffix = String(file.anchor(of: passage).dropFirst(file.anchor.count))
+        return passage.declarationsOutsideHoles.enumerated().compactMap { place, declaration -> [String]? in
+          // The lessons' comments teach the algorithm. Elsewhere, only the types' comments are worth their size.
+          let isExplained = place == 0 && !source.isOfTests && (source.lesson != nil || declaration.isType)
+          let text = isExplained ? passage.plainComment : ""
+          guard declaration.isType || declaration.kind == "func" || !text.isEmpty else { return nil }
+          return [suffix, text, declaration.name, declaration.kind]
         }
       }
+      return Section(id: file.anchor, title: file.name, items: items)
     }
   }
+}
 
-  /// The script that passes the entries to `Assets/site-bar.js`.
-  func script() throws -> SitePage {
-    let json = try JSONEncoder().encode(entries.map { [$0.title, $0.context, $0.address] })
-    let rows = String(decoding: json, as: UTF8.self)
-    return SitePage(name: Self.file, html: "dispatchEvent(new CustomEvent(\"search-index\", { detail: \(rows) }));\n")
+extension AnnotatedFile.Passage {
+  fileprivate var plainComment: String {
+    let text = comment.filter { !$0.isEmpty }.joined(separator: " ").replacingOccurrences(of: "`", with: "")
+    return text.containsBytes("*") ? text.replacing(/\*+(\w[^*]*)\*+/) { $0.1 } : text
+  }
+
+  /// A hole is inside the declaration that begins its passage, so whatever is nested there may be part of a solution.
+  fileprivate var declarationsOutsideHoles: [Declaration] {
+    code.filter { holes.isEmpty || $0.indentation.count <= code[0].indentation.count }.compactMap { Declaration($0) }
   }
 }

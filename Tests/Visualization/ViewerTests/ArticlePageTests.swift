@@ -12,6 +12,8 @@ struct ArticlePageTests {
     name: "a.html", title: "Votes",
     content: """
       <div class="panel"><h2 id="rules">Vote rules</h2></div><h2 id="tags">Vote &lt;b&gt;</h2><h2 id="vote">Vote</h2>
+      <h2 id="faults">Faults</h2><p>A server crashed while PreCandidacy had &lt;i&gt;.</p><p>The match index grows.</p>
+      <h2 id="many">Many</h2>\((1...30).map { number -> Markup in "<p>Heartbeat \(number)</p>" })
       <iframe></iframe><iframe srcdoc="<script>parent.postMessage({ viewerHeight: 345 }, '*')</script>"></iframe>
       """)
 
@@ -21,31 +23,50 @@ struct ArticlePageTests {
     expect([...frames].map(frame => frame.offsetHeight).join(), "620,345", "the heights of the frames");
 
     const input = document.querySelector(".site-bar input");
+    expect(count("script[src*=search]"), 0, "the search's scripts before it is used");
+    const hit = key => input.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
     const type = async query => {
-      const before = text("[role=status]");
       input.focus();
+      hit("Escape");
       input.value = query;
       input.dispatchEvent(new Event("input"));
-      await ready(() => text("[role=status]") !== before);
+      await ready(() => typeof SiteSearch !== "undefined");
+      while (text("[role=status]") === "") await wait(10);
     };
-    const hit = key => input.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+    const all = selector => [...document.querySelectorAll(selector)].map(element => element.textContent).join();
     await type("zebra");
     expect(text("[role=status]"), "Nothing matches “zebra”.", "without a match");
-    await type("VOTE");
-    const results = [...document.querySelectorAll("[role=option]")];
-    expect(results.map(result => result.firstChild.data).join(), "Vote,Vote rules,Vote <b>", "the results");
+    for (const [query, marked] of [
+      ["what happens when nodes crash?", "server,crashed"], ["pre-candidacy", "PreCandidacy"],
+      ["pre candidacy", "PreCandidacy"], ["matchIndex[]", "match index"], ["precand", "PreCandidacy"],
+      ["zebra crashes", "crashed"],
+    ]) {
+      await type(query);
+      expect(all("[role=option] mark"), marked, `the matches of ${query}`);
+    }
+    expect(text("[role=status]"), "1 result with some of the words", "with a partial match");
+    expect(text("[role=option] span"), "A server crashed while PreCandidacy had <i>.", "the excerpt");
+    expect(text(document.querySelector("[role=option]").hash), text("[role=option] span"), "the link's target");
+
+    await type("heartbeats");
+    for (let step = 0; step < 40; step += 1) hit("ArrowDown");
+    expect(text("[aria-selected=true] span"), "Heartbeat 30", "the last result");
+
+    await type("VOTE ");
+    expect(all("[role=option] b").split(",").slice(0, 3).join(), "Votes,Vote,Vote <b>", "the best results");
 
     let opened = null;
     addEventListener("click", event => { event.preventDefault(); opened = event.target.getAttribute("href"); });
     addEventListener("keydown", event => { throw new Error(`the page received ${event.key}`); });
     for (const key of ["ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) hit(key);
-    expect(opened, "a.html#rules", "the result that Enter opens");
+    expect(opened, "a.html#vote", "the result that Enter opens");
     """
 
-  @Test("a frame gets the height that it reports, and the search works with the keyboard")
+  @Test("a frame gets the height that it reports, and the search finds text and works with the keyboard")
   func scripts() throws {
     try withCheckout(of: []) { site in
-      let index = try SearchIndex(pages: [], glossary: nil, articles: [Self.article], sources: []).script()
+      let link = SiteLink(address: Self.article.name, title: Self.article.title)
+      let index = try SearchIndex(pages: [link], glossary: nil, articles: [Self.article], sources: []).script()
       for file in try SitePage.assets(in: .own) + [index] { try site.write(file.html, to: file.name) }
       // The browser opens a copy of the page in another folder.
       let page = ArticleLayout(bar: SiteBar(lessons: []), order: []).page(of: Self.article).html

@@ -1,9 +1,8 @@
 // The behavior of the bar that `SiteBar.swift` renders: the menu of lessons and the search box.
 // The block keeps these names out of the global scope, which the viewer's scripts share.
 {
-  /** @typedef {[title: string, context: string, address: string]} SearchEntry */
-
-  const maxResults = 10;
+  /** The number of results that are added to the list at a time. */
+  const batchSize = 20;
   const bar = /** @type {HTMLElement} */ (document.querySelector(".site-bar"));
   const menu = /** @type {HTMLDetailsElement} */ (bar.querySelector(".site-lessons"));
   const search = /** @type {HTMLElement} */ (bar.querySelector(".site-search"));
@@ -11,54 +10,75 @@
   const list = /** @type {HTMLElement} */ (search.querySelector("[role=listbox]"));
   const status = /** @type {HTMLElement} */ (search.querySelector("[role=status]"));
 
-  /** The index, which is loaded on first use. @type {Promise<SearchEntry[]> | undefined} */
-  let index;
+  /** The search, which is loaded on first use. @type {Promise<SiteSearch> | undefined} */
+  let loading;
+  /** @type {SearchEntry[]} */
+  let results = [];
+  /** The words to highlight. @type {SearchWord[]} */
+  let words = [];
   /** The position of the result that Enter opens. */
   let selected = 0;
 
-  /** @returns {Promise<SearchEntry[]>} */
-  const loadIndex = () => index ??= new Promise((resolve, reject) => {
-    addEventListener("search-index", event => resolve(/** @type {CustomEvent} */ (event).detail), { once: true });
-    const script = Object.assign(document.createElement("script"), { src: input.dataset.index, onerror: reject });
-    document.head.append(script);
+  /** @param {string | undefined} src */
+  const loadScript = src => new Promise((onload, onerror) => {
+    document.head.append(Object.assign(document.createElement("script"), { src, onload, onerror }));
   });
 
-  /**
-   * Rates how well an entry matches a query. Lower is better, and Infinity means that it does not match.
-   * @param {SearchEntry} entry
-   * @param {string[]} words the query's words in lowercase
-   */
-  const rank = ([title, context], words) => {
-    const [text, query] = [title.toLowerCase(), words.join(" ")];
-    if (text === query) return 0;
-    if (text.startsWith(query)) return 1;
-    if (words.every(word => text.includes(word))) return 2;
-    // The context can narrow a match, as in "receive log.swift".
-    const whole = `${text} ${context.toLowerCase()}`;
-    return words.some(word => text.includes(word)) && words.every(word => whole.includes(word)) ? 3 : Infinity;
+  const load = async () => {
+    /** @type {SearchPage[]} */
+    let pages = [];
+    addEventListener("search-index", event => { pages = /** @type {CustomEvent} */ (event).detail; }, { once: true });
+    await Promise.all([input.dataset.index, "search-word.js", "site-search.js"].map(loadScript));
+    return new SiteSearch(pages);
   };
 
-  /** @param {SearchEntry} entry @param {number} place */
-  const result = ([title, context, address], place) => {
-    const link = Object.assign(document.createElement("a"), {
-      href: address, id: `site-result-${place}`, role: "option", tabIndex: -1,
-    });
-    link.append(title, " ", Object.assign(document.createElement("small"), { textContent: context }));
-    return link;
+  /**
+   * Returns an element with the text, in which the query's words are marked.
+   * @param {string} tag
+   * @param {string} text
+   */
+  const highlighted = (tag, text) => {
+    const element = document.createElement(tag);
+    let done = 0;
+    for (const { start, end } of words.flatMap(word => word.find(text)).sort((one, other) => one.start - other.start)) {
+      if (start < done) continue;
+      const mark = Object.assign(document.createElement("mark"), { textContent: text.slice(start, end) });
+      element.append(text.slice(done, start), mark);
+      done = end;
+    }
+    element.append(text.slice(done));
+    return element;
+  };
+
+  const listMore = () => {
+    const batch = results.slice(list.children.length, list.children.length + batchSize);
+    for (const { address, titleAddress, title, context, text } of batch) {
+      const place = list.children.length;
+      const isAboutTitle = words.some(word => word.count(title) > 0);
+      const link = Object.assign(document.createElement("a"), {
+        href: isAboutTitle ? titleAddress : address, id: `site-result-${place}`, role: "option", tabIndex: -1,
+        ariaPosInSet: place + 1, ariaSetSize: results.length,
+      });
+      const excerpt = highlighted("span", SiteSearch.excerpt(text, words));
+      link.append(highlighted("b", title), " ", highlighted("small", context), " ", excerpt);
+      list.append(link);
+    }
   };
 
   /** @param {number} place */
   const select = place => {
-    const results = [...list.children];
-    selected = results.length === 0 ? 0 : (place + results.length) % results.length;
-    results.forEach((result, other) => { result.ariaSelected = String(other === selected); });
+    selected = Math.max(0, Math.min(place, results.length - 1));
+    if (selected >= list.children.length) listMore();
+    [...list.children].forEach((result, other) => { result.ariaSelected = String(other === selected); });
     if (results.length === 0) input.removeAttribute("aria-activedescendant");
-    else input.setAttribute("aria-activedescendant", results[selected].id);
+    else input.setAttribute("aria-activedescendant", list.children[selected].id);
   };
 
   /** @param {SearchEntry[]} entries @param {string} message */
   const present = (entries, message) => {
-    list.replaceChildren(...entries.map(result));
+    results = entries;
+    list.replaceChildren();
+    list.scrollTop = 0;
     list.hidden = entries.length === 0;
     input.ariaExpanded = String(!list.hidden);
     status.textContent = message;
@@ -68,15 +88,19 @@
   const dismiss = () => present([], "");
 
   const update = async () => {
-    const entries = await loadIndex().catch(() => null);
-    const words = input.value.toLowerCase().split(/\s+/).filter(word => word !== "");
-    if (words.length === 0 || document.activeElement !== input) return dismiss();
-    if (entries === null) return present([], "The search index could not be loaded.");
-    const matches = entries.map(entry => ({ entry, rank: rank(entry, words) })).filter(match => match.rank < Infinity)
-      .sort((one, other) => one.rank - other.rank).map(match => match.entry);
-    const count = matches.length > maxResults ? `The best ${maxResults} of ${matches.length}` : matches.length;
-    const message = `${count} ${matches.length === 1 ? "result" : "results"}`;
-    present(matches.slice(0, maxResults), matches.length > 0 ? message : `Nothing matches “${input.value.trim()}”.`);
+    const query = input.value;
+    const engine = await (loading ??= load()).catch(() => null);
+    // Keys that are already waiting go first, and make this query obsolete.
+    await new Promise(resolve => setTimeout(resolve));
+    if (query !== input.value) return;
+    if (query.trim() === "" || document.activeElement !== input) return dismiss();
+    if (engine === null) return present([], "The search index could not be loaded.");
+    const found = engine.find(query);
+    const count = found.entries.length;
+    if (count === 0) return present([], `Nothing matches “${query.trim()}”.`);
+    words = found.words;
+    const limit = found.isComplete ? "" : " with some of the words";
+    present(found.entries, `${count} ${count === 1 ? "result" : "results"}${limit}`);
   };
 
   input.addEventListener("focus", update);
@@ -90,6 +114,9 @@
     event.preventDefault();
     select(selected + (event.key === "ArrowDown" ? 1 : -1));
     list.children[selected]?.scrollIntoView({ block: "nearest" });
+  });
+  list.addEventListener("scroll", () => {
+    if (list.scrollTop + 2 * list.clientHeight > list.scrollHeight) listMore();
   });
   // The input keeps the focus while a result is clicked. Otherwise the results would vanish before the click ends.
   list.addEventListener("mousedown", event => event.preventDefault());

@@ -1,0 +1,141 @@
+import Console
+
+/// The running text of an article: its paragraphs, list items and table rows, without code, transcripts or solutions.
+struct Prose {
+  struct Paragraph {
+    /// What follows the section's ID in the paragraph's ID.
+    let suffix: String
+    /// The bold text with which the paragraph begins, if any.
+    var opening = ""
+    /// The rest of the paragraph.
+    var text = ""
+  }
+
+  /// A heading and the paragraphs up to the next one, or a table row that defines a term.
+  struct Section {
+    let id: String
+    var title = ""
+    var paragraphs: [Paragraph] = []
+  }
+
+  /// The article's HTML, in which every paragraph now has an ID, so that a search result can link to it.
+  private(set) var html = ""
+  /// The first section is the text under the page's title. Its ID and title are empty.
+  private(set) var sections = [Section(id: "")]
+  /// The table rows that have an ID of their own.
+  private(set) var definitions: [Section] = []
+
+  /// The beginnings of the tags whose elements are not running text.
+  private static let omitted = [
+    "pre", "script", "svg", "nav", "th>", "section class=\"passage", "details class=\"solution", "details class=\"hunt",
+  ]
+  /// The tags that can occur within a paragraph. Any other tag ends it.
+  private static let inline: Set = ["a", "b", "code", "em", "i", "img", "kbd", "span", "strong", "td"]
+
+  /// The tag that began the text that is being read.
+  private var block: Tag?
+  private var paragraph = Paragraph(suffix: "")
+  /// Whether text goes to the paragraph's `opening`, which in a definition is the first cell.
+  private var isInOpening = false
+  /// Whether the paragraph has a word outside its links. A mere list of links explains nothing.
+  private var hasOwnWords = false
+  private var paragraphCounts: [String: Int] = [:]
+
+  init(of source: String) {
+    var tags = Tag.all(in: source)[...]
+    var copied = source.startIndex
+    while let tag = tags.popFirst() {
+      if Self.omitted.contains(where: { tag.content.utf8.starts(with: $0.utf8) }) {
+        tags.removeContent(of: tag)
+        continue
+      }
+      if !Self.inline.contains(tag.name), let id = beginBlock(at: tag) {
+        html += "\(source[copied..<tag.end]) id=\"\(id)\""
+        copied = tag.end
+      }
+      if block != nil { readText(after: tag) }
+    }
+    html += source[copied...]
+  }
+
+  /// Ends the current block and begins the next. Returns the ID to give to the tag, if it needs one.
+  private mutating func beginBlock(at tag: Tag) -> String? {
+    endBlock()
+    guard !tag.isClosing, tag.isHeading || ["p", "li", "tr"].contains(tag.name) else { return nil }
+    (block, paragraph, hasOwnWords) = (tag, Paragraph(suffix: ""), false)
+    guard !tag.isHeading, tag.id == nil else { return nil }
+    let section = sections[sections.count - 1].id
+    paragraphCounts[section, default: 0] += 1
+    paragraph = Paragraph(suffix: "\(section.isEmpty ? "" : "-")p\(paragraphCounts[section, default: 0])")
+    return section + paragraph.suffix
+  }
+
+  private mutating func readText(after tag: Tag) {
+    switch (tag.name, tag.isClosing) {
+    case ("strong", false): isInOpening = paragraph.opening.isEmpty && paragraph.text.isEmpty
+    case ("td", false) where block?.id != nil: isInOpening = paragraph.opening.isEmpty
+    case ("td", false) where !paragraph.text.isEmpty: paragraph.text += " · "
+    case ("strong", true): isInOpening = false
+    case ("td", true), ("tr", false):
+      isInOpening = false
+      return
+    default: break
+    }
+    if isInOpening { paragraph.opening += tag.following.unescaped } else { paragraph.text += tag.following.unescaped }
+    hasOwnWords = hasOwnWords || (tag.name != "a" || tag.isClosing) && tag.following.contains(where: \.isLetter)
+  }
+
+  private mutating func endBlock() {
+    guard let tag = block else { return }
+    block = nil
+    if let id = tag.id, tag.isHeading {
+      sections.append(Section(id: id, title: paragraph.text))
+    } else if let id = tag.id {
+      let meaning = Paragraph(suffix: "", text: paragraph.text.trimmed)
+      definitions.append(Section(id: id, title: paragraph.opening, paragraphs: [meaning]))
+    } else if !tag.isHeading, hasOwnWords {
+      sections[sections.count - 1].paragraphs.append(paragraph)
+    }
+  }
+}
+
+/// An opening or closing tag. The site's HTML escapes every other `<`, so finding tags needs no parser.
+private struct Tag {
+  /// The text after the `<`, up to and including the `>`.
+  let content: Substring
+  /// The position of the `>`.
+  let end: String.Index
+  /// The text up to the next tag.
+  let following: Substring
+
+  var isClosing: Bool { content.utf8.first == UInt8(ascii: "/") }
+  var name: String { String(content.dropFirst(isClosing ? 1 : 0).prefix { $0 != " " && $0 != ">" }) }
+  var isHeading: Bool { ["h2", "h3", "h4"].contains(name) }
+  var id: String? {
+    let text = String(content)
+    return text.byteRanges(of: " id=\"").first.map { String(text[$0.upperBound...].prefix { $0 != "\"" }) }
+  }
+
+  static func all(in html: String) -> [Tag] {
+    let starts = html.byteRanges(of: "<")
+    return zip(starts, starts.dropFirst().map(\.lowerBound) + [html.endIndex]).compactMap { start, next in
+      html.utf8[start.upperBound..<next].firstIndex(of: UInt8(ascii: ">")).map { end in
+        let after = html.utf8.index(after: end)
+        return Tag(content: html[start.upperBound..<after], end: end, following: html[after..<next])
+      }
+    }
+  }
+}
+
+extension ArraySlice<Tag> {
+  /// Removes the tags inside an element whose opening tag has just been removed.
+  fileprivate mutating func removeContent(of element: Tag) {
+    let name = element.name
+    var depth = 1
+    while let tag = first {
+      if tag.name == name { depth += tag.isClosing ? -1 : 1 }
+      if depth == 0 { return }
+      removeFirst()
+    }
+  }
+}
