@@ -58,9 +58,9 @@
     var mark: Presentation.Mark {
       var copy = self
       guard case .value(let value)? = try? StoreResult(copy.apply([Self.read]).first ?? []) else {
-        return .field(label: "value of \(key)", text: "unknown")
+        return .field(label: "value of key \(key)", text: "unknown")
       }
-      return .field(label: "value of \(key)", text: value.map(text) ?? "")
+      return .field(label: "value of key \(key)", text: value.map(text) ?? "")
     }
   }
 

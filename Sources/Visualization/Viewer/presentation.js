@@ -11,7 +11,7 @@ class Presentation {
     /** @type {string[][]} Each symbol's name and text, if the legend is not Raft's. */
     this.legend = [];
     this.captions = {
-      logs: "Each entry shows its term. A no-op is the empty entry with which a leader begins.",
+      logs: "Each entry shows its term.",
       invitation: "Click the leader and crash it, or click a message and drop it.",
       uncommitted: "appended, not known to be committed",
       committed: "known here to be committed",

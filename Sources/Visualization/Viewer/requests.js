@@ -138,7 +138,7 @@ export class Requests {
       const [term, index = Infinity] = call.position ?? [];
       if (call.to !== name || index > applied) continue;
       if (index === applied && server?.termAt(index) === term) {
-        this.update(call, { event, text: `done: ${name} has applied it and answered`, stage: "answered" });
+        this.update(call, { event, text: `done: ${name} applied it and answered`, stage: "answered" });
         this.answers.push({ event, from: name });
       } else {
         const text = index === applied ? "not done: another entry replaced it" : "outcome unknown";

@@ -98,8 +98,7 @@ struct Book {
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
       articles: rest, sources: solutions + others + tests)
-    let recordings = try runs.pages + hunts.flatMap { try $0.runPages(under: layout.bar, in: checkout) }
-    return try ([front] + rest).map(layout.page) + recordings + figures + SitePage.assets(in: checkout)
+    return try ([front] + rest).map(layout.page) + runs.pages + figures + SitePage.assets(in: checkout)
       + [index.script()]
   }
 

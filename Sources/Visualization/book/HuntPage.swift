@@ -8,6 +8,7 @@ struct HuntPage {
   let lesson: Lesson
   let hunts: [Hunt]
   let markdown: Markdown
+  private let breakages: Breakages
   /// The recordings of failing runs, keyed by the bug's identifier.
   private let recordings: [String: String]
 
@@ -18,6 +19,7 @@ struct HuntPage {
   init(lesson: Lesson, breakages: Breakages, markdown: Markdown, in checkout: Checkout) throws {
     self.lesson = lesson
     self.markdown = markdown
+    self.breakages = breakages
     let recordings = Dictionary(breakages.runs.map { ($0.bug.id, $0.recording) }) { first, _ in first }
     self.recordings = recordings
     func difficulty(_ hunt: Hunt) -> (Int, Int, String) {
@@ -52,18 +54,6 @@ struct HuntPage {
     return Article(name: lesson.huntPage, title: title, content: content)
   }
 
-  /// The failing runs. `RunPages` has them too, but under titles that name the bug.
-  func runPages(under bar: SiteBar, in checkout: Checkout) throws -> [SitePage] {
-    try zip(1..., hunts).compactMap { number, hunt in
-      guard let recording = recordings[hunt.bug.id] else { return nil }
-      let title = "Lesson \(lesson.number), bug \(number): a failing run"
-      let page = ViewerPage(title: title, content: .run(recording), banner: bar.markup)
-      return SitePage(name: runPage(number), html: try page.html(in: checkout, viewer: .beside))
-    }
-  }
-
-  private func runPage(_ number: Int) -> String { "hunt-\(lesson.number)-run-\(number).html" }
-
   private func markup(_ number: Int, of hunt: Hunt) -> Markup {
     let excerpt = HuntExcerpt(of: hunt.text, around: hunt.lines)
     let code = SwiftMarkup(references: References())
@@ -74,7 +64,7 @@ struct HuntPage {
       <details class="hunt" data-bug="\(hunt.bug.id)" data-first="\(excerpt.faulty.lowerBound)" \
       data-last="\(excerpt.faulty.upperBound)">
       <summary>\(number). \(hunt.file)</summary>
-      \(symptom(of: hunt.bug, number: number))
+      \(symptom(of: hunt.bug))
       <p class="verdict" role="status"></p>
       <ol class="lines">\(lines.joined())</ol>
       <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.why ?? "") Here is the fix:</p>
@@ -84,7 +74,7 @@ struct HuntPage {
   }
 
   /// The violated rule and, if the bug has a recorded run, the report of that run.
-  private func symptom(of bug: Bug, number: Int) -> Markup {
+  private func symptom(of bug: Bug) -> Markup {
     let violation = recordings[bug.id].flatMap(Violation.init(in:))
     let rule =
       Rule.all.first { $0.property.name == violation?.property }
@@ -96,7 +86,7 @@ struct HuntPage {
       """
     }
     let run = violation.map { violation -> Markup in
-      "<p class=\"report\">\(violation.text) <a href=\"\(runPage(number))\">View the failing run</a></p>"
+      "<p class=\"report\">\(violation.text) <a href=\"\(breakages.page(of: bug) ?? "")\">View the failing run</a></p>"
     }
     return "\(failure ?? "<p>The code traps during the tests.</p>")\(run ?? "")"
   }

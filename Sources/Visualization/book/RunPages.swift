@@ -28,11 +28,13 @@ struct RunPages {
       if story.recording == nil, let servers { scenario.add(servers.module, for: servers.lessons) }
       let html = try page(note.runPage, note.title, scenario.content)
       let lesson = lessons.contains { $0.number == story.topic } ? story.topic : story.lesson
-      return StoryPage(lesson: lesson, isMotivation: lesson != story.lesson, path: note.path, text: note.text, page: html)
+      return StoryPage(
+        lesson: lesson, isMotivation: lesson != story.lesson, path: note.path, text: note.text, page: html)
     }
     let broken = try breakages.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
-        try lesson.page(of: bug).map { try page($0, "\(bug.id): \(bug.name)", .run(recording)) }
+        // The title does not describe the bug, because the bug hunts link here.
+        try lesson.page(of: bug).map { try page($0, "Known bug \(bug.id): a failing run", .run(recording)) }
       }
     }
     let tour = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)

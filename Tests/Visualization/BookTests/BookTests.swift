@@ -73,18 +73,25 @@ struct BookTests {
 
   @Test("the search index has pages, headings, rules, terms, types and functions, and its links work")
   func searchIndex() throws {
-    let script = try html(of: SearchIndex.file)
-    let json = script.drop { $0 != "[" }.dropLast(" }));\n".count)
-    let entries = try JSONDecoder().decode([[String]].self, from: Data(json.utf8))
-    for (title, address) in [
-      ("Lesson 3: persistence", "lesson-3.html"), ("Raft's terms", "note-glossary.html#raft-s-terms"),
-      ("Election Safety", "rules.html#election-safety"), ("split vote", "note-glossary.html#term-split-vote"),
-      ("Progress", "lesson-2.html#"), ("startElection", "lesson-1.html#"),
-    ] {
-      #expect(entries.contains { $0[0] == title && $0[2].hasPrefix(address) }, "\(title)")
+    let json = try html(of: SearchIndex.file).drop { $0 != "[" }.dropLast(" }));\n".count)
+    let pages = try JSONDecoder().decode([SearchIndex.Page].self, from: Data(json.utf8))
+    let sections = pages.flatMap(\.sections)
+    let names = sections.flatMap(\.items).compactMap { $0.dropFirst(2).first }
+    let titles = Set(pages.map(\.title) + sections.map(\.title) + names)
+    let expected = [
+      "Lesson 3: persistence", "Raft's terms", "Election Safety", "split vote", "Progress", "startElection",
+    ]
+    #expect(expected.filter { !titles.contains($0) } == [])
+    #expect(Set(SearchIndex.introductions + SearchIndex.learnersNotes).subtracting(pages.map(\.address)) == [])
+    var links = ""
+    for page in pages {
+      for section in page.sections {
+        for id in [section.id] + section.items.map({ section.id + $0[0] }) where !id.isEmpty {
+          links += "<a href=\"\(page.address)#\(id)\">"
+        }
+      }
     }
-    let links = SitePage(name: "links.html", html: entries.map { "<a href=\"\($0[2])\">" }.joined())
-    #expect(SiteLinks(of: try Self.pages.get() + [links]).broken == [])
+    #expect(SiteLinks(of: try Self.pages.get() + [SitePage(name: "links.html", html: links)]).broken == [])
   }
 
   @Test("the playground gets the live servers, and so does a story that has no recording")
@@ -137,8 +144,8 @@ struct BookTests {
     #expect(hunts.count >= 8)
     #expect(Set(hunts.map(\.file)).count > 2)
     #expect(hunts.allSatisfy { $0.text.lines.indices.contains($0.lines.lowerBound - 1) })
-    let run = try html(of: "hunt-\(lesson.number)-run-1.html")
-    #expect(run.contains("<title>Lesson \(lesson.number), bug 1: a failing run"))
+    let run = try #require(breakages.page(of: hunts[0].bug))
+    #expect(try html(of: lesson.huntPage).contains(run) && !html(of: run).contains(hunts[0].bug.name))
   }
 
   @Test("a module's page starts with its overview and the files that it names, and the other files are folded")
@@ -152,7 +159,7 @@ struct BookTests {
 
   @Test("the front page groups the notes as the documentation's index does")
   func frontPage() throws {
-    #expect(try html(of: "index.html").contains("<h3>Instructors</h3><ul><li><a href=\"note-teaching.html\">"))
+    #expect(try html(of: "index.html").contains(#/<h3>Instructors</h3><ul><li[^>]*><a href="note-teaching.html">/#))
   }
 
   @Test("the rule page lists every rule")

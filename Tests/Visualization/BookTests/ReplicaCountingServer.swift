@@ -3,7 +3,7 @@ import Vocabulary
 
 /// Lesson 2's server without the rule of §5.4.2: as leader, it commits any entry that a majority stores, whatever the
 /// entry's term. It produces the recording of Figure 8 without the rule.
-struct ReplicaCountingServer: RaftServer {
+struct ReplicaCountingServer: ReplicatedLog {
   private var server: ReplicatingServer
   private var commitIndex = Index.zero
 
@@ -27,6 +27,11 @@ struct ReplicaCountingServer: RaftServer {
   }
 
   mutating func timerFired(_ timer: Timer) -> [Effect] { committing(after: server.timerFired(timer)) }
+
+  mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
+    let (answer, effects) = server.propose(command)
+    return (answer, committing(after: effects))
+  }
 
   /// Replaces the wrapped server's commit decisions with those of a leader that only counts replicas.
   private mutating func committing(after effects: [Effect]) -> [Effect] {

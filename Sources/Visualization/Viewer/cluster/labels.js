@@ -1,6 +1,6 @@
 // The words next to each server and client in the picture.
 
-import { isMajority, latestConfiguration, latestIn } from "../configuration.js";
+import { isMajority, latestConfiguration } from "../configuration.js";
 import { administrator } from "../requests.js";
 
 /** @import { Moment, Server } from "../types.js" */
@@ -17,21 +17,20 @@ export function serverLabel(server, moment) {
   const { run, event, state } = moment;
   const { presentation } = run;
   const label = (/** @type {string} */ text, look = role) => ({ text, look });
-  const tally = (/** @type {string[]} */ { length }) => `${length} ${length === 1 ? "vote" : "votes"}`;
   if (role === "down") return label(run.turns.get(name)?.[0].event <= event ? "crashed" : "not started");
   if (presentation.captions.server && term > 0) {
     return label(Presentation.filled(presentation.captions.server, { term: String(term) }));
   }
   if (presentation.serverName) return label(presentation.serverName);
-  if (preVote) return label(`pre-candidate, ${tally(preVote.supporters)}`, "pre-candidate");
-  if (role === "candidate") return label(`candidate, ${tally(votes)}`);
+  if (role === "candidate") return label(`candidate, ${votes.length} ${votes.length === 1 ? "vote" : "votes"}`);
   if (role === "leader") return label(transferAt(moment)?.from === name ? "leader, transferring" : role);
   const peers = presentation.peers(name, run.servers).flatMap(peer => state.servers.get(peer) ?? []);
   const { voters, learners } = latestConfiguration(peers);
-  if (voters.includes(name)) return label(presentation.shows("votes") && vote ? `follower, voted ${vote}` : role);
+  if (preVote) return label(`pre-candidate ${preVote.supporters.length}/${voters.length}`, "pre-candidate");
+  if (voters.includes(name)) return label(presentation.shows("votes") && vote ? `voted for ${vote}` : role);
   if (learners.includes(name)) return label("learner", "learner");
-  const isJoining = latestIn("leader", peers)?.followers.some(([follower]) => follower === name)
-    && waitingChange(moment)?.text.match(/^(add|replace) /) && waitingChange(moment)?.text.split(/\W/).includes(name);
+  const [verb, ...words] = waitingChange(moment)?.text.split(/\W/) ?? [];
+  const isJoining = ["add", "replace"].includes(verb) && words.includes(name);
   return isJoining ? label("catching up", "learner") : label("not a member", "outsider");
 }
 

@@ -60,6 +60,7 @@ function raftLegend(run, isSimple) {
     ["elsewhere", stageNames.elsewhere, has("entries")],
     ["committed", presentation.captions.committed, has("entries")],
     ["applied", stageNames.applied, has("entries")],
+    ["", "no-op: the empty entry with which a leader begins", false],
   ];
   /** @type {typeof logItems} */
   const leaseItems = [["countdown", "a leader’s lease, if it uses leases", false]];

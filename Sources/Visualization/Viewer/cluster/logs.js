@@ -150,7 +150,7 @@ function spanRow(server, indexes) {
     const [start, last] = [Math.max(first, next), Math.min(end, (spans[place + 1]?.[3] ?? Infinity) - 1)];
     if (last < start) return;
     if (start > next) cells.push(html("td", { colspan: start - next }));
-    cells.push(html("td", { class: "span", colspan: last - start + 1 }, `${label}, ${text}`));
+    cells.push(html("td", { class: "span", colspan: last - start + 1 }, label, html("br"), text));
     next = last + 1;
   });
   return spans.length ? [html("tr", { class: "spans" }, html("td"), ...cells)] : [];

@@ -11,7 +11,8 @@ import { html } from "../dom.js";
  */
 export function quorumTable(servers) {
   const { groups, voters, learners } = latestConfiguration(servers);
-  const hasChanged = servers.some(server => server.entries.some(entry => entry[1].startsWith("configuration")));
+  const contents = new Set(servers.flatMap(server => server.entries.map(entry => entry[1])));
+  const hasChanged = [...contents].filter(content => content.startsWith("configuration")).length > 1;
   if (voters.length === servers.length && groups.length === 1 && !hasChanged) return [];
   const { question, counts } = tallyOf(servers);
   const chips = (/** @type {string[]} */ names) => html("td", {}, ...names.map(name => {

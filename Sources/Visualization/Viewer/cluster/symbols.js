@@ -65,7 +65,7 @@ export function messageSymbol({ kind, isReply, isRefusal, label, term = 1 }) {
   if (!label) {
     return svg("g", { class: classes }, svg("path", { d: messageShapes[kind] + (isRefusal ? "M-9 9L9 -9" : "") }));
   }
-  const width = 12 + 8 * label.length;
+  const width = 12 + 9 * label.length;
   const box = svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 3 });
   return svg("g", { class: classes }, box, svg("text", { y: 4.5 }, label));
 }
