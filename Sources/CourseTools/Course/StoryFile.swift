@@ -17,7 +17,7 @@ package struct StoryFile: Encodable {
   package let text: String
   /// The lesson whose servers the story runs on.
   package let lesson: Int
-  /// The lesson that the story is about. It is a later one if the settings line says that "lesson N solves" its problem.
+  /// The lesson that the story is about. The settings line names a later one as in "lesson 4 solves".
   package let topic: Int
   /// Nil if the story has not been recorded, or if its commands or settings have changed since.
   package let recording: String?

@@ -59,7 +59,7 @@ extension Ability where Server == Lesson8Server {
 }
 
 extension Service {
-  /// Returns when the leader stops answering reads at once if no further message arrives, or `.start` if it already has.
+  /// Returns when the leader stops answering reads at once unless a message arrives, or `.start` if it already has.
   ///
   /// It lets the timers of a copy expire, so it works for any design.
   fileprivate func leaseEnd(_ id: ServerID, in world: World) -> Instant {

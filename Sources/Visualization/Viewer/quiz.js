@@ -86,11 +86,17 @@ class Question {
       answers, answers[reply.includes("matched") ? 0 : 1], `${holds} (§5.3).`);
   }
 
+  /** The highest index from an earlier term that a leader knows a quorum to store and has not committed, if any. */
+  static olderOnQuorum({ name, followers, commit, term, configuration, entries, base }, servers) {
+    const matches = new Map([[name, Infinity], ...followers.map(([follower, match]) => [follower, match])]);
+    const { groups } = parseConfiguration(configuration, servers);
+    return [...matches.values()].sort((one, other) => other - one).find(index =>
+      index > commit && entries[index - base[0] - 1]?.[0] < term
+      && groups.every(group => isMajority(group, voter => matches.get(voter) >= index)));
+  }
+
   static commitment(event, { by, text }, before, after, servers) {
-    const stores = (index, name) => name === after.name || after.followers.some(([one, match]) => one === name && match >= index);
-    const older = after.followers.map(([, match]) => match).sort((one, other) => other - one).find(index =>
-      index > after.commit && after.termAt(index) < after.term
-      && parseConfiguration(after.configuration, servers).groups.every(group => isMajority(group, name => stores(index, name))));
+    const older = Question.olderOnQuorum(after, servers);
     const copies = after.followers.map(([name, matchIndex]) => `${name} = ${matchIndex}`).join(", ");
     const answers = new Set([before.commit, before.commit + 1, after.commit, before.lastIndex, older ?? after.commit]);
     const question = new Question(event,
@@ -98,8 +104,8 @@ class Question {
       + `${text.split(" ").at(-1)}. What is ${before.name}’s commit index now?`,
       [...answers].sort((one, other) => one - other).map(String), String(after.commit),
       `${before.name}’s log ends at index ${before.lastIndex}, and its matchIndex values are ${copies}. `
-      + (older ? `A majority stores index ${older}, but that entry is from term ${after.termAt(older)}, so a later leader `
-        + "could still overwrite it. " : "")
+      + (older ? `A majority stores index ${older}, but that entry is from term ${after.termAt(older)}, `
+        + "so a later leader could still overwrite it. " : "")
       + "A leader commits an entry from its own term once a majority stores it, which also commits all earlier "
       + "entries (§5.3, §5.4.2).");
     return Object.assign(question, { isAboutOlderTerm: older !== undefined });

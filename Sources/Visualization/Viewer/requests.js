@@ -22,6 +22,8 @@ export const [proposer, administrator] = ["client", "admin"];
  * @property {string} [number] The request number of a scripted client, such as `#3`.
  */
 
+const unquoted = (/** @type {string} */ text) => text.replace(/^"(.*)"$/, "$1");
+
 export class Requests {
   /** @param {Run} run */
   constructor(run) {
@@ -57,7 +59,7 @@ export class Requests {
   note(line, { number: event, lines }) {
     const { is, by = "", text = "" } = line;
     if (is === "event") this.beginAtServer(text, event);
-    else if (is === "call") this.begin({ by, text: text.replace(/^\S+ user submits "(.*)"$|^\S+ user submits /, "$1") }, event);
+    else if (is === "call") this.begin({ by, text: unquoted(text.replace(/^\S+ user submits /, "")) }, event);
     else if (is === "return") this.report(line, event);
     else if (is === "effect" || is === "note") this.answer(text, event);
     else if (is === "apply") this.apply(by, line.index ?? 0, event);
@@ -82,7 +84,7 @@ export class Requests {
    */
   beginAtServer(text, event) {
     const [, command, leader] = text.match(/^a client proposes (.*) to (S\d+)$/) ?? [];
-    if (command) this.begin({ by: proposer, to: leader, text: command.replace(/^"(.*)"$/, "$1") }, event);
+    if (command) this.begin({ by: proposer, to: leader, text: unquoted(command) }, event);
     const [, to, change] = text.match(/^an administrator asks (S\d+) to (.*)/) ?? [];
     if (change) this.begin({ by: administrator, to, text: change }, event);
   }
@@ -178,7 +180,8 @@ export class Requests {
       // Only a scripted client sends without having been called.
       if (beginsEvent) this.begin({ by, to, number, text: `${text}, at ${to}` }, event);
     } else if (by.startsWith("C")) {
-      if (text.endsWith(", linearizable") && !waiting(by, to)) this.reads.push({ message, since: event, until: Infinity });
+      const isNewRead = text.endsWith(", linearizable") && !waiting(by, to);
+      if (isNewRead) this.reads.push({ message, since: event, until: Infinity });
     } else if (is === "send") {
       const read = waiting(to, by);
       if (read) read.until = event;

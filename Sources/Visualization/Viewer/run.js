@@ -30,7 +30,9 @@ class Run {
     this.clients = [];
     this.violation = null;
     this.presentation = new Presentation();
+    /** @type {import("./commitment.js").Commitment} */
     this.commitment = new Commitment(this);
+    /** @type {import("./requests.js").Requests} */
     this.requests = new Requests(this);
     // The event that broke a rule, or, beside another run, the first that is not the same.
     this.departure = null;
@@ -140,7 +142,9 @@ class Run {
         break;
       }
       // Older recordings call an appended command accepted.
-      case "effect": line.text = line.text.replace("replies to the client: accepted at", "appends the command at"); break;
+      case "effect":
+        line.text = line.text.replace("replies to the client: accepted at", "appends the command at");
+        break;
       case "arm": this.armed.set(timer, event.number); break;
       case "timeout": event.cause = this.armed.get(timer) ?? null; break;
       case "call": this.calls.set(line.by, event.number); break;

@@ -7,6 +7,7 @@ import Playground
 import Simulator
 import Synchronization
 import Testing
+import Vocabulary
 
 /// What a person can do in a playground, told by its recording.
 @Suite("Playgrounds")
@@ -124,5 +125,62 @@ struct PlaygroundTests {
     #expect(played.text.contains(#""cut":[["S1","S3"],["S2","S3"],["S3","S1"],["S3","S2"]]"#))
     played.execute("connect S3")
     #expect(played.text.contains(#""cut":[]"#))
+  }
+
+  @Test("a single link can be cut and restored, and a split replaces all earlier cuts")
+  func partitions() {
+    var played = Played()
+    let commands = ["cut S1 S2", "split S3", "restore S3 S1"]
+    let links = [
+      #"["S1","S2"],["S2","S1"]"#, #"["S1","S3"],["S2","S3"],["S3","S1"],["S3","S2"]"#, #"["S2","S3"],["S3","S2"]"#,
+    ]
+    for (command, cut) in zip(commands, links) {
+      played.execute(command)
+      #expect(played.text.hasSuffix(#""cut":[\#(cut)]}"# + "\n"), "\(command)")
+    }
+    for command in ["cut S1", "cut S1 S1", "cut S1 S4", "split", "split S1 S2 S3", "set voters 2"] {
+      #expect(played.execute(command) == 0, "\(command)")
+    }
+  }
+
+  @Test("spares can be set aside only before the first event, and a change needs a leader and a spare")
+  func spares() {
+    var played = Playground<Lesson5Server>.ofLesson(servers: 4, seed: 1, trace: Trace(servers: 4))
+    let commands = [
+      ("set voters 0", 0), ("set voters 5", 0), ("set voters 3", 1), ("start all", 1), ("set voters 2", 0),
+      ("replace S3", 0), ("run 500", 1), ("crash S4", 1), ("replace S3", 0), ("start S4", 1), ("replace S4", 0),
+      ("crash S3", 1), ("run 1000", 1), ("replace S3", 1), ("run 1000", 1),
+    ]
+    for (command, count) in commands { #expect(played.execute(command) == count, "\(command)") }
+    #expect(played.cluster.status(4)?.configuration == Configuration(voters: [1, 2, 4]))
+    #expect(played.violation == nil)
+  }
+
+  @Test("a torn server survives heartbeats, and crashes before it acknowledges its next write")
+  func tear() {
+    var played = Playground<Lesson3Server>.ofLesson(servers: 3, seed: 1, trace: Trace(servers: 3))
+    for command in ["start all", "fire S1 election", "deliver all", "tear S2", "run 200"] { played.execute(command) }
+    #expect(played.cluster.running == [1, 2, 3])
+    for command in ["propose S1 x", "run 50"] { played.execute(command) }
+    #expect(played.cluster.running == [1, 3])
+    #expect(played.cluster.status(1)?.followers.map(\.matchIndex) == [1, 2])
+  }
+
+  @Test("an isolated leader answers reads exactly until the end of the lease that is shown")
+  func lease() throws {
+    var played = Playground<Lesson8Server>.ofLesson(servers: 3, seed: 1, trace: Trace(servers: 3))
+    for command in ["set reads lease", "start all", "fire S1 election", "run 120", "isolate S1"] {
+      played.execute(command)
+    }
+    let simulation = played.cluster.simulation
+    let marks = simulation.marks?(try #require(simulation.server(1)), 1, simulation.world) ?? []
+    let end = try #require(marks.compactMap { if case .countdown(_, let end) = $0 { end } else { nil } }.first)
+    let answers = try [-1, 1].map { offset in
+      var copy = played
+      try copy.cluster.run(for: end.duration(since: copy.cluster.now) + .microseconds(offset))
+      for command in ["read S1", "deliver all"] { copy.execute(command) }
+      return copy.cluster.responses(to: 2).count
+    }
+    #expect(answers == [1, 0])
   }
 }

@@ -94,6 +94,17 @@ struct BookTests {
     #expect(SiteLinks(of: try Self.pages.get() + [SitePage(name: "links.html", html: links)]).broken == [])
   }
 
+  @Test("a story that motivates a lesson opens that lesson's page, if the site has it")
+  func motivations() throws {
+    func stories(of number: Int, among lessons: [Lesson]) throws -> [String] {
+      try RunPages(in: .own, lessons: lessons, breakages: [], servers: nil).stories(of: Lesson.all[number - 1])
+        .map(\.page.name)
+    }
+    #expect(try stories(of: 4, among: Lesson.all) == ["run-3-growing-log.html", "run-4-slow-snapshot.html"])
+    #expect(try stories(of: 3, among: Lesson.all) == ["run-3-torn-write.html"])
+    #expect(try stories(of: 3, among: Array(Lesson.all.prefix(3))).contains("run-3-growing-log.html"))
+  }
+
   @Test("the playground gets the live servers, and so does a story that has no recording")
   func liveServers() throws {
     try withCheckout(of: []) { checkout in

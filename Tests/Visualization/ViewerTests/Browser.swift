@@ -61,9 +61,10 @@ struct Browser {
     const count = selector => document.querySelectorAll(selector).length;
     const wait = time => new Promise(done => setTimeout(done, time));
     const finished = async () => { do await wait(500); while (count(".playing")); };
-    // The logs, with a star after each committed entry: "1* 2 / 1".
-    const logs = () => [...document.querySelectorAll(".logs tr:has(td)")].map(row => [...row.querySelectorAll(".entry")]
-      .map(cell => cell.firstChild.textContent + (cell.matches(".committed") ? "*" : "")).join(" ")).join(" / ");
+    // The logs, such as "1* 2+ 3 / 1". An entry with a plus is committed, and with a star its server knows that.
+    const mark = cell => cell.matches(".committed") ? "*" : cell.matches(".elsewhere") ? "+" : "";
+    const logs = () => [...document.querySelectorAll(".log")].map(row => [...row.querySelectorAll(".entry")]
+      .map(cell => cell.firstChild.textContent + mark(cell)).join(" ")).join(" / ");
     const text = selector => document.querySelector(selector).textContent;
     const press = key => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
     // The browser's time is simulated, and jumps to the next timer. So this waits for messages to itself, which take

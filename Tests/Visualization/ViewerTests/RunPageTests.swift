@@ -72,8 +72,8 @@ struct RunPageTests {
   @Test(
     "a server's menu and the commands' descriptions come from the lesson",
     arguments: [
-      (5, "Isolate,Reconnect,Time out,Send a command,Take a snapshot,Add to cluster,Remove", "add S4", "to add S4"),
-      (9, "C1 takes over,C2 takes over,C1 writes,C2 writes,C1 rolls,C2 rolls,C3 reads", "write C2 a", "C2 writes “a”"),
+      (5, "Send a command,(Take a snapshot),(Add as voter),Remove,Replace", "add S4", "to add S4"),
+      (8, "Read here,Stale read here", "append S1 x", "C1 appends “x”"),
     ])
   func actions(lesson: Int, labels: String, command: String, sentence: String) throws {
     let lines = Mutex<[UInt8]>([])
@@ -83,7 +83,9 @@ struct RunPageTests {
     let steps = """
       const recorded = new Run(text("#run"));
       const actions = serverActions("S1", recorded.latest, recorded);
-      expect(actions.map(action => action.label).join(), "Crash,Restart,\(labels)", "the menu");
+      // Parentheses mark what is disabled or hidden.
+      const labels = actions.map(({ label, isPossible, isExpert }) => isPossible && !isExpert ? label : `(${label})`);
+      expect(labels.slice(5).join(), "\(labels),Cut link to S2,Cut link to S3", "the menu");
       expect(actions.some(action => action.command.includes("{")), false, "a placeholder");
       expect(Words.command("\(command)", recorded.presentation).endsWith("\(sentence)"), true, "the description");
       """

@@ -31,8 +31,8 @@ struct ScenarioPageTests {
   func figure8() throws {
     let steps = """
       const panels = [
-        "1 2 / 1 2 / 1 / 1 / 1", "1 2 / 1 2 / 1 / 1 / 1 3", "1 2 4 / 1 2 / 1 2 / 1 / 1 3",
-        Array(5).fill("1* 3* 5*").join(" / "), "1* 2* 4* / 1 2 4 / 1 2 4 / 1 / 1 3",
+        "1 2 2 / 1 2 2 / 1 / 1 / 1", "1 2 2 / 1 2 2 / 1 / 1 / 1 3", "1 2 2 4 / 1 2 2 / 1 2 2 / 1 / 1 3",
+        Array(5).fill("1* 3* 5*").join(" / "), `${"1+ 2+ 2+ 4+ / ".repeat(3)}1+ / 1+ 3`,
       ];
       const place = () => JSON.stringify([...document.querySelectorAll("[name=goOn], [name=play], .logs")]
         .map(control => control.getBoundingClientRect().top));
@@ -59,7 +59,7 @@ struct ScenarioPageTests {
       for (let step = 0; step < 3; step += 1) await next();
       expect(logs(), "1 / 1 1 / 1 1 1", "the copies after the fenced write");
       const labels = [...document.querySelectorAll("[data-server]")].map(node => node.getAttribute("aria-label"));
-      expect(labels.join(), "S1 epoch 2 journal node,S2 epoch 2 journal node,S3 epoch 1 journal node", "the nodes");
+      expect(labels.join(), [2, 2, 1].map((epoch, n) => `S${n + 1} epoch ${epoch} promised epoch ${epoch}`).join(), "nodes");
       for (let step = 0; step < 2; step += 1) await next();
       expect(logs(), "2* 2* / 2* 2* / 2* 2*", "the copies after the recovery");
       expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's words");
@@ -114,22 +114,63 @@ struct ScenarioPageTests {
       await open("#run=one");
       expect(text(".notice").includes("damaged") && count(".server") === 4, true, "a damaged link");
       """
-    try play(steps, .story, stories("1-split-vote"), link: "#event=6")
+    try play(steps, .playground, stories("1-split-vote"), link: "#event=6")
+  }
+
+  @Test("a story's page passes a run that it has not recorded to the playground")
+  func forwardedLink() throws {
+    let content = try Playgrounds(.story, stories: stories("1-split-vote")).content
+    // There is no playground next to the test's page, so the browser shows the address as the title of an error page.
+    let title = try #require(Browser.installed).play("", content, link: "#run=1.4.1;start%20all;crash%20S1")
+    #expect(title.hasSuffix("/playground.html#run=1.4.1%3Bstart+all%3Bcrash+S1"))
+  }
+
+  @Test("the quiz needs no expert view, replaces the narration, and asks about Figure 8's entry on a majority")
+  func quiz() throws {
+    let steps = """
+      await finished();
+      expect(document.querySelector("[name=quiz]").checkVisibility(), true, "the button");
+      click("[name=quiz]");
+      const isVisible = query => document.querySelector(query).checkVisibility();
+      expect(`${isVisible(".panel .story")} ${isVisible(".text")}`, "true false", "the question and the narration");
+      let explanations = "";
+      while (!count("[data-answer=end]")) {
+        click("[data-answer]");
+        explanations += text(".panel .story");
+        click("[data-answer=next]");
+      }
+      expect(explanations.includes("stores index 2, but that entry is from term 2"), true, "the older entry");
+      click("[data-answer=end]");
+      expect(isVisible(".text") && text(".text p").slice(0, 3), "(d)", "the narration afterward");
+      """
+    try play(steps, .story, stories("2-figure-8"), link: "#scenario=2-figure-8&step=5")
   }
 
   @Test("the tour shows only commands, and with reduced motion it jumps to the end of each step")
   func tour() throws {
     let steps = """
-      const seen = [];
+      const [seen, answers] = [[], []];
       for (; !isOver(); await wait(1)) {
         expect(count(".playing"), 0, "animations");
         seen.push(`${count(".group")} groups, ${count(".server.leader")} leaders: ${logs()}`);
+        answers.push(document.querySelector(".requests td:last-child")?.className);
         press("ArrowRight");
       }
       const [won, lost] = ["x=1* y=2* z=4*", "x=1* y=2* z=3"];
+      expect(seen.slice(9, 12).map(step => step.split(": ")[1]).join(),
+        "x=1 /  /  /  / ,x=1+ / x=1+ / x=1+ / x=1+ / x=1+,x=1* / x=1+ / x=1+ / x=1+ / x=1+", "a write");
+      expect(answers.slice(9, 12).join(), "waiting,waiting,answered", "its client");
       expect(seen[1], "0 groups, 0 leaders: x=1*", "the single server");
       expect(seen.at(-2), `2 groups, 2 leaders: ${[won, won, won, lost, lost].join(" / ")}`, "the partition");
       expect(logs(), Array(5).fill(won).join(" / "), "the logs at the end");
+      const choose = async (name, value) => {
+        const control = Object.assign(document.querySelector(`[name=${name}]`), { value });
+        control.dispatchEvent(new Event("change"));
+        await wait(1);
+        return `${text(".count")}: ${text("[name=chapter] :checked")}`;
+      };
+      expect(await choose("chapter", "9"), "Step 10 of 24: A write", "a chapter from the menu");
+      expect(await choose("step", "14"), "Step 15 of 24: A crashed leader", "a step from the progress bar");
       """
     try play(steps, .tour, stories("tour/1-one-server", "tour/2-cluster"), options: ["--force-prefers-reduced-motion"])
   }

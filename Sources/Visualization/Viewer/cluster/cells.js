@@ -5,8 +5,7 @@ import { commandIn } from "./symbols.js";
 
 /** @import { Entry, Moment, Server } from "../types.js" */
 
-/** The words for the stages of an entry that only Raft has. `Presentation.captions` has those for the other two. */
-export const stageNames = { elsewhere: "committed, but not known here", applied: "applied" };
+export const committedElsewhere = "committed, but not known here";
 
 /**
  * Returns the cells for a beginner, which are those of the clients' commands.
@@ -66,12 +65,22 @@ function kindOf({ entries, base }, index) {
  * @param {...(Node | string)} children
  * @returns {HTMLElement}
  */
-function entryCell(server, index, [term, content, label], { run, event }, ...children) {
-  const { captions, termName, persistsCommitIndex } = run.presentation;
-  const isKnown = index <= (!server.isUp && persistsCommitIndex ? server.commitAtCrash : server.commit);
-  const [look, stage] = isKnown && index <= server.applied ? ["committed applied", `committed and ${stageNames.applied}`]
-    : isKnown ? ["committed", captions.committed]
-      : run.commitment.includes(server, index, event) ? ["elsewhere", stageNames.elsewhere] : ["", captions.uncommitted];
-  const title = `${label ?? content}, ${termName} ${term}, ${stage}`;
+function entryCell(server, index, [term, content, label], moment, ...children) {
+  const [look, stage] = stageOf(server, index, moment);
+  const title = `${label ?? content}, ${moment.run.presentation.termName} ${term}, ${stage}`;
   return html("td", { class: `entry term${term % 6} ${look}`, title }, ...children);
+}
+
+/**
+ * @param {Server} server
+ * @param {number} index
+ * @param {Moment} moment
+ * @returns {[look: string, text: string]} How far an entry has come, as classes for its cell and in words.
+ */
+function stageOf(server, index, { run, event }) {
+  const { captions, persistsCommitIndex } = run.presentation;
+  if (index <= (!server.isUp && persistsCommitIndex ? server.commitAtCrash : server.commit)) {
+    return index <= server.applied ? ["committed applied", "committed and applied"] : ["committed", captions.committed];
+  }
+  return run.commitment.includes(server, index, event) ? ["elsewhere", committedElsewhere] : ["", captions.uncommitted];
 }

@@ -114,7 +114,8 @@ export class Inspector {
    * @returns {HTMLElement}
    */
   button({ label, command, isPossible, isExpert, isSmall }) {
-    const button = html("button", { "data-order": command, class: isExpert ? "expert" : isSmall ? "small" : "" }, label);
+    const look = isExpert ? "expert" : isSmall ? "small" : "";
+    const button = html("button", { "data-order": command, class: look }, label);
     button.disabled = !isPossible;
     button.addEventListener("click", () => {
       const wasPlaying = this.resume !== null && !this.playback.isBounded;

@@ -43,7 +43,7 @@ export function clientLabel(name, { run, event, state }) {
   const roles = run.requests.roles.filter(role => role.by === name && role.event <= event);
   const [current, term = 0] = [roles.at(-1)?.name, roles.filter(role => role.name).at(-1)?.term];
   const words = `${run.presentation.termName} ${term}`;
-  if (term && isMajority(run.servers, server => state.servers.get(server)?.term > term)) {
+  if (term && isMajority(run.servers, server => (state.servers.get(server)?.term ?? 0) > term)) {
     return { text: `fenced, ${words}`, look: "fenced" };
   }
   return current ? { text: `${current}, ${words}`, look: "current" } : { text: "", look: "" };

@@ -1,7 +1,7 @@
 // The legend that explains the picture and the logs.
 
 import { html, svg } from "../dom.js";
-import { stageNames } from "./cells.js";
+import { committedElsewhere } from "./cells.js";
 import { crossShape, lookOf, messageSymbol } from "./symbols.js";
 
 /** @import { Message } from "../types.js" */
@@ -57,9 +57,9 @@ function raftLegend(run, isSimple) {
   const logItems = [
     ["entries", "entry, colored by term", has("entries")],
     ["uncommitted", isSimple ? "appended" : presentation.captions.uncommitted, has("entries")],
-    ["elsewhere", stageNames.elsewhere, has("entries")],
+    ["elsewhere", committedElsewhere, has("entries")],
     ["committed", presentation.captions.committed, has("entries")],
-    ["applied", stageNames.applied, has("entries")],
+    ["applied", "applied", has("entries")],
     ["", "no-op: the empty entry with which a leader begins", false],
   ];
   /** @type {typeof logItems} */

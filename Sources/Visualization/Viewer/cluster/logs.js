@@ -33,13 +33,14 @@ export function logTables(moment, isSimple) {
   return blocks.flatMap(({ title, servers }, place) => {
     const caption = html("caption", {}, `${title} `, html("span", {}, place === 0 ? captions.logs : ""));
     const leader = presentation.shows("progress") ? latestIn("leader", servers) : undefined;
-    const details = servers.flatMap(({ name, details = [], marks }) => marks.length ? [] : details.map(([label, text]) =>
-      html("p", { class: "details" }, html("b", {}, `${name} ${label}`), ` ${text}`)));
+    // If a lesson draws marks, its details are left to the server's menu.
+    const details = servers.filter(server => !server.marks.length).flatMap(({ name, details = [] }) =>
+      details.map(([label, text]) => html("p", { class: "details" }, html("b", {}, `${name} ${label}`), ` ${text}`)));
     return [
       logTable(servers, leader, caption, moment),
       ...(leader?.followers.length ? [progressKey(leader)] : []),
       ...(presentation.shows("disks") ? [diskKey()] : []),
-      ...(presentation.shows("quorums") ? quorumTable(servers) : []),
+      ...(presentation.shows("quorums") ? quorumTable(servers, moment.state.cut) : []),
       ...serverTable(servers, moment),
       ...details,
     ];

@@ -123,7 +123,8 @@ export class MessageLayer {
     for (const token of this.tokens.values()) this.move(token, time);
     const { times } = this.timeline;
     // These are not recorded as messages, so they appear only while they move.
-    const fly = (/** @type {SVGElement} */ element, /** @type {string[]} */ [from, to], /** @type {number} */ start) => {
+    /** @type {(element: SVGElement, ends: string[], start: number) => void} */
+    const fly = (element, [from, to], start) => {
       const fraction = time === null ? 0 : clamped((time - start) / flightTime);
       const display = fraction > 0 && fraction < 1 ? "inline" : "none";
       setAttributes(element, { transform: translation(this.ring.along(from, to, fraction)), display });

@@ -85,7 +85,7 @@ export class ClusterPicture {
     for (const server of state.servers.values()) {
       const node = this.nodes.get(server.name);
       if (!node) continue;
-      const { text, look } = isPlain && server.isUp ? { text: "server", look: "follower" } : serverLabel(server, moment);
+      const { text, look } = isPlain && server.isUp ? { text: "server", look: "" } : serverLabel(server, moment);
       const isUnexplained = this.isSimple && server.term === 0;
       const term = `${presentation.termName} ${server.term}`;
       node.element.setAttribute("class", `server ${look}`);
@@ -108,7 +108,8 @@ export class ClusterPicture {
    */
   arrow(from, to) {
     const [start, end] = [0.08, 0.92].map(fraction => this.ring.along(to, from, 1 - fraction));
-    return svg("path", { class: "transfer", d: `M${start.x} ${start.y}L${end.x} ${end.y}`, "marker-end": "url(#head)" });
+    const d = `M${start.x} ${start.y}L${end.x} ${end.y}`;
+    return svg("path", { class: "transfer", d, "marker-end": "url(#head)" });
   }
 
   /**

@@ -3,18 +3,19 @@
 import { isMajority, latestConfiguration, latestIn } from "../configuration.js";
 import { html } from "../dom.js";
 
-/** @import { Server } from "../types.js" */
+/** @import { ClusterState, Server } from "../types.js" */
 
 /**
  * @param {Server[]} servers The servers of one Raft group.
+ * @param {ClusterState["cut"]} cut
  * @returns {HTMLElement[]} Nothing as long as every server has always been a voter.
  */
-export function quorumTable(servers) {
+export function quorumTable(servers, cut) {
   const { groups, voters, learners } = latestConfiguration(servers);
   const contents = new Set(servers.flatMap(server => server.entries.map(entry => entry[1])));
   const hasChanged = [...contents].filter(content => content.startsWith("configuration")).length > 1;
   if (voters.length === servers.length && groups.length === 1 && !hasChanged) return [];
-  const { question, counts } = tallyOf(servers);
+  const { question, counts } = tallyOf(servers, cut);
   const chips = (/** @type {string[]} */ names) => html("td", {}, ...names.map(name => {
     const isDown = servers.some(server => server.name === name && !server.isUp);
     return html("span", { class: `chip${counts(name) ? " counts" : ""}${isDown ? " down" : ""}` }, name);
@@ -34,18 +35,28 @@ export function quorumTable(servers) {
 
 /**
  * @param {Server[]} servers
+ * @param {ClusterState["cut"]} cut
  * @returns {{ question: string, counts: (name: string) => boolean }}
  */
-function tallyOf(servers) {
+function tallyOf(servers, cut) {
   const [leader, candidate] = [latestIn("leader", servers), latestIn("candidate", servers)];
-  if (leader) {
-    const index = Math.min(leader.commit + 1, leader.lastIndex);
+  const isUp = (/** @type {string} */ name) => servers.some(server => server.name === name && server.isUp);
+  if (leader && leader.commit < leader.lastIndex) {
+    const index = leader.commit + 1;
+    const holders = leader.followers.filter(([, matchIndex]) => matchIndex >= index).map(([name]) => name);
     return {
       question: `Filled servers have index ${index}, as far as the leader ${leader.name} knows.`,
-      counts: name => name === leader.name || leader.followers.some(([other, match]) => other === name && match >= index),
+      counts: name => name === leader.name || holders.includes(name),
+    };
+  }
+  if (leader) {
+    const unreachable = cut.filter(link => link.includes(leader.name)).flat();
+    return {
+      question: `Filled servers are running and can reach the leader ${leader.name}.`,
+      counts: name => name === leader.name || (isUp(name) && !unreachable.includes(name)),
     };
   }
   return candidate
     ? { question: `Filled servers have voted for ${candidate.name}.`, counts: name => candidate.votes.includes(name) }
-    : { question: "Filled servers are running.", counts: name => servers.some(one => one.name === name && one.isUp) };
+    : { question: "Filled servers are running.", counts: isUp };
 }

@@ -1,0 +1,73 @@
+import Foundation
+import Testing
+
+/// The site's servers take minutes to build, so RAFTLABS_SITE has to name a site that `lab book` has generated.
+private let site = ProcessInfo.processInfo.environment["RAFTLABS_SITE"].map { URL(filePath: $0) }
+
+/// The website's playground, which has the servers of all lessons in an optimized module.
+@Suite(
+  "The website's playground",
+  .enabled(if: Browser.installed != nil, "no Chromium is installed"),
+  .enabled(if: site != nil, "RAFTLABS_SITE names no site"))
+struct SitePlaygroundTests {
+  private func play(_ steps: String, link: String = "") throws {
+    let folder = try #require(site)
+    let page = FileManager.default.temporaryDirectory.appending(path: "playground-\(UUID().uuidString).html")
+    defer { try? FileManager.default.removeItem(at: page) }
+    // The browser opens a copy of the page, so the page's scripts need their full addresses.
+    try String(contentsOf: folder.appending(path: "playground.html"), encoding: .utf8)
+      .replacing(/(src|href)="(?=[\w-]+\.(js|css)")/) { "\($0.1)=\"file://\(folder.path)/" }
+      .write(to: page, atomically: true, encoding: .utf8)
+    #expect(try #require(Browser.installed).play(steps, in: page, link: link) == "passed")
+  }
+
+  @Test("the optimized servers reproduce every recording")
+  func recordings() throws {
+    try play(
+      """
+      await inRealTime(async () => {
+        const { module, stories } = JSON.parse(text("#servers"));
+        const servers = await Servers.load(module);
+        for (const story of stories.map(file => new Story(file)).filter(story => !story.isOnlyRecorded)) {
+          await servers.begin(story.settings.seed, story.settings.count, story.settings.lesson);
+          const path = [];
+          for (const command of story.steps.at(-1).before) {
+            path.push(command);
+            expect(servers.obey(command, 1)[1] === story.recording.get(path.join(";")), true, `${story.name}: ${path}`);
+          }
+        }
+      });
+      """)
+  }
+
+  @Test("free play in lesson 5 replaces a crashed server with a spare, and makes partitions")
+  func freePlay() throws {
+    let steps = """
+      const until = async (query, what) => {
+        for (let time = 0; !count(query); time += 1) {
+          expect(time < 400, true, what);
+          await wait(500);
+        }
+      };
+      const act = async (server, command) => {
+        click(`[data-server=${server}]`);
+        const button = document.querySelector(`.inspector [data-order^="${command}"]`);
+        expect(button.checkVisibility() && !button.disabled, true, command);
+        button.click();
+        await ready(() => location.hash.includes(encodeURIComponent(command)));
+      };
+      await ready(() => !count(".loading"));
+      await until(".log .committed", "a leader commits");
+      await act("S3", "crash S3");
+      await act("S3", "replace S3");
+      await until(".requests .answered", "the change ends");
+      expect(text(".requests .answered"), "done, the voters are {S1, S2, S4}", "the outcome");
+      await act("S1", "cut S1 S2");
+      for (const name of ["S2", "S5"]) document.querySelector(`.partition [value=${name}]`).click();
+      document.querySelector(".partition button").click();
+      await until(".group", "a partition");
+      expect(count(".cluster .broken.link"), 6, "cut links");
+      """
+    try play(steps, link: "#lesson=5")
+  }
+}
